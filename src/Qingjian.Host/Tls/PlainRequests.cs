@@ -52,7 +52,7 @@ internal static class PlainRequests
     // Nothing needs escaping: a host name has only letters, digits, dots and hyphens, and an IP address is safe too.
     private static string RenderGuide(LocalAuthorities.Entrance entrance)
     {
-        using var page = new StreamReader(typeof(PlainRequests).Assembly.GetManifestResourceStream("Qingjian.Host.Phones.guide.html")!);
+        using var page = new StreamReader(typeof(PlainRequests).Assembly.GetManifestResourceStream("Qingjian.Host.Tls.guide.html")!);
         return page.ReadToEnd()
             .Replace("{name}", entrance.Authority.Name, StringComparison.Ordinal)
             .Replace("{origin}", entrance.Origin, StringComparison.Ordinal)

@@ -11,7 +11,7 @@ namespace Qingjian.Tests.Platform.Events;
 [Trait("run", "quick")]
 public sealed class StoredNameTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
-    private const string Kept = "tests/Qingjian.Tests/Platform/Facts/stored-names.txt";
+    private const string Kept = "tests/Qingjian.Tests/Platform/Events/stored-names.txt";
 
     [Fact]
     public async Task The_names_in_stored_rows_are_those_on_the_list()

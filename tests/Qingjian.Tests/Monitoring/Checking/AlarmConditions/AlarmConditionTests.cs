@@ -7,6 +7,7 @@ using Qingjian.Monitoring.Checking.AlarmConditions;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Core.Access;
 using Qingjian.Platform.Core.Audit;
+using Qingjian.Platform.Core.Events;
 using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Tests.Fixtures;
@@ -229,7 +230,7 @@ public abstract class AlarmConditionTests(HostFixture host)
             await host.InScope(services =>
                 services
                     .GetRequiredService<PlatformDb>()
-                    .Outbox.CountAsync(row => row.Type == typeof(OutsideNotice).FullName && row.Content.Contains($"\"报警条件{number}\""))
+                    .Outbox.CountAsync(row => row.Type == StoredNameAttribute.Of(typeof(OutsideNotice)) && row.Content.Contains($"\"报警条件{number}\""))
             )
         ).ShouldBe(4);
         // An alarm is no verdict.

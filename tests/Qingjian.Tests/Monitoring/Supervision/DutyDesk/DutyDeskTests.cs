@@ -4,6 +4,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Supervision.DutyDesk;
 using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Events;
 using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Registry;
@@ -123,7 +124,7 @@ public abstract class DutyDeskTests(HostFixture host)
             await host.InScope(services =>
                 services
                     .GetRequiredService<PlatformDb>()
-                    .Outbox.CountAsync(row => row.Type == typeof(OutsideNotice).FullName && row.Content.Contains($"\"警情{position}\""))
+                    .Outbox.CountAsync(row => row.Type == StoredNameAttribute.Of(typeof(OutsideNotice)) && row.Content.Contains($"\"警情{position}\""))
             )
         ).ShouldBe(1);
         using var enterprise = await scene.Enterprise();

@@ -5,6 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Supervision.Orders;
+using Qingjian.Platform.Core.Events;
 using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Tests.Fixtures;
@@ -127,7 +128,7 @@ public abstract class OrderKindsTests(HostFixture host)
         var told = await host.InScope(services =>
             services
                 .GetRequiredService<PlatformDb>()
-                .Outbox.Where(row => row.Type == typeof(OutsideNotice).FullName && row.Content.Contains(order.GetProperty("number").GetString()!))
+                .Outbox.Where(row => row.Type == StoredNameAttribute.Of(typeof(OutsideNotice)) && row.Content.Contains(order.GetProperty("number").GetString()!))
                 .Select(row => row.Content)
                 .SingleAsync()
         );
