@@ -36,7 +36,8 @@ public static class ExchangeModule
         changes.MapGet("/things", ListEntityChanges.Handle).Requires(Permission.ReadReports).WithSummary("变更流：事项的状态变化");
 
         // Each kind has its own permission, which the handler checks.
-        app.MapGroup("/api").MapGet("/matters/{kind}/{id}", ReadMatter.Handle)
+        app.MapGroup("/api")
+            .MapGet("/matters/{kind}/{id}", ReadMatter.Handle)
             .WithTags("exchange")
             .Requires(Permission.SignedIn)
             .WithSummary("一个事项的编号、标题、状态、时间和链接");

@@ -48,10 +48,13 @@ internal static class Addresses
         }
     }
 
-    private static List<LocalAuthorities.Entrance> EntrancesOf(WebApplication app) => app.Services.GetService<LocalAuthorities>()?.ListEntrances(app.Urls) ?? [];
+    private static List<LocalAuthorities.Entrance> EntrancesOf(WebApplication app) =>
+        app.Services.GetService<LocalAuthorities>()?.ListEntrances(app.Urls) ?? [];
 
     private static List<string> PageUrlsOf(WebApplication app) =>
-        EntrancesOf(app) is [_, ..] entrances ? [.. entrances.Select(entrance => entrance.Origin).Distinct()] : ToBrowsableUrls(app.Urls.First(), OwnAddresses.ListReachable);
+        EntrancesOf(app) is [_, ..] entrances
+            ? [.. entrances.Select(entrance => entrance.Origin).Distinct()]
+            : ToBrowsableUrls(app.Urls.First(), OwnAddresses.ListReachable);
 
     private static IEnumerable<string> BuildLines(WebApplication app, string? code)
     {

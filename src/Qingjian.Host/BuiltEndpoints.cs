@@ -27,10 +27,13 @@ internal sealed class BuiltEndpoints(EndpointDataSource[] mapped) : EndpointData
         var withoutRule = all.Endpoints.OfType<RouteEndpoint>().Where(e => e.Metadata.GetMetadata<AccessRule>() is null).Select(e => e.DisplayName).ToList();
         if (withoutRule.Count > 0)
             throw new InvalidOperationException($"Endpoints that do not say who may call them: {string.Join(", ", withoutRule)}");
-        var unconverted = all.Endpoints.Where(e => e.Metadata.GetOrderedMetadata<IProducesResponseTypeMetadata>().Any(answer => CanRefuse(answer.Type))).ToList();
+        var unconverted = all
+            .Endpoints.Where(e => e.Metadata.GetOrderedMetadata<IProducesResponseTypeMetadata>().Any(answer => CanRefuse(answer.Type)))
+            .ToList();
         if (unconverted.Count > 0)
             throw new InvalidOperationException($"Map these endpoints on a route group, which converts their refusals: {string.Join(", ", unconverted)}");
 
-        static bool CanRefuse(Type? type) => type == typeof(Refusal) || (type is { IsGenericType: true } && type.GetGenericTypeDefinition() == typeof(Outcome<>));
+        static bool CanRefuse(Type? type) =>
+            type == typeof(Refusal) || (type is { IsGenericType: true } && type.GetGenericTypeDefinition() == typeof(Outcome<>));
     }
 }

@@ -40,7 +40,9 @@ internal static class Pages
         app.MapFallback("/api/{**path}", () => Refusal.NotFound.ToProblem()).Open();
         app.MapFallback("/public/{**path}", (HttpRequest request) => ServePage(request, "public.html")).OpenToAll();
         app.MapFallback("/public", (HttpRequest request) => ServePage(request, "public.html")).OpenToAll();
-        app.MapFallback("/field/{**path}", (HttpRequest request) => request.Path == "/field" ? TypedResults.Redirect("/field/") : ServePage(request, "field.html"))
+        app.MapFallback("/field/{**path}", (HttpRequest request) =>
+                request.Path == "/field" ? TypedResults.Redirect("/field/") : ServePage(request, "field.html")
+            )
             .OpenToAll();
         // Pages of the manual may be asked for by their file names.
         app.MapFallback("/manual/{**path}", (HttpRequest request) => ServePage(request, "index.html")).OpenToAll();

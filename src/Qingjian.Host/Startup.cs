@@ -142,7 +142,10 @@ internal static class Startup
             await StartOrStop(app);
             return;
         }
-        if (database.Kind == StorageKind.Postgres && PostgresFitness.DescribeOldVersion(await database.Postgres.ServerVersion(CancellationToken.None)) is { } warning)
+        if (
+            database.Kind == StorageKind.Postgres
+            && PostgresFitness.DescribeOldVersion(await database.Postgres.ServerVersion(CancellationToken.None)) is { } warning
+        )
             Console.WriteLine(warning);
         await using var startLock = await app.Services.TakeTurnToStart(Console.WriteLine, CancellationToken.None);
         await app.Services.WaitForStores(Console.WriteLine, CancellationToken.None);

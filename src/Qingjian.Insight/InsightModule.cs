@@ -48,7 +48,9 @@ public static class InsightModule
             );
         services
             .AddWorkflow<InsightDb, FigureDoubt>(DoubtStateMachine.Table)
-            .Corrects<FigureDoubt>(it => it.RequiresAny(Permission.ReviewData).LaterField(x => x.Answer).ReliedOn(_ => true, "质疑人已经看到答复").WithdrawnBy("dismiss"))
+            .Corrects<FigureDoubt>(it =>
+                it.RequiresAny(Permission.ReviewData).LaterField(x => x.Answer).ReliedOn(_ => true, "质疑人已经看到答复").WithdrawnBy("dismiss")
+            )
             .AddSingleton<PublicSources>()
             .AddSingleton<ExceedingMonths>();
         services.AddDue<FigureDoubt, Rulebook>("答复期限", doubt => doubt.State == DoubtState.Raised, doubt => doubt.DueAt, RaiseDoubt.SetDue);
@@ -61,7 +63,9 @@ public static class InsightModule
             .AddRecurring<WatchAnnouncements>(TakeDownInTime.Every);
         services
             .AddWorkflow<InsightDb, CreditRepair>(RepairStateMachine.Table)
-            .Corrects<CreditRepair>(it => it.RequiresAny(Permission.Publish).LaterField(x => x.Answer).ReliedOn(_ => true, "企业已经看到答复").WithdrawnBy("refuse"))
+            .Corrects<CreditRepair>(it =>
+                it.RequiresAny(Permission.Publish).LaterField(x => x.Answer).ReliedOn(_ => true, "企业已经看到答复").WithdrawnBy("refuse")
+            )
             .AddDue<CreditRepair, ApplyForRepair>("答复期限", r => r.State == CreditRepairState.Asked, r => r.DueAt, (r, apply) => apply.SetDue(r))
             .AddAttachments<InsightDb, CreditRepair>(nameof(CreditRepair.FileIds), Permission.ReadPublicity)
             .AddScoped<RepairConditions>()

@@ -162,7 +162,11 @@ public sealed class Rulebook
 
     /// <summary>The checklist of an industry (class of GB/T 4754) on a day, with its file; null where there is none.</summary>
     public (Rule Rule, FormDefinition Form)? ChecklistFor(string industry, DateOnly day) =>
-        FindInForce(shelves.Checklists.Where(each => each.Form.Industries.Any(code => industry.StartsWith(code, StringComparison.Ordinal))), each => each.Rule, day)
+        FindInForce(
+            shelves.Checklists.Where(each => each.Form.Industries.Any(code => industry.StartsWith(code, StringComparison.Ordinal))),
+            each => each.Rule,
+            day
+        )
             is { Rule: not null } found
             ? found
             : null;

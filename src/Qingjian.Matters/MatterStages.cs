@@ -36,7 +36,13 @@ internal sealed class MatterStages(MattersDb db) : IStageSource
         [
             new(
                 30,
-                CountFigure("登记线索", clues.Count(c => c.RegisteredAt >= from), "条", $"近{span.Length}天登记的线索，督办核实转来的和其他来源的都计", "/clues"),
+                CountFigure(
+                    "登记线索",
+                    clues.Count(c => c.RegisteredAt >= from),
+                    "条",
+                    $"近{span.Length}天登记的线索，督办核实转来的和其他来源的都计",
+                    "/clues"
+                ),
                 [WaitingFigure("待初核", waiting, "条", "已登记、还没有初核的线索", "/clues?state=registered")],
                 StageSpan.Median(clues.Where(c => c.RegisteredAt >= from).Select(c => c.RegisteredAt - c.FoundAt)),
                 StageSpan.Median(clues.Where(c => c.RegisteredAt < from).Select(c => c.RegisteredAt - c.FoundAt)),

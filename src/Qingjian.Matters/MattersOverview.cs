@@ -30,7 +30,10 @@ internal sealed class MattersOverview(MattersDb db) : IOverviewSource
                     "clues-overdue",
                     "立案期限已过",
                     "立案期限已过、既没有立案也没有了结的线索",
-                    await clues.CountAsync(c => c.FilingDone == null && c.FilingDue != null && c.FilingDue < today && ClueStateMachine.Open.Contains(c.State), ct),
+                    await clues.CountAsync(
+                        c => c.FilingDone == null && c.FilingDue != null && c.FilingDue < today && ClueStateMachine.Open.Contains(c.State),
+                        ct
+                    ),
                     "/clues?overdue=true"
                 )
                 .BadAboveZero(),

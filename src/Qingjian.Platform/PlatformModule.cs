@@ -53,7 +53,12 @@ public static class PlatformModule
                     (storage.LawFolder, storage.LocalLawFolder) = (Path.Combine(program.ContentRootPath, storage.LawFolder), configuration["Law:LocalFolder"])
             );
         services.TryAddSingleton(TimeProvider.System);
-        services.AddSingleton<MainDatabase>().AddSingleton<Migrations>().AddSingleton<CaughtUp>().AddSingleton<LiveSignals>().AddSingleton<IPageSignals>(all => all.GetRequiredService<LiveSignals>());
+        services
+            .AddSingleton<MainDatabase>()
+            .AddSingleton<Migrations>()
+            .AddSingleton<CaughtUp>()
+            .AddSingleton<LiveSignals>()
+            .AddSingleton<IPageSignals>(all => all.GetRequiredService<LiveSignals>());
         services.AddSingleton<DataMigrations>();
         services.AddKeyedScoped<IDataMigration, WriteMissingTurns>(DataMigration.InboxItems);
         services.AddKeyedScoped<IDataMigration, EnterEarlierSteps>(DataMigration.StepEvidence);

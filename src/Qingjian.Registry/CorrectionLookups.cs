@@ -17,10 +17,7 @@ internal sealed class CorrectionLookups(ISources sources, IDivisions divisions, 
     {
         var people = (await holders.ListHoldersIn(permission, division, ct)).Where(person => !db.Caller.Is(person)).ToList();
         var areas = await holders.ListHolders(permission, ct);
-        var accounts = await db
-            .Accounts.Where(each => people.Contains(each.PersonId))
-            .Select(each => new { each.PersonId, each.DisplayName })
-            .ToListAsync(ct);
+        var accounts = await db.Accounts.Where(each => people.Contains(each.PersonId)).Select(each => new { each.PersonId, each.DisplayName }).ToListAsync(ct);
         return
         [
             .. accounts

@@ -102,7 +102,10 @@ public static class RegistryModule
         services
             .AddWorkflow<RegistryDb, ThirdParty>(ThirdPartyStateMachine.Table)
             .Corrects<ThirdParty>(it =>
-                it.CorrectedBy("edit", "readmit").RequiresAny(Permission.EditSources).Withdraws().NotWithdrawnWhen(x => x.BarredOn is not null, "列入过禁入的机构不能撤回。")
+                it.CorrectedBy("edit", "readmit")
+                    .RequiresAny(Permission.EditSources)
+                    .Withdraws()
+                    .NotWithdrawnWhen(x => x.BarredOn is not null, "列入过禁入的机构不能撤回。")
             )
             .AddRecurring<Barred>(TimeSpan.FromHours(1))
             .AddScoped<IThirdParties, Barred>();

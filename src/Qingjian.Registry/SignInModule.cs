@@ -46,7 +46,9 @@ public static class SignInModule
         {
             AutoSaveChanges = false,
         });
-        services.AddOptions<PasswordHasherOptions>().Configure<IOptions<AccessOptions>>((hasher, access) => hasher.IterationCount = access.Value.PasswordRounds);
+        services
+            .AddOptions<PasswordHasherOptions>()
+            .Configure<IOptions<AccessOptions>>((hasher, access) => hasher.IterationCount = access.Value.PasswordRounds);
         IdentityService.Add(services, configuration);
         services.AddSingleton<Policies.Cache>().AddScoped<Policies>().AddSingleton<CallRates>().AddScoped<SecondFactors>();
         services.AddScoped<Tallies>().AddScoped<CredentialChecker>().AddScoped<FailedSignIns>().AddScoped<IInboxSource, GuessingInbox>();

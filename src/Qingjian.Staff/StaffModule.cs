@@ -32,7 +32,8 @@ public static class StaffModule
     /// <summary>Maps the module's endpoints.</summary>
     public static void MapStaff(this IEndpointRouteBuilder app)
     {
-        app.MapGroup("/api").MapGet("/equipment-kinds", (EquipmentLaw law) => TypedResults.Ok(law.Now.Equipment))
+        app.MapGroup("/api")
+            .MapGet("/equipment-kinds", (EquipmentLaw law) => TypedResults.Ok(law.Now.Equipment))
             .Requires(Permission.ReadPeople)
             .WithTags("equipment")
             .WithSummary("装备的种类");

@@ -64,7 +64,9 @@ public readonly record struct CreditCode
     /// <summary>Reads a 组织机构代码 (GB 11714) as papers before 2016 give it, e.g. 69922961-7: its nine symbols, or null when the text is not such a code or its
     /// check symbol is wrong.</summary>
     public static string? ReadOrganisationCode(string? typed) =>
-        CodeText.Normalise(typed, out _) is { Length: 9 } value && value.All(char.IsAsciiLetterOrDigit) && ComputeOrganisationCheck(value) == value[8] ? value : null;
+        CodeText.Normalise(typed, out _) is { Length: 9 } value && value.All(char.IsAsciiLetterOrDigit) && ComputeOrganisationCheck(value) == value[8]
+            ? value
+            : null;
 
     /// <summary>The check symbol that belongs to the first 17 symbols.</summary>
     public static char ComputeCheckSymbol(ReadOnlySpan<char> code)

@@ -67,6 +67,7 @@ public static class EnumLabels
     private static class Words<T>
         where T : struct, Enum
     {
-        public static readonly FrozenDictionary<T, LabelAttribute> All = ListLabels(typeof(T)).ToFrozenDictionary(pair => Enum.Parse<T>(pair.Key), pair => pair.Value);
+        public static readonly FrozenDictionary<T, LabelAttribute> All = ListLabels(typeof(T))
+            .ToFrozenDictionary(pair => Enum.Parse<T>(pair.Key), pair => pair.Value);
     }
 }

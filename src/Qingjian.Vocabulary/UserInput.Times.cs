@@ -98,7 +98,12 @@ public static partial class UserInput
     /// <summary>Whether the text includes a time of day, even midnight, rather than a day alone.</summary>
     public static bool HasTimeOfDay(string typed) =>
         NormaliseDateText(typed) is var text
-        && (TimeOfDay().IsMatch(text) || OffsetPattern().IsMatch(text) || CompactPattern().IsMatch(text) || SerialPattern().Match(text).Groups["share"].Length > 1);
+        && (
+            TimeOfDay().IsMatch(text)
+            || OffsetPattern().IsMatch(text)
+            || CompactPattern().IsMatch(text)
+            || SerialPattern().Match(text).Groups["share"].Length > 1
+        );
 
     private static DateOnly? ParseDay(string text)
     {

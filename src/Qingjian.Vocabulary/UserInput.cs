@@ -51,7 +51,8 @@ public static partial class UserInput
             PowerWithoutSuperscript().IsMatch(text) ? $"“{typed}”的指数不是上标，看不出是10的几次方，请写成1.2×10^3或者1200的样子。"
                 : text.Contains(',', StringComparison.Ordinal) && text.All(c => char.IsAsciiDigit(c) || c is ',' or '.')
                     ? $"“{typed}”里的逗号看不出是小数点还是千分位，请写成0.5或者1000的样子。"
-                : MonthAndDay().IsMatch(text) || ParseDay(text) is not null ? $"“{typed}”是日期：表格软件把录入的内容变成了日期。请把该列设为文本格式，重新填写。"
+                : MonthAndDay().IsMatch(text) || ParseDay(text) is not null
+                    ? $"“{typed}”是日期：表格软件把录入的内容变成了日期。请把该列设为文本格式，重新填写。"
                 : $"“{typed}”不是数字。"
         );
     }

@@ -23,8 +23,10 @@ public sealed partial record WrittenAmount(char Unit, decimal? From, decimal To)
     /// <summary>The amounts in the words of a law: 二万元以上二十万元以下, 5千元, 1.5万元, 1至3倍, 百分之一, 1％, 等值.</summary>
     public static List<WrittenAmount> FindAll(string words)
     {
-        var plain = FractionPattern.Replace(GroupingPattern.Replace(string.Concat(words.Select(CodeText.ToHalfWidth)), "").Replace("等值", "1倍", StringComparison.Ordinal), share =>
-            string.Create(CultureInfo.InvariantCulture, $"{Read(share.Groups["figure"].Value) * 100 / Read("1" + share.Groups["part"].Value):0.######}%")
+        var plain = FractionPattern.Replace(
+            GroupingPattern.Replace(string.Concat(words.Select(CodeText.ToHalfWidth)), "").Replace("等值", "1倍", StringComparison.Ordinal),
+            share =>
+                string.Create(CultureInfo.InvariantCulture, $"{Read(share.Groups["figure"].Value) * 100 / Read("1" + share.Groups["part"].Value):0.######}%")
         );
         var found = new List<WrittenAmount>();
         foreach (Match match in AmountPattern.Matches(plain))

@@ -64,7 +64,9 @@ internal sealed class Crowd
         using var cancellation = new CancellationTokenSource(Arrival + length);
         var (tally, end) = (new Tally(), crowd.Now + (Arrival + length).TotalMilliseconds);
         var working = Task.WhenAll([
-            .. Place.Plants.Select(each => new Logger(each.Plant, each.Place, "127.0.0.1", installation.Gateway.Port, installation.Clock, tally).Run(0, cancellation.Token)),
+            .. Place.Plants.Select(each =>
+                new Logger(each.Plant, each.Place, "127.0.0.1", installation.Gateway.Port, installation.Clock, tally).Run(0, cancellation.Token)
+            ),
             .. people.Select((person, number) => Until(crowd.Sit(person, new Random(number), cancellation.Token))),
             Until(crowd.Act(people, cancellation.Token)),
         ]);

@@ -76,7 +76,11 @@ internal static class Day
     /// <param name="installation">The installation.</param>
     /// <param name="longest">The longest run of each so far.</param>
     /// <param name="queries">Is told which work asks.</param>
-    public static async Task<double> RunJobs(CrowdInstallation installation, Dictionary<string, (double Seconds, long Queries)> longest, Queries? queries = null)
+    public static async Task<double> RunJobs(
+        CrowdInstallation installation,
+        Dictionary<string, (double Seconds, long Queries)> longest,
+        Queries? queries = null
+    )
     {
         var rooms = typeof(CompositionRoot).Assembly.GetReferencedAssemblies().Where(room => room.Name!.StartsWith("Qingjian", StringComparison.Ordinal));
         var all = Stopwatch.StartNew();

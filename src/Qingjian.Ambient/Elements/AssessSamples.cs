@@ -101,7 +101,10 @@ internal sealed class AssessSamples(ElementLaw law, SiteLaw factors)
             select new SiteAssessment.Point(day.Day, each.Value),
         ];
         var (grade, indexPart) = (classes.GradeOf(index), PartOf(network, classes.Code, index));
-        return new(site, $"{indexPart.Name}{index:0.##}" + (indexPoints is [.., var before, _] ? $"，比上一次{index - before.Value:升高0.##;降低0.##;持平}" : ""))
+        return new(
+            site,
+            $"{indexPart.Name}{index:0.##}" + (indexPoints is [.., var before, _] ? $"，比上一次{index - before.Value:升高0.##;降低0.##;持平}" : "")
+        )
         {
             Grade = grade,
             Good = grade.Level <= classes.GoodUpTo,

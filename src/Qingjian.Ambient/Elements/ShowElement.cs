@@ -71,7 +71,9 @@ internal static class ShowElement
             sites.Readings(
                 [site.Id],
                 period,
-                isSampled && period is SitePeriod.Hour && days.Until.AddDays(-DefaultDays) is var recentStart && recentStart > days.Since ? recentStart : days.Since,
+                isSampled && period is SitePeriod.Hour && days.Until.AddDays(-DefaultDays) is var recentStart && recentStart > days.Since
+                    ? recentStart
+                    : days.Since,
                 kind is SiteKind.Noise ? days.Until.AddHours(law.Noise(days.To).Body.DayBegins) : days.Until,
                 ct
             );

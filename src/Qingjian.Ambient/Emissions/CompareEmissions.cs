@@ -53,8 +53,7 @@ internal sealed class CompareEmissions(
         IReadOnlyList<RankRelation> ByDay
     );
 
-    public async Task<Outcome<Answer>> Read(Asked asked, CancellationToken ct) =>
-        (await Compare(asked, ct)).Try(out var found, out var why) ? found : why;
+    public async Task<Outcome<Answer>> Read(Asked asked, CancellationToken ct) => (await Compare(asked, ct)).Try(out var found, out var why) ? found : why;
 
     public async Task<Outcome<Answer>> Compare(Asked asked, CancellationToken ct)
     {
@@ -83,7 +82,9 @@ internal sealed class CompareEmissions(
         var factors = sites.FactorsOf(pairing.Kind).ToDictionary(factor => factor.Code);
         var siteDays = await days.LoadDays(evaluatedSites, year.From, year.To, ct);
         var measuredDays =
-            pairing.Kind is SiteKind.Air ? air.ListAreaDays(area, siteDays) : [.. AirEvaluation.AverageByDay(evaluatedSites.SelectMany(site => area.DaysOf(site, siteDays)))];
+            pairing.Kind is SiteKind.Air
+                ? air.ListAreaDays(area, siteDays)
+                : [.. AirEvaluation.AverageByDay(evaluatedSites.SelectMany(site => area.DaysOf(site, siteDays)))];
         var months = periods.ConvertAll(BuildMonth);
         var byDay = emitted.ToDictionary(day => day.Day, day => day.Kilograms);
         return new Answer(
@@ -110,7 +111,12 @@ internal sealed class CompareEmissions(
                 let byMonth = same.ToLookup(each => each.Month, each => each.Sum.Kilograms / 1000)
                 let totalTonnes = same.Sum(each => each.Sum.Kilograms / 1000)
                 orderby totalTonnes descending
-                select new Line(same.Key, name(same.Key), [.. periods.Select((_, at) => byMonth.Contains(at) ? byMonth[at].Sum() : (decimal?)null)], totalTonnes),
+                select new Line(
+                    same.Key,
+                    name(same.Key),
+                    [.. periods.Select((_, at) => byMonth.Contains(at) ? byMonth[at].Sum() : (decimal?)null)],
+                    totalTonnes
+                ),
             ];
 
         Month BuildMonth(QualityPeriod month)
@@ -122,7 +128,14 @@ internal sealed class CompareEmissions(
                 .ToDictionary(pair => pair.Key, pair => Math.Round(pair.Value, factors[pair.Key].Decimals + 1));
             return emittedDays.Count == 0
                 ? new(month.Key, null, null, 0, 0, means)
-                : new(month.Key, emittedDays.Sum(day => day.Kilograms) / 1000, emittedDays.Sum(day => day.Substituted) / 1000, emittedDays.Count, emittedDays.Max(day => day.Outlets), means);
+                : new(
+                    month.Key,
+                    emittedDays.Sum(day => day.Kilograms) / 1000,
+                    emittedDays.Sum(day => day.Substituted) / 1000,
+                    emittedDays.Count,
+                    emittedDays.Max(day => day.Outlets),
+                    means
+                );
         }
 
         List<RankRelation> BuildRelations(List<Dictionary<string, decimal>> points)

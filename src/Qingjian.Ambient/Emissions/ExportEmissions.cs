@@ -41,6 +41,7 @@ internal static class ExportEmissions
         static IEnumerable<Row> ToRows(string group, IEnumerable<CompareEmissions.Line> lines) =>
             lines.Select(line => new Row(group, line.Name, line.Months, line.Tonnes));
 
-        Row BuildMonthlyRow(string group, string name, Func<CompareEmissions.Month, decimal?> figure) => new(group, name, [.. comparison.Months.Select(figure)]);
+        Row BuildMonthlyRow(string group, string name, Func<CompareEmissions.Month, decimal?> figure) =>
+            new(group, name, [.. comparison.Months.Select(figure)]);
     }
 }

@@ -25,7 +25,10 @@ internal sealed record RankRelation(string Name, int Points, double? Coefficient
         // Consecutive days are autocorrelated, so there are fewer independent points than days (Bartlett).
         var autocorrelation = Math.Clamp(Autocorrelate(firstRanks) * Autocorrelate(secondRanks), 0, 1);
         var effectiveCount = points.Count * (1 - autocorrelation) / (1 + autocorrelation) - 1 - ranks.Count;
-        var (middle, margin) = (Math.Atanh(Math.Clamp(coefficient, -0.999, 0.999)), effectiveCount > 0 ? 1.96 * Math.Sqrt(1.06 / effectiveCount) : double.PositiveInfinity);
+        var (middle, margin) = (
+            Math.Atanh(Math.Clamp(coefficient, -0.999, 0.999)),
+            effectiveCount > 0 ? 1.96 * Math.Sqrt(1.06 / effectiveCount) : double.PositiveInfinity
+        );
         var (low, high) = (Math.Tanh(middle - margin), Math.Tanh(middle + margin));
         var conclusion =
             low > 0 ? "它高的时候，浓度往往也高"

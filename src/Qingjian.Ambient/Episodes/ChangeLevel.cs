@@ -4,7 +4,9 @@ namespace Qingjian.Ambient.Episodes;
 /// <param name="direction">1 upward, -1 downward.</param>
 internal abstract class ChangeLevel(Staging staging, int direction, string actionName) : EntityAction<Episode, ChangeLevel.Request>
 {
-    internal sealed record Request(long Version, [FormField("调整为")] ControlLevel Level, [FormField("理由", MaxLength = 1000)] string Reason) : IRequest, IHasReason;
+    internal sealed record Request(long Version, [FormField("调整为")] ControlLevel Level, [FormField("理由", MaxLength = 1000)] string Reason)
+        : IRequest,
+            IHasReason;
 
     public override Task<bool> IsOffered(Episode entity, UnitOfWork work) => Task.FromResult(Enum.IsDefined(entity.Level + direction));
 

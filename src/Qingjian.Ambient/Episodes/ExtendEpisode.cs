@@ -3,7 +3,9 @@ namespace Qingjian.Ambient.Episodes;
 /// <summary>延长: extends the current level and its orders.</summary>
 internal sealed class ExtendEpisode(Staging staging) : EntityAction<Episode, ExtendEpisode.Request>
 {
-    internal sealed record Request(long Version, [FormField("预计解除时间")] DateTimeOffset UntilAt, [FormField("理由", MaxLength = 1000)] string Reason) : IRequest, IHasReason;
+    internal sealed record Request(long Version, [FormField("预计解除时间")] DateTimeOffset UntilAt, [FormField("理由", MaxLength = 1000)] string Reason)
+        : IRequest,
+            IHasReason;
 
     public override async Task<Refusal?> Execute(Episode entity, Request request, UnitOfWork work)
     {

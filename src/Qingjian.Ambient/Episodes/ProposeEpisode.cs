@@ -57,7 +57,8 @@ internal static class ProposeEpisode
             UntilAt = request.UntilAt,
             Recorded = request.Recorded,
             Reason = UserInput.Text(request.Reason),
-            ForecastSaid = relevantForecasts.Count > 0 ? $"{DescribeLevelMet(suggested)}：{OfficialOutlook.InWords(relevantForecasts)}" : "没有本地区的正式预报",
+            ForecastSaid =
+                relevantForecasts.Count > 0 ? $"{DescribeLevelMet(suggested)}：{OfficialOutlook.InWords(relevantForecasts)}" : "没有本地区的正式预报",
             ProposedById = db.Caller.PersonId,
             ProposedBy = db.Caller.Name,
             ProposedAt = db.Now,

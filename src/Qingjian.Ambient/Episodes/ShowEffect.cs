@@ -33,7 +33,13 @@ internal static class ShowEffect
         string? ForecastId
     );
 
-    public static async Task<Outcome<Effect>> Handle([ById<AmbientDb>] Episode episode, AmbientDb db, IControlResults results, IEmissionChanges emissions, CancellationToken ct)
+    public static async Task<Outcome<Effect>> Handle(
+        [ById<AmbientDb>] Episode episode,
+        AmbientDb db,
+        IControlResults results,
+        IEmissionChanges emissions,
+        CancellationToken ct
+    )
     {
         var (now, firstDay) = (db.Now, BeijingTime.DayOf(episode.FromAt));
         var stages = episode
@@ -60,18 +66,18 @@ internal static class ShowEffect
                 change => new Plant(change.EnterpriseId, names[change.EnterpriseId], Math.Round(change.Usual, 1), Math.Round(change.Emitted, 1))
             );
         return new Effect(
-                stages.ConvertAll(stage => new Stage(
-                    stage.Level,
-                    stage.From,
-                    stage.To,
-                    stage.Cuts.Count(cut => cut.Order.Percent == EmissionCut.Stop),
-                    stage.Cuts.Count(cut => cut.Order.Percent != EmissionCut.Stop)
-                )),
-                await results.ListResults(stages.ConvertAll(stage => stage.Id), ct),
-                BaselineDays,
-                [.. Pollutants.Select(each => new Pollutant(each.Name, each.Of(planned), [.. plants[each.Code]]))],
-                episode.ForecastId
-            );
+            stages.ConvertAll(stage => new Stage(
+                stage.Level,
+                stage.From,
+                stage.To,
+                stage.Cuts.Count(cut => cut.Order.Percent == EmissionCut.Stop),
+                stage.Cuts.Count(cut => cut.Order.Percent != EmissionCut.Stop)
+            )),
+            await results.ListResults(stages.ConvertAll(stage => stage.Id), ct),
+            BaselineDays,
+            [.. Pollutants.Select(each => new Pollutant(each.Name, each.Of(planned), [.. plants[each.Code]]))],
+            episode.ForecastId
+        );
     }
 
     private static decimal DaysSoFar(EpisodeStage stage, DateTimeOffset now) =>

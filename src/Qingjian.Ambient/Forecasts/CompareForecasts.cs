@@ -36,13 +36,8 @@ internal sealed class CompareForecasts(
     internal sealed record Answer(string Name, ForecastRules Rules, int Late, IReadOnlyList<Score> Scores, IReadOnlyList<ComparedDay> Days);
 
     /// <param name="from">The first day to compare; defaults to a month before the last day.</param>
-    public static Task<Outcome<Answer>> Handle(
-        string? division,
-        DateOnly? from,
-        DateOnly? to,
-        CompareForecasts compare,
-        CancellationToken ct
-    ) => compare.Compare(division, from, to, ct);
+    public static Task<Outcome<Answer>> Handle(string? division, DateOnly? from, DateOnly? to, CompareForecasts compare, CancellationToken ct) =>
+        compare.Compare(division, from, to, ct);
 
     private async Task<Outcome<Answer>> Compare(string? division, DateOnly? from, DateOnly? to, CancellationToken ct)
     {
@@ -90,7 +85,8 @@ internal sealed class CompareForecasts(
     private static bool IsWithin(int? value, (int Low, int High) range) => value >= range.Low && value <= range.High;
 
     // Air of the first grade has no primary pollutant.
-    private static bool? SharesPrimary(IReadOnlyList<string> primary, AirVerdict actual) => actual.Primary is [] ? null : actual.Primary.Intersect(primary).Any();
+    private static bool? SharesPrimary(IReadOnlyList<string> primary, AirVerdict actual) =>
+        actual.Primary is [] ? null : actual.Primary.Intersect(primary).Any();
 
     private static IEnumerable<Score> CalculateScores(List<ComparedDay> days) =>
         from day in days

@@ -36,8 +36,11 @@ internal static class EnterOfficialForecast
             .Select(each => each.Day)
             .ToListAsync(ct);
         if (forecasts.Find(each => publishedDays.Contains(each.Day)) is { } duplicate)
-            return Refusal
-                .OfField("forecast-known", "days", $"{BeijingTime.InChinese(duplicate.Day)}的这份预报已经录入。有误的请打开它订正；是新一期的，请改发布时间。");
+            return Refusal.OfField(
+                "forecast-known",
+                "days",
+                $"{BeijingTime.InChinese(duplicate.Day)}的这份预报已经录入。有误的请打开它订正；是新一期的，请改发布时间。"
+            );
         var work = workflow.BeginCreate(first, "enter", $"发布：{first.Wordings[0].InWords()}", ct).AddEvidenceDetail(first.Wordings[0]);
         foreach (var other in forecasts.Skip(1))
             work.Create(other, "enter", $"发布：{other.Wordings[0].InWords()}", other.Wordings[0]);

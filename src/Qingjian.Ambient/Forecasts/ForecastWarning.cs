@@ -76,7 +76,10 @@ internal static class ForecastWarningStateMachine
         ForecastWarningState State
     );
 
-    public static readonly StateMachine<ForecastWarning, ForecastWarningState> Table = new StateMachine<ForecastWarning, ForecastWarningState>("forecast-warning", "预报提醒")
+    public static readonly StateMachine<ForecastWarning, ForecastWarningState> Table = new StateMachine<ForecastWarning, ForecastWarningState>(
+        "forecast-warning",
+        "预报提醒"
+    )
         .UserAction<ReasonRequest>("weigh", "研判", Permission.ReviewData, Transition.From(ForecastWarningState.Open).To(ForecastWarningState.Weighed))
         .SystemAction<LapseWarning, EmptyRequest>("lapse", "失效", Transition.From(ForecastWarningState.Open).To(ForecastWarningState.Lapsed));
 

@@ -18,7 +18,8 @@ internal sealed class Grading(AmbientLaw law, LawTable<WarningLevels> warnings, 
     }
 
     /// <summary>The upper end of the forecast range or, without a range, the lowest index of the worst grade.</summary>
-    public int GetUpperIndex(ForecastWording wording, DateOnly day) => wording.High ?? (wording.Worst.Level == 1 ? 0 : law.Air(day).Body.Grades[wording.Worst.Level - 2].UpTo + 1);
+    public int GetUpperIndex(ForecastWording wording, DateOnly day) =>
+        wording.High ?? (wording.Worst.Level == 1 ? 0 : law.Air(day).Body.Grades[wording.Worst.Level - 2].UpTo + 1);
 
     public bool IsHeavy(int? index, DateOnly day) => index > rules.On(day).Body.HeavyAbove;
 }

@@ -104,8 +104,12 @@ internal sealed partial class ImportOfficialForecasts(
     private OfficialForecast? FindExisting(OfficialForecast imported, List<OfficialForecast> ofDay, bool hasIssueTime)
     {
         var inForce = hasIssueTime ? null : OfficialForecast.FindInForce(ofDay, db.Now);
-        var same = ofDay.Where(each => each.Issuer == imported.Issuer && (each.IssuedAt == imported.IssuedAt || each == inForce)).OrderBy(each => each.State).ToList();
-        return same.Find(each => each.Wordings[^1].HasSameContent(imported.Wordings[0])) ?? same.Find(each => each.WithdrawnAt is null && each.IssuedAt == imported.IssuedAt);
+        var same = ofDay
+            .Where(each => each.Issuer == imported.Issuer && (each.IssuedAt == imported.IssuedAt || each == inForce))
+            .OrderBy(each => each.State)
+            .ToList();
+        return same.Find(each => each.Wordings[^1].HasSameContent(imported.Wordings[0]))
+            ?? same.Find(each => each.WithdrawnAt is null && each.IssuedAt == imported.IssuedAt);
     }
 
     private Task<AuditRecord?> StoreForecast(OfficialForecast forecast, OfficialForecast? existing)

@@ -46,7 +46,13 @@ internal static class ListForecasts
         f.Checks
     );
 
-    private static readonly ListDefinition<Forecast, Row> Definition = new("预报记录", Permission.ReadReports, ("forecast.export", Forecast.Type, "list"), QueryRows, View)
+    private static readonly ListDefinition<Forecast, Row> Definition = new(
+        "预报记录",
+        Permission.ReadReports,
+        ("forecast.export", Forecast.Type, "list"),
+        QueryRows,
+        View
+    )
     {
         Texts = [f => f.Name],
         County = f => f.Division,
@@ -72,7 +78,8 @@ internal static class ListForecasts
 
     public static void Map(RouteGroupBuilder forecasts) => Definition.Map<Filter>(forecasts);
 
-    public static IQueryable<Forecast> QueryFiltered(AmbientDb db, ListQuery query, Filter filter) => Definition.ApplyFilters(QueryRows(db, query, filter), query);
+    public static IQueryable<Forecast> QueryFiltered(AmbientDb db, ListQuery query, Filter filter) =>
+        Definition.ApplyFilters(QueryRows(db, query, filter), query);
 
     private static IQueryable<Forecast> QueryRows(AmbientDb db, ListQuery query, Filter filter) =>
         db

@@ -18,7 +18,12 @@ internal static class OfficialForecastStateMachine
         OfficialForecast.Type,
         "正式预报"
     )
-        .UserAction<ReviseOfficialForecast, ReviseOfficialForecast.Request>("revise", "订正", Permission.WriteReports, Transition.From(OfficialForecastState.Published))
+        .UserAction<ReviseOfficialForecast, ReviseOfficialForecast.Request>(
+            "revise",
+            "订正",
+            Permission.WriteReports,
+            Transition.From(OfficialForecastState.Published)
+        )
         .UserAction<WithdrawOfficialForecast, ReasonRequest>(
             "withdraw",
             "撤回",

@@ -30,7 +30,12 @@ internal sealed class OfficialOutlook(AmbientDb db, Grading grading)
         var today = db.Today;
         return
         [
-            .. (await LoadInForce(today, db.Now, ct)).Select(days => new Area(days.Key, days.First().AreaName, grading.FindWarningLevel(days, today), [.. days.Select(ToDayView)])),
+            .. (await LoadInForce(today, db.Now, ct)).Select(days => new Area(
+                days.Key,
+                days.First().AreaName,
+                grading.FindWarningLevel(days, today),
+                [.. days.Select(ToDayView)]
+            )),
         ];
 
         static DayView ToDayView(OfficialForecast one) => new(one.Id, one.Day, one.Issuer, one.IssuedAt, one.Wordings.Count > 1, one.Wordings[^1]);

@@ -23,7 +23,9 @@ internal sealed class WatchOfficialForecasts(AmbientDb db, OfficialOutlook outlo
             ct
         );
         // A reminder that has been assessed covers its own days at its level and below, even after the forecast has improved.
-        var coveringWarnings = activeWarnings.Where(each => each.State != ForecastWarningState.Open || !outdated.Contains(each)).ToLookup(each => each.SubjectId);
+        var coveringWarnings = activeWarnings
+            .Where(each => each.State != ForecastWarningState.Open || !outdated.Contains(each))
+            .ToLookup(each => each.SubjectId);
         foreach (var area in areas)
         {
             var days = area.Where(each => each.Day >= today).ToList();

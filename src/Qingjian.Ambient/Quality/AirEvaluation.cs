@@ -94,7 +94,9 @@ internal sealed class AirEvaluation(AmbientLaw standards, QualityLaw law)
         var isCompleteYear =
             period is { IsYear: true, Ended: true }
             && period.Months.All(month =>
-                parts.TrueForAll(part => days.Count(day => month.Contains(day.Day) && day.Air.Values.ContainsKey(part.Code)) >= limits.Body.CountNeededDays(month))
+                parts.TrueForAll(part =>
+                    days.Count(day => month.Contains(day.Day) && day.Air.Values.ContainsKey(part.Code)) >= limits.Body.CountNeededDays(month)
+                )
             );
         return new(
             period.Key,

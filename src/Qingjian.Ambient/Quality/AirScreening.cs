@@ -49,7 +49,10 @@ internal sealed class AirScreening(AmbientDb db, StationReviewLaw law, AmbientLa
                 StartOfDay(block.Min(row => row.Number) - rules.ReachInDays()),
                 StartOfDay(Math.Min(outdated.Last, block.Max(row => row.Number) + rules.ReachInDays()) + 1)
             );
-            var read = await QueryHours(ids, from, until).OrderBy(row => row.At).Select(row => new SiteReading(row.SiteId, row.At, row.Measured)).ToListAsync(ct);
+            var read = await QueryHours(ids, from, until)
+                .OrderBy(row => row.At)
+                .Select(row => new SiteReading(row.SiteId, row.At, row.Measured))
+                .ToListAsync(ct);
             var readings = read.ToLookup(reading => reading.SiteId);
             var hours = ids.ToDictionary(id => id, id => new StationHours([.. readings[id]], rules, standards));
             foreach (var row in block)
@@ -73,7 +76,8 @@ internal sealed class AirScreening(AmbientDb db, StationReviewLaw law, AmbientLa
             row.Suspects = waiting.ConvertAll(each => each with { Rest = rest.TryGetValue(each.Code, out var value) ? value : null });
             row.Held = SuspectHours.Count(waiting);
 
-            bool IsUnconfirmed(int hour, string code) => stored.GetValueOrDefault(StartOfDay(row.Number).AddHours(hour))?.CurrentValue(code) is { Confirmed: false };
+            bool IsUnconfirmed(int hour, string code) =>
+                stored.GetValueOrDefault(StartOfDay(row.Number).AddHours(hour))?.CurrentValue(code) is { Confirmed: false };
         }
     }
 

@@ -19,7 +19,9 @@ internal sealed class AreaAir(QualityLaw law)
             orderby same.Key
             select new DayMeans(same.Key, AirEvaluation.Mean(same.Select(one => one.Values)))
             {
-                AfterDust = same.Any(one => one.Dusty) ? AirEvaluation.Mean(same.Select(one => one.Dusty ? DeductDustFactors(one.Values, same.Key) : one.Values)) : null,
+                AfterDust = same.Any(one => one.Dusty)
+                    ? AirEvaluation.Mean(same.Select(one => one.Dusty ? DeductDustFactors(one.Values, same.Key) : one.Values))
+                    : null,
             },
         ];
 

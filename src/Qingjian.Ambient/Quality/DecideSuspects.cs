@@ -23,14 +23,7 @@ internal static class DecideSuspects
 
     internal sealed record UndoRequest(string DecisionId, [FormField("理由", MaxLength = 500)] string Reason);
 
-    public static async Task<Outcome<Decided>> Handle(
-        string id,
-        Request request,
-        SuspectMatters matters,
-        AmbientDb db,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Decided>> Handle(string id, Request request, SuspectMatters matters, AmbientDb db, LiveSignals live, CancellationToken ct)
     {
         var seenAt = request.SeenAt ?? db.Now;
         if (await matters.Find(id, ct) is not { Site: var site } matter)
@@ -45,10 +38,13 @@ internal static class DecideSuspects
             from hour in suspect.Hours
             select (At: BeijingTime.StartOf(day.Day).AddHours(hour), suspect.Code)
         ).ToLookup(each => each.At, each => each.Code);
-        var rows = codesByHour.Count == 0 ? [] : await LoadHours(db, site.Id, codesByHour.Min(hour => hour.Key), codesByHour.Max(hour => hour.Key).AddHours(1), ct);
+        var rows =
+            codesByHour.Count == 0 ? [] : await LoadHours(db, site.Id, codesByHour.Min(hour => hour.Key), codesByHour.Max(hour => hour.Key).AddHours(1), ct);
         var reviewed = (
             from row in rows
-            let codes = codesByHour[row.At].Where(code => row.CurrentValue(code) is { Flaw: null, Confirmed: false } && row.SourceOf(code)?.At <= seenAt).ToList()
+            let codes = codesByHour[row.At]
+                .Where(code => row.CurrentValue(code) is { Flaw: null, Confirmed: false } && row.SourceOf(code)?.At <= seenAt)
+                .ToList()
             where codes.Count > 0
             select (Row: row, Codes: codes)
         ).ToList();
@@ -72,20 +68,16 @@ internal static class DecideSuspects
         db.Add(decision);
         foreach (var (row, codes) in reviewed)
             row.Review(codes, decision.Valid, decision.ByName, decision.At, decision.Reason, decision.Id);
-        await db.Commit(new AuditRecord(decision.Valid ? "site.confirm" : "site.void", "site", site.Id, DescribeDecision(site, decision)) { Reason = decision.Reason }, ct);
+        await db.Commit(
+            new AuditRecord(decision.Valid ? "site.confirm" : "site.void", "site", site.Id, DescribeDecision(site, decision)) { Reason = decision.Reason },
+            ct
+        );
         live.Raise(Site.Topic);
         return new Decided(decision.Id, decision.Hours);
     }
 
     /// <summary>Values that were replaced or reviewed since stay as they are.</summary>
-    public static async Task<Refusal?> Undo(
-        string id,
-        UndoRequest request,
-        SuspectMatters matters,
-        AmbientDb db,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    public static async Task<Refusal?> Undo(string id, UndoRequest request, SuspectMatters matters, AmbientDb db, LiveSignals live, CancellationToken ct)
     {
         if (await matters.Find(id, ct) is not { Site: var site } matter)
             return Refusal.NotFound;

@@ -19,7 +19,13 @@ internal static class DeductDust
 
     internal sealed record Entered(string Id);
 
-    public static async Task<Outcome<Entered>> Handle([Validated] Request request, AmbientDb db, Workflow<DustPeriod> workflow, IDivisions divisions, CancellationToken ct)
+    public static async Task<Outcome<Entered>> Handle(
+        [Validated] Request request,
+        AmbientDb db,
+        Workflow<DustPeriod> workflow,
+        IDivisions divisions,
+        CancellationToken ct
+    )
     {
         if (!DaySpan.Of(request.FirstDay, request.LastDay, 1, MaxDays).Try(out var days, out var why))
             return Refusal.OfField("dust-days", "lastDay", why.Message);
@@ -35,7 +41,11 @@ internal static class DeductDust
             { } refusal
         )
             return refusal;
-        var activePeriods = await db.Set<DustPeriod>().IgnoreQueryFilters().AsNoTracking().Where(each => each.State == DustPeriodState.Deducted).ToListAsync(ct);
+        var activePeriods = await db.Set<DustPeriod>()
+            .IgnoreQueryFilters()
+            .AsNoTracking()
+            .Where(each => each.State == DustPeriodState.Deducted)
+            .ToListAsync(ct);
         if (
             activePeriods.Find(each =>
                 each.FirstDay <= days.To && each.LastDay >= days.From && code.StartsWith(DivisionScope.Prefix(each.Division), StringComparison.Ordinal)

@@ -45,12 +45,10 @@ internal static class DustPeriodStateMachine
         DustPeriodState State
     );
 
-    public static readonly StateMachine<DustPeriod, DustPeriodState> Table = new StateMachine<DustPeriod, DustPeriodState>("dust-period", "沙尘天气").UserAction<ReasonRequest>(
-        "cancel",
-        "撤销扣除",
-        Permission.ReviewData,
-        Transition.From(DustPeriodState.Deducted).To(DustPeriodState.Cancelled)
-    );
+    public static readonly StateMachine<DustPeriod, DustPeriodState> Table = new StateMachine<DustPeriod, DustPeriodState>(
+        "dust-period",
+        "沙尘天气"
+    ).UserAction<ReasonRequest>("cancel", "撤销扣除", Permission.ReviewData, Transition.From(DustPeriodState.Deducted).To(DustPeriodState.Cancelled));
 
     public static readonly ListDefinition<DustPeriod, Row> Definition = new("沙尘天气", Permission.ReadReports, period => period.EnteredAt)
     {

@@ -13,7 +13,10 @@ internal static class ExportWater
         CancellationToken ct
     )
     {
-        if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await areas.ResolveArea(division, ct)).Try(out var area, out why))
+        if (
+            !QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why)
+            || !(await areas.ResolveArea(division, ct)).Try(out var area, out why)
+        )
             return why;
         var found = await water.BuildYear(area, period, ct);
         var columns = new SheetColumns<ShowWater.Line> { ["river"] = new("水体", row => row.River), ["name"] = new("断面", row => row.Name, 24) };

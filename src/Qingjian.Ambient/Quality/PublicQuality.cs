@@ -32,7 +32,9 @@ internal sealed class PublicQuality(IServiceScopeFactory scopes, TimeProvider cl
         await using var scope = scopes.AsSystem();
         var (request, rivers) = (scope.ServiceProvider, scope.ServiceProvider.GetRequiredService<RiverSections>());
         var (area, today) = (await request.GetRequiredService<QualityAreas>().LoadCallerArea(ct), rivers.Today);
-        var currentAir = await request.GetRequiredService<AirHours>().LoadCurrent(area with { Sites = [.. area.Sites.Where(site => site.Purposes.IsEvaluated(today))] }, ct);
+        var currentAir = await request
+            .GetRequiredService<AirHours>()
+            .LoadCurrent(area with { Sites = [.. area.Sites.Where(site => site.Purposes.IsEvaluated(today))] }, ct);
         return new(
             clock.GetUtcNow(),
             new(

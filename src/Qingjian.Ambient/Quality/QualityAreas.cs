@@ -32,7 +32,10 @@ internal sealed record QualityArea(
 
     /// <summary>The days on which a site counts for its county at least.</summary>
     public static ILookup<string, DayMeans> ListCountedDays(IEnumerable<AmbientSite> sites, ILookup<string, DayMeans> siteDays) =>
-        (from site in sites from day in siteDays[site.Id] where site.Purposes.IsEvaluated(day.Day) select (site.Id, day)).ToLookup(each => each.Id, each => each.day);
+        (from site in sites from day in siteDays[site.Id] where site.Purposes.IsEvaluated(day.Day) select (site.Id, day)).ToLookup(
+            each => each.Id,
+            each => each.day
+        );
 
     /// <summary>The same area with nothing deducted for sand and dust.</summary>
     public QualityArea WithoutDustDeduction() => this with { Dust = [], Counties = [.. Counties.Select(county => county.WithoutDustDeduction())] };

@@ -13,7 +13,14 @@ internal sealed record SectionNow(string Name, string Division, string County, S
 }
 
 /// <summary>Sections along their rivers, from upstream down.</summary>
-internal sealed class RiverSections(IRivers rivers, QualityAreas areas, SiteDays days, WaterEvaluation evaluation, RiverEvaluation riverEvaluation, TimeProvider clock)
+internal sealed class RiverSections(
+    IRivers rivers,
+    QualityAreas areas,
+    SiteDays days,
+    WaterEvaluation evaluation,
+    RiverEvaluation riverEvaluation,
+    TimeProvider clock
+)
 {
     public DateOnly Today => BeijingTime.DayOf(clock.GetUtcNow());
     public QualityPeriod LastMonth => QualityPeriod.Month(Today.AddMonths(-1), Today);
@@ -42,7 +49,10 @@ internal sealed class RiverSections(IRivers rivers, QualityAreas areas, SiteDays
         var siteDays = await days.LoadDays(sections.Select(each => each.Site), LastMonth.From, Today, ct);
         var verdictByRiver = sections
             .Where(each => each.Site.Purposes.IsEvaluated(LastMonth.From, LastMonth.End) && RiverEvaluation.IsRiverSection(each.Site, each.River))
-            .GroupBy(each => each.River, each => evaluation.EvaluatePeriod(each.Site, LastMonth, QualityArea.ListCountedDays([each.Site], siteDays)[each.Site.Id]))
+            .GroupBy(
+                each => each.River,
+                each => evaluation.EvaluatePeriod(each.Site, LastMonth, QualityArea.ListCountedDays([each.Site], siteDays)[each.Site.Id])
+            )
             .ToDictionary(river => river.Key, river => riverEvaluation.Evaluate(river, LastMonth.LawDay));
         return
         [

@@ -9,7 +9,12 @@ internal sealed class ShowAir(QualityAreas areas, AirHours hours, SiteDays days,
     /// <param name="KeepDust">If true, nothing is deducted for sand and dust.</param>
     internal sealed record Where(string? Division = null, string? SiteId = null, bool KeepDust = false);
 
-    internal sealed record Now(AirHours.CurrentAir Air, IReadOnlyList<SiteFactor> Factors, IReadOnlyList<QualityGrade> Grades, IReadOnlyList<HealthAdvice> Advice);
+    internal sealed record Now(
+        AirHours.CurrentAir Air,
+        IReadOnlyList<SiteFactor> Factors,
+        IReadOnlyList<QualityGrade> Grades,
+        IReadOnlyList<HealthAdvice> Advice
+    );
 
     /// <summary>A range of days that is judged by one version of the standards.</summary>
     /// <param name="DayLimits">By code.</param>
@@ -38,9 +43,7 @@ internal sealed class ShowAir(QualityAreas areas, AirHours hours, SiteDays days,
         air.MapGet("/hours", ([AsParameters] Where where, DateOnly day, ShowAir show, CancellationToken ct) => show.ReadDay(where, day, ct))
             .Requires(Permission.ReadReports)
             .WithSummary("各空气站点的小时空气质量");
-        air.MapGet("/year", async ([AsParameters] Where where, int? year, ShowAir show, CancellationToken ct) =>
-                (await show.ReadYear(where, year, ct))
-            )
+        air.MapGet("/year", async ([AsParameters] Where where, int? year, ShowAir show, CancellationToken ct) => (await show.ReadYear(where, year, ct)))
             .Requires(Permission.ReadReports)
             .WithSummary("一年的空气质量");
         air.MapGet("/year/export", Export).Requires(Permission.ReadReports);
@@ -61,7 +64,10 @@ internal sealed class ShowAir(QualityAreas areas, AirHours hours, SiteDays days,
 
     private async Task<Outcome<Year>> ReadYear(Where where, int? year, CancellationToken ct)
     {
-        if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await SelectStations(where, ct)).Try(out var selection, out why))
+        if (
+            !QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why)
+            || !(await SelectStations(where, ct)).Try(out var selection, out why)
+        )
             return why;
         var siteDays = await days.LoadDays(selection.Stations, period.From, period.To, ct);
         var judged = evaluation.EvaluateDays(selection.Area is null ? siteDays[selection.Stations[0].Id] : areaAir.ListAreaDays(selection.Area, siteDays));

@@ -57,7 +57,12 @@ internal static class ShowSuspects
             new(row.Id, row.Valid, row.FirstDay, row.LastDay, row.Hours, row.Factors, row.Reason, row.ByName, row.At, row.Undone);
     }
 
-    public static readonly ListDefinition<Row, Row> Definition = new("站点可疑数据", Permission.ReadReports, ("site-suspects.export", "list", "site-suspects"), ListRows)
+    public static readonly ListDefinition<Row, Row> Definition = new(
+        "站点可疑数据",
+        Permission.ReadReports,
+        ("site-suspects.export", "list", "site-suspects"),
+        ListRows
+    )
     {
         Topic = Site.Topic,
         Texts = [row => row.Name],
@@ -96,14 +101,14 @@ internal static class ShowSuspects
         var factors = air.Factors(db.Today).IntersectBy(row.Factors.Split('、'), factor => factor.Name).ToList();
         List<OfDay> days = [.. matter.Days.Select(day => new OfDay(day.Day, day.Suspects))];
         return new View(
-                row,
-                DescribeRule(matter.Cause, law.On(row.LastDay), factors),
-                factors,
-                days,
-                [.. matter.Decisions.Select(Decision.Of)],
-                matter.Site.CheckMayManage(db.Caller)?.Message,
-                now
-            );
+            row,
+            DescribeRule(matter.Cause, law.On(row.LastDay), factors),
+            factors,
+            days,
+            [.. matter.Decisions.Select(Decision.Of)],
+            matter.Site.CheckMayManage(db.Caller)?.Message,
+            now
+        );
     }
 
     private static async Task<List<Row>> ListRows(SuspectMatters matters, QualityAreas areas, Filter filter, CancellationToken ct) =>
@@ -113,7 +118,9 @@ internal static class ShowSuspects
     {
         var (site, days, decisions) = (matter.Site, matter.Days, matter.Decisions);
         var (factors, first, last) =
-            days.Count > 0 ? (matters.FormatFactorNames(matter.Codes), days[0].Day, days[^1].Day) : (decisions[0].Factors, decisions[0].FirstDay, decisions[0].LastDay);
+            days.Count > 0
+                ? (matters.FormatFactorNames(matter.Codes), days[0].Day, days[^1].Day)
+                : (decisions[0].Factors, decisions[0].FirstDay, decisions[0].LastDay);
         var (hours, decidedAt) = (days.Sum(day => SuspectHours.Count(day.Suspects)), decisions.FirstOrDefault(each => each.Undone is null)?.At);
         return new(
             matter.Id,
@@ -136,7 +143,8 @@ internal static class ShowSuspects
         var (neighbourRule, inversionRule) = (rules.Neighbours, rules.Inversion);
         return cause switch
         {
-            SuspectCause.Inverted => $"PM2.5是PM10的一部分，这些小时却比PM10高出{inversionRule.Percent}%和{inversionRule.Absolute}μg/m³以上。请查看切割器、加热除湿和纸带。",
+            SuspectCause.Inverted =>
+                $"PM2.5是PM10的一部分，这些小时却比PM10高出{inversionRule.Percent}%和{inversionRule.Absolute}μg/m³以上。请查看切割器、加热除湿和纸带。",
             SuspectCause.Constant =>
                 $"同一个数值连续出现（{DescribePerFactor((rule, _) => $"至少{rule.ConstantHours}小时")}），又不在检出限附近。请查看仪器和数采仪是否卡死。",
             _ =>
@@ -145,6 +153,9 @@ internal static class ShowSuspects
         };
 
         string DescribePerFactor(Func<StationReview.Pollutant, string, string> describe) =>
-            string.Join('，', factors.Join(rules.Pollutants, factor => factor.Code, rule => rule.Code, (factor, rule) => factor.Name + describe(rule, factor.Unit)));
+            string.Join(
+                '，',
+                factors.Join(rules.Pollutants, factor => factor.Code, rule => rule.Code, (factor, rule) => factor.Name + describe(rule, factor.Unit))
+            );
     }
 }

@@ -74,7 +74,10 @@ internal sealed class ShowWater(
 
     private async Task<Outcome<Year>> ReadYear(string? division, int? year, CancellationToken ct)
     {
-        if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await areas.ResolveArea(division, ct)).Try(out var area, out why))
+        if (
+            !QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why)
+            || !(await areas.ResolveArea(division, ct)).Try(out var area, out why)
+        )
             return why;
         return await BuildYear(area, period, ct);
     }
@@ -111,7 +114,11 @@ internal sealed class ShowWater(
                 group (each.Site, Days: counted) by line.River into river
                 select new River(
                     river.Key,
-                    [.. months.Select(month => riverEvaluation.Evaluate(river.Select(one => evaluation.EvaluatePeriod(one.Site, month, one.Days)), month.LawDay))],
+                    [
+                        .. months.Select(month =>
+                            riverEvaluation.Evaluate(river.Select(one => evaluation.EvaluatePeriod(one.Site, month, one.Days)), month.LawDay)
+                        ),
+                    ],
                     riverEvaluation.Evaluate(river.Select(one => evaluation.EvaluateIfSufficient(one.Site, period, one.Days)), period.LawDay)
                 ),
             ]
@@ -136,7 +143,14 @@ internal sealed class ShowWater(
         var measured = evaluation
             .Factors(period.LawDay)
             .IntersectBy(judged.SelectMany(day => day.Water.Parts).Select(part => part.Code), factor => factor.Code);
-        return new Month(section.Name, period.Name, evaluation.EvaluatePeriod(section, period, siteDays), judged, [.. measured], evaluation.Grades(period.LawDay));
+        return new Month(
+            section.Name,
+            period.Name,
+            evaluation.EvaluatePeriod(section, period, siteDays),
+            judged,
+            [.. measured],
+            evaluation.Grades(period.LawDay)
+        );
     }
 
     private static string? OtherDepartmentOf(AmbientSite site) => site.Purpose is not null ? null : site.Department;

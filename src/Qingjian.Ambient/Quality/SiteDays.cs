@@ -50,7 +50,9 @@ internal sealed class SiteDays(AmbientDb db, ISites sites, AirScreening screenin
         {
             var dayReadings = readings[(row.SiteId, row.Number)].ToList();
             var day = SiteDay.DayOf(row.Number);
-            var means = stations.Contains(row.SiteId) ? new(day, AverageAir(dayReadings, day)) : AverageWater(dayReadings, samples[(row.SiteId, row.Number)], day);
+            var means = stations.Contains(row.SiteId)
+                ? new(day, AverageAir(dayReadings, day))
+                : AverageWater(dayReadings, samples[(row.SiteId, row.Number)], day);
             (row.Means, row.ByHand) = (means.Values, NameList.Of(means.ByHand));
             row.Counted = row.Changes;
         }

@@ -20,7 +20,11 @@ internal sealed class StationHours(IReadOnlyList<SiteReading> readings, StationR
             .. ownSuspects[day],
             .. from rule in rules.Pollutants
             where GetComparableMeans(day).ContainsKey(rule.Code)
-            let others = neighbours.Select(other => other.GetComparableMeans(day)).Where(means => means.ContainsKey(rule.Code)).Select(means => means[rule.Code]).ToList()
+            let others = neighbours
+                .Select(other => other.GetComparableMeans(day))
+                .Where(means => means.ContainsKey(rule.Code))
+                .Select(means => means[rule.Code])
+                .ToList()
             where rules.IsOutlying(rule, GetComparableMeans(day)[rule.Code], others)
             let hours = days[day].Where(reading => reading.Values.ContainsKey(rule.Code)).Select(reading => HourOf(reading.At))
             select new SuspectHours(SuspectCause.Outlying, rule.Code, [.. hours], EvaluationRules.Percentile(others, 50)),
@@ -33,18 +37,23 @@ internal sealed class StationHours(IReadOnlyList<SiteReading> readings, StationR
         var hours = days[day]
             .ToDictionary(
                 reading => HourOf(reading.At),
-                reading => excluded.Count == 0 ? reading.Values : reading.Values.Where(pair => !excluded.Contains((HourOf(reading.At), pair.Key))).ToDictionary()
+                reading =>
+                    excluded.Count == 0 ? reading.Values : reading.Values.Where(pair => !excluded.Contains((HourOf(reading.At), pair.Key))).ToDictionary()
             );
         return standards.Air(day).Body.EvaluateDay(hours).Parts.ToDictionary(part => part.Code, part => part.Concentration);
     }
 
     // Stations are compared without the hours that are already suspect from the station's own data.
-    private Dictionary<string, decimal> GetComparableMeans(DateOnly day) => comparableByDay.TryGetValue(day, out var means) ? means : comparableByDay[day] = MeansWithout(day, ownSuspects[day]);
+    private Dictionary<string, decimal> GetComparableMeans(DateOnly day) =>
+        comparableByDay.TryGetValue(day, out var means) ? means : comparableByDay[day] = MeansWithout(day, ownSuspects[day]);
 
     private static int HourOf(DateTimeOffset at) => BeijingTime.ClockOf(at).Hour;
 
     // There is no way to tell which of the two instruments is wrong, so both values are held for review.
-    private static IEnumerable<(SuspectCause Cause, string Code, DateTimeOffset At)> FindInvertedHours(IReadOnlyList<SiteReading> readings, StationReview rules) =>
+    private static IEnumerable<(SuspectCause Cause, string Code, DateTimeOffset At)> FindInvertedHours(
+        IReadOnlyList<SiteReading> readings,
+        StationReview rules
+    ) =>
         from reading in readings
         where
             reading.Values.TryGetValue(AirEvaluation.FineParticles, out var fine)

@@ -37,7 +37,10 @@ internal sealed class WaterMonthSet(QualityAreas areas, SiteDays days, WaterEval
             return [];
         var last = QualityPeriod.Yesterday(clock.GetUtcNow());
         var sections = area.ListEvaluatedSites(SiteKind.Water);
-        var siteDays = QualityArea.ListCountedDays(sections, await days.LoadDays(sections, slice.From ?? DateOnly.MinValue, slice.To < last ? slice.To.Value : last, ct));
+        var siteDays = QualityArea.ListCountedDays(
+            sections,
+            await days.LoadDays(sections, slice.From ?? DateOnly.MinValue, slice.To < last ? slice.To.Value : last, ct)
+        );
         return
         [
             .. from section in sections

@@ -13,7 +13,10 @@ internal sealed class AirTracking(AirEvaluation evaluation, QualityLaw law)
         var soFar = evaluation.EvaluateDays(days.Where(day => year.Contains(day.Day)));
         var lastYearRest = evaluation.EvaluateDays(days.Where(day => day.Day.Year == year.From.Year - 1 && day.Day.AddYears(1) > year.To), yearsLater: 1);
         var restNeeded = QualityPeriod.Prorate(law.Limits(year.LawDay).Body.YearDays, remainingDays, year.Length);
-        return (TrackParticles(target?.FineParticles, ListFineParticles(soFar), ListFineParticles(lastYearRest)), TrackGoodDays(target?.GoodDays, ListGoodFlags(soFar), ListGoodFlags(lastYearRest)));
+        return (
+            TrackParticles(target?.FineParticles, ListFineParticles(soFar), ListFineParticles(lastYearRest)),
+            TrackGoodDays(target?.GoodDays, ListGoodFlags(soFar), ListGoodFlags(lastYearRest))
+        );
 
         TargetTrack TrackParticles(decimal? max, List<decimal> values, List<decimal> lastYearValues)
         {
@@ -44,7 +47,12 @@ internal sealed class AirTracking(AirEvaluation evaluation, QualityLaw law)
                 return undecidable;
             var spare = good + remainingDays - min;
             if (spare < 0)
-                return new(TargetStanding.Missed, min, good, Say: remainingDays == 0 ? $"{summary}。" : $"{summary}；其余{remainingDays}天全部优良也不能完成。");
+                return new(
+                    TargetStanding.Missed,
+                    min,
+                    good,
+                    Say: remainingDays == 0 ? $"{summary}。" : $"{summary}；其余{remainingDays}天全部优良也不能完成。"
+                );
             var (pace, basis) = EstimatePace(values, lastYearValues);
             var expected = Math.Round(values.Sum() + pace * remainingDays);
             var message = $"{summary}；其余{remainingDays}天中至多{spare}天不是优良，{basis}预计全年{expected}天。";
@@ -64,5 +72,6 @@ internal sealed class AirTracking(AirEvaluation evaluation, QualityLaw law)
         [.. days.Where(day => day.Assessed.ContainsKey(AirEvaluation.FineParticles)).Select(day => day.Assessed[AirEvaluation.FineParticles])];
 
     // Gives 1 for each good day and 0 for any other, so that the mean is the share of good days.
-    private List<decimal> ListGoodFlags(IEnumerable<AirOfDay> days) => [.. days.Where(day => day.Air.Index is not null).Select(day => evaluation.IsGood(day) ? 1m : 0m)];
+    private List<decimal> ListGoodFlags(IEnumerable<AirOfDay> days) =>
+        [.. days.Where(day => day.Air.Index is not null).Select(day => evaluation.IsGood(day) ? 1m : 0m)];
 }

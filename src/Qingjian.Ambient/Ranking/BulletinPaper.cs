@@ -59,7 +59,10 @@ internal static class BulletinPaper
         if (sheet.Sections.Count == 0)
             return [];
         var areaSections = sheet.Sections.Where(section => !section.CountyOnly).ToList();
-        var (good, countyOnlyNames) = (areaSections.Count(section => section.Good), sheet.Sections.Where(section => section.CountyOnly).Select(section => section.Name).ToList());
+        var (good, countyOnlyNames) = (
+            areaSections.Count(section => section.Good),
+            sheet.Sections.Where(section => section.CountyOnly).Select(section => section.Name).ToList()
+        );
         var summary =
             (areaSections.Count == 0 ? "" : $"评价断面{areaSections.Count}个，其中水质优良的{good}个，占{100m * good / areaSections.Count:0.0}%。")
             + (countyOnlyNames.Count == 0 ? "" : $"{string.Join('、', countyOnlyNames)}只参与区县评价。");

@@ -25,8 +25,7 @@ internal static class DraftBulletin
         var (division, key) = (db.Caller.DivisionCode, period.Key);
         var activeBulletins = db.Set<QualityBulletin>().Where(row => row.State != QualityBulletinState.Dropped && row.State != QualityBulletinState.Withdrawn);
         if (await activeBulletins.AnyAsync(row => row.Division == division && row.Period == key, ct))
-            return Refusal
-                .OfField("bulletin-known", "period", $"{period.Name}已经有通报，请在“环境质量通报”中打开；要重新起草，先作废或者撤回它。");
+            return Refusal.OfField("bulletin-known", "period", $"{period.Name}已经有通报，请在“环境质量通报”中打开；要重新起草，先作废或者撤回它。");
         if (!(await ranks.BuildSheet(division, key, ct)).Try(out var figures, out why))
             return why;
         if (!figures.HasAir() && figures.Sections.Count == 0)

@@ -29,7 +29,10 @@ internal static class ExportTargets
         CancellationToken ct
     )
     {
-        if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await areas.ResolveArea(division, ct)).Try(out var area, out why))
+        if (
+            !QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why)
+            || !(await areas.ResolveArea(division, ct)).Try(out var area, out why)
+        )
             return why;
         var found = await targets.Track(area, period, await targets.LoadTwoYears(area, period, ct), ct);
         Row[] rows =

@@ -10,7 +10,9 @@ internal sealed class IssueBulletin : EntityAction<QualityBulletin, EmptyRequest
 
     public override Task<Refusal?> Guard(QualityBulletin entity, UnitOfWork work) =>
         Task.FromResult(
-            work.Caller.IsAmong(NameList.Split(entity.Writers)) ? Refusal.OfCaller("own-bulletin", "通报不能由起草人或者提交人自己签发，请由另一人签发。") : null
+            work.Caller.IsAmong(NameList.Split(entity.Writers))
+                ? Refusal.OfCaller("own-bulletin", "通报不能由起草人或者提交人自己签发，请由另一人签发。")
+                : null
         );
 
     public override async Task<Refusal?> Execute(QualityBulletin entity, EmptyRequest request, UnitOfWork work)
@@ -19,7 +21,12 @@ internal sealed class IssueBulletin : EntityAction<QualityBulletin, EmptyRequest
         var paper = await work.Issue("QUALITY-BULLETIN", head => BulletinPaper.Write(entity, head), title: _ => entity.Title);
         (entity.PaperId, entity.Number, entity.Agency, entity.IssuedAt) = (paper.Id, paper.Number, PaperContent.FromJson(paper.Content).Agency, work.Now);
         foreach (var division in entity.Figures.Warnings.Select(warning => warning.Division).Distinct())
-            work.Publish(new OutsideNotice(WarnedMessageKind, "", paper.Number!, division, null, [division == entity.Division ? "city" : "county"]) { Path = entity.Path });
+            work.Publish(
+                new OutsideNotice(WarnedMessageKind, "", paper.Number!, division, null, [division == entity.Division ? "city" : "county"])
+                {
+                    Path = entity.Path,
+                }
+            );
         return null;
     }
 }

@@ -45,7 +45,20 @@ internal static class ListBulletins
     {
         bulletins.MapList(BulletinStateMachine.Table, Definition);
         bulletins.MapDetails(Permission.ReadReports, (QualityBulletin b) =>
-            new Details(b.Id, b.Division, b.Title, b.Period, b.Number, b.State, b.DraftedByName, b.CountedAt, b.IssuedAt, b.WithdrawnReason, b.Remarks, b.Figures)
+            new Details(
+                b.Id,
+                b.Division,
+                b.Title,
+                b.Period,
+                b.Number,
+                b.State,
+                b.DraftedByName,
+                b.CountedAt,
+                b.IssuedAt,
+                b.WithdrawnReason,
+                b.Remarks,
+                b.Figures
+            )
         );
     }
 }

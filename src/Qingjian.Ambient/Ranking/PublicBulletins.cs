@@ -50,9 +50,7 @@ internal static class PublicBulletins
             where b.Id == id && b.State == QualityBulletinState.Issued
             join paperFile in db.Set<PaperFile>() on b.PaperId equals paperFile.PaperId
             select new { b.Title, paperFile.Docx };
-        return await found.FirstOrDefaultAsync(ct) is { } paper
-            ? TypedResults.File(paper.Docx, ReadPaper.DocxType, $"{paper.Title}.docx")
-            : Refusal.NotFound;
+        return await found.FirstOrDefaultAsync(ct) is { } paper ? TypedResults.File(paper.Docx, ReadPaper.DocxType, $"{paper.Title}.docx") : Refusal.NotFound;
     }
 
     private static IQueryable<QualityBulletin> QueryPublished(AmbientDb db) =>

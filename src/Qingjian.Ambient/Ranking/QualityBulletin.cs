@@ -64,8 +64,14 @@ internal sealed class QualityBulletin : IStateful<QualityBulletinState>, IShared
             Path,
             State switch
             {
-                QualityBulletinState.Draft => [new InboxEntry("提交签发", StandsSince) { Permission = Permission.WriteReports, People = NameList.Split(Writers) }],
-                QualityBulletinState.Submitted => [new InboxEntry("签发并公开", StandsSince) { Permission = Permission.ApproveReports, Except = NameList.Split(Writers) }],
+                QualityBulletinState.Draft =>
+                [
+                    new InboxEntry("提交签发", StandsSince) { Permission = Permission.WriteReports, People = NameList.Split(Writers) },
+                ],
+                QualityBulletinState.Submitted =>
+                [
+                    new InboxEntry("签发并公开", StandsSince) { Permission = Permission.ApproveReports, Except = NameList.Split(Writers) },
+                ],
                 _ => [],
             }
         );

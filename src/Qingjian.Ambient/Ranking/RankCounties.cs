@@ -25,7 +25,10 @@ internal sealed class RankCounties(
             return why;
         area = keepDust ? area.WithoutDustDeduction() : area;
         var siteDays = await targets.LoadTwoYears(area, period, ct);
-        var airRows = area.Counties.Where(county => county.ListEvaluatedSites(SiteKind.Air, period).Count > 0).Select(county => BuildAirRow(county, period, siteDays)).ToList();
+        var airRows = area
+            .Counties.Where(county => county.ListEvaluatedSites(SiteKind.Air, period).Count > 0)
+            .Select(county => BuildAirRow(county, period, siteDays))
+            .ToList();
         var (waterRows, factors) = BuildWaterRows(area, period, siteDays);
         var sections =
             from section in area.ListEvaluatedSites(SiteKind.Water, period)
@@ -45,7 +48,10 @@ internal sealed class RankCounties(
             AssignRanks(airRows, row => row.Composite, (row, rank) => row with { Rank = rank }),
             AssignRanks(waterRows, row => row.Index, (row, rank) => row with { Rank = rank }),
             [.. sections],
-            [.. ListWarnings(tracked, airRows, waterRows, law.Rules(period.LawDay).Body.WorseningPercent).OrderBy(each => each.Division, StringComparer.Ordinal)],
+            [
+                .. ListWarnings(tracked, airRows, waterRows, law.Rules(period.LawDay).Body.WorseningPercent)
+                    .OrderBy(each => each.Division, StringComparer.Ordinal),
+            ],
             [.. ListMethodNotes(period, factors), .. ListBasisNotes(area, period, [.. airRows.Prepend(areaRow).DistinctBy(row => row.Division)], siteDays)]
         );
     }
@@ -85,13 +91,19 @@ internal sealed class RankCounties(
             let now = water.EvaluateIfSufficient(section, period, siteDays[section.Id])
             where now is not null
             let before = water.EvaluateIfSufficient(section, period.YearBefore, siteDays[section.Id])
-            select (now.Good, Now: WaterIndex.CalculateShares(classes, section, now), Before: before is null ? null : WaterIndex.CalculateShares(classes, section, before))
+            select (
+                now.Good,
+                Now: WaterIndex.CalculateShares(classes, section, now),
+                Before: before is null ? null : WaterIndex.CalculateShares(classes, section, before)
+            )
             select (Area: county, Sections: judged.ToList())
         ).ToList();
         var measuredCounties = counties.FindAll(county => county.Sections.Count > 0);
         var factors = water
             .Factors(period.LawDay)
-            .Where(factor => measuredCounties.Count > 0 && measuredCounties.TrueForAll(county => county.Sections.Exists(section => section.Now.ContainsKey(factor.Code))))
+            .Where(factor =>
+                measuredCounties.Count > 0 && measuredCounties.TrueForAll(county => county.Sections.Exists(section => section.Now.ContainsKey(factor.Code)))
+            )
             .ToList();
         var codes = factors.ConvertAll(factor => factor.Code);
         var rows =
@@ -155,7 +167,10 @@ internal sealed class RankCounties(
             where each.FirstDay <= period.To && each.LastDay >= period.From && deducted.Exists(division => each.Covers(division, each.FirstDay))
             select $"{each.Describe()}（{each.Basis}）";
         yield return $"颗粒物浓度和综合指数按{law.Dust(period.LawDay).Document}扣除沙尘天气影响，优良天数不扣除：{string.Join('；', periods)}。";
-        var before = area.Counties.Prepend(area).IntersectBy(deducted, each => each.Code).Select(each => BuildAirRow(each.WithoutDustDeduction(), period, siteDays));
+        var before = area
+            .Counties.Prepend(area)
+            .IntersectBy(deducted, each => each.Code)
+            .Select(each => BuildAirRow(each.WithoutDustDeduction(), period, siteDays));
         if (before.Where(row => row.Composite is not null).ToList() is { Count: > 0 } undeductedRows)
             yield return $"扣除前的综合指数和PM2.5浓度（微克/立方米）：{string.Join('；', undeductedRows.Select(row => $"{row.Name}{row.Composite:0.00}、{row.FineParticles:0}"))}。";
     }

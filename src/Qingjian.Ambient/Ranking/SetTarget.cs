@@ -58,18 +58,18 @@ internal static class SetTarget
         if (request.Level is not null && grade is null)
             return Refusal.OfField("target-class", "level", "请在Ⅰ类至Ⅴ类中选择。");
         var description = $"{section.Name}{year.Name}的水质目标：{grade?.Name ?? "不设"}";
-        return await SaveTarget(new(section.Id, section.Division, request.Year, request.Version, description), target => target.WaterLevel = request.Level, db, live, ct);
+        return await SaveTarget(
+            new(section.Id, section.Division, request.Year, request.Version, description),
+            target => target.WaterLevel = request.Level,
+            db,
+            live,
+            ct
+        );
     }
 
     private sealed record Change(string Subject, string Division, int Year, long Version, string Said);
 
-    private static async Task<Refusal?> SaveTarget(
-        Change change,
-        Action<QualityTarget> set,
-        AmbientDb db,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    private static async Task<Refusal?> SaveTarget(Change change, Action<QualityTarget> set, AmbientDb db, LiveSignals live, CancellationToken ct)
     {
         var target = await db.Set<QualityTarget>().FirstOrDefaultAsync(row => row.Year == change.Year && row.Subject == change.Subject, ct);
         if (target is not null && !target.SetFrom.StartsWith(db.Caller.Division, StringComparison.Ordinal))

@@ -28,7 +28,10 @@ internal sealed class TrackTargets(
 
     /// <summary>Loads the days of the sites that count, from the beginning of the previous year.</summary>
     public async Task<ILookup<string, DayMeans>> LoadTwoYears(QualityArea area, QualityPeriod period, CancellationToken ct) =>
-        QualityArea.ListCountedDays(area.Sites, await days.LoadDays(area.Sites.Where(site => site.Purposes.EverCounts), new(period.From.Year - 1, 1, 1), period.To, ct));
+        QualityArea.ListCountedDays(
+            area.Sites,
+            await days.LoadDays(area.Sites.Where(site => site.Purposes.EverCounts), new(period.From.Year - 1, 1, 1), period.To, ct)
+        );
 
     public async Task<Answer> Track(QualityArea area, QualityPeriod year, ILookup<string, DayMeans> siteDays, CancellationToken ct)
     {

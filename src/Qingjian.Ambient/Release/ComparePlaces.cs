@@ -37,7 +37,8 @@ internal sealed class ComparePlaces(ISites sites, SiteDays siteDays, SiteLaw law
                     if (figures.Count == 0)
                         continue;
                     var means = figures.ConvertAll(figure => figure.Mean);
-                    var allowed = figures.DistinctBy(figure => figure.Department).Count() > 1 ? tolerance?.CalculateAllowedSpread(factor, means.Average()) : null;
+                    var allowed =
+                        figures.DistinctBy(figure => figure.Department).Count() > 1 ? tolerance?.CalculateAllowedSpread(factor, means.Average()) : null;
                     comparisons.Add(
                         new($"{place[0].Id}/{factor.Code}", place[0].Name, ofKind.Key, factor.Name, factor.Unit, figures, means.Max() - means.Min(), allowed)
                     );
@@ -60,7 +61,12 @@ internal sealed class ComparePlaces(ISites sites, SiteDays siteDays, SiteLaw law
             from hour in suspect.Hours
             select (site.Key, BeijingTime.StartOf(day.Day).AddHours(hour), suspect.Code)
         ).ToHashSet();
-        return hours.Select(hour => hour with { Values = hour.Values.Where(value => !pendingValues.Contains((hour.SiteId, hour.At, value.Key))).ToDictionary() });
+        return hours.Select(hour =>
+            hour with
+            {
+                Values = hour.Values.Where(value => !pendingValues.Contains((hour.SiteId, hour.At, value.Key))).ToDictionary(),
+            }
+        );
     }
 
     // A site joins the nearest place whose first site belongs to another department. The bureau's sites start their places first, with sites in use before the
@@ -91,7 +97,18 @@ internal sealed class ComparePlaces(ISites sites, SiteDays siteDays, SiteLaw law
     {
         var siteReadings = readings[site.Id].Where(reading => reading.Values.ContainsKey(factor.Code)).ToList();
         return factor.MeanOf(siteReadings.ConvertAll(reading => reading.Values[factor.Code])) is { } mean
-            ? new(site.Id, site.Name, site.Department, site.Method, period, siteReadings.Count, siteReadings[0].At, siteReadings[^1].At, MetresBetween(first, site), mean)
+            ? new(
+                site.Id,
+                site.Name,
+                site.Department,
+                site.Method,
+                period,
+                siteReadings.Count,
+                siteReadings[0].At,
+                siteReadings[^1].At,
+                MetresBetween(first, site),
+                mean
+            )
             : null;
     }
 

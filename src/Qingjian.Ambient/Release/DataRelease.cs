@@ -59,7 +59,11 @@ internal sealed class DataRelease : IStateful<DataReleaseState>
                 DataReleaseState.Drafted => [new InboxEntry("报批", DraftedAt) { Permission = Permission.WriteReports }],
                 DataReleaseState.Submitted =>
                 [
-                    new InboxEntry("批准发布", SubmittedAt ?? DraftedAt) { Permission = Permission.ApproveReports, Except = SubmitterId is null ? [] : [SubmitterId] },
+                    new InboxEntry("批准发布", SubmittedAt ?? DraftedAt)
+                    {
+                        Permission = Permission.ApproveReports,
+                        Except = SubmitterId is null ? [] : [SubmitterId],
+                    },
                 ],
                 _ => [],
             }

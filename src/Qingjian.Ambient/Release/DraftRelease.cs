@@ -10,20 +10,12 @@ internal static class DraftRelease
 
     internal sealed record Drafted(string Id);
 
-    public static async Task<Outcome<Drafted>> Handle(
-        Request request,
-        AmbientDb db,
-        IDivisions divisions,
-        Workflow<DataRelease> workflow,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Drafted>> Handle(Request request, AmbientDb db, IDivisions divisions, Workflow<DataRelease> workflow, CancellationToken ct)
     {
         var (month, today, division) = (request.Month.AddDays(1 - request.Month.Day), db.Today, db.Caller.DivisionCode);
         if (month.Year < DaySpan.FirstYear || month >= today.AddDays(1 - today.Day))
             return Refusal.OfField("release-month", "month", "请选择已经结束的月份。");
-        if (
-            await db.Set<DataRelease>().AnyAsync(other => other.Division == division && other.Month == month && other.State != DataReleaseState.Withdrawn, ct)
-        )
+        if (await db.Set<DataRelease>().AnyAsync(other => other.Division == division && other.Month == month && other.State != DataReleaseState.Withdrawn, ct))
             return Refusal.OfField("release-known", "month", "这个月已经有统一发布；需要更正的，请先撤销它。");
         var (since, until) = (BeijingTime.StartOf(month), BeijingTime.StartOf(month.AddMonths(1)));
         if (!await db.Values.AnyAsync(row => row.At >= since && row.At < until, ct))

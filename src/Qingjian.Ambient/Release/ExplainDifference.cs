@@ -9,7 +9,10 @@ internal sealed class ExplainDifference(ComparePlaces compare) : EntityAction<Da
 
     public override async Task<Refusal?> Execute(DataRelease entity, Request request, UnitOfWork work)
     {
-        if ((await compare.ListShared(entity.Division, entity.Days(), work.Cancellation)).Find(each => each.Key == request.Key && each.Differs()) is not { } place)
+        if (
+            (await compare.ListShared(entity.Division, entity.Days(), work.Cancellation)).Find(each => each.Key == request.Key && each.Differs())
+            is not { } place
+        )
             return Refusal.Of("release-no-difference", "这一项现在没有超出允许范围的差异，请刷新页面。");
         if (place.Figures.FirstOrDefault(figure => figure.SiteId == request.Holds) is not { } chosenFigure)
             return Refusal.OfField("release-holds", "holds", "请选择以哪个部门的数据为准。");

@@ -21,7 +21,11 @@ internal static class ReleaseModule
 
     public static void MapRelease(this IEndpointRouteBuilder app)
     {
-        app.MapGroup("/api").MapGet("/site-differences", ShowDifferences.Handle).Requires(Permission.ReadReports).WithTags("data-releases").WithSummary("部门间点位数据的比对");
+        app.MapGroup("/api")
+            .MapGet("/site-differences", ShowDifferences.Handle)
+            .Requires(Permission.ReadReports)
+            .WithTags("data-releases")
+            .WithSummary("部门间点位数据的比对");
         var releases = app.MapGroup("/api/data-releases").WithTags("data-releases");
         releases.MapPost("/", DraftRelease.Handle).Requires(Permission.WriteReports).WithSummary("起草一个月的统一发布");
         releases.MapGet("/{id}/lines", ListReleases.ListLines).Requires(Permission.ReadReports).WithSummary("统一发布的各项数据");

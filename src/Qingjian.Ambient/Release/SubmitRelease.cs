@@ -3,7 +3,8 @@ namespace Qingjian.Ambient.Release;
 /// <summary>报批, once every difference is explained.</summary>
 internal sealed class SubmitRelease(ComparePlaces compare) : EntityAction<DataRelease, EmptyRequest>
 {
-    public override async Task<Refusal?> Guard(DataRelease entity, UnitOfWork work) => CheckExplained(entity, await compare.ListShared(entity.Division, entity.Days(), work.Cancellation));
+    public override async Task<Refusal?> Guard(DataRelease entity, UnitOfWork work) =>
+        CheckExplained(entity, await compare.ListShared(entity.Division, entity.Days(), work.Cancellation));
 
     public override Task<Refusal?> Execute(DataRelease entity, EmptyRequest request, UnitOfWork work)
     {

@@ -18,12 +18,32 @@ internal static class ChangeSite
         SiteZone? Zone = null
     );
 
-    public static async Task<Refusal?> Handle([ById<AmbientDb>] Site site, Request request, AmbientDb db, IDivisions divisions, LiveSignals live, CancellationToken ct)
+    public static async Task<Refusal?> Handle(
+        [ById<AmbientDb>] Site site,
+        Request request,
+        AmbientDb db,
+        IDivisions divisions,
+        LiveSignals live,
+        CancellationToken ct
+    )
     {
         if (site.CheckMayManage(db.Caller) is { } refusal)
             return refusal;
         var (version, name, level, longitude, latitude, department, lake, keeper, method, zone) = request;
-        var registration = new RegisterSite.Request(site.Code, name, site.Kind, level, site.Division, longitude, latitude, department, lake, keeper, method, zone);
+        var registration = new RegisterSite.Request(
+            site.Code,
+            name,
+            site.Kind,
+            level,
+            site.Division,
+            longitude,
+            latitude,
+            department,
+            lake,
+            keeper,
+            method,
+            zone
+        );
         if (registration.Validate(divisions, db.Caller.Division) is { } fault)
             return fault;
         if (site.CheckMayHandOver(db.Caller, registration.ToSite().Department, await SetPurpose.ListSiteDivisions(db, ct)) is { } handoverRefusal)

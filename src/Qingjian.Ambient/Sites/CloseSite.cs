@@ -5,7 +5,14 @@ internal static class CloseSite
 {
     internal sealed record Request(long Version, bool Closed, [FormField("理由", MaxLength = 500)] string Reason) : IRequest;
 
-    public static async Task<Refusal?> Handle([ById<AmbientDb>(ChecksVersion = true)] Site site, Request request, AmbientDb db, IStations stations, LiveSignals live, CancellationToken ct)
+    public static async Task<Refusal?> Handle(
+        [ById<AmbientDb>(ChecksVersion = true)] Site site,
+        Request request,
+        AmbientDb db,
+        IStations stations,
+        LiveSignals live,
+        CancellationToken ct
+    )
     {
         if (site.CheckMayManage(db.Caller) is { } refusal)
             return refusal;

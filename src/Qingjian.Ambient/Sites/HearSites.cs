@@ -75,5 +75,6 @@ internal sealed class HearSites(AmbientDb db, IReadings readings, ValueGate gate
 
     // Noise levels arrive as Leq-Data.
     private static decimal? ReadNumber(FactorReading factorReading) =>
-        factorReading.Value ?? (decimal.TryParse(factorReading.Others.GetValueOrDefault("Data"), NumberStyles.Float, CultureInfo.InvariantCulture, out var level) ? level : null);
+        factorReading.Value
+        ?? (decimal.TryParse(factorReading.Others.GetValueOrDefault("Data"), NumberStyles.Float, CultureInfo.InvariantCulture, out var level) ? level : null);
 }

@@ -116,7 +116,13 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
             ];
             var entry = ReadPurposeChange(cells, existing, request, siteByCode.Values.Select(site => site.Division));
             if (entry is not null)
-                differences.Add(new(FormatCells(existing).Length, existing.ToPurposeHistory().PurposeOn(entry.From ?? db.Today)?.InChinese() ?? "", entry.Purpose.InChinese()));
+                differences.Add(
+                    new(
+                        FormatCells(existing).Length,
+                        existing.ToPurposeHistory().PurposeOn(entry.From ?? db.Today)?.InChinese() ?? "",
+                        entry.Purpose.InChinese()
+                    )
+                );
             if (differences.Count > 0 && existing.CheckMayManage(db.Caller) is { } levelRefusal)
                 cells.AddFault(Code, levelRefusal.Message);
             else if (existing.CheckMayHandOver(db.Caller, request.ToSite().Department, siteByCode.Values.Select(site => site.Division)) is { } handoverRefusal)

@@ -130,7 +130,13 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
             // The import's own audit record covers all its rows.
             async Task<AuditRecord?> StoreRow()
             {
-                var entry = new ValueEntry(ValueWay.File, db.Caller.Name, db.Now, row.DescribePlace(), newValues.ToDictionary(each => each.Code, each => each.Value));
+                var entry = new ValueEntry(
+                    ValueWay.File,
+                    db.Caller.Name,
+                    db.Now,
+                    row.DescribePlace(),
+                    newValues.ToDictionary(each => each.Code, each => each.Value)
+                );
                 await gate.Admit(site, period, [(at, entry)], ct);
                 return null;
             }

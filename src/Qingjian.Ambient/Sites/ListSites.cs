@@ -34,7 +34,13 @@ internal static class ListSites
         public DateOnly? PurposeFrom { get; init; }
 
         public Row WithPurpose(Site site, DateOnly today) =>
-            site.ToPurposeHistory().PurposeOn(today) is { } purpose ? this with { Purpose = purpose, PurposeFrom = site.ToPurposeHistory().EntryOn(today)?.From } : this;
+            site.ToPurposeHistory().PurposeOn(today) is { } purpose
+                ? this with
+                {
+                    Purpose = purpose,
+                    PurposeFrom = site.ToPurposeHistory().EntryOn(today)?.From,
+                }
+                : this;
     }
 
     internal sealed record Filter([Offered("要素")] Word<SiteKind>? Kind = null, [Offered("事权")] Word<SiteLevel>? Level = null, string? Department = null);
@@ -101,5 +107,9 @@ internal static class ListSites
     }
 
     private static IQueryable<Site> QuerySites(AmbientDb db, Filter filter) =>
-        db.Sites.AsNoTracking().WhereEquals(site => site.Kind, filter.Kind).WhereEquals(site => site.Level, filter.Level).WhereEquals(site => site.Department, filter.Department);
+        db
+            .Sites.AsNoTracking()
+            .WhereEquals(site => site.Kind, filter.Kind)
+            .WhereEquals(site => site.Level, filter.Level)
+            .WhereEquals(site => site.Department, filter.Department);
 }

@@ -20,13 +20,7 @@ internal static class ReviewValues
     /// <param name="Values">The number of values changed.</param>
     internal sealed record Reviewed(int Values);
 
-    public static async Task<Outcome<Reviewed>> Handle(
-        string id,
-        Request request,
-        AmbientDb db,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Reviewed>> Handle(string id, Request request, AmbientDb db, LiveSignals live, CancellationToken ct)
     {
         if (await db.Sites.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } site)
             return Refusal.NotFound;
@@ -45,8 +39,7 @@ internal static class ReviewValues
             changed += values.Count;
         }
         if (changed == 0)
-            return Refusal
-                .OfField("site-review-none", "from", $"这段时间里所选因子没有{(request.Valid ? "审核无效" : "有效")}的数值，请核对时间和因子。");
+            return Refusal.OfField("site-review-none", "from", $"这段时间里所选因子没有{(request.Valid ? "审核无效" : "有效")}的数值，请核对时间和因子。");
         var (kind, word) = request.Valid ? ("site.restore", "恢复有效") : ("site.void", "判为无效");
         await db.Commit(new AuditRecord(kind, "site", id, $"{site.Name}的{changed}个数值{word}") { Reason = reason }, ct);
         live.Raise(Site.Topic);

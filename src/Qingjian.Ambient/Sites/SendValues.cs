@@ -35,7 +35,13 @@ internal static class SendValues
         if (await db.Sites.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } site)
             return Refusal.NotFound;
         var network = law.GetNetwork(site.Kind);
-        if ((ValidateRequest(request, network) ?? request.Rows.Select(row => gate.CheckAccepts(site, request.Period, row.At)).FirstOrDefault(bar => bar is not null)) is { } fault)
+        if (
+            (
+                ValidateRequest(request, network)
+                ?? request.Rows.Select(row => gate.CheckAccepts(site, request.Period, row.At)).FirstOrDefault(bar => bar is not null)
+            ) is
+            { } fault
+        )
             return fault;
         var arrivals = request.Rows.Select(row => (row.At, Entry: ToEntry(row))).ToList();
         if (site.CheckMayCorrect(db.Caller) is { } levelRefusal && await gate.WouldReplace(site, request.Period, arrivals, ct))

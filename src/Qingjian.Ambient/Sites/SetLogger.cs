@@ -12,9 +12,19 @@ internal static class SetLogger
     /// <param name="Password">PW; null leaves the stored one as it is.</param>
     /// <param name="LabelsEnd">Whether the logger labels hours by their end.</param>
     /// <param name="Units">The units by factor code, where the logger does not use the HJ 212 unit.</param>
-    internal sealed record Request(long Version, string Mn, string? Password = null, bool LabelsEnd = false, IReadOnlyDictionary<string, string>? Units = null) : IRequest;
+    internal sealed record Request(long Version, string Mn, string? Password = null, bool LabelsEnd = false, IReadOnlyDictionary<string, string>? Units = null)
+        : IRequest;
 
-    public static async Task<Refusal?> Handle([ById<AmbientDb>(ChecksVersion = true)] Site site, Request request, AmbientDb db, SiteLaw law, IStations stations, SecretBox secrets, LiveSignals live, CancellationToken ct)
+    public static async Task<Refusal?> Handle(
+        [ById<AmbientDb>(ChecksVersion = true)] Site site,
+        Request request,
+        AmbientDb db,
+        SiteLaw law,
+        IStations stations,
+        SecretBox secrets,
+        LiveSignals live,
+        CancellationToken ct
+    )
     {
         if (site.CheckMayManage(db.Caller) is { } refusal)
             return refusal;

@@ -27,21 +27,33 @@ internal static class SetPurpose
             return Refusal.NotFound;
         var entry = new PurposeEntry(request.Purpose, request.From, UserInput.Line(request.Basis), db.Caller.Name, db.Now);
         var divisions = await ListSiteDivisions(db, ct);
-        if (sites.Select(site => CheckMaySet(site, entry, db, divisions) ?? site.CheckStartDay(entry.From, db.Today)).FirstOrDefault(bar => bar is not null) is { } why)
+        if (
+            sites.Select(site => CheckMaySet(site, entry, db, divisions) ?? site.CheckStartDay(entry.From, db.Today)).FirstOrDefault(bar => bar is not null) is
+            { } why
+        )
             return why;
         // A request that is sent twice adds only one entry.
         foreach (var site in sites.Where(site => site.Purposes is not [.., var last] || last with { At = entry.At } != entry))
         {
             db.Attach(site);
             site.Purposes = [.. site.Purposes, entry];
-            await db.Commit(new AuditRecord("site.purpose", "site", site.Id, $"设定{site.Name}的评价用途：{DescribeEntry(entry)}") { Reason = entry.Basis }, ct);
+            await db.Commit(
+                new AuditRecord("site.purpose", "site", site.Id, $"设定{site.Name}的评价用途：{DescribeEntry(entry)}") { Reason = entry.Basis },
+                ct
+            );
             db.ChangeTracker.Clear();
         }
         live.Raise(Site.Topic);
         return null;
     }
 
-    public static async Task<Refusal?> Withdraw([ById<AmbientDb>(ChecksVersion = true)] Site site, Withdrawal request, AmbientDb db, LiveSignals live, CancellationToken ct)
+    public static async Task<Refusal?> Withdraw(
+        [ById<AmbientDb>(ChecksVersion = true)] Site site,
+        Withdrawal request,
+        AmbientDb db,
+        LiveSignals live,
+        CancellationToken ct
+    )
     {
         if (site.Purposes.ElementAtOrDefault(request.Entry) is not { Withdrawn: null } entry)
             return Refusal.Of("site-purpose-gone", "没有这条设定，或者它已经撤回，请刷新页面。");
@@ -50,7 +62,10 @@ internal static class SetPurpose
         var reason = UserInput.Text(request.Reason);
         var withdrawn = entry with { Withdrawn = $"{db.Caller.Name}于{BeijingTime.InChinese(db.Today)}撤回：{reason}" };
         site.Purposes = [.. site.Purposes.Select((each, at) => at == request.Entry ? withdrawn : each)];
-        await db.Commit(new AuditRecord("site.withdraw-purpose", "site", site.Id, $"撤回{site.Name}的评价用途：{DescribeEntry(entry)}") { Reason = reason }, ct);
+        await db.Commit(
+            new AuditRecord("site.withdraw-purpose", "site", site.Id, $"撤回{site.Name}的评价用途：{DescribeEntry(entry)}") { Reason = reason },
+            ct
+        );
         live.Raise(Site.Topic);
         return null;
     }

@@ -38,6 +38,15 @@ internal static class ShowSite
             select new Sent(factor.Code, factor.Name, standard, site.SentIn.GetValueOrDefault(factor.Code, standard), factor.ListUnits()),
         ];
         var (row, rule) = (await siteQuery.Select(ListSites.View(db)).FirstAsync(ct), standards.RuleOf(site.ToAmbientSite(db.Today), db.Today));
-        return new View(row.WithPurpose(site, db.Today), site.Version, rule, network.SystemType, site.LabelsEnd, unitChoices, site.ToPurposeHistory().Presumed, site.Purposes);
+        return new View(
+            row.WithPurpose(site, db.Today),
+            site.Version,
+            rule,
+            network.SystemType,
+            site.LabelsEnd,
+            unitChoices,
+            site.ToPurposeHistory().Presumed,
+            site.Purposes
+        );
     }
 }

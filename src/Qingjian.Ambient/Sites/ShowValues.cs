@@ -24,9 +24,22 @@ internal static class ShowValues
 
     internal sealed record Origin(ValueWay Way, string By, DateTimeOffset At, string Note, IReadOnlyDictionary<string, Cell> Values);
 
-    public static async Task<Outcome<Course>> Handle([ById<AmbientDb>] Site site, [AsParameters] Asked asked, AmbientDb db, SiteLaw law, CancellationToken ct) => (await LoadSeries(site, asked, db, law, ct)).Try(out var series, out var why) ? series : why;
+    public static async Task<Outcome<Course>> Handle(
+        [ById<AmbientDb>] Site site,
+        [AsParameters] Asked asked,
+        AmbientDb db,
+        SiteLaw law,
+        CancellationToken ct
+    ) => (await LoadSeries(site, asked, db, law, ct)).Try(out var series, out var why) ? series : why;
 
-    public static async Task<Outcome<FileStreamHttpResult>> Export([ById<AmbientDb>] Site site, [AsParameters] Asked asked, [AsParameters] SheetRequest sheet, AmbientDb db, SiteLaw law, CancellationToken ct)
+    public static async Task<Outcome<FileStreamHttpResult>> Export(
+        [ById<AmbientDb>] Site site,
+        [AsParameters] Asked asked,
+        [AsParameters] SheetRequest sheet,
+        AmbientDb db,
+        SiteLaw law,
+        CancellationToken ct
+    )
     {
         if (!(await LoadSeries(site, asked, db, law, ct)).Try(out var series, out var why))
             return why;
@@ -51,13 +64,7 @@ internal static class ShowValues
     }
 
     /// <summary>Lists every submission and review of one period, oldest first.</summary>
-    public static async Task<Outcome<List<Origin>>> ListOrigins(
-        string id,
-        Word<SitePeriod> period,
-        DateTimeOffset at,
-        AmbientDb db,
-        CancellationToken ct
-    ) =>
+    public static async Task<Outcome<List<Origin>>> ListOrigins(string id, Word<SitePeriod> period, DateTimeOffset at, AmbientDb db, CancellationToken ct) =>
         await db.Values.AsNoTracking().FirstOrDefaultAsync(each => each.SiteId == id && each.Period == period.Value && each.At == at, ct) is { } row
             ? row.Entries.Select(entry => new Origin(entry.Way, entry.By, entry.At, entry.Note, ToCells([entry]))).ToList()
             : Refusal.NotFound;

@@ -45,7 +45,10 @@ internal sealed class SiteValues : IDivisionScoped, IVersioned
     /// <param name="valid">Null undoes a review.</param>
     public void Review(IReadOnlyCollection<string> codes, bool? valid, string by, DateTimeOffset at, string reason, string? decisionId = null)
     {
-        var values = codes.ToDictionary(code => code, code => CurrentValue(code)! with { Flaw = valid is false ? ValueFlaw.Void : null, Confirmed = valid is true });
+        var values = codes.ToDictionary(
+            code => code,
+            code => CurrentValue(code)! with { Flaw = valid is false ? ValueFlaw.Void : null, Confirmed = valid is true }
+        );
         if (values.Count > 0)
             Enter(new(ValueWay.Review, by, at, reason, values, decisionId));
     }

@@ -70,7 +70,11 @@ internal sealed record AirIndex(
                 .Where(values.ContainsKey)
                 .Select(code =>
                     CalculatePart(code, AirMean.Hour, values[code])
-                    ?? CalculatePart(code, AirMean.Day, HasScale(code, AirMean.Hour) ? dayMeans?.GetValueOrDefault(code, values[code]) ?? values[code] : values[code])
+                    ?? CalculatePart(
+                        code,
+                        AirMean.Day,
+                        HasScale(code, AirMean.Hour) ? dayMeans?.GetValueOrDefault(code, values[code]) ?? values[code] : values[code]
+                    )
                 )
         );
 
@@ -93,7 +97,9 @@ internal sealed record AirIndex(
             Codes
                 .Where(values.ContainsKey)
                 .Select(code =>
-                    CalculatePart(code, AirMean.Day, values[code]) ?? CalculatePart(code, AirMean.EightHours, values[code]) ?? CalculatePart(code, AirMean.Hour, values[code])
+                    CalculatePart(code, AirMean.Day, values[code])
+                    ?? CalculatePart(code, AirMean.EightHours, values[code])
+                    ?? CalculatePart(code, AirMean.Hour, values[code])
                 )
         );
 

@@ -16,7 +16,14 @@ internal static class EnterOffsiteFinding
 
     internal sealed record Entered(string Id);
 
-    public static async Task<Outcome<Entered>> Handle([Validated] Request request, AmbientDb db, Workflow<OffsiteFinding> workflow, ISources sources, FileStore files, CancellationToken ct)
+    public static async Task<Outcome<Entered>> Handle(
+        [Validated] Request request,
+        AmbientDb db,
+        Workflow<OffsiteFinding> workflow,
+        ISources sources,
+        FileStore files,
+        CancellationToken ct
+    )
     {
         if (await sources.FindEnterprise(request.EnterpriseId, ct) is not { } source)
             return Refusal.OfField("offsite-source", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内，请重新选择。");

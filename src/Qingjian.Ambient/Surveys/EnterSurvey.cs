@@ -24,7 +24,15 @@ internal static class EnterSurvey
     [StableSchema("CreatedSurvey")]
     internal sealed record Entered(string Id);
 
-    public static async Task<Outcome<Entered>> Handle([Validated] Request request, AmbientDb db, Workflow<Survey> workflow, FileStore files, IDivisions divisions, IServiceScopeFactory scopes, CancellationToken ct)
+    public static async Task<Outcome<Entered>> Handle(
+        [Validated] Request request,
+        AmbientDb db,
+        Workflow<Survey> workflow,
+        FileStore files,
+        IDivisions divisions,
+        IServiceScopeFactory scopes,
+        CancellationToken ct
+    )
     {
         var file = request.FileIds is [{ } id] && await files.Find([id], ct) is [var found] ? found : null;
         if (!ReadTrackRows(request, file, files).Try(out var rawRows, out var why) || !rawRows.CleanTrack(request.Datum, db.Now).Try(out var rows, out why))

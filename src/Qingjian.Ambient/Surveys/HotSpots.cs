@@ -35,7 +35,8 @@ internal static class HotSpots
         }
         return [.. spots.OrderByDescending(spot => spot.Max(point => column.Values[point]))];
 
-        (int X, int Y) CellOf(int point, double size = 1) => ((int)(track.Longitudes[point] / cellWidth / size), (int)(track.Latitudes[point] / cellHeight / size));
+        (int X, int Y) CellOf(int point, double size = 1) =>
+            ((int)(track.Longitudes[point] / cellWidth / size), (int)(track.Latitudes[point] / cellHeight / size));
 
         List<int> TakeNear(int point)
         {

@@ -3,7 +3,8 @@ using Qingjian.Registry.Contract.Imports;
 namespace Qingjian.Ambient.Surveys;
 
 /// <summary>The lists that a water works, a power company or a satellite centre sends.</summary>
-internal sealed class ImportOffsiteFindings(AmbientDb db, ISources sources, IElectricity meters, Workflow<OffsiteFinding> workflow, LiveSignals live) : IImportKind
+internal sealed class ImportOffsiteFindings(AmbientDb db, ISources sources, IElectricity meters, Workflow<OffsiteFinding> workflow, LiveSignals live)
+    : IImportKind
 {
     private const string Kind = "手段",
         Element = "环境要素",
@@ -63,7 +64,8 @@ internal sealed class ImportOffsiteFindings(AmbientDb db, ISources sources, IEle
     }
 
     // A workbook shows times only to the minute, so the key ignores seconds.
-    private static (string, long, string) KeyOf(string source, DateTimeOffset at, string text) => (source, at.ToUnixTimeSeconds() / 60, UserInput.NameKey(text));
+    private static (string, long, string) KeyOf(string source, DateTimeOffset at, string text) =>
+        (source, at.ToUnixTimeSeconds() / 60, UserInput.NameKey(text));
 
     public Task OnCompleted(CancellationToken ct)
     {

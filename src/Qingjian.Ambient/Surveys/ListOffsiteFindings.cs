@@ -20,7 +20,12 @@ internal static class ListOffsiteFindings
         string Path
     );
 
-    private static readonly ListDefinition<Row, Row> Definition = new("非现场发现", Permission.ReadReports, ("offsite-finding.export", "offsite-finding", "list"), ListRows)
+    private static readonly ListDefinition<Row, Row> Definition = new(
+        "非现场发现",
+        Permission.ReadReports,
+        ("offsite-finding.export", "offsite-finding", "list"),
+        ListRows
+    )
     {
         RowsOf = typeof(OffsiteFinding),
         County = row => row.Division,
@@ -32,7 +37,10 @@ internal static class ListOffsiteFindings
         ["kind"] = new("手段", 14),
         ["foundAt"] = new("发现时间"),
         ["text"] = new("情况", 54),
-        ["state"] = new("状态", row => row.State is { } state ? new ColouredLabel(state.InChinese(), state.ToneOf()) : new ColouredLabel("自动发现")) { As = CellKind.State },
+        ["state"] = new("状态", row => row.State is { } state ? new ColouredLabel(state.InChinese(), state.ToneOf()) : new ColouredLabel("自动发现"))
+        {
+            As = CellKind.State,
+        },
         ["byName"] = new("登记"),
     };
 

@@ -17,7 +17,8 @@ internal static class OffsiteStateMachine
 /// <summary>Shows findings with each of their steps in the file of the enterprise, to the bureau.</summary>
 internal sealed class OffsiteHappenings : ISourceHappenings
 {
-    public IReadOnlyDictionary<string, Permission> Matters { get; } = new Dictionary<string, Permission> { [OffsiteStateMachine.Table.Type] = Permission.ReadReports };
+    public IReadOnlyDictionary<string, Permission> Matters { get; } =
+        new Dictionary<string, Permission> { [OffsiteStateMachine.Table.Type] = Permission.ReadReports };
     public IReadOnlyDictionary<string, Permission> Stepwise => Matters;
 
     public Task<IReadOnlyList<SourceHappening>> ListHappenings(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct) =>

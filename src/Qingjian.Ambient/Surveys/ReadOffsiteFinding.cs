@@ -24,10 +24,21 @@ internal static class ReadOffsiteFinding
 
     public static View ToView(OffsiteFinding f) => new(f.Id, f.Kind, f.EnterpriseId, f.EnterpriseName, f.Element, f.FoundAt, f.Text, f.ByName, f.State);
 
-    public static async Task<Outcome<Related>> Handle([ById<AmbientDb>] OffsiteFinding finding, AmbientDb db, FileStore files, IQuickResponse response, CancellationToken ct)
+    public static async Task<Outcome<Related>> Handle(
+        [ById<AmbientDb>] OffsiteFinding finding,
+        AmbientDb db,
+        FileStore files,
+        IQuickResponse response,
+        CancellationToken ct
+    )
     {
         var idsByIsImage = (await files.Find(finding.FileIds, ct)).ToLookup(file => file.Type is "image/png" or "image/jpeg" or "image/webp", file => file.Id);
         var survey = await db.Surveys.Where(each => each.Id == finding.SurveyId).Select(each => each.Id).FirstOrDefaultAsync(ct);
-        return new Related([.. idsByIsImage[true]], [.. idsByIsImage[false]], survey, (await response.FindStandings([OffsiteFinding.Pages + finding.Id], ct)).Values.FirstOrDefault());
+        return new Related(
+            [.. idsByIsImage[true]],
+            [.. idsByIsImage[false]],
+            survey,
+            (await response.FindStandings([OffsiteFinding.Pages + finding.Id], ct)).Values.FirstOrDefault()
+        );
     }
 }

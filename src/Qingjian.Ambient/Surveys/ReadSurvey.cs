@@ -39,22 +39,22 @@ internal static class ReadSurvey
         var (rules, background) = (law.At(track.TimeOf(0)).Body, HotSpots.BackgroundOf(column));
         var surveyFindings = await db.OffsiteFindings.AsNoTracking().Where(finding => finding.SurveyId == id).ToListAsync(ct);
         return new View(
-                [.. track.Columns.Select(each => each.Name)],
-                new(column.Name, column.Unit),
-                background.Median,
-                background.ThresholdAt(rules.HotSpots.Spreads),
-                rules.HotSpots.Kilometres,
-                rules.Wind.HalfSector,
-                [
-                    .. Enumerable
-                        .Range(0, track.Times.Length)
-                        .Chunk((track.Times.Length + MaxPointsShown - 1) / MaxPointsShown)
-                        .Select(few => few.MaxBy(point => column.Values[point] ?? double.MinValue))
-                        .Select(point => new Point(track.Times[point], track.Longitudes[point], track.Latitudes[point], column.Values[point])),
-                ],
-                [.. surveyTrack.Spots.Where(spot => spot.Factor == column.Name).Select(ToSpot)],
-                surveyTrack.Notes
-            );
+            [.. track.Columns.Select(each => each.Name)],
+            new(column.Name, column.Unit),
+            background.Median,
+            background.ThresholdAt(rules.HotSpots.Spreads),
+            rules.HotSpots.Kilometres,
+            rules.Wind.HalfSector,
+            [
+                .. Enumerable
+                    .Range(0, track.Times.Length)
+                    .Chunk((track.Times.Length + MaxPointsShown - 1) / MaxPointsShown)
+                    .Select(few => few.MaxBy(point => column.Values[point] ?? double.MinValue))
+                    .Select(point => new Point(track.Times[point], track.Longitudes[point], track.Latitudes[point], column.Values[point])),
+            ],
+            [.. surveyTrack.Spots.Where(spot => spot.Factor == column.Name).Select(ToSpot)],
+            surveyTrack.Notes
+        );
 
         Spot ToSpot(SurveySpot spot)
         {

@@ -56,7 +56,9 @@ internal sealed partial record TrackColumns(IReadOnlyList<TrackHeading> Headings
             return why;
         var headerCandidates = tables.SelectMany(table => table.Rows.Take(MaxLinesAbove).Select((row, line) => (Table: table, Line: line, Row: row))).ToList();
         // If no row has coordinate headings, the widest row without numbers is used, so that a person can assign the columns.
-        var head = headerCandidates.Find(each => HasCoordinateHeadings(each.Row)) is { Row: not null } named ? named : headerCandidates.MaxBy(each => CountWords(each.Row));
+        var head = headerCandidates.Find(each => HasCoordinateHeadings(each.Row)) is { Row: not null } named
+            ? named
+            : headerCandidates.MaxBy(each => CountWords(each.Row));
         var headings = head.Row.Cells.Select(ParseHeading).Where(heading => heading.Name.Length > 0).ToList();
         var rows = head.Table.Rows.Skip(head.Line + 1).Where(row => !row.IsEmpty).ToList();
         // A second row of headings holds the units.
@@ -100,7 +102,9 @@ internal sealed partial record TrackColumns(IReadOnlyList<TrackHeading> Headings
             .Where(heading => !uses.ContainsKey(heading.At) && IsPollutant(heading))
             // A mass spectrometer writes its total after a hundred species, so VOC columns are taken first.
             .OrderByDescending(heading => heading.Name.Contains("VOC", StringComparison.OrdinalIgnoreCase))
-            .Where(heading => rows.Select(row => row.Cell(heading.At)).Distinct().Any(cell => cell.Length > 0 && UserInput.ReadMeasuredValue(cell).Try(out _, out _)))
+            .Where(heading =>
+                rows.Select(row => row.Cell(heading.At)).Distinct().Any(cell => cell.Length > 0 && UserInput.ReadMeasuredValue(cell).Try(out _, out _))
+            )
             .DistinctBy(heading => heading.Name);
         foreach (var factor in pollutantColumns.Take(TrackRows.MaxFactors).ToList())
             AssignUse(factor, TrackUse.Factor);
@@ -125,7 +129,8 @@ internal sealed partial record TrackColumns(IReadOnlyList<TrackHeading> Headings
             ? new(column, parts.Groups["name"].Value.Trim(), parts.Groups["unit"].Value.Trim(), TrackUse.Unread)
             : new(column, text, "", TrackUse.Unread);
 
-    private static string UnitOf(SheetRow units, TrackHeading heading) => UserInput.TextOrEmpty(UserInput.ToHalfWidth(units.Cell(heading.At)).Trim('(', ')', '[', ']'));
+    private static string UnitOf(SheetRow units, TrackHeading heading) =>
+        UserInput.TextOrEmpty(UserInput.ToHalfWidth(units.Cell(heading.At)).Trim('(', ')', '[', ']'));
 
     [GeneratedRegex(@"^(?<name>.+?)([(\[](?<unit>[^()\[\]]*)[)\]]|[ _/](?<unit>pp[mbt]v?|[mnuμµ]g/(m[3³]|L)))$", RegexOptions.IgnoreCase)]
     private static partial Regex NameAndUnitPattern();

@@ -97,7 +97,10 @@ internal static partial class TrackFile
         var rangeEnds = aboveRangeRows.Select(at => values[at]).OfType<double>().ToHashSet();
         if (rangeEnds.Count > 0)
             notes.Add(
-                string.Create(CultureInfo.InvariantCulture, $"{heading.Name}有{aboveRangeRows.Count}个值超出量程，按至少{rangeEnds.Min():0.######}{unit}计，实际值更高。")
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{heading.Name}有{aboveRangeRows.Count}个值超出量程，按至少{rangeEnds.Min():0.######}{unit}计，实际值更高。"
+                )
             );
         else
             unread.AddRange(aboveRangeRows.Select(at => rows[at]));

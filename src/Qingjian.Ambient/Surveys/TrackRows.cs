@@ -86,7 +86,8 @@ internal sealed record TrackRows(IReadOnlyList<TrackFactor> Factors, IReadOnlyLi
         );
     }
 
-    private static double MetresBetween(TrackRow one, TrackRow other) => new Coordinates(one.Longitude, one.Latitude).MetresTo(new(other.Longitude, other.Latitude));
+    private static double MetresBetween(TrackRow one, TrackRow other) =>
+        new Coordinates(one.Longitude, one.Latitude).MetresTo(new(other.Longitude, other.Latitude));
 
     // Instruments write -999 for no value, while a value slightly below zero is just noise.
     private static bool IsValue(double? value) => value is > -99 and < MaxValidValue;

@@ -55,5 +55,11 @@ internal sealed record Approach(double Metres, string Where, double Share, doubl
     public static Approach ByRiver(Coordinates site, Coordinates mouth, double? metresAlongRiver, double speed, TracingRules rules) =>
         metresAlongRiver is { } metres
             ? new(metres, $"上游{FormatDistance(metres)}", 1, speed, [new("位于断面上游，排水流经断面", rules.Scoring.OnTheWay)])
-            : new(site.MetresTo(mouth), Compass.ToWord(site.DegreesTo(mouth)) + FormatDistance(site.MetresTo(mouth)), 0, speed, [new("不在断面上游的溯源河段上", 0, true)]);
+            : new(
+                site.MetresTo(mouth),
+                Compass.ToWord(site.DegreesTo(mouth)) + FormatDistance(site.MetresTo(mouth)),
+                0,
+                speed,
+                [new("不在断面上游的溯源河段上", 0, true)]
+            );
 }

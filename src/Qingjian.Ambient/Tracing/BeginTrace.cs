@@ -16,14 +16,7 @@ internal sealed class BeginTrace(AmbientDb db, Workflow<SourceTrace> workflow, I
 
     internal sealed record Begun(string Id);
 
-    public static async Task<Outcome<Begun>> Handle(
-        Request request,
-        AmbientDb db,
-        ISites sites,
-        TracingLaw law,
-        BeginTrace begin,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Begun>> Handle(Request request, AmbientDb db, ISites sites, TracingLaw law, BeginTrace begin, CancellationToken ct)
     {
         if (await sites.Find(request.SiteId, ct) is not { } site)
             return Refusal.OfField("tracing-site", "siteId", "请选择本辖区内的空气站或者河流断面。");
@@ -37,7 +30,9 @@ internal sealed class BeginTrace(AmbientDb db, Workflow<SourceTrace> workflow, I
         if (request.Speed is < MinSpeed or > MaxSpeed)
             return Refusal.OfField("tracing-speed", "speed", $"流速应在{MinSpeed}至{MaxSpeed}米/秒之间，请核对；不知道可以不填。");
         var until = FloorToHour(request.Until.AddTicks(-1)).AddHours(1);
-        var duplicates = db.Traces.Where(trace => trace.SiteId == site.Id && trace.FactorCode == factor.Code && trace.FromAt == since && trace.UntilAt == until);
+        var duplicates = db.Traces.Where(trace =>
+            trace.SiteId == site.Id && trace.FactorCode == factor.Code && trace.FromAt == since && trace.UntilAt == until
+        );
         if (await duplicates.Select(trace => trace.Number).FirstOrDefaultAsync(ct) is { } number)
             return Refusal.OfField("tracing-known", "from", $"这段时间已经溯源，请在列表中打开{number}。");
         var question = new TraceQuestion(site, factor, since, until, site.Kind is SiteKind.Water ? request.Speed : null);

@@ -78,7 +78,11 @@ internal sealed record Candidate(Mouth Mouth, Approach Approach, bool Monitored,
             (int)Math.Round(rules.Scoring.RoseBefore * match.Strength(rules))
         );
         var shapePoints = (int)Math.Round(rules.Scoring.SameShape * match.Likeness);
-        return [riseReason, shapePoints > 0 ? new($"两条曲线对齐后的相关系数为{match.Likeness:0.00}", shapePoints) : new("两条曲线的起落不一致，或者可比的数值太少", 0, true)];
+        return
+        [
+            riseReason,
+            shapePoints > 0 ? new($"两条曲线对齐后的相关系数为{match.Likeness:0.00}", shapePoints) : new("两条曲线的起落不一致，或者可比的数值太少", 0, true),
+        ];
     }
 
     // An outlet that is not measured cannot be cleared by its values.

@@ -41,7 +41,12 @@ internal sealed record OutfallMatch(
         var matches = Enumerable.Range(lags.Least, lags.Most - lags.Least + 1).Select(MatchAtLag).OfType<OutfallMatch>().ToList();
         if (matches.Where(match => match.Rose).OrderByDescending(match => match.Likeness.RoundTo(2)).ThenBy(LagError).FirstOrDefault() is { } best)
             return best;
-        return matches.MinBy(LagError) is { } flat ? flat with { RoseLater = Enumerable.Range(1, hours.Count).Any(later => LevelAt(-later) > threshold) } : null;
+        return matches.MinBy(LagError) is { } flat
+            ? flat with
+            {
+                RoseLater = Enumerable.Range(1, hours.Count).Any(later => LevelAt(-later) > threshold),
+            }
+            : null;
 
         double LagError(OutfallMatch match) => Math.Abs(match.Lag - travelHours);
 
@@ -52,14 +57,18 @@ internal sealed record OutfallMatch(
             hours.Select(hour => ValueAtLag(hour, lag)).OfType<double>().ToList() is var known && known.Count * 2 >= hours.Count ? known.Average() : null;
 
         OutfallMatch? MatchAtLag(int lag) =>
-            LevelAt(lag) is { } level ? new(cause, curve, lag, level, usual.Median, level > threshold, level > threshold ? LikenessAtLag(lag) : 0, false) : null;
+            LevelAt(lag) is { } level
+                ? new(cause, curve, lag, level, usual.Median, level > threshold, level > threshold ? LikenessAtLag(lag) : 0, false)
+                : null;
 
         double LikenessAtLag(int lag)
         {
             var pairedPoints = siteCurve.FindAll(point => ValueAtLag(point.At, lag) is not null);
             return
                 pairedPoints.Count >= MinPairs
-                && Correlation.Pearson(pairedPoints.Select(point => point.Value), pairedPoints.Select(point => ValueAtLag(point.At, lag)!.Value)) is > 0 and var likeness
+                && Correlation.Pearson(pairedPoints.Select(point => point.Value), pairedPoints.Select(point => ValueAtLag(point.At, lag)!.Value))
+                    is > 0
+                        and var likeness
                 ? likeness
                 : 0;
         }

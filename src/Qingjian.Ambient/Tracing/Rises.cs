@@ -49,7 +49,8 @@ internal static class Rises
         return new(extent, peak, usual.Median, threshold, (high.Count > 0 ? high : during).ConvertAll(point => point.At), siteSummary + words);
 
         double? OtherSiteMultiple(List<TracePoint> other) =>
-            rules.SiteRise.FindUsualBefore(other, question.From) is { } otherUsual && other.Within(high[0].At, high[^1].At.AddHours(1)) is { Count: > 0 } otherPoints
+            rules.SiteRise.FindUsualBefore(other, question.From) is { } otherUsual
+            && other.Within(high[0].At, high[^1].At.AddHours(1)) is { Count: > 0 } otherPoints
                 ? MultipleOfUsual(otherPoints, otherUsual)
                 : null;
 

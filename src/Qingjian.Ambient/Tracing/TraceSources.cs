@@ -74,7 +74,9 @@ internal sealed class TraceSources(
             .ThenBy(suspect => suspect.Metres)
             .DistinctBy(suspect => suspect.EnterpriseId)
             .ToList();
-        var topPerCounty = ranked.GroupBy(suspect => (suspect.Division[..6], suspect.Level is SuspectLevel.Cleared)).SelectMany(county => county.Take(MaxSuspectsPerCounty));
+        var topPerCounty = ranked
+            .GroupBy(suspect => (suspect.Division[..6], suspect.Level is SuspectLevel.Cleared))
+            .SelectMany(county => county.Take(MaxSuspectsPerCounty));
         var byCleared = ranked.Intersect(topPerCounty).ToLookup(suspect => suspect.Level is SuspectLevel.Cleared);
         return new TraceReport(
             question.Medium,
@@ -148,7 +150,8 @@ internal sealed class TraceSources(
             ct
         );
         var power = await electricity.LoadPowerUse(
-            approaches.Where(each => each.Approach.Share > 0)
+            approaches
+                .Where(each => each.Approach.Share > 0)
                 .DistinctBy(each => each.Mouth.Source.Id)
                 .ToDictionary(each => each.Mouth.Source.Id, each => EmissionWindow(each.Approach.LagRange(question.Medium, rules))),
             ct
@@ -171,7 +174,10 @@ internal sealed class TraceSources(
         OutfallMatch? FindBestMatch(OutletDuties outlet, Approach approach)
         {
             var lags = approach.LagRange(question.Medium, rules);
-            var (since, until) = (question.From.AddHours(-lags.Most - rules.OutfallRise.PastHours), question.Until.AddHours(rules.CarrierOf(question.Medium).AroundHours));
+            var (since, until) = (
+                question.From.AddHours(-lags.Most - rules.OutfallRise.PastHours),
+                question.Until.AddHours(rules.CarrierOf(question.Medium).AroundHours)
+            );
             return outfalls
                 .ReadCurves(outlet, rules.FactorOf(question.Factor.Code)!.CausedBy, since, until)
                 .Select(each => OutfallMatch.FindBest(each.Cause, each.Curve, siteCurve, rise.Hours, lags, approach.Hours, rules))
@@ -183,7 +189,12 @@ internal sealed class TraceSources(
     // Lists the complaints located near the site, and those about or near a source whose emissions reached the site.
     private async Task<List<ReportedNuisance>> ListComplaints(TraceQuestion question, List<Candidate> candidates, TracingRules rules, CancellationToken ct)
     {
-        var received = await nuisances.ListReceived(question.Medium, question.From.AddHours(-rules.ComplaintHours), question.Until.AddHours(rules.ComplaintHours), ct);
+        var received = await nuisances.ListReceived(
+            question.Medium,
+            question.From.AddHours(-rules.ComplaintHours),
+            question.Until.AddHours(rules.ComplaintHours),
+            ct
+        );
         var reached = candidates.FindAll(candidate => candidate.Approach.Share > 0).ConvertAll(candidate => candidate.Mouth);
         return
         [

@@ -16,7 +16,9 @@ internal static class TracingModule
             .AddScoped<BeginTrace>()
             .AddScoped<IDataset, TraceSet>()
             .AddWorkflow<AmbientDb, SourceTrace>(TraceStateMachine.Table)
-            .Corrects<SourceTrace>(it => it.RequiresAny(Permission.CheckOrders, Permission.TriageClues).LaterField(x => x.Conclusion).CorrectedBy("retrace").WithdrawnBy("conclude"))
+            .Corrects<SourceTrace>(it =>
+                it.RequiresAny(Permission.CheckOrders, Permission.TriageClues).LaterField(x => x.Conclusion).CorrectedBy("retrace").WithdrawnBy("conclude")
+            )
             .AddHandler<ResponseAnswered, HearTraceResult>()
             .AddHandler<ResponseCalledOff, HearTraceResult>()
             .AddRecurring<WatchSites>(WatchSites.Every);
@@ -35,7 +37,10 @@ internal static class TracingModule
         var tracings = app.MapGroup("/api/tracings").WithTags("tracings");
         tracings.MapPost("/", BeginTrace.Handle).Requires(Permission.CheckOrders).WithSummary("发起溯源");
         tracings.MapGet("/sites", OfferSites.Handle).Requires(Permission.ReadReports).WithSummary("可以溯源的点位");
-        tracings.MapGet("/sites/{id}/{factor}", OfferSites.ReadRecentHours).Requires(Permission.ReadReports).WithSummary("点位一种因子的小时数据，供选择溯源时段");
+        tracings
+            .MapGet("/sites/{id}/{factor}", OfferSites.ReadRecentHours)
+            .Requires(Permission.ReadReports)
+            .WithSummary("点位一种因子的小时数据，供选择溯源时段");
         tracings.MapGet("/{id}/report", ReadTrace.Handle).Requires(Permission.ReadReports).WithSummary("溯源报告");
         tracings.MapWorkflow(TraceStateMachine.Table, ListTraces.Definition);
     }

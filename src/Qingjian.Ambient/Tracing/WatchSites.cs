@@ -4,7 +4,8 @@ namespace Qingjian.Ambient.Tracing;
 
 /// <summary>Traces each rise of an air station or a river section once, and follows it while it lasts and nobody has acted.</summary>
 [Job("发现站点升高并溯源")]
-internal sealed class WatchSites(AmbientDb db, ISites sites, TracingLaw law, BeginTrace begin, Workflow<SourceTrace> workflow, WatchSites.LastSeen pace) : IRecurringJob
+internal sealed class WatchSites(AmbientDb db, ISites sites, TracingLaw law, BeginTrace begin, Workflow<SourceTrace> workflow, WatchSites.LastSeen pace)
+    : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);
 

@@ -8,7 +8,8 @@ namespace Qingjian.Cases.Archiving;
 
 /// <summary>归档 (办法30 arts 78, 80). Nothing can be added afterwards, so archiving waits for everything still pending: payments, a lawsuit or a
 /// sub-procedure.</summary>
-internal sealed class ArchiveCase(CaseServices services, MattersDb db, SubProcedureStore procedures, Debts debts, Volumes volumes) : CaseAction<ArchiveCase.Request>(services)
+internal sealed class ArchiveCase(CaseServices services, MattersDb db, SubProcedureStore procedures, Debts debts, Volumes volumes)
+    : CaseAction<ArchiveCase.Request>(services)
 {
     public const string SuitOpen = "suit-open";
 
@@ -16,7 +17,8 @@ internal sealed class ArchiveCase(CaseServices services, MattersDb db, SubProced
 
     internal sealed record Request(
         long Version,
-        [FormField<CaseVolume>(Optional = true, Hint = "不填则按全宗号自动编号，自编的不宜超过 36 个字符。归档以后不能再增加、修改案卷材料")] string? Number = null,
+        [FormField<CaseVolume>(Optional = true, Hint = "不填则按全宗号自动编号，自编的不宜超过 36 个字符。归档以后不能再增加、修改案卷材料")]
+            string? Number = null,
         [FormField<CaseVolume>(Optional = true, Hint = "按本单位的档案保管期限表；不选则取建议的期限")] ArchiveTerm? Term = null
     ) : IRequest;
 

@@ -52,7 +52,8 @@ internal sealed class ArchiveTransfer : IStateful<ArchiveTransferState>
     /// <summary>Moves the hand-over's volumes to a new state, except those that were sent back or are out of date.</summary>
     public async Task<Refusal?> MoveVolumes(MattersDb db, MoveVolume.To to, UnitOfWork work)
     {
-        var transferVolumes = db.Set<CaseVolume>().Where(each => each.TransferId == Id && (each.State == VolumeState.Sent || each.State == VolumeState.Received));
+        var transferVolumes = db.Set<CaseVolume>()
+            .Where(each => each.TransferId == Id && (each.State == VolumeState.Sent || each.State == VolumeState.Received));
         foreach (var volume in await transferVolumes.ToListAsync(work.Cancellation))
             if (await work.RunAction<CaseVolume, MoveVolume, MoveVolume.To>(volume, to) is { } why)
                 return why;

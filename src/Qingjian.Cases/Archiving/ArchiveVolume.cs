@@ -6,7 +6,9 @@ namespace Qingjian.Cases.Archiving;
 internal sealed class ArchiveVolume(Volumes volumes, ArchiveCase archive) : EntityAction<CaseVolume, ArchiveCase.Request>
 {
     public override async Task<Refusal?> Guard(CaseVolume entity, UnitOfWork work) =>
-        await volumes.FindCase(entity.CaseId, work.Cancellation) is { } caseFile ? await volumes.CheckMayLeave(caseFile, work.Cancellation) ?? await archive.Guard(caseFile, work) : Volumes.NoCase;
+        await volumes.FindCase(entity.CaseId, work.Cancellation) is { } caseFile
+            ? await volumes.CheckMayLeave(caseFile, work.Cancellation) ?? await archive.Guard(caseFile, work)
+            : Volumes.NoCase;
 
     public override async Task<Refusal?> Execute(CaseVolume entity, ArchiveCase.Request request, UnitOfWork work)
     {

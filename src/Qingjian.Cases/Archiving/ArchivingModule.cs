@@ -8,15 +8,29 @@ internal static class ArchivingModule
 {
     public const string Topic = "case-volumes";
 
-    private static readonly StateMachine<CaseVolume, VolumeState> VolumeStateMachine = new StateMachine<CaseVolume, VolumeState>(ArchivePackage.ObjectType, "档案", topic: Topic)
-        .UserAction<ArchiveVolume, ArchiveCase.Request>("archive", "归档并打包", Permission.CloseCases, Transition.From(VolumeState.Waiting).To(VolumeState.Packing))
+    private static readonly StateMachine<CaseVolume, VolumeState> VolumeStateMachine = new StateMachine<CaseVolume, VolumeState>(
+        ArchivePackage.ObjectType,
+        "档案",
+        topic: Topic
+    )
+        .UserAction<ArchiveVolume, ArchiveCase.Request>(
+            "archive",
+            "归档并打包",
+            Permission.CloseCases,
+            Transition.From(VolumeState.Waiting).To(VolumeState.Packing)
+        )
         .UserAction<PackVolume, EmptyRequest>(
             "pack",
             "制作档案包",
             Permission.CloseCases,
             Transition.From(VolumeState.Archived, VolumeState.Failed, VolumeState.Packed, VolumeState.Returned, VolumeState.Outdated).To(VolumeState.Packing)
         )
-        .UserAction<ReturnVolume, ReasonRequest>("send-back", "登记退回", Permission.CloseCases, Transition.From(VolumeState.Sent, VolumeState.Received).To(VolumeState.Returned))
+        .UserAction<ReturnVolume, ReasonRequest>(
+            "send-back",
+            "登记退回",
+            Permission.CloseCases,
+            Transition.From(VolumeState.Sent, VolumeState.Received).To(VolumeState.Returned)
+        )
         .UserAction<UndoVolumeReturn, ReasonRequest>(
             "undo-return",
             "撤销退回登记",
@@ -37,8 +51,18 @@ internal static class ArchivingModule
             Permission.CloseCases,
             Transition.From(ArchiveTransferState.Open).To(ArchiveTransferState.Received)
         )
-        .UserAction<ReopenArchiveTransfer, ReasonRequest>("reopen", "撤回签收登记", Permission.CloseCases, Transition.From(ArchiveTransferState.Received).To(ArchiveTransferState.Open))
-        .UserAction<CancelArchiveTransfer, ReasonRequest>("cancel", "撤销移交", Permission.CloseCases, Transition.From(ArchiveTransferState.Open).To(ArchiveTransferState.Cancelled));
+        .UserAction<ReopenArchiveTransfer, ReasonRequest>(
+            "reopen",
+            "撤回签收登记",
+            Permission.CloseCases,
+            Transition.From(ArchiveTransferState.Received).To(ArchiveTransferState.Open)
+        )
+        .UserAction<CancelArchiveTransfer, ReasonRequest>(
+            "cancel",
+            "撤销移交",
+            Permission.CloseCases,
+            Transition.From(ArchiveTransferState.Open).To(ArchiveTransferState.Cancelled)
+        );
 
     public static void AddCaseActions(StateMachine<Case, CaseState> stateMachine) =>
         stateMachine.UserAction<ArchiveCase, ArchiveCase.Request>("archive", "归档", Permission.CloseCases, Transition.From(CaseState.Closed));

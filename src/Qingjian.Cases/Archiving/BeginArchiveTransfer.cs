@@ -20,8 +20,10 @@ internal static class BeginArchiveTransfer
         if (volumes.Values.FirstOrDefault(each => each.State is not (VolumeState.Packed or VolumeState.Returned)) is { } unreadyVolume)
             return Refusal.Of("volume-unfit", $"{unreadyVolume.CaseNumber}的档案现在是“{unreadyVolume.State.InChinese()}”，不能移交，请不要选它。");
         if (await VolumeSource.QueryOutdatedIds(db).Where(id => ids.Contains(id)).Distinct().ToListAsync(ct) is { Count: > 0 } outdatedIds)
-            return Refusal
-                .Of("package-outdated", $"{string.Join('、', outdatedIds.Select(id => volumes[id].Number))}：{VolumeSource.ChangedMessage}请重新制作后移交。");
+            return Refusal.Of(
+                "package-outdated",
+                $"{string.Join('、', outdatedIds.Select(id => volumes[id].Number))}：{VolumeSource.ChangedMessage}请重新制作后移交。"
+            );
         var editions = await db.Set<VolumeEdition>().AsNoTracking().Where(each => ids.Contains(each.VolumeId)).ToListAsync(ct);
         editions.RemoveAll(each => each.Ordinal != volumes[each.VolumeId].Edition);
         var transfer = new ArchiveTransfer
@@ -36,7 +38,8 @@ internal static class BeginArchiveTransfer
             MadeAt = db.Now,
             PackedOn = BeijingTime.DayOf(editions.Select(each => each.MadeAt).DefaultIfEmpty(db.Now).Max()),
         };
-        var work = workflow.BeginCreate(transfer, "begin", $"向{transfer.Archive}移交{ids.Count}卷", ct)
+        var work = workflow
+            .BeginCreate(transfer, "begin", $"向{transfer.Archive}移交{ids.Count}卷", ct)
             .AddEvidenceDetail(new { packages = editions.ConvertAll(each => each.Sha256) });
         foreach (var edition in editions)
         {

@@ -49,7 +49,14 @@ internal static class CatalogueFiles
             + Row("th", ["件号", .. ListShownFields(description.Pieces[0]).Select(field => field.Label), "文件"])
             + string.Concat(
                 pieces.Select(piece =>
-                    Row("td", [$"{piece.Ordinal}", .. ListShownFields(piece).Select(field => EncodeHtml(field.Value)), string.Join(' ', piece.Files.Select(WriteLink))])
+                    Row(
+                        "td",
+                        [
+                            $"{piece.Ordinal}",
+                            .. ListShownFields(piece).Select(field => EncodeHtml(field.Value)),
+                            string.Join(' ', piece.Files.Select(WriteLink)),
+                        ]
+                    )
                 )
             )
             + "</table>";
@@ -63,7 +70,11 @@ internal static class CatalogueFiles
             $"""
             <p>{EncodeHtml(volume.Volume.Title)}，档案包第{volume.Volume.Edition + 1}版。{PaperWords.Of(volume.At)}由系统检测。</p>
             <table>{Row("th", ["类别", "项目", "结果", "说明"])}
-            {string.Concat(checks.Select(check => Row("td", [WriteUnbroken(check.Quality), WriteUnbroken(check.Name), WriteUnbroken(check.Finding.InChinese()), EncodeHtml(check.Detail)])))}
+            {string.Concat(
+                checks.Select(check =>
+                    Row("td", [WriteUnbroken(check.Quality), WriteUnbroken(check.Name), WriteUnbroken(check.Finding.InChinese()), EncodeHtml(check.Detail)])
+                )
+            )}
             </table>
             <p>检测项目由本系统设定，没有与 DA/T 70 逐项对照，不能代替档案机构的接收检测。</p>
             """
@@ -141,7 +152,9 @@ internal static class CatalogueFiles
     private static string WriteFactTable(IEnumerable<(string Label, string? Text)> facts) =>
         "<table>"
         + string.Concat(
-            facts.Where(fact => !string.IsNullOrEmpty(fact.Text)).Select(fact => $"<tr><th scope=\"row\">{fact.Label}</th><td>{EncodeHtml(fact.Text!)}</td></tr>")
+            facts
+                .Where(fact => !string.IsNullOrEmpty(fact.Text))
+                .Select(fact => $"<tr><th scope=\"row\">{fact.Label}</th><td>{EncodeHtml(fact.Text!)}</td></tr>")
         )
         + "</table>";
 

@@ -14,13 +14,20 @@ internal sealed partial class CorrectVolume(Volumes volumes)
             return Refusal.OfField("correction-value", "classCode", "分类号以 SA 和数字开头，例如 SA151，请查 HJ 7—2022。");
         if (correction.Changed(nameof(CaseVolume.Number)) && await volumes.ClaimNumber(volume, ct) is { } refusal)
             return refusal;
-        if (correction.Changed(nameof(CaseVolume.Number), nameof(CaseVolume.Term)) && await volumes.FindCase(volume.CaseId, ct) is { Closing.Archived: { } archived } caseFile)
-            correction.With(caseFile)
+        if (
+            correction.Changed(nameof(CaseVolume.Number), nameof(CaseVolume.Term))
+            && await volumes.FindCase(volume.CaseId, ct) is { Closing.Archived: { } archived } caseFile
+        )
+            correction
+                .With(caseFile)
                 .Set(x => x.Closing, caseFile.Closing with { Archived = archived with { Number = volume.Number, Term = volume.Term } })
                 .AddHistory("档号和保管期限", $"{archived.Number}，{archived.Term.InChinese()}", $"{volume.Number}，{volume.Term.InChinese()}");
         if (!volume.HasPackage())
             return null;
         correction.NoteConsequence("档案包", "需要重新制作；已经移交的，请把新的一版再移交一次。");
-        return await correction.Work.RunAction<CaseVolume, MoveVolume, MoveVolume.To>(volume, new(VolumeState.Outdated, "档案包需要重新制作", "著录内容已经更正。"));
+        return await correction.Work.RunAction<CaseVolume, MoveVolume, MoveVolume.To>(
+            volume,
+            new(VolumeState.Outdated, "档案包需要重新制作", "著录内容已经更正。")
+        );
     }
 }

@@ -50,6 +50,9 @@ internal sealed class OpenVolumes(MattersDb db, Volumes volumes, ArchiveCase arc
         }
         else
             volume.Obstacle = (await volumes.CheckMayLeave(caseFile, ct) ?? await archive.CheckPending(caseFile, ct))?.Message;
-        await workflow.Commit(volume, workflow.BeginCreate(volume, "open", volume.ArchivedOn is null ? "案件已办结，等待归档" : $"此前已经{volume.Line()}", ct));
+        await workflow.Commit(
+            volume,
+            workflow.BeginCreate(volume, "open", volume.ArchivedOn is null ? "案件已办结，等待归档" : $"此前已经{volume.Line()}", ct)
+        );
     }
 }

@@ -17,9 +17,7 @@ internal sealed class PackVolumes(MattersDb db, Workflow<CaseVolume> workflow, I
             .ThenBy(each => each.Id);
         while (await packingQueue.FirstOrDefaultAsync(ct) is { } volume)
         {
-            await db.Set<CaseVolume>()
-                .Where(each => each.Id == volume.Id)
-                .ExecuteUpdateAsync(set => set.SetProperty(each => each.Tries, volume.Tries + 1), ct);
+            await db.Set<CaseVolume>().Where(each => each.Id == volume.Id).ExecuteUpdateAsync(set => set.SetProperty(each => each.Tries, volume.Tries + 1), ct);
             var why = volume.Tries < MaxTries ? await Pack(volume.Id, ct) : "制作多次中断。请系统管理员查看服务器的内存和日志，然后重新制作。";
             if (why is not null)
                 await workflow.RunOnEach<MoveVolume, MoveVolume.To>(

@@ -13,7 +13,12 @@ internal static class PackageChecks
         Safe = "安全性";
 
     public static List<PackageCheck> RunAll(VolumeDescription volume, ProvedLine line, List<string> unsignedPaperIds, List<string> absentEvidence) =>
-        [.. CheckAuthenticity(volume.Pieces, line), .. CheckCompleteness(volume, unsignedPaperIds, absentEvidence), .. CheckReadability(volume.Pieces), .. CheckSafety(volume.Pieces)];
+        [
+            .. CheckAuthenticity(volume.Pieces, line),
+            .. CheckCompleteness(volume, unsignedPaperIds, absentEvidence),
+            .. CheckReadability(volume.Pieces),
+            .. CheckSafety(volume.Pieces),
+        ];
 
     private static IEnumerable<PackageCheck> CheckAuthenticity(IReadOnlyList<VolumePiece> pieces, ProvedLine line)
     {
@@ -56,7 +61,12 @@ internal static class PackageChecks
             IsMissing(caseFile.Closing?.PaperId) ? "结案审批表不在卷内。" : "",
             caseFile.ImportedOn is null ? "" : "本案是办理中途导入的，导入以前的材料在原纸质案卷中。"
         );
-        yield return BuildCheck(Complete, "证据", "案件登记的证据都在卷内。", [.. absentEvidence.Select(name => $"证据《{name}》不在包内或者不全，请另行归档。")]);
+        yield return BuildCheck(
+            Complete,
+            "证据",
+            "案件登记的证据都在卷内。",
+            [.. absentEvidence.Select(name => $"证据《{name}》不在包内或者不全，请另行归档。")]
+        );
         if (!caseFile.OnTheSpot)
             yield return BuildCheck(
                 Complete,
@@ -64,7 +74,10 @@ internal static class PackageChecks
                 "对外文书都登记了送达。",
                 DescribePieces(pieces, piece => piece.Item.Paper is { ForParty: true, Service: null }, "没有送达记录。")
             );
-        if (DescribePieces(pieces, piece => unsignedPaperIds.Contains(piece.Item.Paper?.Id ?? ""), "有人没有在系统内签名，或者不同意签名。") is { Length: > 0 } unsignedNote)
+        if (
+            DescribePieces(pieces, piece => unsignedPaperIds.Contains(piece.Item.Paper?.Id ?? ""), "有人没有在系统内签名，或者不同意签名。") is
+            { Length: > 0 } unsignedNote
+        )
             yield return new(Complete, "签名", PackageFinding.Noted, unsignedNote);
         var fields = pieces.ToDictionary(piece => piece.Ordinal, volume.DescribePiece);
         yield return BuildCheck(
@@ -82,7 +95,8 @@ internal static class PackageChecks
                                 $"没有{field.Label}，留空。"
                             )
                     ),
-                .. fields[1].Select((field, at) => DescribePieces(pieces, piece => IsTooLong(fields[piece.Ordinal][at]), $"的{field.Label}超过{field.Most}个字。")),
+                .. fields[1]
+                    .Select((field, at) => DescribePieces(pieces, piece => IsTooLong(fields[piece.Ordinal][at]), $"的{field.Label}超过{field.Most}个字。")),
             ]
         );
 
@@ -117,7 +131,9 @@ internal static class PackageChecks
     }
 
     private static PackageCheck BuildCheck(string quality, string name, string passedText, params string[] faults) =>
-        string.Concat(faults) is { Length: > 0 } found ? new(quality, name, PackageFinding.Noted, found) : new(quality, name, PackageFinding.Passed, passedText);
+        string.Concat(faults) is { Length: > 0 } found
+            ? new(quality, name, PackageFinding.Noted, found)
+            : new(quality, name, PackageFinding.Passed, passedText);
 
     private static string DescribePieces(IReadOnlyList<VolumePiece> pieces, Func<VolumePiece, bool> matches, string words) =>
         pieces.Any(matches) ? $"第{string.Join('、', pieces.Where(matches).Select(piece => piece.Ordinal))}件{words}" : "";

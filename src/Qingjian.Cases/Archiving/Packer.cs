@@ -51,7 +51,10 @@ internal sealed class Packer(
         List<string> papers = [.. items.Select(item => item.Paper?.Id).OfType<string>()];
         proof = proof with { Further = [.. proof.Further, .. await db.ListRequestsOn(papers, ct)] };
         var signatures = visits.SelectMany(visit => visit.Signatures).Select(each => each.FileId).OfType<string>();
-        items.InsertRange(items.FindLastIndex(item => item.Part <= DossierPart.Evidence) + 1, await ListUnlistedExhibits(caseFile, items, proof, signatures, ct));
+        items.InsertRange(
+            items.FindLastIndex(item => item.Part <= DossierPart.Evidence) + 1,
+            await ListUnlistedExhibits(caseFile, items, proof, signatures, ct)
+        );
         if (
             !(await reader.Read(items.ConvertAll(item => AddReceiptSubject(item, items)), percent => ReportProgress(id, 5 + percent * 7 / 10, ct), ct)).Try(
                 out var pieces,

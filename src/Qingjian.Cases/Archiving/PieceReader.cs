@@ -33,7 +33,12 @@ internal sealed class PieceReader(MattersDb db, FileStore files, PdfConverter co
         foreach (var (at, item) in items.Index())
             docxFiles[at] = item.Docx is { } docx ? await docx() : null;
         var unstampedIndexes = Enumerable.Range(0, items.Count).Where(at => docxFiles[at] is not null && items[at].Stamped is null).ToList();
-        if (!(await converter.Convert([.. unstampedIndexes.Select(at => docxFiles[at]!)], done => reportProgress(done * 60 / unstampedIndexes.Count), ct)).Try(out var pdfs, out var why))
+        if (
+            !(await converter.Convert([.. unstampedIndexes.Select(at => docxFiles[at]!)], done => reportProgress(done * 60 / unstampedIndexes.Count), ct)).Try(
+                out var pdfs,
+                out var why
+            )
+        )
             return why;
         var pieces = new List<VolumePiece>();
         foreach (var (at, item) in items.Index())
@@ -89,7 +94,9 @@ internal sealed class PieceReader(MattersDb db, FileStore files, PdfConverter co
             item = item with { Title = "[案源材料]", By = "[不予著录]" };
         if (!await files.IsIntact(file.Sha256, ct))
             return RefuseChangedFile(item);
-        var content = new PlacedContent(BuildFileStem(ordinal, item) + ChooseExtension(file), file.Sha256, file.Size, () => isFromInformant ? files.OpenForDisplay(file) : files.Open(file));
+        var content = new PlacedContent(BuildFileStem(ordinal, item) + ChooseExtension(file), file.Sha256, file.Size, () =>
+            isFromInformant ? files.OpenForDisplay(file) : files.Open(file)
+        );
         if (isFromInformant)
             await using (var shown = content.Open())
                 content = content with { Sha256 = Convert.ToHexStringLower(await SHA256.HashDataAsync(shown, ct)) };

@@ -45,7 +45,8 @@ internal static class ReadArchiveTransfer
             .Produces<string>(StatusCodes.Status200OK, "application/zip");
     }
 
-    public static async Task<List<Line>> LoadLines(MattersDb db, string id, CancellationToken ct) => (await LoadLinesWithFiles(db, id, ct)).ConvertAll(each => each.Line);
+    public static async Task<List<Line>> LoadLines(MattersDb db, string id, CancellationToken ct) =>
+        (await LoadLinesWithFiles(db, id, ct)).ConvertAll(each => each.Line);
 
     private static async Task<List<(Line Line, string FileId)>> LoadLinesWithFiles(MattersDb db, string id, CancellationToken ct)
     {
@@ -76,13 +77,7 @@ internal static class ReadArchiveTransfer
         return SheetExport.Answer("xlsx", BuildSheetHead(transfer), Columns, (await LoadLines(db, id, ct)).Index());
     }
 
-    private static async Task<Outcome<PushStreamHttpResult>> DownloadPackages(
-        string id,
-        MattersDb db,
-        FileStore files,
-        AuditTrail auditTrail,
-        HttpContext http
-    )
+    private static async Task<Outcome<PushStreamHttpResult>> DownloadPackages(string id, MattersDb db, FileStore files, AuditTrail auditTrail, HttpContext http)
     {
         var ct = http.RequestAborted;
         if (await Find(db, id, ct) is not { } transfer)

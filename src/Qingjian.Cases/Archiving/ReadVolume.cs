@@ -36,7 +36,11 @@ internal static class ReadVolume
 
     public static void Map(IEndpointRouteBuilder app, RouteGroupBuilder volumes)
     {
-        app.MapGroup("/api").MapGet("/cases/{id}/volume", Handle).Requires(Permission.ReadCases).WithTags("cases").WithSummary("案件或者当场处罚的档案包和移交情况");
+        app.MapGroup("/api")
+            .MapGet("/cases/{id}/volume", Handle)
+            .Requires(Permission.ReadCases)
+            .WithTags("cases")
+            .WithSummary("案件或者当场处罚的档案包和移交情况");
         volumes
             .MapGet("/{id}/package", Download)
             .Requires(Permission.CloseCases)
@@ -68,11 +72,11 @@ internal static class ReadVolume
             .ToListAsync(ct);
         var receipts = transferLines.ToLookup(each => each.line.EditionId, each => ToReceipt(each.transfer, each.line.ReturnedFor));
         return new View(
-                volume,
-                term,
-                await VolumeSource.QueryOutdatedIds(db).AnyAsync(each => each == volume.Id, ct),
-                editions.ConvertAll(it => new Edition(it.Ordinal, it.MadeAt, it.Sha256, it.Size, it.Pieces, it.Pages, it.Checks, [.. receipts[it.Id]]))
-            );
+            volume,
+            term,
+            await VolumeSource.QueryOutdatedIds(db).AnyAsync(each => each == volume.Id, ct),
+            editions.ConvertAll(it => new Edition(it.Ordinal, it.MadeAt, it.Sha256, it.Size, it.Pieces, it.Pages, it.Checks, [.. receipts[it.Id]]))
+        );
 
         Receipt ToReceipt(ArchiveTransfer it, string? returnedFor) =>
             new(

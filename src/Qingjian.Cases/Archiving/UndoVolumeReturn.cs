@@ -7,7 +7,10 @@ internal sealed class UndoVolumeReturn(MattersDb db) : EntityAction<CaseVolume, 
     {
         if (await db.Set<TransferredVolume>().FindAsync([entity.TransferId, entity.Id], work.Cancellation) is { } line)
             line.ReturnedFor = null;
-        var transfer = await db.Set<ArchiveTransfer>().IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(each => each.Id == entity.TransferId, work.Cancellation);
+        var transfer = await db.Set<ArchiveTransfer>()
+            .IgnoreQueryFilters()
+            .AsNoTracking()
+            .SingleOrDefaultAsync(each => each.Id == entity.TransferId, work.Cancellation);
         entity.Obstacle = null;
         entity.State = transfer?.State switch
         {

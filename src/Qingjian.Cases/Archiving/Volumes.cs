@@ -17,12 +17,13 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
 
     /// <summary>Normalises a typed code to half-width letters, digits and dashes.</summary>
     public static string NormaliseCode(string? typed) =>
-        string.Concat(UserInput.Line(typed ?? "").Select(sign => sign is '－' or (>= '０' and <= '９') or (>= 'Ａ' and <= 'ｚ') ? (char)(sign - 0xFEE0) : sign));
+        string.Concat(
+            UserInput.Line(typed ?? "").Select(sign => sign is '－' or (>= '０' and <= '９') or (>= 'Ａ' and <= 'ｚ') ? (char)(sign - 0xFEE0) : sign)
+        );
 
     public Task<CaseVolume?> Find(string caseId, CancellationToken ct) => db.Set<CaseVolume>().SingleOrDefaultAsync(each => each.CaseId == caseId, ct);
 
-    public async Task<Case?> FindCase(string caseId, CancellationToken ct) =>
-        await db.Set<Case>().FindAsync([caseId], ct) ?? await standIns.Find(caseId, ct);
+    public async Task<Case?> FindCase(string caseId, CancellationToken ct) => await db.Set<Case>().FindAsync([caseId], ct) ?? await standIns.Find(caseId, ct);
 
     public Task<ArchiveFonds?> FindFonds(string division, CancellationToken ct)
     {
@@ -30,7 +31,8 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
         return db.Set<ArchiveFonds>().AsNoTracking().Where(each => divisionChain.Contains(each.Id)).OrderByDescending(each => each.Id).FirstOrDefaultAsync(ct);
     }
 
-    public async Task<ArchiveTerm> ProposeTerm(Case caseFile, CancellationToken ct) => law.On(db.Today).TermOf(caseFile, await FindFonds(caseFile.Division, ct));
+    public async Task<ArchiveTerm> ProposeTerm(Case caseFile, CancellationToken ct) =>
+        law.On(db.Today).TermOf(caseFile, await FindFonds(caseFile.Division, ct));
 
     public async Task<CaseVolume> CreateVolume(Case caseFile, CancellationToken ct) =>
         new()
@@ -109,9 +111,7 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
     {
         while (true)
         {
-            var number = FormattableString.Invariant(
-                $"{fonds.Code}-{classCode}-{await db.NextNumberAbove(fonds.UsedUpTo, "volume", fonds.Code, 0, ct):0000}"
-            );
+            var number = FormattableString.Invariant($"{fonds.Code}-{classCode}-{await db.NextNumberAbove(fonds.UsedUpTo, "volume", fonds.Code, 0, ct):0000}");
             if (!await db.Set<VolumeNumber>().AnyAsync(each => each.Number == number, ct))
                 return number;
         }

@@ -27,7 +27,13 @@ internal sealed class WatchVolumes(MattersDb db, Volumes volumes, ArchiveCase ar
             join volume in db.Set<CaseVolume>() on source.VolumeId equals volume.Id
             select volume.CaseId;
         var orderCaseIds = db.Set<SiteOrder>().Where(order => changed.Contains(order.Id) && order.CaseId != null).Select(order => order.CaseId!);
-        string[] cases = [.. changed, .. await procedures.ListCaseIds(changed, ct), .. await packedCaseIds.ToListAsync(ct), .. await orderCaseIds.ToListAsync(ct)];
+        string[] cases =
+        [
+            .. changed,
+            .. await procedures.ListCaseIds(changed, ct),
+            .. await packedCaseIds.ToListAsync(ct),
+            .. await orderCaseIds.ToListAsync(ct),
+        ];
         return await FilterChanged(watched.Select(each => each.CaseId), cases, ct);
     }
 

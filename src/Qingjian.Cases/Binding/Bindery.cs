@@ -29,7 +29,8 @@ internal sealed partial class Bindery(
     private static partial Regex InternalActionPattern { get; }
 
     /// <summary>Builds a valid file name from 案卷, the case number and the party.</summary>
-    public static string BuildFileName(Case caseFile) => ToSafeFileName($"案卷 {(caseFile.Number.Length > 0 ? caseFile.Number : caseFile.ClueNumber)} {caseFile.Party.Name}");
+    public static string BuildFileName(Case caseFile) =>
+        ToSafeFileName($"案卷 {(caseFile.Number.Length > 0 ? caseFile.Number : caseFile.ClueNumber)} {caseFile.Party.Name}");
 
     /// <summary>Checks the steps of the case, its tracks and its visits against the evidence log.</summary>
     public async Task<ProvedLine> ProveSteps(Case caseFile, bool sign, CancellationToken ct) =>
@@ -131,13 +132,16 @@ internal sealed partial class Bindery(
             .. visits.SelectMany(visit => visit.Further.Prepend(visit.About)),
             .. mainItems.Select(item => item.Paper).OfType<Paper>().Select(paper => new EvidenceObject(paper.OwnerType, paper.OwnerId)),
         ];
-        var sideDigests = sideItems.SelectMany(item => new[] { item.Paper?.DocxSha256 ?? item.File?.Sha256, item.Stamped?.PdfSha256, item.Stamped?.OfdSha256 })
+        var sideDigests = sideItems
+            .SelectMany(item => new[] { item.Paper?.DocxSha256 ?? item.File?.Sha256, item.Stamped?.PdfSha256, item.Stamped?.OfdSha256 })
             .OfType<string>()
             .ToHashSet();
         var ids = objects.ConvertAll(each => each.Id);
         var steps = await db.Set<Step>().AsNoTracking().Where(step => ids.Contains(step.ObjectId)).ToListAsync(ct);
         // Only a task's papers are included, because its steps repeat the clue.
-        var withheldSteps = steps.Where(step => step.ObjectType == "task" || InternalActionPattern.IsMatch(step.Kind) || sideDigests.Contains(step.Sha256 ?? ""));
+        var withheldSteps = steps.Where(step =>
+            step.ObjectType == "task" || InternalActionPattern.IsMatch(step.Kind) || sideDigests.Contains(step.Sha256 ?? "")
+        );
         var exhibits = mainItems.Where(item => item.File is not null).ToList();
         return new(
             objects[0],
@@ -168,7 +172,8 @@ internal sealed partial class Bindery(
         : item.InRecord ? "见笔录"
         : "电子件";
 
-    private static string ExtensionOf(DossierItem item) => item.Docx is not null ? ".docx" : ToSafeFileName(Path.GetExtension(item.File!.Name).ToLowerInvariant());
+    private static string ExtensionOf(DossierItem item) =>
+        item.Docx is not null ? ".docx" : ToSafeFileName(Path.GetExtension(item.File!.Name).ToLowerInvariant());
 
     /// <summary>Removes the characters that file systems reject, and limits the length.</summary>
     public static string ToSafeFileName(string name, int max = 80)

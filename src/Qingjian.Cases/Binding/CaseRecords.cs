@@ -32,7 +32,10 @@ internal sealed class CaseRecords(MattersDb db, IPrintedVerdicts verdicts)
             .OrderBy(e => e.Ordinal)
             .ToListAsync(ct);
         var rootCaseId = caseFile.FirmCaseId ?? caseFile.OriginalId ?? caseFile.Id;
-        var clues = await db.Clues.AsNoTracking().Where(clue => clue.Id == caseFile.ClueId || clue.CaseId == caseFile.Id || clue.CaseId == rootCaseId).ToListAsync(ct);
+        var clues = await db
+            .Clues.AsNoTracking()
+            .Where(clue => clue.Id == caseFile.ClueId || clue.CaseId == caseFile.Id || clue.CaseId == rootCaseId)
+            .ToListAsync(ct);
         var items = new List<DossierItem>();
         foreach (var piece in pieces)
         {

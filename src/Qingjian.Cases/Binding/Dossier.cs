@@ -62,7 +62,10 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
 
     /// <summary>The case and its sub-procedures.</summary>
     public static List<EvidenceObject> ListEvidenceObjects(Case caseFile) =>
-        [new(caseFile.OnTheSpot ? "spot-penalty" : "case", caseFile.Id), .. caseFile.ListCompanions().Select(track => new EvidenceObject(track.Type, track.Id))];
+        [
+            new(caseFile.OnTheSpot ? "spot-penalty" : "case", caseFile.Id),
+            .. caseFile.ListCompanions().Select(track => new EvidenceObject(track.Type, track.Id)),
+        ];
 
     /// <summary>Lists the documents in order. Each paper is followed by its notice, proof of service and corrections, and each file appears only
     /// once.</summary>
@@ -70,7 +73,13 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
     {
         var visits = await ListVisits(caseFile, ct);
         var assistRequestIds = await db.Set<AssistRequest>().Where(each => each.ClueId == caseFile.ClueId).Select(each => each.Id).ToListAsync(ct);
-        List<string> owners = [caseFile.ClueId, .. caseFile.ListOwnerIds(), .. assistRequestIds, .. visits.SelectMany(visit => new[] { visit.Id, visit.TaskId })];
+        List<string> owners =
+        [
+            caseFile.ClueId,
+            .. caseFile.ListOwnerIds(),
+            .. assistRequestIds,
+            .. visits.SelectMany(visit => new[] { visit.Id, visit.TaskId }),
+        ];
         var opinions = await advice.ListFor(owners, ct);
         owners.AddRange(opinions.Select(each => each.Id));
         var papers = await db.Set<Paper>()
@@ -193,7 +202,10 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
         foreach (var sheet in await sheets.ListSheets(record, ct))
         {
             items.Add(
-                new(DossierPart.Evidence, sheet.Name, sheet.Content.Number, sheet.By, sheet.Day) { Docx = () => Task.FromResult(sheets.RenderDocx(record, sheet)) }
+                new(DossierPart.Evidence, sheet.Name, sheet.Content.Number, sheet.By, sheet.Day)
+                {
+                    Docx = () => Task.FromResult(sheets.RenderDocx(record, sheet)),
+                }
             );
             var reports = await FindFilesById(sheet.Files.Select(each => each.Id), ct);
             items.AddRange(reports.Values.Select(report => new DossierItem(DossierPart.Evidence, NameOf(report), null, sheet.By, sheet.Day) { File = report }));
@@ -213,7 +225,13 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
         var stored = await FindFilesById(evidence.Select(e => e.FileId), ct);
         var items = evidence
             .Where(e => stored.ContainsKey(e.FileId!))
-            .Select(e => new DossierItem(informantFileIds?.Contains(e.FileId!) == true ? DossierPart.Source : DossierPart.Evidence, e.Name, null, e.Provider, e.TakenOn)
+            .Select(e => new DossierItem(
+                informantFileIds?.Contains(e.FileId!) == true ? DossierPart.Source : DossierPart.Evidence,
+                e.Name,
+                null,
+                e.Provider,
+                e.TakenOn
+            )
             {
                 File = stored[e.FileId!],
                 InRecord = e.Origin == "photo",
@@ -227,12 +245,15 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
         items.AddRange(
             entered
                 .ExceptBy(listedFiles.Select(each => each.Sha256), each => each.File.Sha256)
-                .Select(each => ToItem((each.ObjectId == caseFile.Id ? null : PartOfOwner(each.ObjectId, papers)) ?? DossierPart.Other, each.File, caseFile.Agency.Name))
+                .Select(each =>
+                    ToItem((each.ObjectId == caseFile.Id ? null : PartOfOwner(each.ObjectId, papers)) ?? DossierPart.Other, each.File, caseFile.Agency.Name)
+                )
                 .ToList()
         );
         return items;
 
-        static DossierItem ToItem(DossierPart part, StoredFile each, string by) => new(part, NameOf(each), null, by, BeijingTime.DayOf(each.At)) { File = each };
+        static DossierItem ToItem(DossierPart part, StoredFile each, string by) =>
+            new(part, NameOf(each), null, by, BeijingTime.DayOf(each.At)) { File = each };
     }
 
     // Finds the files that an informant handed in. A case derived from another shares those files and has no clue of its own.

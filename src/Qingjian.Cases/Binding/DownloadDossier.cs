@@ -13,7 +13,15 @@ internal static class DownloadDossier
     // Writes the file, or returns the reason why it cannot.
     private delegate Task<Refusal?> FileWriter(Case caseFile, Stream into, Func<BindingProgress, Task> reportProgress);
 
-    internal sealed record DownloadContext(string Id, MattersDb Db, Bindery Bindery, MainDatabase House, AuditTrail Trail, HttpContext Http, bool Progress = false)
+    internal sealed record DownloadContext(
+        string Id,
+        MattersDb Db,
+        Bindery Bindery,
+        MainDatabase House,
+        AuditTrail Trail,
+        HttpContext Http,
+        bool Progress = false
+    )
     {
         public CancellationToken GetCancellation() => Http.RequestAborted;
 
@@ -24,7 +32,11 @@ internal static class DownloadDossier
     public static void Map(RouteGroupBuilder cases)
     {
         cases.MapGet("/{id}/dossier", DownloadZip).Requires(Permission.ReadCases).Produces<string>(StatusCodes.Status200OK, ZipType).WithSummary("下载案卷");
-        cases.MapGet("/{id}/dossier/pdf", DownloadPdf).Requires(Permission.ReadCases).Produces<string>(StatusCodes.Status200OK, PdfType).WithSummary("下载案卷（PDF）");
+        cases
+            .MapGet("/{id}/dossier/pdf", DownloadPdf)
+            .Requires(Permission.ReadCases)
+            .Produces<string>(StatusCodes.Status200OK, PdfType)
+            .WithSummary("下载案卷（PDF）");
         cases
             .MapGet("/{id}/dossier/court", DownloadForCourt)
             .Requires(Permission.ReadCases)
@@ -32,8 +44,7 @@ internal static class DownloadDossier
             .WithSummary("下载提交法院的案卷");
     }
 
-    private static Task<Outcome<IResult>> DownloadZip([AsParameters] DownloadContext asked) =>
-        SendFile(asked, "案卷", ".zip", async (caseFile, into, _) =>
+    private static Task<Outcome<IResult>> DownloadZip([AsParameters] DownloadContext asked) => SendFile(asked, "案卷", ".zip", async (caseFile, into, _) =>
         {
             await asked.Bindery.WriteZip(caseFile, into, asked.GetCancellation());
             return null;

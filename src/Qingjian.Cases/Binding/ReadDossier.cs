@@ -30,12 +30,12 @@ internal static class ReadDossier
         var items = await dossier.ListItems(caseFile, ct);
         var line = await bindery.ProveSteps(caseFile, sign: false, ct);
         return new Contents(
-                caseFile.Title,
-                caseFile.Number,
-                [.. items.Select(item => new Item(item.Side, item.Part, item.Title, item.Number, item.By, item.Day, item.Paper?.Id, item.File?.Id, item.Path))],
-                [.. line.Steps.Select(each => new Line(each.Step.Id, each.Step.At, each.Step.Title, each.Step.PersonName, each.LogIndex, each.Proof))],
-                ProvedSteps.DescribeFinding(line),
-                line.Lost == 0 && line.Steps.All(each => each.Proof != StepProof.Differs)
-            );
+            caseFile.Title,
+            caseFile.Number,
+            [.. items.Select(item => new Item(item.Side, item.Part, item.Title, item.Number, item.By, item.Day, item.Paper?.Id, item.File?.Id, item.Path))],
+            [.. line.Steps.Select(each => new Line(each.Step.Id, each.Step.At, each.Step.Title, each.Step.PersonName, each.LogIndex, each.Proof))],
+            ProvedSteps.DescribeFinding(line),
+            line.Lost == 0 && line.Steps.All(each => each.Proof != StepProof.Differs)
+        );
     }
 }

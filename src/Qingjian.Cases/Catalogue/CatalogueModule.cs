@@ -20,7 +20,10 @@ internal static class CatalogueModule
         var causes = app.MapGroup("/api/causes").WithTags("案由库");
         ListCauses.Map(causes);
         causes.MapGet("/{code}", ReadCause.Handle).Requires(Permission.ReadCases).WithSummary("一个案由：档次、与原文的核对、各个版本");
-        causes.MapGet("/{code}/trial", TrialDecision.Handle).Requires(Permission.ReadCases).WithSummary("试出决定书：按案由的一个档次写出的样张，不编号、不保存");
+        causes
+            .MapGet("/{code}/trial", TrialDecision.Handle)
+            .Requires(Permission.ReadCases)
+            .WithSummary("试出决定书：按案由的一个档次写出的样张，不编号、不保存");
         var drafts = app.MapGroup("/api/cause-drafts").WithTags("案由库");
         drafts.MapPost("/", BeginCause.Handle).Requires(Permission.ConfirmRules).WithSummary("起草新案由，或者一个案由的下一版");
         drafts.MapGet("/selection", ReadSelection.Handle).Requires(Permission.ConfirmRules).WithSummary("从选中的条文读出罚款幅度、条件和其他处罚");

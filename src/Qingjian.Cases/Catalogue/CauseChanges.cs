@@ -56,8 +56,17 @@ internal static class CauseChanges
         var (oldByKey, newKeys) = (oldLines.ToLookup(line => (line.Key, line.What)), newLines.Select(line => (line.Key, line.What)).ToHashSet());
         List<CauseChange> changes =
         [
-            .. newLines.Select(line => new CauseChange(line.Where, line.What, oldByKey[(line.Key, line.What)].FirstOrDefault()?.Text, line.Text, line.Basis, line.Tier)),
-            .. oldLines.Where(line => !newKeys.Contains((line.Key, line.What))).Select(line => new CauseChange(line.Where, line.What, line.Text, null, null, null)),
+            .. newLines.Select(line => new CauseChange(
+                line.Where,
+                line.What,
+                oldByKey[(line.Key, line.What)].FirstOrDefault()?.Text,
+                line.Text,
+                line.Basis,
+                line.Tier
+            )),
+            .. oldLines
+                .Where(line => !newKeys.Contains((line.Key, line.What)))
+                .Select(line => new CauseChange(line.Where, line.What, line.Text, null, null, null)),
             CompareLists("俗称", before?.Words ?? [], after.Words),
             CompareLists("典型案情", before?.Told ?? [], after.Told),
         ];
@@ -134,10 +143,14 @@ internal static class CauseChanges
             ("对责任人", tier.Persons is { } persons ? DescribePersonsFine(persons) : null),
         ];
 
-    private static string DescribeFurther(FurtherPenalty each) => (each with { When = DescribeCondition(each.If, each.When) }).InWords() + InBrackets(each.Article);
+    private static string DescribeFurther(FurtherPenalty each) =>
+        (each with { When = DescribeCondition(each.If, each.When) }).InWords() + InBrackets(each.Article);
 
     private static string DescribePersonsFine(PersonsFine persons) =>
-        JoinTexts([(persons with { When = DescribeCondition(persons.If, persons.When) }).Describe() + InBrackets(persons.Penalty), .. persons.Further.Select(DescribeFurther)])!;
+        JoinTexts([
+            (persons with { When = DescribeCondition(persons.If, persons.When) }).Describe() + InBrackets(persons.Penalty),
+            .. persons.Further.Select(DescribeFurther),
+        ])!;
 
     private static string? DescribeCondition(Aggravation? kind, string? when) =>
         kind is { } proved ? $"{when ?? proved.InChinese()}（须证明{proved.InChinese()}）" : when;

@@ -73,7 +73,15 @@ internal sealed class CauseDraft : IStateful<CauseDraftState>, IInstallationWide
     public void AddWriter(Caller caller) => Writers = NameList.Of(NameList.Split(Writers).Union([caller.PersonId]));
 
     InboxSummary IStateful.DescribeForInbox() =>
-        new("cause-draft", "案由草案", $"{Code} {(Name.Length > 0 ? Name : "新案由")}", DraftedByName, State.InChinese(), $"/causes/{Code}", [.. InboxEntries()]);
+        new(
+            "cause-draft",
+            "案由草案",
+            $"{Code} {(Name.Length > 0 ? Name : "新案由")}",
+            DraftedByName,
+            State.InChinese(),
+            $"/causes/{Code}",
+            [.. InboxEntries()]
+        );
 
     private IEnumerable<InboxEntry> InboxEntries()
     {

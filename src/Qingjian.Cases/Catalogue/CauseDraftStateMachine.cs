@@ -22,7 +22,8 @@ internal static class CauseDraftStateMachine
 
     /// <summary>Checks that the caller may act as the second person. A small bureau has only one lawyer, so a head may also do so.</summary>
     public static async Task<Refusal?> CheckSecondPerson(this IInstallationArea area, CauseDraft draft, UnitOfWork work) =>
-        !work.Caller.May(Permission.ConfirmRules) && !work.Caller.May(Permission.DecideCases) ? Refusal.OfCaller("no-duty", "案由草案由法制审核人员或者局领导核对。")
+        !work.Caller.May(Permission.ConfirmRules) && !work.Caller.May(Permission.DecideCases)
+            ? Refusal.OfCaller("no-duty", "案由草案由法制审核人员或者局领导核对。")
         : draft.IsWrittenBy(work.Caller) ? Refusal.OfCaller("own-draft", "起草人不能核对自己的草案，请另一名法制审核人员或者局领导核对。")
         : await area.CheckMayEditCauses(work.Cancellation);
 }
@@ -95,7 +96,9 @@ internal sealed class SendBackCause(IInstallationArea area) : EntityAction<Cause
 internal sealed class RecallCause(IInstallationArea area) : EntityAction<CauseDraft, EmptyRequest>
 {
     public override async Task<Refusal?> Guard(CauseDraft entity, UnitOfWork work) =>
-        entity.IsWrittenBy(work.Caller) ? await area.CheckMayEditCauses(work.Cancellation) : Refusal.OfCaller("not-drafter", "草案由起草人取回。您认为要改的，请退回。");
+        entity.IsWrittenBy(work.Caller)
+            ? await area.CheckMayEditCauses(work.Cancellation)
+            : Refusal.OfCaller("not-drafter", "草案由起草人取回。您认为要改的，请退回。");
 
     public override Task<Refusal?> Execute(CauseDraft entity, EmptyRequest request, UnitOfWork work)
     {

@@ -40,7 +40,8 @@ internal sealed partial class CauseFaults(CauseCatalogue catalogue, Func<string,
                         .Select(message => new CauseFault(at, null, $"{CauseChanges.NameOf(basis)}：{message}"))
                         .Concat(
                             basis.Tiers.SelectMany(
-                                (tier, step) => CheckTier(basis, tier).Select(message => new CauseFault(at, step, $"{CauseChanges.NameOf(basis, step)}：{message}"))
+                                (tier, step) =>
+                                    CheckTier(basis, tier).Select(message => new CauseFault(at, step, $"{CauseChanges.NameOf(basis, step)}：{message}"))
                             )
                         )
             ),

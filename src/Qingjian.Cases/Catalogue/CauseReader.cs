@@ -51,7 +51,9 @@ internal sealed class CauseReader(MattersDb db, Rulebook book, Statutes statutes
     public async Task<List<CauseFault>> ListFaults(CauseEntry entry, CancellationToken ct)
     {
         var homeDivision = await home.Division(ct) ?? "";
-        return new CauseFaults(book.Causes(db.Today), area => area.Length == 6 && divisions.Find(area) is not null && AreasOverlap(area, homeDivision)).ListFaults(entry);
+        return new CauseFaults(book.Causes(db.Today), area =>
+            area.Length == 6 && divisions.Find(area) is not null && AreasOverlap(area, homeDivision)
+        ).ListFaults(entry);
 
         static bool AreasOverlap(string one, string other) =>
             one.StartsWith(DivisionScope.Prefix(other), StringComparison.Ordinal) || other.StartsWith(DivisionScope.Prefix(one), StringComparison.Ordinal);
@@ -135,7 +137,9 @@ internal sealed class CauseReader(MattersDb db, Rulebook book, Statutes statutes
         var provisions = entry
             .Bases.Where(each => each.From == first || (!(each.From > dayBefore) && !(each.Until < dayBefore)))
             .SelectMany(each => each.Tiers.Select(step => Provision.Of(Row(entry, each), step)))
-            .Concat(book.Causes(db.Today).Provisions(entry.Code, dayBefore, first).Where(each => !each.Row.StartsWith($"{entry.Code}/", StringComparison.Ordinal)))
+            .Concat(
+                book.Causes(db.Today).Provisions(entry.Code, dayBefore, first).Where(each => !each.Row.StartsWith($"{entry.Code}/", StringComparison.Ordinal))
+            )
             .ToList();
         var oldTiers = Provision
             .Of(Row(entry, basis), tier)

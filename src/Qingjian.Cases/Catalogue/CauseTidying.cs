@@ -56,7 +56,11 @@ internal sealed class CauseTidying(Statutes statutes)
             Tiers =
             [
                 .. basis.Tiers.Select(
-                    (tier, at) => Tidy(tier) with { Id = at == 0 ? null : NullIfBlank(tier.Id) ?? TakeFreeId(tier.If?.ToString().ToLowerInvariant() ?? "own", ids) }
+                    (tier, at) =>
+                        Tidy(tier) with
+                        {
+                            Id = at == 0 ? null : NullIfBlank(tier.Id) ?? TakeFreeId(tier.If?.ToString().ToLowerInvariant() ?? "own", ids),
+                        }
                 ),
             ],
         };

@@ -13,13 +13,7 @@ internal static class EditCause
     internal sealed record Saved(long Version, DateTimeOffset At);
 
     /// <summary>Checks the cause as typed, without saving anything.</summary>
-    public static async Task<Outcome<CauseReading>> Check(
-        string id,
-        CheckRequest request,
-        MattersDb db,
-        CauseReader reader,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<CauseReading>> Check(string id, CheckRequest request, MattersDb db, CauseReader reader, CancellationToken ct)
     {
         if (await db.Set<CauseDraft>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } draft)
             return Refusal.NotFound;
@@ -28,7 +22,14 @@ internal static class EditCause
         return await reader.BuildReading(reader.Tidy(request.Entry with { Code = draft.Code }), draft, ct);
     }
 
-    public static async Task<Outcome<Saved>> Save([ById<MattersDb>(ChecksVersion = true)] CauseDraft draft, Request request, MattersDb db, CauseReader reader, IInstallationArea area, CancellationToken ct)
+    public static async Task<Outcome<Saved>> Save(
+        [ById<MattersDb>(ChecksVersion = true)] CauseDraft draft,
+        Request request,
+        MattersDb db,
+        CauseReader reader,
+        IInstallationArea area,
+        CancellationToken ct
+    )
     {
         if (await area.CheckMayEditCauses(ct) is { } refusal)
             return refusal.WithStatus(StatusCodes.Status403Forbidden);

@@ -63,7 +63,11 @@ internal static class TrialDecision
 
     private static Penalty BuildMinimumPenalty(Case caseFile, LawChoice choice, CaseLaw law, DateOnly today)
     {
-        var kinds = OrderedPenalties.ListOrdered(law, caseFile, null, today).Where(each => each.Penalty.By is null).Select(each => each.Penalty.Kinds[0]).ToList();
+        var kinds = OrderedPenalties
+            .ListOrdered(law, caseFile, null, today)
+            .Where(each => each.Penalty.By is null)
+            .Select(each => each.Penalty.Kinds[0])
+            .ToList();
         var range = choice.Chosen.GetTier().Fine is null ? null : choice.Range();
         return new(kinds.Contains(PenaltyKinds.Warning), Money.Of(range?.Min > 0 ? range.Min : range?.Max), [.. kinds.Except([PenaltyKinds.Warning])]);
     }

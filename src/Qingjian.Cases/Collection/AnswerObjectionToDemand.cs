@@ -8,7 +8,8 @@ internal sealed class AnswerObjectionToDemand(CaseServices services) : CaseActio
     internal sealed record Request(
         long Version,
         [FormField("复核意见", MaxLength = 2000, Hint = "当事人可以看到，并写入强制执行申请书")] string Reason,
-        [FormField("事实、理由成立，予以采纳", Optional = true, Hint = "采纳不改变应缴数额；漏登的缴款请补登，决定有误的报负责人变更或者撤销")] bool Accepted = false
+        [FormField("事实、理由成立，予以采纳", Optional = true, Hint = "采纳不改变应缴数额；漏登的缴款请补登，决定有误的报负责人变更或者撤销")]
+            bool Accepted = false
     ) : IRequest, IHasReason;
 
     protected override Task<bool> IsOffered(CaseWork work) => PassesRules(work);

@@ -12,7 +12,8 @@ namespace Qingjian.Cases.Collection;
 internal static class CollectionModule
 {
     public static void AddCaseActions(StateMachine<Case, CaseState> stateMachine) =>
-        stateMachine.UserAction<ApplyForDeferral, ApplyForDeferral.Request>(
+        stateMachine
+            .UserAction<ApplyForDeferral, ApplyForDeferral.Request>(
                 "apply-for-deferral",
                 "申请延期（分期）缴纳",
                 Permission.ExecuteDecisions,
@@ -26,12 +27,33 @@ internal static class CollectionModule
                 From(Served, InExecution).To(InExecution)
             )
             .UserAction<RefuseDeferral, Ticked>("refuse-deferral", "不同意延期（分期）缴纳", Permission.DecideCases, From(Served, InExecution))
-            .UserAction<ObjectToDemand, ObjectToDemand.Request>("object-to-demand", "催告后陈述申辩", Permission.ExecuteDecisions, From(Demanded), also: Permission.StateDefence)
-            .UserAction<AnswerObjectionToDemand, AnswerObjectionToDemand.Request>("answer-objection", "复核催告后的申辩", Permission.ExecuteDecisions, From(Demanded))
-            .UserAction<RecordAcceptance, RecordAcceptance.Request>("record-acceptance", "登记法院受理", Permission.ExecuteDecisions, From(Demanded, Court).To(Court))
+            .UserAction<ObjectToDemand, ObjectToDemand.Request>(
+                "object-to-demand",
+                "催告后陈述申辩",
+                Permission.ExecuteDecisions,
+                From(Demanded),
+                also: Permission.StateDefence
+            )
+            .UserAction<AnswerObjectionToDemand, AnswerObjectionToDemand.Request>(
+                "answer-objection",
+                "复核催告后的申辩",
+                Permission.ExecuteDecisions,
+                From(Demanded)
+            )
+            .UserAction<RecordAcceptance, RecordAcceptance.Request>(
+                "record-acceptance",
+                "登记法院受理",
+                Permission.ExecuteDecisions,
+                From(Demanded, Court).To(Court)
+            )
             .UserAction<RecordRejection, RecordRejection.Request>("record-rejection", "登记不予受理", Permission.ExecuteDecisions, From(Court).To(Demanded))
             .UserAction<RecordRuling, RecordRuling.Request>("record-ruling", "登记法院裁定", Permission.ExecuteDecisions, From(Court, Closed))
-            .UserAction<RecordRefund, RecordRefund.Request>("record-refund", "登记退款", Permission.ExecuteDecisions, From([.. CaseStateMachine.Underway, Terminated, Closed]))
+            .UserAction<RecordRefund, RecordRefund.Request>(
+                "record-refund",
+                "登记退款",
+                Permission.ExecuteDecisions,
+                From([.. CaseStateMachine.Underway, Terminated, Closed])
+            )
             .SystemAction<OpenCourtWindow, EmptyRequest>("open-court-window", "起算申请强制执行的期限", From(Served, InExecution, Demanded));
 
     public static IServiceCollection AddCollection(this IServiceCollection services)
@@ -48,7 +70,11 @@ internal static class CollectionModule
     {
         ReadFines.Map(app.MapGroup("/api/fines").WithTags("cases"));
         app.MapGroup("/api").MapGet("/cases/{id}/account", ReadAccount.Handle).Requires(Permission.ReadCases).WithTags("cases").WithSummary("案件的罚款账目");
-        app.MapGroup("/api").MapGet("/my/cases/{id}/account", ReadAccount.Handle).Requires(Permission.StateDefence).WithTags("my-cases").WithSummary("本企业案件的罚款账目");
+        app.MapGroup("/api")
+            .MapGet("/my/cases/{id}/account", ReadAccount.Handle)
+            .Requires(Permission.StateDefence)
+            .WithTags("my-cases")
+            .WithSummary("本企业案件的罚款账目");
     }
 
     private static void Map(ModelBuilder model)

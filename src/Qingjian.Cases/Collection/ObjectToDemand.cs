@@ -54,5 +54,6 @@ internal sealed class ObjectToDemand(CaseServices services, Debts debts, FileSto
         return null;
     }
 
-    private static DateOnly GetReceivedDay(CaseWork work, Request request) => work.Caller.May(Permission.ExecuteDecisions) ? request.On ?? work.Today : work.Today;
+    private static DateOnly GetReceivedDay(CaseWork work, Request request) =>
+        work.Caller.May(Permission.ExecuteDecisions) ? request.On ?? work.Today : work.Today;
 }

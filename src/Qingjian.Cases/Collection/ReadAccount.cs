@@ -40,14 +40,7 @@ internal static class ReadAccount
     /// <param name="Payment">The payment.</param>
     internal sealed record Paid(string Number, Payment Payment);
 
-    public static async Task<Outcome<View>> Handle(
-        string id,
-        DateOnly? on,
-        MattersDb db,
-        Debts debts,
-        Workflow<Case> workflow,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<View>> Handle(string id, DateOnly? on, MattersDb db, Debts debts, Workflow<Case> workflow, CancellationToken ct)
     {
         var isOfficeReader = db.Caller.May(Permission.ReadCases);
         if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && (isOfficeReader || c.ToldParty), ct) is not { } caseFile)

@@ -47,7 +47,9 @@ internal sealed class RecordAcceptance(CaseServices services, Debts debts) : Cas
         caseFile.Execution = caseFile.Execution! with { CourtAcceptedOn = request.On, CourtNumber = request.Number.Trim() };
         await work.EndClock("court_accept", "已受理", request.On);
         await work.StartClock("court_ruling", request.On);
-        if (request.HearsOpinions && await work.Clocks.Extend(caseFile.Id, "court_ruling", "人民法院", "法院听取意见", request.On, work.Cancellation) is { } why)
+        if (
+            request.HearsOpinions && await work.Clocks.Extend(caseFile.Id, "court_ruling", "人民法院", "法院听取意见", request.On, work.Cancellation) is { } why
+        )
             return why;
         await debts.Settle(work);
         work.AddHistory($"法院受理强制执行申请 {request.Number.Trim()}");

@@ -16,7 +16,8 @@ internal sealed class RecordRefund(CaseServices services, Debts debts) : CaseAct
     protected override bool AfterArchive => true;
 
     protected override async Task<bool> IsOffered(CaseWork work) =>
-        (work.Case.Undone.Count > 0 || work.Case.Execution is not null) && (await debts.LoadBook(work.Case, work.Cancellation)).BalanceOn(work.Today).ToRefund > Money.Zero;
+        (work.Case.Undone.Count > 0 || work.Case.Execution is not null)
+        && (await debts.LoadBook(work.Case, work.Cancellation)).BalanceOn(work.Today).ToRefund > Money.Zero;
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
@@ -31,7 +32,9 @@ internal sealed class RecordRefund(CaseServices services, Debts debts) : CaseAct
                 "refund-day",
                 "退款日期在应退之日以后",
                 "",
-                async it => await debts.LoadBook(it.Case, it.Work.Cancellation) is var book && book.BalanceOn(it.Request.On).ToRefund < book.BalanceOn(it.Today).ToRefund,
+                async it =>
+                    await debts.LoadBook(it.Case, it.Work.Cancellation) is var book
+                    && book.BalanceOn(it.Request.On).ToRefund < book.BalanceOn(it.Today).ToRefund,
                 "退款日期应在应退之日以后、今天之前。"
             )
             {

@@ -27,7 +27,10 @@ internal sealed class RefuseDeferral(CaseServices services, Debts debts) : CaseA
     protected override async Task<Refusal?> Execute(CaseWork work, Ticked request)
     {
         var caseFile = work.Case;
-        caseFile.Execution = caseFile.Execution! with { Deferral = caseFile.Execution.Deferral! with { AnsweredOn = work.Today, Answer = request.Reason.Trim() } };
+        caseFile.Execution = caseFile.Execution! with
+        {
+            Deferral = caseFile.Execution.Deferral! with { AnsweredOn = work.Today, Answer = request.Reason.Trim() },
+        };
         var debt = (await debts.LoadDebt(caseFile, work.Today, work.Cancellation))!;
         var paper = await work.Issue("DOC38", _ => DeferralNotice.Blocks(caseFile, debt, work.Limits, work.Today), title: DeferralNotice.ChooseTitle(caseFile));
         work.AddHistory($"不同意延期（分期）缴纳 {paper.Number}");

@@ -27,16 +27,11 @@ internal sealed class AddSpecialMember(CaseServices services, IOfficers officers
         return null;
     }
 
-    private static async Task<Outcome<List<Candidate>>> ListCandidates(
-        string id,
-        MattersDb db,
-        IOfficers officers,
-        CancellationToken ct
-    ) =>
+    private static async Task<Outcome<List<Candidate>>> ListCandidates(string id, MattersDb db, IOfficers officers, CancellationToken ct) =>
         await db.Set<SpecialCase>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } special
             ? (await officers.ListColleagues(special.Division, ct))
-                    .Where(person => !special.HasMember(person.PersonId))
-                    .Select(person => new Candidate(person.PersonId, person.Name, $"{person.Organisation.ShortName} {person.JobTitle}"))
-                    .ToList()
+                .Where(person => !special.HasMember(person.PersonId))
+                .Select(person => new Candidate(person.PersonId, person.Name, $"{person.Organisation.ShortName} {person.JobTitle}"))
+                .ToList()
             : Refusal.NotFound;
 }

@@ -9,7 +9,8 @@ internal sealed class BeginSpecialCase(CaseServices services) : CaseAction<Begin
         long Version,
         [FormField<SpecialCase>(Example = "例如：“9·08”丹江偷排专案")] string Name,
         [FormField<SpecialCase>] string Aim,
-        [FormField("保密", Optional = true, Hint = "保密期间，专案组以外的人员查不到本案及其线索、任务和笔录；须派发、审查、审批的人员，请加入专案组")] bool Sealed
+        [FormField("保密", Optional = true, Hint = "保密期间，专案组以外的人员查不到本案及其线索、任务和笔录；须派发、审查、审批的人员，请加入专案组")]
+            bool Sealed
     ) : IRequest;
 
     protected override Task<bool> IsOffered(CaseWork work) => PassesRules(work);

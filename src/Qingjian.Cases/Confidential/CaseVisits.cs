@@ -56,13 +56,18 @@ internal sealed record CaseVisits(IReadOnlyList<object> Rows, IReadOnlyList<Crew
             .. await QueryAll<Inspection>(work).Where(record => records.Contains(record.Id)).Select(record => record.TaskId).ToListAsync(ct),
         ];
         var rootCaseId = caseFile.OriginalId ?? caseFile.Id;
-        var otherInspectionIds = QueryAll<Case>(work).Where(other => other.ThreadId == caseFile.ThreadId && !cases.Contains(other.Id)).Select(other => other.InspectionId);
+        var otherInspectionIds = QueryAll<Case>(work)
+            .Where(other => other.ThreadId == caseFile.ThreadId && !cases.Contains(other.Id))
+            .Select(other => other.InspectionId);
         List<string> sharedTaskIds =
         [
             .. await QueryAll<Inspection>(work).Where(record => otherInspectionIds.Contains(record.Id)).Select(record => record.TaskId).ToListAsync(ct),
             .. await QueryAll<Clue>(work)
                 .Where(clue =>
-                    ownTaskIds.Contains(clue.TaskId!) && clue.Id != caseFile.ClueId && clue.CaseId != rootCaseId && (clue.CaseId != null || clue.State == ClueState.Punished)
+                    ownTaskIds.Contains(clue.TaskId!)
+                    && clue.Id != caseFile.ClueId
+                    && clue.CaseId != rootCaseId
+                    && (clue.CaseId != null || clue.State == ClueState.Punished)
                 )
                 .Select(clue => clue.TaskId!)
                 .ToListAsync(ct),

@@ -54,7 +54,15 @@ internal sealed class SpecialCase : SubProcedure, IStateful<SpecialState>
     public Refusal? CheckMember(Caller caller) => HasMember(caller.PersonId) ? null : Refusal.OfCaller("not-member", "这一步由专案组成员办理。");
 
     public override InboxSummary DescribeForInbox() =>
-        new("special-case", "专案", $"{Name} {CaseNumber}", PartyName, State.InChinese(), $"/special-cases/{Id}", State == SpecialState.Ended ? [] : InboxEntries());
+        new(
+            "special-case",
+            "专案",
+            $"{Name} {CaseNumber}",
+            PartyName,
+            State.InChinese(),
+            $"/special-cases/{Id}",
+            State == SpecialState.Ended ? [] : InboxEntries()
+        );
 
     public override string? DescribeClosingBlocker() => State == SpecialState.Working ? "作出专案总结" : null;
 

@@ -26,11 +26,21 @@ internal static class SpecialModule
             .AddRows(Map)
             .AddTrack(StateMachine)
             .Corrects<SpecialCase>(it =>
-                it.RequiresAny(Permission.DecideCases).Field(x => x.Name).Field(x => x.Aim).LaterField(x => x.Result).CorrectedBy("add-member", "remove-member").WithdrawnBy("end")
+                it.RequiresAny(Permission.DecideCases)
+                    .Field(x => x.Name)
+                    .Field(x => x.Aim)
+                    .LaterField(x => x.Result)
+                    .CorrectedBy("add-member", "remove-member")
+                    .WithdrawnBy("end")
             );
 
     public static void AddCaseActions(StateMachine<Case, CaseState> stateMachine) =>
-        stateMachine.UserAction<BeginSpecialCase, BeginSpecialCase.Request>("begin-special", "成立专案组", Permission.DecideCases, From(Sealing.SealableStates));
+        stateMachine.UserAction<BeginSpecialCase, BeginSpecialCase.Request>(
+            "begin-special",
+            "成立专案组",
+            Permission.DecideCases,
+            From(Sealing.SealableStates)
+        );
 
     public static void MapSpecial(this IEndpointRouteBuilder app)
     {

@@ -12,7 +12,12 @@ internal static class TakeOverSpecialCase
 
     internal sealed record Request([FormField("理由", Example = "例如：原负责人已调离，案件期限在即")] string Reason);
 
-    private static readonly ListDefinition<Row, Row> Definition = new("待接任的保密专案", Permission.DecideCases, ("special-case.export", "list", "leaderless"), ListRows)
+    private static readonly ListDefinition<Row, Row> Definition = new(
+        "待接任的保密专案",
+        Permission.DecideCases,
+        ("special-case.export", "list", "leaderless"),
+        ListRows
+    )
     {
         Topic = "special-cases",
         ["formedBy"] = new("成立专案组的人", 24),

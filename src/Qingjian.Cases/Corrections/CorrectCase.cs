@@ -61,8 +61,13 @@ internal sealed class CorrectCase(CaseServices services, Debts debts)
             if (await changeState(after.Outstanding > Money.Zero && caseFile.Execution?.CourtAcceptedOn is null) is { } refusal)
                 return refusal;
             // Clocks that were ended as paid are reopened, and are ended again if the amount is still paid.
-            var paymentClockIds = (caseFile.Execution?.Deferral?.Plan ?? []).Select(each => each.ClockId).Append(Debts.FindPayClock(caseFile, clocks)?.Id).ToList();
-            foreach (var clock in clocks.Where(each => paymentClockIds.Contains(each.Id) && each.Result?.StartsWith("已缴清", StringComparison.Ordinal) == true))
+            var paymentClockIds = (caseFile.Execution?.Deferral?.Plan ?? [])
+                .Select(each => each.ClockId)
+                .Append(Debts.FindPayClock(caseFile, clocks)?.Id)
+                .ToList();
+            foreach (
+                var clock in clocks.Where(each => paymentClockIds.Contains(each.Id) && each.Result?.StartsWith("已缴清", StringComparison.Ordinal) == true)
+            )
                 (clock.DoneOn, clock.Result) = (null, null);
             await debts.Settle(work);
             if (caseFile.State == CaseState.Closed)

@@ -28,7 +28,9 @@ internal static class CorrectPayment
         where T : class, IStateful
     {
         var caseFile = work.Case;
-        var all = (caseFile.Execution?.Payments ?? []).Select((was, at) => (Was: was, Now: ReadEnteredPayment(correction, PartKeyOf(caseFile, at), was))).ToList();
+        var all = (caseFile.Execution?.Payments ?? [])
+            .Select((was, at) => (Was: was, Now: ReadEnteredPayment(correction, PartKeyOf(caseFile, at), was)))
+            .ToList();
         var changed = all.FindAll(each => each.Now != each.Was);
         if (changed.Count > 0)
             caseFile.Execution = caseFile.Execution! with { Payments = [.. all.Select(each => each.Now).OfType<Payment>()] };
@@ -45,9 +47,22 @@ internal static class CorrectPayment
             }
             // A late fee that was really paid is kept even if the corrected day incurs less. The excess then has to be refunded.
             var paymentToCheck = now.LateFee == was.LateFee && now.Sum() > now.LateFee ? now with { LateFee = Money.Zero } : now;
-            if (PaymentGuard.Validate(account with { Payments = [.. account.Payments.Where(each => !ReferenceEquals(each, now))] }, paymentToCheck, work.Today) is { } why)
+            if (
+                PaymentGuard.Validate(
+                    account with
+                    {
+                        Payments = [.. account.Payments.Where(each => !ReferenceEquals(each, now))],
+                    },
+                    paymentToCheck,
+                    work.Today
+                ) is
+                { } why
+            )
                 return why;
-            if (now.ReceiptNo != was.ReceiptNo && await correction.Get<IReceipts>().Claim(now.ReceiptNo, caseFile.Id, "receiptNo", work.Cancellation) is { } refusal)
+            if (
+                now.ReceiptNo != was.ReceiptNo
+                && await correction.Get<IReceipts>().Claim(now.ReceiptNo, caseFile.Id, "receiptNo", work.Cancellation) is { } refusal
+            )
                 return refusal;
         }
         return null;

@@ -29,7 +29,12 @@ internal sealed class CorrectReplies(MattersDb db, Rulebook book)
         if (!correction.HasPart("reply."))
             return null;
         correction.ReliedOn("对方机关的回执和答复是案卷的一部分");
-        var (procedure, before, redating, ct) = (correction.Entity, correction.Entity.Replies, new Redating(db, book, correction.NoteConsequence), correction.Work.Cancellation);
+        var (procedure, before, redating, ct) = (
+            correction.Entity,
+            correction.Entity.Replies,
+            new Redating(db, book, correction.NoteConsequence),
+            correction.Work.Cancellation
+        );
         var caseFile = await db.Set<Case>().SingleAsync(each => each.Id == procedure.CaseId, ct);
         var clocks = await db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == procedure.Id || clock.OwnerId == caseFile.Id).ToListAsync(ct);
         var procedureClocks = clocks.FindAll(clock => clock.OwnerId == procedure.Id);

@@ -80,7 +80,10 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
         var (procedure, today) = (correction.Entity, correction.Work.Today);
         (procedure.EndsOn, procedure.WarnOn) = (term.DueOn, term.DueOn?.AddDays(-law.On(today).SeizureWarnDays));
         if (term.DueOn < (procedure.EndedOn ?? today))
-            correction.NoteUnlawful("查封扣押的期限", $"期限至{term.Shown}，到期没有解除（行政强制法第二十八条）{(procedure.EndedOn is null ? "，请立即解除" : "")}");
+            correction.NoteUnlawful(
+                "查封扣押的期限",
+                $"期限至{term.Shown}，到期没有解除（行政强制法第二十八条）{(procedure.EndedOn is null ? "，请立即解除" : "")}"
+            );
         else if (procedure.State == SeizureState.Overdue)
         {
             correction.NoteConsequence("状态", "期限尚未届满，不再是“超期应解除”");
@@ -92,10 +95,19 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
     private IQueryable<DeadlineInstance> QueryClocks(Seizure procedure) =>
         db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == procedure.Id).OrderBy(clock => clock.Position).ThenBy(clock => clock.OpenedAt);
 
-    private async Task<Refusal?> CorrectStart(CorrectionContext<Seizure> correction, DateTimeOffset was, DateTimeOffset at, List<DeadlineInstance> clocks, Redating redating)
+    private async Task<Refusal?> CorrectStart(
+        CorrectionContext<Seizure> correction,
+        DateTimeOffset was,
+        DateTimeOffset at,
+        List<DeadlineInstance> clocks,
+        Redating redating
+    )
     {
         var (procedure, day, term) = (correction.Entity, BeijingTime.DayOf(at), clocks.First(clock => clock.Key == Seizure.Term));
-        var foundOn = await db.Set<Case>().Where(caseFile => caseFile.Id == procedure.CaseId).Select(caseFile => caseFile.FoundOn).SingleAsync(correction.Work.Cancellation);
+        var foundOn = await db.Set<Case>()
+            .Where(caseFile => caseFile.Id == procedure.CaseId)
+            .Select(caseFile => caseFile.FoundOn)
+            .SingleAsync(correction.Work.Cancellation);
         // The term's clock was opened when the seizure was entered, so the start cannot be later than that.
         if (day < foundOn || at > term.OpenedAt || procedure.Tests.Exists(test => test.From < day))
             return Refusal.Of("measure-time", "实施时间应在发现违法行为之后，不晚于登记实施的时间和检测开始的那天。");

@@ -171,7 +171,12 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
             if (clock.PaperId == paper.Id && ServiceClockKeys.Contains(clock.Key) && redating.MoveStart(clock, now) is { } why)
                 return why;
             var awaitedThisPaper = clock.PaperId == paper.Id || (clock.Key == "daily_order_after_report" && paper.Code == "DOC15");
-            if (awaitedThisPaper && clock.Key != Announcement.Clock && clock.DoneOn == was && clock.Result?.StartsWith("已送达", StringComparison.Ordinal) == true)
+            if (
+                awaitedThisPaper
+                && clock.Key != Announcement.Clock
+                && clock.DoneOn == was
+                && clock.Result?.StartsWith("已送达", StringComparison.Ordinal) == true
+            )
                 redating.MoveEnd(clock, now);
         }
         if (await Announcement.FindForPaper(work, paper) is not null)
@@ -193,7 +198,12 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
         }
         if (caseFile.Execution is { } execution && execution.DemandPaperId == paper.Id)
             caseFile.Execution = execution with { DemandedOn = now };
-        foreach (var report in await work.Db.Set<CaseEvidence>().Where(each => each.CaseId == caseFile.Id && each.NoticePaperId == paper.Id).ToListAsync(work.Cancellation))
+        foreach (
+            var report in await work
+                .Db.Set<CaseEvidence>()
+                .Where(each => each.CaseId == caseFile.Id && each.NoticePaperId == paper.Id)
+                .ToListAsync(work.Cancellation)
+        )
             report.ResultToldOn = now;
         if (caseFile.Orders().Exists(order => order.PaperId == paper.Id))
         {
@@ -208,7 +218,14 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
         Rectification WithServedDay(Rectification order) => order.PaperId == paper.Id ? order with { ServedOn = now } : order;
     }
 
-    private async Task<Refusal?> UpdateSubProcedure<T>(CorrectionContext<T> correction, CaseWork work, Paper paper, DateOnly was, List<DeadlineInstance> clocks, Redating redating)
+    private async Task<Refusal?> UpdateSubProcedure<T>(
+        CorrectionContext<T> correction,
+        CaseWork work,
+        Paper paper,
+        DateOnly was,
+        List<DeadlineInstance> clocks,
+        Redating redating
+    )
         where T : class, IStateful
     {
         var (procedure, now) = (await services.Tracks.Find(new(paper.OwnerType, paper.OwnerId), work.Cancellation), paper.Service!.ReceivedOn);
@@ -233,7 +250,13 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
     }
 
     // Days of testing are excluded from the term only if the party was notified of them in writing before the term ended.
-    private async Task<Refusal?> RecheckTestDays(CorrectionContext<Seizure> correction, TestDays test, DeadlineInstance term, DateOnly served, Redating redating)
+    private async Task<Refusal?> RecheckTestDays(
+        CorrectionContext<Seizure> correction,
+        TestDays test,
+        DeadlineInstance term,
+        DateOnly served,
+        Redating redating
+    )
     {
         var (seizure, originalPauses) = (correction.Entity, term.Pauses);
         var otherPauses = originalPauses.FindAll(pause => (pause.From, pause.Until) != (test.From, test.To.AddDays(1)));
@@ -254,7 +277,11 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
     private static async Task ReissueProof(CaseWork work, Paper paper, string reason, List<DeadlineInstance> clocks)
     {
         var (caseFile, service) = (work.Case, paper.Service!);
-        await work.Issue("DOC36", _ => [.. ServiceProof.Blocks(caseFile, paper, service), ServiceProof.BuildCorrectionNote(service, reason)], service.ProofPaperId);
+        await work.Issue(
+            "DOC36",
+            _ => [.. ServiceProof.Blocks(caseFile, paper, service), ServiceProof.BuildCorrectionNote(service, reason)],
+            service.ProofPaperId
+        );
         // The plain-language page tells the party its deadlines, so it is rewritten too.
         if (await work.Db.Set<PlainPage>().SingleOrDefaultAsync(each => each.Id == paper.Id, work.Cancellation) is { } page)
             if (PlainWords.BuildPage(caseFile, paper, clocks.FindAll(clock => clock.PaperId == paper.Id && ServiceClockKeys.Contains(clock.Key))) is { } words)

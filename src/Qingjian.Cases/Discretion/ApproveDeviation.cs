@@ -13,7 +13,9 @@ internal sealed class ApproveDeviation(CaseServices services) : CaseAction<Reaso
         var violation = work.Case.FindPendingDeviation()!;
         var assessment = violation.Assessment!;
         work.Case.SetViolation(violation with { Assessment = assessment with { Approval = new(request.Reason.Trim(), work.Caller.Name, work.Now) } });
-        work.AddHistory(work.Case.PrefixViolation(violation.Number, $"批准偏离裁量表：建议 {assessment.Suggested ?? Money.Zero} 元，确认 {assessment.Confirmed} 元"));
+        work.AddHistory(
+            work.Case.PrefixViolation(violation.Number, $"批准偏离裁量表：建议 {assessment.Suggested ?? Money.Zero} 元，确认 {assessment.Confirmed} 元")
+        );
         return Task.FromResult<Refusal?>(null);
     }
 

@@ -26,18 +26,32 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
         // The clue's measurements concern only the violation for which the case was filed.
         var isFirstViolation = violation.Number == 1;
         var clue = isFirstViolation ? await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseFile.ClueId, ct) : null;
-        var evidence = (await db.Set<CaseEvidence>().AsNoTracking().Where(each => each.CaseId == caseFile.Id && each.Excluded == null).ToListAsync(ct)).ToLookup(
-            each => each.Origin
-        );
-        string[] monitoringEvidence = !isFirstViolation ? [] : [.. evidence["verdict"].Concat(evidence["file"].Where(each => each.MonitoringReport)).Select(each => each.Id)],
+        var evidence = (
+            await db.Set<CaseEvidence>().AsNoTracking().Where(each => each.CaseId == caseFile.Id && each.Excluded == null).ToListAsync(ct)
+        ).ToLookup(each => each.Origin);
+        string[] monitoringEvidence = !isFirstViolation
+                ? []
+                : [.. evidence["verdict"].Concat(evidence["file"].Where(each => each.MonitoringReport)).Select(each => each.Id)],
             inspectionEvidence = [.. evidence["inspection"].Select(each => each.Id)];
         var (anchor, days) = (fromAct ? violation.ActFrom : violation.FoundOn, violation.ActTo.DayNumber - violation.ActFrom.DayNumber + 1);
         Known?[] all =
         [
             Multiple.Calculate(clue?.FactorCode, clue?.FactValue, clue?.FactLimit, violation.Facts) is { } multiple
-                ? new(KnownFact.Multiple, multiple, $"超标{FormatNumber(multiple, 4)}倍", monitoringEvidence, clue is null ? [] : [new(caseFile.ClueNumber, $"/clues/{clue.Id}")])
+                ? new(
+                    KnownFact.Multiple,
+                    multiple,
+                    $"超标{FormatNumber(multiple, 4)}倍",
+                    monitoringEvidence,
+                    clue is null ? [] : [new(caseFile.ClueNumber, $"/clues/{clue.Id}")]
+                )
                 : null,
-            new(KnownFact.Days, days, $"{BeijingTime.InChinese(violation.ActFrom)}至{BeijingTime.InChinese(violation.ActTo)}，持续{days}日", [.. monitoringEvidence, .. inspectionEvidence], [])
+            new(
+                KnownFact.Days,
+                days,
+                $"{BeijingTime.InChinese(violation.ActFrom)}至{BeijingTime.InChinese(violation.ActTo)}，持续{days}日",
+                [.. monitoringEvidence, .. inspectionEvidence],
+                []
+            )
             {
                 OnPaper = days == 1 ? "行为发生在一日之内" : $"行为持续{days}日",
             },
@@ -72,10 +86,22 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
         KnownSource[] source = [new("企业档案", $"/sources/{caseFile.EnterpriseId}")];
         var day = BeijingTime.InChinese(greatestFlow.Day);
         if (!water)
-            return new(KnownFact.GasFlow, greatestFlow.Volume, $"自动监测的最大小时烟气量{FormatNumber(greatestFlow.Volume, 0)}立方米（{day}）", evidence, source);
+            return new(
+                KnownFact.GasFlow,
+                greatestFlow.Volume,
+                $"自动监测的最大小时烟气量{FormatNumber(greatestFlow.Volume, 0)}立方米（{day}）",
+                evidence,
+                source
+            );
         var isSewagePlant = caseFile.EnterpriseId is { } id && (await sources.FindEnterprise(id, ct))?.Industry == SewagePlantIndustry;
         var description = $"自动监测的最大日排水量{FormatNumber(greatestFlow.Volume, 1)}吨（{day}，{greatestFlow.Hours}个小时）";
-        return new(isSewagePlant ? KnownFact.PlantFlow : KnownFact.WaterFlow, greatestFlow.Volume, isSewagePlant ? $"{description}，按生活污水厂计" : description, evidence, source);
+        return new(
+            isSewagePlant ? KnownFact.PlantFlow : KnownFact.WaterFlow,
+            greatestFlow.Volume,
+            isSewagePlant ? $"{description}，按生活污水厂计" : description,
+            evidence,
+            source
+        );
     }
 
     // A violation that was pardoned under a list item still counts; one that was not proven does not.
@@ -91,7 +117,8 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
         var imported = await db.Set<BroughtIn>()
             .IgnoreQueryFilters()
             .Where(each =>
-                (code != null && (each.PartyCode == code || each.PartyCode == organisationCode)) || (each.PartyKey == name && (code == null || each.PartyCode == null))
+                (code != null && (each.PartyCode == code || each.PartyCode == organisationCode))
+                || (each.PartyKey == name && (code == null || each.PartyCode == null))
             )
             .Where(each => each.Kind == PastKind.Decision || each.Kind == PastKind.OpenCase)
             .Select(each => each.Id)
@@ -134,7 +161,8 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
         var sameCaseNote = earlierViolations.Count == 0 ? "" : $"；本案{string.Join('、', earlierViolations)}违法行为发生在本项之前，未计入，请一并判断";
         return new(KnownFact.Repeats, earlier.Count + 1, $"{DescribeWindow(since, anchor)}{description}{unnamedNote}{sameCaseNote}", [], namedRecords)
         {
-            OnPaper = DescribeWindow(since, anchor).TrimEnd('，') + (earlier.Count == 0 ? "未查到其他环境违法记录" : $"另有环境违法记录{earlier.Count}次{cited}"),
+            OnPaper =
+                DescribeWindow(since, anchor).TrimEnd('，') + (earlier.Count == 0 ? "未查到其他环境违法记录" : $"另有环境违法记录{earlier.Count}次{cited}"),
         };
     }
 
@@ -171,7 +199,8 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
                 ? new(KnownFact.Correction, 1, $"{BeijingTime.InChinese(on)}复查时违法行为已经改正或者停止", [], [])
                 : new(KnownFact.Correction, 2, $"{BeijingTime.InChinese(on)}复查时没有改正或者拒绝复查", [], []);
         return
-            await db.Inspections.AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseFile.InspectionId, ct) is { Content.PutRight: [_, ..] corrections } record
+            await db.Inspections.AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseFile.InspectionId, ct)
+                is { Content.PutRight: [_, ..] corrections } record
             ? new(
                 KnownFact.Correction,
                 0,

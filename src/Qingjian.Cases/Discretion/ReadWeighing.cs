@@ -31,7 +31,14 @@ internal static class ReadWeighing
         cases.MapGet("/{id}/like", FindLikeCases).Requires(Permission.ReadCases).WithSummary("查找类案");
     }
 
-    private static async Task<Outcome<Aid>> Handle([ById<MattersDb>] Case caseFile, int? violation, MattersDb db, IWeighing weighing, Rulebook book, CancellationToken ct)
+    private static async Task<Outcome<Aid>> Handle(
+        [ById<MattersDb>] Case caseFile,
+        int? violation,
+        MattersDb db,
+        IWeighing weighing,
+        Rulebook book,
+        CancellationToken ct
+    )
     {
         if (!caseFile.FindViolation(violation).Try(out var one, out var why))
             return why;
@@ -53,5 +60,6 @@ internal static class ReadWeighing
         return new Aid(known, [.. proposals], items, groundViews) { Cut = CaseGround.FindLargestCut(grounds) };
     }
 
-    private static async Task<Outcome<LikeCases.Found>> FindLikeCases([ById<MattersDb>] Case caseFile, int? violation, LikeCases like, CancellationToken ct) => caseFile.FindViolation(violation).Try(out var one, out var why) ? await like.FindSimilar(caseFile, one, ct) : why;
+    private static async Task<Outcome<LikeCases.Found>> FindLikeCases([ById<MattersDb>] Case caseFile, int? violation, LikeCases like, CancellationToken ct) =>
+        caseFile.FindViolation(violation).Try(out var one, out var why) ? await like.FindSimilar(caseFile, one, ct) : why;
 }

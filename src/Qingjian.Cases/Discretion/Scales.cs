@@ -47,9 +47,11 @@ internal sealed class Scales(MattersDb db, Rulebook book, CaseLaw law, GatherKno
             : Refusal.OfField("no-table", "tableId", "没有找到适用于本案的这张裁量表，请刷新后再选。");
     }
 
-    public Task<IReadOnlyList<Known>> ListKnownFacts(Case caseFile, Violation violation, bool fromAct, CancellationToken ct) => known.Gather(caseFile, violation, fromAct, ct);
+    public Task<IReadOnlyList<Known>> ListKnownFacts(Case caseFile, Violation violation, bool fromAct, CancellationToken ct) =>
+        known.Gather(caseFile, violation, fromAct, ct);
 
-    public async Task<string?> DescribeOutlier(Case caseFile, Violation violation, Money yuan, CancellationToken ct) => (await like.FindSimilar(caseFile, violation, ct)).Spread?.DescribeOutlier(yuan);
+    public async Task<string?> DescribeOutlier(Case caseFile, Violation violation, Money yuan, CancellationToken ct) =>
+        (await like.FindSimilar(caseFile, violation, ct)).Spread?.DescribeOutlier(yuan);
 
     private static DiscretionTable FitToLaw(DiscretionTable table, Violation violation) =>
         violation.Law?.Chosen.Tier?.Fine is { } fine && table.Model == "bands" ? table.ForTier(fine, violation.Law.Counted)
@@ -60,7 +62,8 @@ internal sealed class Scales(MattersDb db, Rulebook book, CaseLaw law, GatherKno
     // all causes. A province may have several sheets for one tier, such as for exceeding a concentration and a total; all sheets of that version are offered.
     private static IEnumerable<DiscretionTable> ListNearestTables(List<OwnTable> ownTables, string[] causes, DateOnly day)
     {
-        var applicable = ownTables.Where(each => each.IsInForceOn(day) && (each.Causes.Length == 0 || each.Causes.Split('、').Intersect(causes).Any()))
+        var applicable = ownTables
+            .Where(each => each.IsInForceOn(day) && (each.Causes.Length == 0 || each.Causes.Split('、').Intersect(causes).Any()))
             .OrderBy(each => each.ExampleOnly)
             .ThenByDescending(each => DivisionScope.Prefix(each.Division).Length)
             .ThenBy(each => each.Tiers.Length == 0)
@@ -69,7 +72,9 @@ internal sealed class Scales(MattersDb db, Rulebook book, CaseLaw law, GatherKno
             .ThenByDescending(each => each.ImportedAt)
             .ToList();
         var offered = applicable is [{ Tiers.Length: > 0 } first, ..]
-            ? applicable.Where(each => each.Tiers.Length > 0 && (each.Division, each.FirstDay) == (first.Division, first.FirstDay)).DistinctBy(each => each.Title)
+            ? applicable
+                .Where(each => each.Tiers.Length > 0 && (each.Division, each.FirstDay) == (first.Division, first.FirstDay))
+                .DistinctBy(each => each.Title)
             : applicable.Take(1);
         return offered.OrderBy(each => each.Title, StringComparer.Ordinal).Select(each => each.Read());
     }

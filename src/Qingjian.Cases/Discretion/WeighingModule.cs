@@ -26,7 +26,8 @@ internal static class WeighingModule
 
     /// <summary>Adds the actions of weighing to the state machine of a case.</summary>
     public static void AddWeighingActions(this StateMachine<Case, CaseState> stateMachine) =>
-        stateMachine.UserAction<ClaimGround, ClaimGround.Request>("claim-ground", "适用清单事项", Permission.InvestigateCases, From(CaseState.Investigating))
+        stateMachine
+            .UserAction<ClaimGround, ClaimGround.Request>("claim-ground", "适用清单事项", Permission.InvestigateCases, From(CaseState.Investigating))
             .UserAction<DropGround, DropGround.Request>("drop-ground", "撤回清单事项", Permission.InvestigateCases, From(CaseState.Investigating))
             .UserAction<ApproveDeviation, ReasonRequest>("approve-deviation", "批准偏离", Permission.DecideCases, From(CaseState.Investigating))
             .UserAction<RefuseDeviation, ReasonRequest>("refuse-deviation", "不批准偏离", Permission.DecideCases, From(CaseState.Investigating));

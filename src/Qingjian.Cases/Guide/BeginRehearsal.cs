@@ -20,10 +20,7 @@ internal static class BeginRehearsal
         if (divisions.Find(division) is null || !DivisionScope.Prefix(division).StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("rehearsal-division", "division", "请选择管辖范围内的一个区县。");
         if (await agencies.FindForDivision(division, ct) is null)
-            return Refusal.Of("no-agency", "这个区域还没有登记生态环境局。请先完成开通向导的“机关信息和文号”。") with
-                {
-                    Path = "/opening/agency",
-                };
+            return Refusal.Of("no-agency", "这个区域还没有登记生态环境局。请先完成开通向导的“机关信息和文号”。") with { Path = "/opening/agency" };
         await db.ClaimUnique(["rehearsal", division], ct);
         if (
             await db.Set<Rehearsal>()

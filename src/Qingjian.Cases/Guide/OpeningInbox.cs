@@ -7,7 +7,13 @@ namespace Qingjian.Cases.Guide;
 /// made.</summary>
 internal sealed class OpeningInbox(MattersDb db) : IInboxSource
 {
-    private static readonly Permission[] SetupPermissions = [Permission.ManagePeople, Permission.ManageSettings, Permission.KeepSources, Permission.ConfirmRules];
+    private static readonly Permission[] SetupPermissions =
+    [
+        Permission.ManagePeople,
+        Permission.ManageSettings,
+        Permission.KeepSources,
+        Permission.ConfirmRules,
+    ];
 
     public IReadOnlyList<string> Kinds { get; } = ["开通"];
 

@@ -18,7 +18,10 @@ internal sealed class PassRehearsalStage(CaseServices services, IOfficers office
             return Refusal.Of("not-handler", "告知书由本案的承办人制作，请前面两名执法人员中的一人办理。");
         if (stage.Role == CaseRoleKind.Investigator && await services.CheckCertificate(person, entity.Division, work.Cancellation) is { } uncertified)
             return uncertified;
-        if (stage.Role == CaseRoleKind.LegalReviewer && await officers.FindPerson(person, work.Cancellation) is null or { LegalStanding: null or LegalStanding.Unqualified })
+        if (
+            stage.Role == CaseRoleKind.LegalReviewer
+            && await officers.FindPerson(person, work.Cancellation) is null or { LegalStanding: null or LegalStanding.Unqualified }
+        )
             return Refusal.Of(
                 "legal-unregistered",
                 "人员档案没有登记您具有法制审核资格（行政处罚法第五十八条第二款）。请安全管理员在人员档案中登记“法制审核资格”。"

@@ -64,7 +64,15 @@ internal sealed class Rehearsal : IStateful<RehearsalState>
     public List<string> ListOfficerIds() => [.. Roles.Where(each => each.Role == CaseRoleKind.Investigator).Select(each => each.PersonId)];
 
     public InboxSummary DescribeForInbox() =>
-        new("rehearsal", "演练", Title, BegunBy, State.InChinese(), $"/rehearsals/{Id}", RehearsalStateMachine.FindStage(State) is { } stage ? [InboxEntryAt(stage)] : []);
+        new(
+            "rehearsal",
+            "演练",
+            Title,
+            BegunBy,
+            State.InChinese(),
+            $"/rehearsals/{Id}",
+            RehearsalStateMachine.FindStage(State) is { } stage ? [InboxEntryAt(stage)] : []
+        );
 
     private InboxEntry InboxEntryAt(RehearsalStage stage) =>
         new(stage.Word, ActedAt)

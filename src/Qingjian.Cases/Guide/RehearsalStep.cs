@@ -17,6 +17,18 @@ internal sealed class RehearsalStep(MattersDb db) : IOpeningSource
             _ => $"正在等“{furthest.State.InChinese()}”",
         };
         // Links to the list, because the furthest rehearsal may be in a county that the reader cannot open.
-        return [new(OpeningStep.Rehearsal, (int)(furthest?.State ?? 0), RehearsalStateMachine.Stages.Length, "个环节", summary, "/rehearsals", Permission.ManagePeople, [])];
+        return
+        [
+            new(
+                OpeningStep.Rehearsal,
+                (int)(furthest?.State ?? 0),
+                RehearsalStateMachine.Stages.Length,
+                "个环节",
+                summary,
+                "/rehearsals",
+                Permission.ManagePeople,
+                []
+            ),
+        ];
     }
 }

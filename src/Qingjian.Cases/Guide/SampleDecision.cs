@@ -46,7 +46,10 @@ internal static class SampleDecision
             : await agencies.FindForDivision(db.Caller.DivisionCode, ct) ?? all.FirstOrDefault(each => each.Kind == OrganisationKind.Bureau)?.AsAgency();
         var actualAgency = found ?? new("", "【机关名称】", "", "", "", "", "");
         var isChecked = await NumberBook.IsChecked(db, actualAgency.Division, ct);
-        List<Hole> holes = [.. PaperHeading.ListMissingFields(actualAgency, isChecked).Select(each => new Hole(each.Word, PaperHeading.PathOf(actualAgency, each.Field)))];
+        List<Hole> holes =
+        [
+            .. PaperHeading.ListMissingFields(actualAgency, isChecked).Select(each => new Hole(each.Word, PaperHeading.PathOf(actualAgency, each.Field))),
+        ];
         if (found is null)
             holes.Insert(0, new("机关名称", PaperHeading.PathOf(actualAgency, "name")));
         var markedAgency = actualAgency with
@@ -58,7 +61,15 @@ internal static class SampleDecision
         };
         var series = (await numbers.ListSeries(db, markedAgency, ct)).First(each => each.Kind == Series);
         var penalty = new Penalty(false, new Money(Fine), []);
-        var blocks = PenaltyDecision.Blocks(BuildSampleCase(markedAgency, penalty, law, db), [], penalty, "", [HearingPlaceholder], clocks.Limits(db.Today), db.Today);
+        var blocks = PenaltyDecision.Blocks(
+            BuildSampleCase(markedAgency, penalty, law, db),
+            [],
+            penalty,
+            "",
+            [HearingPlaceholder],
+            clocks.Limits(db.Today),
+            db.Today
+        );
         return TypedResults.Ok(
             new Sample(
                 actualAgency.Name,

@@ -32,7 +32,10 @@ internal sealed partial record FinesInWords(IReadOnlyList<decimal> Parts, decima
                 continue;
             last = yuan;
             var purpose = PurposePattern().Match(before);
-            if (BoundPattern().IsMatch(after) || !(purpose.Groups["fine"].Success || FineSuffixPattern().IsMatch(after) || RepeatPattern().IsMatch(before + after)))
+            if (
+                BoundPattern().IsMatch(after)
+                || !(purpose.Groups["fine"].Success || FineSuffixPattern().IsMatch(after) || RepeatPattern().IsMatch(before + after))
+            )
                 continue;
             if (SumPattern().IsMatch(between))
                 total = yuan;

@@ -162,14 +162,19 @@ internal sealed class ImportOldDecisions(
         var filed = Reader.ReadDay(cells, Filed, after: (Found, statedFoundOn));
         var decided = Reader.ReadDay(cells, Decided, required: true, filed is null ? (Found, statedFoundOn) : (Filed, filed));
         var (closed, found) = (Reader.ReadDay(cells, Closed, after: (Decided, decided)), statedFoundOn ?? filed ?? decided ?? Db.Today);
-        var (number, filing, cause) = (ReadDecisionNumber(cells, decided), ReadPaperNumber(cells, FilingNumber), ReadCause(cells, facts, found, cells.Text(Basis)));
+        var (number, filing, cause) = (
+            ReadDecisionNumber(cells, decided),
+            ReadPaperNumber(cells, FilingNumber),
+            ReadCause(cells, facts, found, cells.Text(Basis))
+        );
         if (cause is null)
             cells.Note(Cause, "看不出是目录中的哪个案由，记为“其他”；照常计入违法次数，不参加类案比较。");
         var noPenalty = number?.Kind == NumberedKind.NoPenalty;
         var kind = cells.Choice(PartyType, PartyKinds, null) ?? PartyKind.Organisation;
         var (fine, source) = (ReadFine(cells, noPenalty, Imposed), ReadSource(cells));
         // A penalty without any kind would be read as no penalty.
-        var needsWording = fine is null || PenaltyKinds.All.Append(PenaltyKinds.Warning).Any(other => cells.Text(Imposed).Contains(other, StringComparison.Ordinal));
+        var needsWording =
+            fine is null || PenaltyKinds.All.Append(PenaltyKinds.Warning).Any(other => cells.Text(Imposed).Contains(other, StringComparison.Ordinal));
         var imposed = needsWording && !noPenalty ? cells.ReadLine(Imposed, 2000, "处罚内容未记载") : null;
         cells.ReportFilled(Imposed, imposed, "没有罚款，也没有填写处罚内容。");
         if (!noPenalty && PenaltyInWords.Read(cells.Text(Imposed), Money.Of(fine)) is { Other.Count: > 0 } read)

@@ -98,7 +98,12 @@ internal sealed partial class ImportOpenCases(
         if (agency is null)
             cells.AddFault(PastReader.Division, "没有找到本区域的执法机关，请先在“机构”中登记生态环境局。");
         var (roles, progress) = (await ReadInvestigators(cells, pastParty.Division, filed, ct), ReadProgress(cells, filed));
-        (string Title, string Number)[] papers = [(FilingNumber, number), (NoticeNumber, progress.Notice?.Number ?? ""), (Number, progress.Decision?.Number ?? "")];
+        (string Title, string Number)[] papers =
+        [
+            (FilingNumber, number),
+            (NoticeNumber, progress.Notice?.Number ?? ""),
+            (Number, progress.Decision?.Number ?? ""),
+        ];
         return new(number.Length == 0 || filed is null ? null : PastNumbers.KeyOf(number, filed.Value), pastParty, filed ?? default, async (id, _) =>
         {
             var caseFile = new Case

@@ -27,7 +27,10 @@ internal static class ListDoubtfulFines
                 .Select(caseFile => new { caseFile.Id, caseFile.Decision })
                 .ToDictionaryAsync(file => file.Id, ct);
             foreach (var row in ids.Select(id => rows.GetValueOrDefault(id)).OfType<BroughtIn>())
-                if (files.GetValueOrDefault(row.Id)?.Decision is { NoPenalty: false, Penalty.Fine: var fine } && ImportOldDecisions.CheckStoredFine(row, fine) is { } why)
+                if (
+                    files.GetValueOrDefault(row.Id)?.Decision is { NoPenalty: false, Penalty.Fine: var fine }
+                    && ImportOldDecisions.CheckStoredFine(row, fine) is { } why
+                )
                     doubtful.Add(new(row.Id, row.Number, row.Name, fine, why));
         }
         return TypedResults.Ok(doubtful);

@@ -41,7 +41,10 @@ internal static class ListOldDecisions
     {
         db.Remove(unconverted);
         db.RemoveRange(await db.Set<OldDecisionFault>().Where(each => each.Id == unconverted.Id).ToListAsync(ct));
-        await db.Commit(new AuditRecord("past.remove", "case", unconverted.Id, $"删除没有归入案件的历史处罚决定 {unconverted.Number}") { Reason = removal.Reason.Trim() }, ct);
+        await db.Commit(
+            new AuditRecord("past.remove", "case", unconverted.Id, $"删除没有归入案件的历史处罚决定 {unconverted.Number}") { Reason = removal.Reason.Trim() },
+            ct
+        );
         return null;
     }
 }

@@ -228,7 +228,13 @@ internal abstract partial class PastCases(PastImportServices office, Workflow<Ca
             else
             {
                 // Such fines exist, but far more often somebody has typed yuan into this column.
-                if (title != Yuan && yuan >= 2_000_000 && !words.MatchesAmount(yuan) && UserInput.ReadNumber(cells.Text(title)).Try(out var rawNumber, out _) && rawNumber != yuan)
+                if (
+                    title != Yuan
+                    && yuan >= 2_000_000
+                    && !words.MatchesAmount(yuan)
+                    && UserInput.ReadNumber(cells.Text(title)).Try(out var rawNumber, out _)
+                    && rawNumber != yuan
+                )
                     cells.Note(title, $"这一列的单位是万元，将记为{UserInput.TrimZeros(rawNumber)}万元。原件是元的，请在数字后面写上“元”再导入。");
                 else if (yuan >= 20_000_000 && !words.MatchesAmount(yuan))
                     cells.Note(title, $"将记为{UserInput.TrimZeros(yuan / 10_000)}万元，数额很大，请核对单位。");
@@ -258,7 +264,11 @@ internal abstract partial class PastCases(PastImportServices office, Workflow<Ca
                 title == Yuan ? rawNumber
                 : title == TenThousands ? rawNumber * 10_000
                 : null;
-            if (rawNumber > 0 && !words.MatchesAmount(yuanByHeading ?? 0) && Array.Find([rawNumber, rawNumber * 10_000], words.MatchesAmount) is > 0 and var yuanByWords)
+            if (
+                rawNumber > 0
+                && !words.MatchesAmount(yuanByHeading ?? 0)
+                && Array.Find([rawNumber, rawNumber * 10_000], words.MatchesAmount) is > 0 and var yuanByWords
+            )
             {
                 cells.ReportStored(title, FinesInWords.InFigures(yuanByWords), $"按决定的文字，这个数的单位是{(yuanByWords == rawNumber ? "元" : "万元")}。");
                 return yuanByWords;

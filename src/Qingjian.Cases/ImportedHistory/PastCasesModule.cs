@@ -18,7 +18,8 @@ internal static class PastCasesModule
     /// <summary>Adds the action for imported cases to the state machine of a case, and allows the actions by which the paper file is entered. Call it after all
     /// other actions are added.</summary>
     public static void AddImportActions(this StateMachine<Case, CaseState> stateMachine) =>
-        stateMachine.UserAction<RecordService, RecordService.Request>(
+        stateMachine
+            .UserAction<RecordService, RecordService.Request>(
                 "record-service",
                 "登记送达日期",
                 Permission.ServeDocuments,

@@ -33,7 +33,8 @@ internal sealed partial record HeldThing(string Name, string Quantity, string Mo
     }
 
     /// <summary>Whether the two items may be the same: the names match however they are typed, and the models match or one is missing.</summary>
-    public bool MayBeSameAs(HeldThing other) => IsSameText(Name, other.Name) && (Model.Length == 0 || other.Model.Length == 0 || IsSameText(Model, other.Model));
+    public bool MayBeSameAs(HeldThing other) =>
+        IsSameText(Name, other.Name) && (Model.Length == 0 || other.Model.Length == 0 || IsSameText(Model, other.Model));
 
     /// <summary>Takes an amount off the line: 4 of 10桶 are 4桶, and 6桶 are left.</summary>
     /// <param name="amount">In the unit of <see cref="Quantity"/>; null for all of it.</param>
@@ -49,7 +50,11 @@ internal sealed partial record HeldThing(string Name, string Quantity, string Mo
             : taken > 0 && taken < all && decimal.Round(taken, 6) == taken ? (WithQuantity(taken), WithQuantity(all - taken))
             : null;
 
-        HeldThing WithQuantity(decimal some) => this with { Quantity = some.ToString("0.######", CultureInfo.InvariantCulture) + quantityMatch.Groups[2].Value };
+        HeldThing WithQuantity(decimal some) =>
+            this with
+            {
+                Quantity = some.ToString("0.######", CultureInfo.InvariantCulture) + quantityMatch.Groups[2].Value,
+            };
     }
 
     /// <summary>A list in one line, e.g. 水泵2台、台账3本.</summary>

@@ -58,7 +58,8 @@ internal static class MeasuresModule
 
     /// <summary>The actions on a case by which measures begin.</summary>
     public static void AddMeasureActions(this StateMachine<Case, CaseState> stateMachine) =>
-        stateMachine.UserAction<ProposePreservation, ProposePreservation.Request>(
+        stateMachine
+            .UserAction<ProposePreservation, ProposePreservation.Request>(
                 "propose-preservation",
                 "提请先行登记保存",
                 Permission.InvestigateCases,
@@ -72,9 +73,24 @@ internal static class MeasuresModule
             )
             .UserAction<OrderCurb, OrderCurb.Request>("order-curb", "责令限产停产", Permission.DecideCases, From(CaseStateMachine.Underway))
             .UserAction<ForgoCurb, ReasonRequest>("forgo-curb", "说明不限产停产的理由", Permission.InvestigateCases, From(CaseStateMachine.Underway))
-            .UserAction<PlanReinspection, PlanReinspection.Request>("plan-reinspection", "安排暗查", Permission.InvestigateCases, From(CaseStateMachine.Underway))
-            .UserAction<ProposeDailyFine, ProposeDailyFine.Request>("propose-daily-fine", "提请按日连续处罚", Permission.InvestigateCases, From(CaseStateMachine.Underway))
-            .UserAction<RecountDailyFine, RecountDailyFine.Request>("recount-daily-fine", "重新计罚", Permission.InvestigateCases, From(CaseState.Investigating));
+            .UserAction<PlanReinspection, PlanReinspection.Request>(
+                "plan-reinspection",
+                "安排暗查",
+                Permission.InvestigateCases,
+                From(CaseStateMachine.Underway)
+            )
+            .UserAction<ProposeDailyFine, ProposeDailyFine.Request>(
+                "propose-daily-fine",
+                "提请按日连续处罚",
+                Permission.InvestigateCases,
+                From(CaseStateMachine.Underway)
+            )
+            .UserAction<RecountDailyFine, RecountDailyFine.Request>(
+                "recount-daily-fine",
+                "重新计罚",
+                Permission.InvestigateCases,
+                From(CaseState.Investigating)
+            );
 
     public static void MapMeasures(this IEndpointRouteBuilder app)
     {

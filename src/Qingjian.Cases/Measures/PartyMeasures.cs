@@ -31,18 +31,14 @@ internal static class PartyMeasures
 
     private static readonly string[] PartyClockKeys = [Seizure.Term, Seizure.Check, Seizure.Claim, Curb.Term, Curb.PlanTerm, Curb.ReportTerm];
 
-    public static async Task<Outcome<List<Held>>> Read(
-        string id,
-        MattersDb db,
-        Workflow<Seizure> seizures,
-        Workflow<Curb> curbs,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<List<Held>>> Read(string id, MattersDb db, Workflow<Seizure> seizures, Workflow<Curb> curbs, CancellationToken ct)
     {
         if (!await db.Set<Case>().AnyAsync(caseFile => caseFile.Id == id && caseFile.ToldParty, ct))
             return Refusal.NotFound;
         var measures = new List<Held>();
-        await Add(seizures, "seizures", measure => $"{HeldThing.FormatLine(measure.Things)}{(measure.Releases.Count > 0 ? $"。{SeizurePapers.DescribeReleases(measure)}" : "")}");
+        await Add(seizures, "seizures", measure =>
+            $"{HeldThing.FormatLine(measure.Things)}{(measure.Releases.Count > 0 ? $"。{SeizurePapers.DescribeReleases(measure)}" : "")}"
+        );
         await Add(curbs, "curbs", measure => measure.Manner);
         return measures;
 

@@ -13,7 +13,9 @@ internal sealed class CorrectByReceipt(MattersDb db)
         Phone = "phone";
 
     public static IEnumerable<CorrectedPart> ListParts(PhoneService service) =>
-        service.Differs ? [new(PrevailingKey, "两次登记不一致", "以哪一次为准", Office) { Choices = [new(Office, "已登记的送达"), new(Phone, "这份手机回证")] }] : [];
+        service.Differs
+            ? [new(PrevailingKey, "两次登记不一致", "以哪一次为准", Office) { Choices = [new(Office, "已登记的送达"), new(Phone, "这份手机回证")] }]
+            : [];
 
     public async Task<Refusal?> Correct(CorrectionContext<PhoneService> correction)
     {
@@ -41,7 +43,9 @@ internal sealed class CorrectByReceipt(MattersDb db)
         CorrectionContext<T> EnterService<T>(T owner)
             where T : class, IStateful
         {
-            var ownerCorrection = correction.With(owner).AddHistory($"《{paper.Title}》的送达", FileReceipt.DescribeService(oldService), FileReceipt.DescribeService(signed));
+            var ownerCorrection = correction
+                .With(owner)
+                .AddHistory($"《{paper.Title}》的送达", FileReceipt.DescribeService(oldService), FileReceipt.DescribeService(signed));
             CorrectService.Enter(ownerCorrection, paper.Id, signed);
             return ownerCorrection;
         }

@@ -25,9 +25,14 @@ internal sealed class FileReceipt(MattersDb db, FileStore files) : EntityAction<
         if (paper is { Code: "DOC03", Service.ProofFileId: null })
             return RegisterWithoutClocks(entity, paper, work.Today);
         if (paper.Service is { } registered)
-            return (registered.ReceivedOn, registered.Method, UserInput.NameKey(registered.Receiver)) != (signed.ReceivedOn, signed.Method, UserInput.NameKey(signed.Receiver))
-                    ? Refusal.Of(DiffersCode, $"{registered.RecordedByName}已经登记为{DescribeService(registered)}，手机回证是{DescribeService(signed)}。期限现在按已登记的计算。")
-                : registered.ProofFileId is null ? await RunOnOwner<ProveService, ProveSpotService, ProveService.Request>(entity, paper, new(0, entity.ReceiptId), work)
+            return (registered.ReceivedOn, registered.Method, UserInput.NameKey(registered.Receiver))
+                != (signed.ReceivedOn, signed.Method, UserInput.NameKey(signed.Receiver))
+                    ? Refusal.Of(
+                        DiffersCode,
+                        $"{registered.RecordedByName}已经登记为{DescribeService(registered)}，手机回证是{DescribeService(signed)}。期限现在按已登记的计算。"
+                    )
+                : registered.ProofFileId is null
+                    ? await RunOnOwner<ProveService, ProveSpotService, ProveService.Request>(entity, paper, new(0, entity.ReceiptId), work)
                 : await FileSheet(entity, $"《{paper.Title}》{paper.Number}在手机上签收的回证留卷，与已登记的送达一致", work);
         if (!entity.IsOfCase())
             return RegisterWithoutClocks(entity, paper, work.Today);
@@ -67,12 +72,17 @@ internal sealed class FileReceipt(MattersDb db, FileStore files) : EntityAction<
             ? await RunOnOwner<KeepReceipt, KeepSpotReceipt, KeepReceipt.ExtraReceipt>(entity, sheet, new(sheet, line), work)
             : null;
 
-    public static string DescribeService(Service service) => $"{BeijingTime.InChinese(service.ReceivedOn)}{ServiceProof.WordOf(service.Method)}（{service.Receiver}）";
+    public static string DescribeService(Service service) =>
+        $"{BeijingTime.InChinese(service.ReceivedOn)}{ServiceProof.WordOf(service.Method)}（{service.Receiver}）";
 
     private async Task<Refusal?> RunOnOwner<TOnCase, TOnSpot, TRequest>(PhoneService entity, object part, TRequest request, UnitOfWork work)
         where TOnCase : EntityAction<Case, TRequest>
         where TOnSpot : EntityAction<SpotPenalty, TRequest> =>
         entity.FileType == "case"
             ? await work.RunAction<Case, TOnCase, TRequest>((await db.Set<Case>().FindAsync([entity.OwnerId], work.Cancellation))!, part, request)
-            : await work.RunAction<SpotPenalty, TOnSpot, TRequest>((await db.Set<SpotPenalty>().FindAsync([entity.OwnerId], work.Cancellation))!, part, request);
+            : await work.RunAction<SpotPenalty, TOnSpot, TRequest>(
+                (await db.Set<SpotPenalty>().FindAsync([entity.OwnerId], work.Cancellation))!,
+                part,
+                request
+            );
 }

@@ -94,8 +94,12 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
         var visits = db.Inspections.Where(record => record.TaskId == clue.TaskId || record.ClueId == clue.Id).Select(record => record.NotebookId);
         var orders = await db.Set<SiteOrder>().Where(each => each.EnterpriseId == null && visits.Contains(each.NotebookId)).ToListAsync(work.Cancellation);
         // A source's accounts can read everything in its file, so only the rows against this party are moved.
-        var partyOrders = orders.Where(each => UserInput.NameKey(each.PartyName) == UserInput.NameKey(party.Name) || (each.CaseId is not null && each.CaseId == clue.CaseId));
-        foreach (var row in (object[])[.. partyOrders, .. await followSighting.ListPenaltyRows(clue.Id, ReadCreditCode(party), [party.Name], work.Cancellation)])
+        var partyOrders = orders.Where(each =>
+            UserInput.NameKey(each.PartyName) == UserInput.NameKey(party.Name) || (each.CaseId is not null && each.CaseId == clue.CaseId)
+        );
+        foreach (
+            var row in (object[])[.. partyOrders, .. await followSighting.ListPenaltyRows(clue.Id, ReadCreditCode(party), [party.Name], work.Cancellation)]
+        )
             db.Entry(row).Property(nameof(clue.EnterpriseId)).CurrentValue = sourceId;
         if (await db.Set<Sighting>().FirstOrDefaultAsync(each => each.ClueId == clue.Id, work.Cancellation) is { } sighting)
             (sighting.EnterpriseId, sighting.Target, sighting.NeedsNoFile) = (sourceId, name, false);
@@ -128,7 +132,9 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
         // Sealed cases are excluded, because many readers of the register may not know of them.
         var unlinkedClues = db.Clues.Where(clue => clue.EnterpriseId == null && !db.CaseSeals.Any(seal => seal.ObjectId == clue.Id));
         if (await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } caseFile)
-            return caseFile is { EnterpriseId: null, Party.Post: null } && await unlinkedClues.FirstOrDefaultAsync(each => each.Id == caseFile.ClueId, ct) is { } caseClue
+            return
+                caseFile is { EnterpriseId: null, Party.Post: null }
+                && await unlinkedClues.FirstOrDefaultAsync(each => each.Id == caseFile.ClueId, ct) is { } caseClue
                 ? (true, new(caseClue, caseFile.Party, caseFile.Place, caseFile.IsHandledBy(db.Caller.PersonId)))
                 : (true, null);
         if (await db.Set<SiteOrder>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } order)
@@ -146,12 +152,18 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
     }
 
     private bool CanOpenFile(Subject it) =>
-        db.Caller.May(Permission.ReadClues) && (db.Caller.May(Permission.TriageClues) || db.Caller.May(Permission.EditSources) || (it.Own && db.Caller.May(Permission.Inspect)));
+        db.Caller.May(Permission.ReadClues)
+        && (db.Caller.May(Permission.TriageClues) || db.Caller.May(Permission.EditSources) || (it.Own && db.Caller.May(Permission.Inspect)));
 
     private async Task<List<SourceEnterprise>> ListKnownSources(Party party, CancellationToken ct) =>
         ReadCreditCode(party) is { } code && await sources.PlantsOf(code, ct) is [_, ..] plants
             ? [.. plants]
-            : [.. (await sources.AllEnterprises(ct)).Where(each => UserInput.NameKey(each.PartyName) == UserInput.NameKey(party.Name) && party.MatchesSource(Party.Of(each)))];
+            :
+            [
+                .. (await sources.AllEnterprises(ct)).Where(each =>
+                    UserInput.NameKey(each.PartyName) == UserInput.NameKey(party.Name) && party.MatchesSource(Party.Of(each))
+                ),
+            ];
 
     // An older case may hold an identity number where the code belongs.
     private static string? ReadCreditCode(Party party) =>

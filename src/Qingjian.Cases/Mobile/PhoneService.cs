@@ -76,7 +76,11 @@ internal sealed class PhoneService : IStateful<PhoneServiceState>, IHoldsFiles
             State.InChinese(),
             $"/phone-services/{Id}",
             State == PhoneServiceState.Waiting
-                ? [new InboxEntry("核对送达", ArrivedAt) { Permission = Permission.ServeDocuments, People = [SentBy] }, new InboxEntry("核对送达", ArrivedAt) { Permission = Permission.DispatchTasks }]
+                ?
+                [
+                    new InboxEntry("核对送达", ArrivedAt) { Permission = Permission.ServeDocuments, People = [SentBy] },
+                    new InboxEntry("核对送达", ArrivedAt) { Permission = Permission.DispatchTasks },
+                ]
                 : []
         );
 

@@ -72,7 +72,8 @@ internal static class PhoneServicesModule
 
     public static void MapPhoneServices(this IEndpointRouteBuilder app)
     {
-        app.MapGroup("/api").MapGet("/field/papers", (PapersToServe papers, CancellationToken ct) => papers.List(ct))
+        app.MapGroup("/api")
+            .MapGet("/field/papers", (PapersToServe papers, CancellationToken ct) => papers.List(ct))
             .WithTags("field")
             .Requires(Permission.ServeDocuments)
             .WithSummary("可以带到现场送达的文书");

@@ -31,7 +31,9 @@ internal sealed class ReceiveExported(
             await db.Set<Phone>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.PhoneId, ct) is not { } phone
             || !Intake.MayCarry(db.Caller, phone.PersonId)
         )
-            return Refusal.Of("phone-unknown", "这份回证不是在您的手机上签的。请交给送达人所在单位的执法负责人收入。").WithStatus(StatusCodes.Status404NotFound);
+            return Refusal
+                .Of("phone-unknown", "这份回证不是在您的手机上签的。请交给送达人所在单位的执法负责人收入。")
+                .WithStatus(StatusCodes.Status404NotFound);
         if (phone.State == PhoneState.Lost)
             return Refusal.Of("phone-lost", "这部手机已经报失。请核实并登记找回，再收入它的回证。");
         var (owner, name) = await phone.FindOwner(holders, ct);

@@ -23,7 +23,9 @@ internal sealed class AdvisedCases(MattersDb db) : IAdvisable
     public async Task<bool> IsArchived(string id, CancellationToken ct)
     {
         var visits = await db.Inspections.IgnoreQueryFilters().Where(each => each.TaskId == id).Select(each => each.Id).ToListAsync(ct);
-        var casesCitingVisits = db.Set<CaseEvidence>().Where(each => each.Origin == "inspection" && visits.Contains(each.OriginId!)).Select(each => each.CaseId);
+        var casesCitingVisits = db.Set<CaseEvidence>()
+            .Where(each => each.Origin == "inspection" && visits.Contains(each.OriginId!))
+            .Select(each => each.CaseId);
         var closings = await db.Set<Case>()
             .IgnoreQueryFilters()
             .AsNoTracking()

@@ -245,7 +245,9 @@ internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
 
     /// <summary>Whether the case ends because a court has fined the party. It does not end if the officers have proposed a penalty other than a fine.</summary>
     public bool EndsByTransfer() =>
-        FinedByCourt && CaseStateMachine.Undecided.Contains(State) && (State is CaseState.Filed or CaseState.Investigating || Report?.Proposed.Fine is not null);
+        FinedByCourt
+        && CaseStateMachine.Undecided.Contains(State)
+        && (State is CaseState.Filed or CaseState.Investigating || Report?.Proposed.Fine is not null);
 
     /// <summary>The two officers who investigate.</summary>
     public IEnumerable<CaseRole> Investigators => Roles.Where(r => r.Role == CaseRoleKind.Investigator);
@@ -280,7 +282,15 @@ internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
     }
 
     InboxSummary IStateful.DescribeForInbox() =>
-        new("case", "案件", Number.Length > 0 ? $"{Number} {Title}" : Title, Agency.ShortName, State.InChinese(), $"/cases/{Id}", [.. CaseInboxEntries.ListEntries(this)])
+        new(
+            "case",
+            "案件",
+            Number.Length > 0 ? $"{Number} {Title}" : Title,
+            Agency.ShortName,
+            State.InChinese(),
+            $"/cases/{Id}",
+            [.. CaseInboxEntries.ListEntries(this)]
+        )
         {
             Group = WorkGroup.Cases,
             Matter = CaseInboxEntries.DescribeMatter(this),

@@ -9,7 +9,8 @@ namespace Qingjian.Cases.Ordinary;
 internal static class CaseGuards
 {
     /// <summary>The first violation whose fine deviates from the table and awaits a head's approval.</summary>
-    public static Violation? FindPendingDeviation(this Case caseFile) => caseFile.Violations().FirstOrDefault(one => one.Assessment is { AwaitsApproval: true });
+    public static Violation? FindPendingDeviation(this Case caseFile) =>
+        caseFile.Violations().FirstOrDefault(one => one.Assessment is { AwaitsApproval: true });
 
     /// <summary>Whether the case rests on data of a monitor that nobody has reviewed (处罚法 art 41).</summary>
     /// <param name="caseFile">The case.</param>
@@ -22,7 +23,8 @@ internal static class CaseGuards
         review is not null && review.Items.All(i => i.Passed) && review.EvidenceVersion == caseFile.EvidenceVersion;
 
     /// <summary>Whether the legal review still stands: on the present facts, and on all that the party has said.</summary>
-    public static bool LegalReviewStands(this Case caseFile) => caseFile.IsReviewValid(caseFile.LegalReview) && !caseFile.WasHeardAfter(caseFile.LegalReview!.At);
+    public static bool LegalReviewStands(this Case caseFile) =>
+        caseFile.IsReviewValid(caseFile.LegalReview) && !caseFile.WasHeardAfter(caseFile.LegalReview!.At);
 
     /// <summary>Whether the heads agreed on the present facts, and on all that the party has said.</summary>
     public static bool DiscussionStands(this Case caseFile) =>
@@ -37,10 +39,12 @@ internal static class CaseGuards
 
     /// <summary>Whether the party has waived every right for which its response period runs.</summary>
     public static bool IsWindowWaived(this Case caseFile) =>
-        caseFile.Defence is { WaivedAt: not null } defence && (caseFile.Notice?.HearingOffered != true || defence.HearingWaived || defence.HearingAskedAt is not null);
+        caseFile.Defence is { WaivedAt: not null } defence
+        && (caseFile.Notice?.HearingOffered != true || defence.HearingWaived || defence.HearingAskedAt is not null);
 
     /// <summary>Why the case needs legal review, by law or for one of its <see cref="Doubts"/>; null where it does not.</summary>
-    public static string? ExplainReviewNeed(Case caseFile) => ExplainMandatoryReview(caseFile) ?? (caseFile.Report?.Doubts is [_, ..] ? "有易被撤销的疑点" : null);
+    public static string? ExplainReviewNeed(Case caseFile) =>
+        ExplainMandatoryReview(caseFile) ?? (caseFile.Report?.Doubts is [_, ..] ? "有易被撤销的疑点" : null);
 
     /// <summary>Why legal review is mandatory (办法30 art 49), or null.</summary>
     public static string? ExplainMandatoryReview(Case caseFile) =>
@@ -56,7 +60,9 @@ internal static class CaseGuards
 
     /// <summary>Whether the notified penalty requires collective discussion. <see cref="DiscussionLaw"/> can also answer this before the notice.</summary>
     public static DiscussionNeed NoticeDiscussionNeed(this Case caseFile) =>
-        caseFile.Notice is { } notice ? (notice.Discussed ?? new(notice.HearingOffered ? notice.HearingReason : null)).WithMandatoryReasons(caseFile, notice.Penalty) : new(null);
+        caseFile.Notice is { } notice
+            ? (notice.Discussed ?? new(notice.HearingOffered ? notice.HearingReason : null)).WithMandatoryReasons(caseFile, notice.Penalty)
+            : new(null);
 
     /// <summary>A penalty that is not public yet; one that was held unlawful is taken out of public view instead (处罚法 art 48).</summary>
     public static bool AwaitsPublication(this Case caseFile) =>

@@ -34,7 +34,10 @@ internal static class CaseInboxEntries
         if (caseFile.Defence?.Unanswered == true && CaseStateMachine.AnsweringStates.Contains(caseFile.State))
             yield return caseFile.OfficerEntry("复核陈述申辩");
         // The hearing is held whatever the agency does meanwhile; its chair records it.
-        if (caseFile is { Hearing: { RecordedAt: null } hearing, State: CaseState.Notified or CaseState.Hearing or CaseState.LegalReview or CaseState.Collective })
+        if (
+            caseFile is
+            { Hearing: { RecordedAt: null } hearing, State: CaseState.Notified or CaseState.Hearing or CaseState.LegalReview or CaseState.Collective }
+        )
             yield return new InboxEntry("登记听证笔录", caseFile.ActedAt)
             {
                 Permission = Permission.LegalReview,
@@ -178,7 +181,10 @@ internal static class CaseInboxEntries
     {
         var step = NextHearingStep(caseFile) ?? $"期满后{NextReviewStep(caseFile) ?? "作出决定"}";
         yield return caseFile.OfficerEntry(step);
-        if ((IsPrepared(caseFile) || AwaitsDiscussion(caseFile)) && (caseFile.HeardUntil is not null || caseFile.Defence is { AnsweredAt: not null } or { WaivedAt: not null }))
+        if (
+            (IsPrepared(caseFile) || AwaitsDiscussion(caseFile))
+            && (caseFile.HeardUntil is not null || caseFile.Defence is { AnsweredAt: not null } or { WaivedAt: not null })
+        )
             yield return caseFile.DecideAfterWindowEntry(step);
     }
 
@@ -196,7 +202,9 @@ internal static class CaseInboxEntries
 
     // Nothing but the discussion is left before the decision.
     private static bool AwaitsDiscussion(Case caseFile) =>
-        !caseFile.LacksPaperFile() && HearingRules.Answered.CheckNow(caseFile) is null && (NextHearingStep(caseFile) ?? NextReviewStep(caseFile)) == HearingRules.DiscussStep;
+        !caseFile.LacksPaperFile()
+        && HearingRules.Answered.CheckNow(caseFile) is null
+        && (NextHearingStep(caseFile) ?? NextReviewStep(caseFile)) == HearingRules.DiscussStep;
 
     // Whether the officers have done their part before the decision. A report that proposes no penalty needs no notice.
     private static bool IsPrepared(Case caseFile) =>

@@ -23,7 +23,9 @@ internal static class CaseProblems
     /// <summary>Hands the matching problems to the case when a case based on these tasks is proposed.</summary>
     public static async Task<Refusal?> LinkToCase(MattersDb db, Case caseFile, List<string?> taskIds, UnitOfWork work)
     {
-        foreach (var problem in SelectCovered(caseFile, await QueryVisitProblems(db).Where(each => taskIds.Contains(each.TaskId)).ToListAsync(work.Cancellation)))
+        foreach (
+            var problem in SelectCovered(caseFile, await QueryVisitProblems(db).Where(each => taskIds.Contains(each.TaskId)).ToListAsync(work.Cancellation))
+        )
             if (await work.RunAction<Problem, LeaveToCase, LeaveToCase.Takeover>(problem, new(Taken: true)) is { } why)
                 return why;
         return null;
@@ -45,7 +47,11 @@ internal static class CaseProblems
     /// <summary>The case has ended without settling these problems, so they become to-dos again.</summary>
     public static async Task<Refusal?> ReleaseFromCase(CaseWork work)
     {
-        foreach (var problem in (await QueryForCase(work.Db, work.Case).ToListAsync(work.Cancellation)).FindAll(each => each is { InCase: true, State: not ProblemState.Closed }))
+        foreach (
+            var problem in (await QueryForCase(work.Db, work.Case).ToListAsync(work.Cancellation)).FindAll(each =>
+                each is { InCase: true, State: not ProblemState.Closed }
+            )
+        )
             if (await work.RunAction<Problem, LeaveToCase, LeaveToCase.Takeover>(problem, new(Taken: false)) is { } why)
                 return why;
         return null;
@@ -53,7 +59,9 @@ internal static class CaseProblems
 
     // The last re-inspection decides. Without one, only a decision that was carried out ends the matter.
     private static bool SettlesProblems(Case caseFile) =>
-        caseFile.Rectification?.Finding is { } finding ? finding is ReinspectionFinding.Corrected or ReinspectionFinding.Stopped : caseFile.Decision is not null;
+        caseFile.Rectification?.Finding is { } finding
+            ? finding is ReinspectionFinding.Corrected or ReinspectionFinding.Stopped
+            : caseFile.Decision is not null;
 
     // Selects the problems that the case covers, which may be only some of the findings.
     private static List<Problem> SelectCovered(Case caseFile, List<Problem> all) =>
@@ -64,7 +72,8 @@ internal static class CaseProblems
             )
             : [];
 
-    private static IQueryable<Problem> QueryVisitProblems(MattersDb db) => db.Set<Problem>().Where(each => each.TaskId != null && each.State != ProblemState.Withdrawn);
+    private static IQueryable<Problem> QueryVisitProblems(MattersDb db) =>
+        db.Set<Problem>().Where(each => each.TaskId != null && each.State != ProblemState.Withdrawn);
 
     private static IOrderedQueryable<Problem> QueryForCase(MattersDb db, Case caseFile)
     {

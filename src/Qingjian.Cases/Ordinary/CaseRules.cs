@@ -82,7 +82,9 @@ internal static class CaseRules
         it.Law.CheckOutdated(it.Case, it.Today)
     );
 
-    public static readonly Rule<CaseWork> InTime = new("limitation", "违法行为在追责期限内被发现", "行政处罚法第三十六条", it => it.Law.CheckLimitation(it.Case));
+    public static readonly Rule<CaseWork> InTime = new("limitation", "违法行为在追责期限内被发现", "行政处罚法第三十六条", it =>
+        it.Law.CheckLimitation(it.Case)
+    );
 
     public static readonly Rule<CaseWork> Reviewed = new(
         "not-reviewed",

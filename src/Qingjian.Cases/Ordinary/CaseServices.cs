@@ -71,7 +71,11 @@ internal sealed class CaseServices(
     public async Task<Refusal?> CheckParty(Case caseFile, CancellationToken ct) =>
         PaperHeading.CheckParty(caseFile.Party, CorrectPartyAdvice, $"/cases/{caseFile.Id}#correct-party")
         ?? CheckPartyForm(caseFile)
-        ?? (caseFile is { Decision: null, Daily: null } ? await CheckNotPlantName(caseFile.Party, caseFile.EnterpriseId, CorrectPartyAdvice, $"/cases/{caseFile.Id}#correct-party", ct) : null);
+        ?? (
+            caseFile is { Decision: null, Daily: null }
+                ? await CheckNotPlantName(caseFile.Party, caseFile.EnterpriseId, CorrectPartyAdvice, $"/cases/{caseFile.Id}#correct-party", ct)
+                : null
+        );
 
     private static Refusal? CheckPartyForm(Case caseFile) =>
         caseFile is { Decision: null, Daily: null } && caseFile.Party.MayBeCitizen()

@@ -122,7 +122,12 @@ internal static class CaseStateMachine
             .AllowInBulk()
             .UserAction<RefuseFiling, ReasonRequest>("refuse-filing", "不予立案", Permission.ApproveFiling, From(CaseState.Filing).To(NotFiled))
             .UserAction<RevokeFiling, ReasonRequest>("revoke-filing", "撤销立案", Permission.ApproveFiling, From(Filed, Investigating).To(FilingRevoked))
-            .UserAction<BeginInvestigation, BeginInvestigation.Request>("begin-investigation", "开始调查", Permission.InvestigateCases, From(Filed).To(Investigating))
+            .UserAction<BeginInvestigation, BeginInvestigation.Request>(
+                "begin-investigation",
+                "开始调查",
+                Permission.InvestigateCases,
+                From(Filed).To(Investigating)
+            )
             // 调查 (arts 22-37)
             .UserAction<AddEvidence, AddEvidence.Request>("add-evidence", "登记证据", Permission.InvestigateCases, From(Investigating), path: "evidence")
             .UserAction<BeginInterview, BeginInterview.Request>("begin-interview", "制作询问笔录", Permission.InvestigateCases, From(Investigating))
@@ -142,8 +147,18 @@ internal static class CaseStateMachine
             .UserAction<TerminateInvestigation, ReasonRequest>("terminate", "终止调查", Permission.DecideCases, From(Investigating).To(Terminated))
             .UserAction<SubmitReport, SubmitReport.Request>("submit-report", "提交调查报告", Permission.InvestigateCases, From(Investigating).To(UnderReview))
             .UserAction<ForgoPenalty, ForgoPenalty.Request>("forgo-penalty", "说明不作其他处罚的理由", Permission.InvestigateCases, From(Underway))
-            .UserAction<CorrectParty, CorrectParty.Request>("correct-party", "补正当事人信息", Permission.InvestigateCases, From([CaseState.Filing, .. Underway]))
-            .UserAction<ApprovePartyChange, ReasonRequest>("approve-party-change", "批准更正当事人", Permission.ApproveFiling, From(PartyChange.OpenStates).Or(Investigating))
+            .UserAction<CorrectParty, CorrectParty.Request>(
+                "correct-party",
+                "补正当事人信息",
+                Permission.InvestigateCases,
+                From([CaseState.Filing, .. Underway])
+            )
+            .UserAction<ApprovePartyChange, ReasonRequest>(
+                "approve-party-change",
+                "批准更正当事人",
+                Permission.ApproveFiling,
+                From(PartyChange.OpenStates).Or(Investigating)
+            )
             .UserAction<RefusePartyChange, ReasonRequest>("refuse-party-change", "不同意更正", Permission.ApproveFiling, From(PartyChange.OpenStates))
             // 双罚
             .UserAction<FileResponsible, FileResponsible.Request>(
@@ -170,7 +185,13 @@ internal static class CaseStateMachine
             .SystemAction<TakeSiteOrder, SiteOrder>("take-site-order", "现场责令改正入卷", From(Underway))
             .SystemAction<DropSiteOrder, SiteOrder>("drop-site-order", "现场责令改正已撤销", From([.. ServingStates, Closed]))
             .SystemAction<KeepReceipt, KeepReceipt.ExtraReceipt>("keep-receipt", "手机签收的回证留卷", From([.. ServingStates, Closed]))
-            .UserAction<RecordReinspection, RecordReinspection.Request>("record-reinspection", "登记复查", Permission.InvestigateCases, From(Underway), path: "reinspection")
+            .UserAction<RecordReinspection, RecordReinspection.Request>(
+                "record-reinspection",
+                "登记复查",
+                Permission.InvestigateCases,
+                From(Underway),
+                path: "reinspection"
+            )
             // 审查 (arts 38-40)
             .UserAction<PassReview, PassReview.Request>("pass-review", "审查通过", Permission.ReviewCases, From(UnderReview), path: "review")
             .UserAction<ReturnToInvestigation, ReasonRequest>(
@@ -195,7 +216,13 @@ internal static class CaseStateMachine
                 path: "return"
             )
             // 事先告知、陈述申辩、听证 (arts 44-48). An agency may review or discuss before the notice; the decision still waits for it.
-            .UserAction<IssueNotice, EmptyRequest>("issue-notice", "制作事先告知书", Permission.InvestigateCases, From(UnderReview, LegalReview, Collective), path: "notice")
+            .UserAction<IssueNotice, EmptyRequest>(
+                "issue-notice",
+                "制作事先告知书",
+                Permission.InvestigateCases,
+                From(UnderReview, LegalReview, Collective),
+                path: "notice"
+            )
             .OnPart<ServeNotice, ServePaper.Request>(
                 "serve-notice",
                 "送达事先告知书",
@@ -226,7 +253,13 @@ internal static class CaseStateMachine
                 path: "hearing-request",
                 also: Permission.StateDefence
             )
-            .UserAction<NameAgent, NameAgent.Request>("name-agent", "登记听证代理人", Permission.InvestigateCases, From(HearingStates), also: Permission.StateDefence)
+            .UserAction<NameAgent, NameAgent.Request>(
+                "name-agent",
+                "登记听证代理人",
+                Permission.InvestigateCases,
+                From(HearingStates),
+                also: Permission.StateDefence
+            )
             .UserAction<NoticeHearing, NoticeHearing.Request>(
                 "notice-hearing",
                 "通知听证",
@@ -241,7 +274,12 @@ internal static class CaseStateMachine
                 From(Notified, Hearing, LegalReview, Collective).To(Hearing),
                 path: "hearing/record"
             )
-            .UserAction<ReportHearing, ReportHearing.Request>("report-hearing", "提交听证报告", Permission.LegalReview, From(Notified, Hearing, LegalReview, Collective))
+            .UserAction<ReportHearing, ReportHearing.Request>(
+                "report-hearing",
+                "提交听证报告",
+                Permission.LegalReview,
+                From(Notified, Hearing, LegalReview, Collective)
+            )
             .UserAction<AnswerStatement, AnswerStatement.Request>("answer-statement", "复核陈述申辩", Permission.InvestigateCases, From(AnsweringStates))
             // 法制审核、集体讨论 (arts 49-52)
             .UserAction<SubmitToLegalReview, EmptyRequest>(
@@ -251,7 +289,13 @@ internal static class CaseStateMachine
                 From(UnderReview, Notified, Hearing, Collective).To(LegalReview),
                 path: "legal-review/submit"
             )
-            .UserAction<PassLegalReview, PassLegalReview.Request>("pass-legal-review", "法制审核", Permission.LegalReview, From(LegalReview), path: "legal-review")
+            .UserAction<PassLegalReview, PassLegalReview.Request>(
+                "pass-legal-review",
+                "法制审核",
+                Permission.LegalReview,
+                From(LegalReview),
+                path: "legal-review"
+            )
             .UserAction<SubmitToDiscussion, EmptyRequest>(
                 "submit-to-discussion",
                 "提请集体讨论",
@@ -267,7 +311,12 @@ internal static class CaseStateMachine
                 path: "discussion"
             )
             // 决定、送达 (arts 53-61)
-            .UserAction<DecideCase, DecideCase.Request>("decide", "作出处罚决定", Permission.DecideCases, From(Notified, Hearing, LegalReview, Collective).To(Decided))
+            .UserAction<DecideCase, DecideCase.Request>(
+                "decide",
+                "作出处罚决定",
+                Permission.DecideCases,
+                From(Notified, Hearing, LegalReview, Collective).To(Decided)
+            )
             .RequiresReauthentication()
             .UserAction<DecideNoPenalty, DecideNoPenalty.Request>(
                 "decide-no-penalty",
@@ -280,7 +329,12 @@ internal static class CaseStateMachine
             .UserAction<RequestExtension, ReasonRequest>("request-extension", "申请延期", Permission.InvestigateCases, From(Undecided), path: "extension")
             .UserAction<ExtendDecision, ExtendDecision.Request>("extend-decision", "延长办案期限", Permission.DecideCases, From(Undecided))
             .UserAction<RefuseExtension, ReasonRequest>("refuse-extension", "不同意延期", Permission.DecideCases, From(Undecided), path: "extension/refuse")
-            .UserAction<PauseDecision, PauseDecision.Request>("pause-decision", "登记不计入期限的时间", Permission.InvestigateCases, From([.. Undecided, Suspended]))
+            .UserAction<PauseDecision, PauseDecision.Request>(
+                "pause-decision",
+                "登记不计入期限的时间",
+                Permission.InvestigateCases,
+                From([.. Undecided, Suspended])
+            )
             .UserAction<ResumeDecision, ResumeDecision.Request>("resume-decision", "登记扣除结束", Permission.InvestigateCases, From([.. Undecided, Suspended]))
             // Any other paper of the case
             .OnPart<ServePaper, ServePaper.Request>("serve-paper", "送达文书", Permission.ServeDocuments, From(ServingStates))
@@ -303,7 +357,13 @@ internal static class CaseStateMachine
                 path: "payments"
             )
             .UserAction<DemandPayment, EmptyRequest>("demand", "催告", Permission.ExecuteDecisions, From(Served, InExecution, Demanded).To(Demanded))
-            .UserAction<ApplyToCourt, ApplyToCourt.Request>("apply-to-court", "申请强制执行", Permission.ExecuteDecisions, From(Demanded).To(Court), path: "court")
+            .UserAction<ApplyToCourt, ApplyToCourt.Request>(
+                "apply-to-court",
+                "申请强制执行",
+                Permission.ExecuteDecisions,
+                From(Demanded).To(Court),
+                path: "court"
+            )
             .UserAction<ProposeClosing, ProposeClosing.Request>("propose-closing", "提请结案", Permission.CloseCases, From(Closable))
             .UserAction<CloseCase, EmptyRequest>("close", "批准结案", Permission.DecideCases, From(Closable).To(Closed));
 }

@@ -58,7 +58,13 @@ internal enum CaseStage
 }
 
 /// <summary>The steps of a case with their rules, for the page 办案条件 and for the check of the file.</summary>
-internal sealed class CaseSteps(StateMachine<Case> stateMachine, IEnumerable<FirstStep> firstSteps, Workflow<Case> workflow, CaseServices caseServices, IServiceProvider services)
+internal sealed class CaseSteps(
+    StateMachine<Case> stateMachine,
+    IEnumerable<FirstStep> firstSteps,
+    Workflow<Case> workflow,
+    CaseServices caseServices,
+    IServiceProvider services
+)
 {
     /// <summary>The steps at which a new stage begins, in the declaration order of the state machine. Every other step has the stage of the step before
     /// it.</summary>
@@ -106,7 +112,8 @@ internal sealed class CaseSteps(StateMachine<Case> stateMachine, IEnumerable<Fir
     internal sealed record Condition(string Code, string Text, string Article, bool Rechecked, int? Defect);
 
     public static void Map(IEndpointRouteBuilder app) =>
-        app.MapGroup("/api").MapGet("/case-conditions", (CaseSteps steps) => TypedResults.Ok(steps.ListSteps()))
+        app.MapGroup("/api")
+            .MapGet("/case-conditions", (CaseSteps steps) => TypedResults.Ok(steps.ListSteps()))
             .Requires(Permission.ReadCases)
             .WithTags("cases")
             .WithSummary("办案各步骤的条件和依据");
@@ -156,7 +163,12 @@ internal sealed class CaseSteps(StateMachine<Case> stateMachine, IEnumerable<Fir
         // A condition that can be tested again is judged as the file stands now, whichever step skipped it.
         foreach (var sameCondition in rules)
             if (sameCondition.FirstOrDefault(each => each.Rule is Rule<CaseWork> { Lasts: true }) is not (var word, Rule<CaseWork> lastingRule, _))
-                broken.AddRange(sameCondition.Where(each => each.Skipped).Select(each => new BrokenRule(each.Word, each.Rule, $"办理时未满足“{sameCondition.Key}”")).Distinct());
+                broken.AddRange(
+                    sameCondition
+                        .Where(each => each.Skipped)
+                        .Select(each => new BrokenRule(each.Word, each.Rule, $"办理时未满足“{sameCondition.Key}”"))
+                        .Distinct()
+                );
             else if (await lastingRule.Check(work) is { } why)
                 broken.Add(new(word, lastingRule, why.Message.Split('。')[0]));
         return broken;

@@ -70,7 +70,10 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
 
     /// <summary>Stores the reason for omitting a step that an article requires, replacing any earlier reason.</summary>
     public void Forgo(string step, string article, string reason) =>
-        caseFile.Forgone = [.. caseFile.Forgone.Where(each => (each.Step, each.Article) != (step, article)), new(step, article, reason.Trim(), Caller.Name, Today)];
+        caseFile.Forgone = [
+            .. caseFile.Forgone.Where(each => (each.Step, each.Article) != (step, article)),
+            new(step, article, reason.Trim(), Caller.Name, Today),
+        ];
 
     /// <summary>Notifies the supervision orders behind the case's clues that the matter has ended. Does nothing for a case that did not arise from an
     /// order.</summary>
@@ -108,7 +111,9 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
 
     /// <summary>The evidence on the file in its order, without what was excluded.</summary>
     public async Task<IReadOnlyList<CaseEvidence>> LoadEvidence() =>
-        await LoadOnce(() => Db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == caseFile.Id && e.Excluded == null).OrderBy(e => e.Ordinal).ToListAsync(Cancellation));
+        await LoadOnce(() =>
+            Db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == caseFile.Id && e.Excluded == null).OrderBy(e => e.Ordinal).ToListAsync(Cancellation)
+        );
 
     /// <summary>Stores the ticks of a request that has any, or returns a refusal naming the item at fault.</summary>
     public async Task<Refusal?> RecordTicks(object? request)
@@ -181,7 +186,8 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
         (await SubProcedures()).Select(procedure => procedure.CheckCanDecide(penalty)).OfType<Refusal>().FirstOrDefault();
 
     /// <summary>Why a sub-procedure has ruled a fine out for good.</summary>
-    public async Task<Refusal?> CheckFineAllowed() => (await SubProcedures()).Select(procedure => procedure.CheckFineAllowed()).OfType<Refusal>().FirstOrDefault();
+    public async Task<Refusal?> CheckFineAllowed() =>
+        (await SubProcedures()).Select(procedure => procedure.CheckFineAllowed()).OfType<Refusal>().FirstOrDefault();
 
     /// <summary>Notifies the sub-procedure that owns a paper that the paper was received on a Beijing day.</summary>
     public Task<Refusal?> NotifyServed(Paper paper, DateOnly on) => services.Tracks.NotifyServed(this, paper, on);

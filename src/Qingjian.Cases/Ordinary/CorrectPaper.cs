@@ -28,7 +28,9 @@ internal class CorrectPaper(CaseServices services) : PaperAction<CorrectPaper.Re
                 Field = "right",
             },
             new("not-in-paper", "文书中确有要补正的文字", "", it =>
-                it.Work.Sheet is var paper && !ContainsText(paper, it.Request.Wrong.Trim()) ? $"《{paper.Title}》中没有这段文字，请照原文填写有误的文字。" : null
+                it.Work.Sheet is var paper && !ContainsText(paper, it.Request.Wrong.Trim())
+                    ? $"《{paper.Title}》中没有这段文字，请照原文填写有误的文字。"
+                    : null
             )
             {
                 Field = "wrong",
@@ -77,7 +79,9 @@ internal class CorrectPaper(CaseServices services) : PaperAction<CorrectPaper.Re
                 block switch
                 {
                     Paragraph paragraph => ContainsWords(paragraph.Text),
-                    Form form => form.Rows.SelectMany(row => row.Fields).Any(field => ContainsWords(field.Label) || ContainsWords(field.Value) || ContainsWords(field.Signature)),
+                    Form form => form
+                        .Rows.SelectMany(row => row.Fields)
+                        .Any(field => ContainsWords(field.Label) || ContainsWords(field.Value) || ContainsWords(field.Signature)),
                     DataTable table => table.Rows.Any(row => row.Any(ContainsWords)),
                     SignOff sign => ContainsWords(sign.Agency) || ContainsWords(PaperWords.Of(sign.Date)),
                     SignatureLines lines => lines.Lines.Any(ContainsWords),

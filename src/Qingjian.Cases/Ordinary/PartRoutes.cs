@@ -16,9 +16,15 @@ internal static class PartRoutes
             .MapPost("/{id}/papers/{paper}/prove", OnPaper<ProveService, ProveService.Request>)
             .Requires(Permission.ServeDocuments)
             .WithSummary("上传或更换送达凭证");
-        cases.MapPost("/{id}/papers/{paper}/announce", OnPaper<AnnouncePaper, AnnouncePaper.Request>).Requires(Permission.ServeDocuments).WithSummary("公告送达文书");
+        cases
+            .MapPost("/{id}/papers/{paper}/announce", OnPaper<AnnouncePaper, AnnouncePaper.Request>)
+            .Requires(Permission.ServeDocuments)
+            .WithSummary("公告送达文书");
         cases.MapPost("/{id}/papers/{paper}/cancel", OnPaper<CancelPaper, ReasonRequest>).Requires(Permission.InvestigateCases).WithSummary("作废文书");
-        cases.MapPost("/{id}/papers/{paper}/correct", OnPaper<CorrectPaper, CorrectPaper.Request>).Requires(Permission.InvestigateCases).WithSummary("补正文书");
+        cases
+            .MapPost("/{id}/papers/{paper}/correct", OnPaper<CorrectPaper, CorrectPaper.Request>)
+            .Requires(Permission.InvestigateCases)
+            .WithSummary("补正文书");
         cases
             .MapPost("/{id}/papers/{paper}/correct-decision", OnPaper<CorrectDecision, CorrectPaper.Request>)
             .Requires(Permission.DecideCases)
@@ -28,16 +34,14 @@ internal static class PartRoutes
 
     public static void MapPartyRoutes(RouteGroupBuilder mine)
     {
-        mine.MapPost("/{id}/papers/{paper}/acknowledge", OnPaper<AcknowledgePaper, EmptyRequest>).Requires(Permission.StateDefence).WithSummary("确认收到网上送达的文书");
+        mine.MapPost("/{id}/papers/{paper}/acknowledge", OnPaper<AcknowledgePaper, EmptyRequest>)
+            .Requires(Permission.StateDefence)
+            .WithSummary("确认收到网上送达的文书");
         mine.MapPost("/{id}/confirm-online", Confirm).Requires(Permission.StateDefence).WithSummary("在网上签订送达地址确认书");
     }
 
-    private static async Task<Outcome<CaseDone>> Confirm(
-        string id,
-        ConfirmOnline.Request request,
-        Workflow<Case> workflow,
-        CancellationToken ct
-    ) => ToCaseDone(await workflow.RunForUser<ConfirmOnline, ConfirmOnline.Request>(id, request, ct));
+    private static async Task<Outcome<CaseDone>> Confirm(string id, ConfirmOnline.Request request, Workflow<Case> workflow, CancellationToken ct) =>
+        ToCaseDone(await workflow.RunForUser<ConfirmOnline, ConfirmOnline.Request>(id, request, ct));
 
     private static Task<Outcome<CaseDone>> Deliver(
         string id,

@@ -48,7 +48,14 @@ internal sealed class RecountClocks(MattersDb db, SubProcedureStore procedures) 
 
         MovedDeadline RecordMove(DeadlineInstance clock, string oldDeadline)
         {
-            db.Note(new AuditRecord($"{clock.OwnerType}.recount", clock.OwnerType, clock.OwnerId, $"{reason}，“{clock.Name}”的期限由{oldDeadline}重算为{clock.Shown}"));
+            db.Note(
+                new AuditRecord(
+                    $"{clock.OwnerType}.recount",
+                    clock.OwnerType,
+                    clock.OwnerId,
+                    $"{reason}，“{clock.Name}”的期限由{oldDeadline}重算为{clock.Shown}"
+                )
+            );
 
             return new(clock.OwnerType, clock.OwnerId, names.GetValueOrDefault(clock.OwnerId, ""), clock.Name, oldDeadline, clock.Shown);
         }

@@ -126,8 +126,12 @@ internal sealed class ReportableCases(MattersDb db, ISources sources) : IReporta
     {
         var first = since ?? DateOnly.MinValue;
         var filed = db.Set<Case>().AsNoTracking().Where(caseFile => caseFile.FiledOn >= first);
-        filed = (only is null ? filed : filed.Where(caseFile => only.Contains(caseFile.Id))).OrderBy(caseFile => caseFile.FiledOn).ThenBy(caseFile => caseFile.Id);
-        var firms = only is null ? null : await filed.Where(caseFile => caseFile.EnterpriseId != null).Select(caseFile => caseFile.EnterpriseId!).ToListAsync(ct);
+        filed = (only is null ? filed : filed.Where(caseFile => only.Contains(caseFile.Id)))
+            .OrderBy(caseFile => caseFile.FiledOn)
+            .ThenBy(caseFile => caseFile.Id);
+        var firms = only is null
+            ? null
+            : await filed.Where(caseFile => caseFile.EnterpriseId != null).Select(caseFile => caseFile.EnterpriseId!).ToListAsync(ct);
         var sourcesById = (await sources.LoadSomeOrAll(firms, ct)).ToDictionary(source => source.Id);
         await foreach (var caseFile in filed.AsAsyncEnumerable().WithCancellation(ct))
         {
@@ -150,10 +154,13 @@ internal sealed class ReportableCases(MattersDb db, ISources sources) : IReporta
     private static string JoinArticles(Case caseFile, Func<LawChoice, string> article) =>
         string.Join('；', caseFile.Violations().Select(one => one.Law).OfType<LawChoice>().Select(article).Where(text => text.Length > 0).Distinct());
 
-    private static Money TotalImposed(Case caseFile) => (caseFile.Decision?.Penalty.Fine ?? Money.Zero) + (caseFile.Decision?.Penalty.Confiscated ?? Money.Zero);
+    private static Money TotalImposed(Case caseFile) =>
+        (caseFile.Decision?.Penalty.Fine ?? Money.Zero) + (caseFile.Decision?.Penalty.Confiscated ?? Money.Zero);
 
     private static DateOnly? PaidInFullOn(Case caseFile) =>
-        caseFile.Execution?.Payments is [_, ..] paid && paid.Sum(each => each.Sum() - each.LateFee) >= TotalImposed(caseFile) ? paid.Max(each => each.On) : null;
+        caseFile.Execution?.Payments is [_, ..] paid && paid.Sum(each => each.Sum() - each.LateFee) >= TotalImposed(caseFile)
+            ? paid.Max(each => each.On)
+            : null;
 
     private static IEnumerable<Contest> ListContests(Case caseFile, string word) => (caseFile.Execution?.Contests ?? []).Where(each => each.Word == word);
 

@@ -11,7 +11,8 @@ internal sealed class RewriteCaseDeadlines(MattersDb db, Workflow<Case> workflow
             "待办的期限",
             caseFile => caseFile.HeardUntil != null && caseFile.Decision == null,
             caseFile => caseFile.DueOn is { } day ? BeijingTime.EndOf(day) : null,
-            caseFile => caseFile.UpdateDueDates([.. db.Set<DeadlineInstance>().AsNoTracking().Where(clock => clock.OwnerId == caseFile.Id && clock.DoneOn == null)]),
+            caseFile =>
+                caseFile.UpdateDueDates([.. db.Set<DeadlineInstance>().AsNoTracking().Where(clock => clock.OwnerId == caseFile.Id && clock.DoneOn == null)]),
             caveat: null,
             ct
         );

@@ -174,7 +174,10 @@ internal class ServePaper(CaseServices services, Rulebook book, FileStore files)
         switch (paper.Code)
         {
             case "DOC08":
-                if (await work.Db.Set<CaseEvidence>().SingleOrDefaultAsync(e => e.CaseId == caseFile.Id && e.NoticePaperId == paper.Id, work.Cancellation) is { } report)
+                if (
+                    await work.Db.Set<CaseEvidence>().SingleOrDefaultAsync(e => e.CaseId == caseFile.Id && e.NoticePaperId == paper.Id, work.Cancellation) is
+                    { } report
+                )
                     report.ResultToldOn = received;
                 break;
             case "DOC15" when caseFile.Rectification?.PaperId == paper.Id:

@@ -42,7 +42,10 @@ internal sealed record Violation(
 
     /// <summary>Whether another is the same act: the same cause on some of its days, unless the two are known to be different items of it.</summary>
     public bool IsSameAct(Violation other) =>
-        CauseCode == other.CauseCode && ActFrom <= other.ActTo && ActTo >= other.ActFrom && (CatalogueItem() is null || other.CatalogueItem() is null || CatalogueItem() == other.CatalogueItem());
+        CauseCode == other.CauseCode
+        && ActFrom <= other.ActTo
+        && ActTo >= other.ActFrom
+        && (CatalogueItem() is null || other.CatalogueItem() is null || CatalogueItem() == other.CatalogueItem());
 
     private string? CatalogueItem() =>
         Law?.Chosen is { Code: TypedBasis.Code } typed ? typed.PenaltyLaw
@@ -59,7 +62,17 @@ internal static class CaseViolations
     /// <summary>At least one, in their order.</summary>
     public static IReadOnlyList<Violation> Violations(this Case caseFile) =>
         [
-            new(1, caseFile.CauseCode, caseFile.CauseName, FoundFacts.Extract(caseFile.Facts), caseFile.Place, caseFile.ActFrom, caseFile.ActTo, caseFile.FoundOn, caseFile.Filing.Conditions.Harm)
+            new(
+                1,
+                caseFile.CauseCode,
+                caseFile.CauseName,
+                FoundFacts.Extract(caseFile.Facts),
+                caseFile.Place,
+                caseFile.ActFrom,
+                caseFile.ActTo,
+                caseFile.FoundOn,
+                caseFile.Filing.Conditions.Harm
+            )
             {
                 Law = caseFile.Law,
                 Assessment = caseFile.Assessment,
@@ -89,7 +102,12 @@ internal static class CaseViolations
         }
         (caseFile.CauseCode, caseFile.CauseName, caseFile.Facts, caseFile.Place) = (one.CauseCode, one.CauseName, one.Facts, one.Place);
         (caseFile.ActFrom, caseFile.ActTo, caseFile.Law, caseFile.Assessment) = (one.ActFrom, one.ActTo, one.Law, one.Assessment);
-        caseFile.Filing = caseFile.Filing with { Conditions = caseFile.Filing.Conditions with { Harm = one.Harm }, ActTitle = one.Title, CauseKey = one.CauseKey };
+        caseFile.Filing = caseFile.Filing with
+        {
+            Conditions = caseFile.Filing.Conditions with { Harm = one.Harm },
+            ActTitle = one.Title,
+            CauseKey = one.CauseKey,
+        };
     }
 
     /// <summary>Names the case by its causes.</summary>
@@ -112,14 +130,17 @@ internal static class CaseViolations
     public static string ViolationLabel(this Case caseFile, int number) => caseFile.Further.Count == 0 ? "" : $"第{ChineseNumber.Of(number)}项违法行为";
 
     /// <summary>Prefixes a sentence with the label of its violation, if the case has several.</summary>
-    public static string PrefixViolation(this Case caseFile, int number, string sentence) => caseFile.Further.Count == 0 ? sentence : $"{caseFile.ViolationLabel(number)}：{sentence}";
+    public static string PrefixViolation(this Case caseFile, int number, string sentence) =>
+        caseFile.Further.Count == 0 ? sentence : $"{caseFile.ViolationLabel(number)}：{sentence}";
 
     /// <summary>Each violation with the words that a message about it begins with.</summary>
-    public static IEnumerable<(Violation, string)> EachViolation(this Case caseFile) => caseFile.Violations().Select(one => (one, caseFile.PrefixViolation(one.Number, "")));
+    public static IEnumerable<(Violation, string)> EachViolation(this Case caseFile) =>
+        caseFile.Violations().Select(one => (one, caseFile.PrefixViolation(one.Number, "")));
 
     /// <summary>Runs a check on each violation and returns the first refusal, prefixed with the violation's label.</summary>
     public static Refusal? CheckEachViolation(this Case caseFile, Func<Violation, Refusal?> check) =>
-        caseFile.Violations()
+        caseFile
+            .Violations()
             .Select(one => check(one) is { } refusal ? refusal with { Message = caseFile.PrefixViolation(one.Number, refusal.Message) } : null)
             .OfType<Refusal>()
             .FirstOrDefault();
@@ -132,5 +153,6 @@ internal static class CaseViolations
         violations is [var only] ? only.Facts : string.Concat(violations.Select((each, at) => $"（{ChineseNumber.Of(at + 1)}）{each.Facts.TrimEnd('。')}。"));
 
     /// <summary>Selects a text from each violation and joins the distinct texts with ；.</summary>
-    public static string JoinDistinct(this Case caseFile, Func<Violation, string?> selectText) => string.Join('；', caseFile.Violations().Select(selectText).OfType<string>().Distinct());
+    public static string JoinDistinct(this Case caseFile, Func<Violation, string?> selectText) =>
+        string.Join('；', caseFile.Violations().Select(selectText).OfType<string>().Distinct());
 }

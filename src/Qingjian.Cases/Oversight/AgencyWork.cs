@@ -17,7 +17,8 @@ internal sealed class AgencyWork(MattersDb db, IOfficers officers)
     {
         var (word, since, until) = (round.Keyword, BeijingTime.StartOf(round.PeriodFrom), BeijingTime.EndOf(round.PeriodTo));
         var decided = db.Set<CaseTally>().Where(tally => tally.DecidedOn >= round.PeriodFrom && tally.DecidedOn <= round.PeriodTo);
-        var cases = QueryCases(round).Where(caseFile => decided.Any(tally => tally.Id == caseFile.Id && (caseFile.ImportedOn == null || tally.DecidedOn > caseFile.ImportedOn)));
+        var cases = QueryCases(round)
+            .Where(caseFile => decided.Any(tally => tally.Id == caseFile.Id && (caseFile.ImportedOn == null || tally.DecidedOn > caseFile.ImportedOn)));
         var records = QueryRecords(round).Where(record => record.StartedAt >= since && record.StartedAt <= until);
         if (word is not null)
         {

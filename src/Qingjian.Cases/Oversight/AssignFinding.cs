@@ -22,7 +22,8 @@ internal sealed class AssignFinding(IPersonnel personnel) : EntityAction<Oversig
         if (deadline >= work.Today)
             entity.SetDueDay(request.DueOn);
         (entity.OwnerId, entity.OwnerName, entity.Measures, entity.ActedAt) = (owner.Id, owner.Name, UserInput.Text(request.Measures), work.Now);
-        work.AddHistory($"明确责任人{owner.Name}，{(deadline >= work.Today ? $"计划{BeijingTime.InChinese(request.DueOn)}完成" : "已过整改期限")}").WithReason(entity.Measures);
+        work.AddHistory($"明确责任人{owner.Name}，{(deadline >= work.Today ? $"计划{BeijingTime.InChinese(request.DueOn)}完成" : "已过整改期限")}")
+            .WithReason(entity.Measures);
         return null;
     }
 }

@@ -19,7 +19,10 @@ internal sealed class IssueOpinion(MattersDb db, IAgencies agencies, IOfficers o
         var findings = await db.NotedFindings(round).ToListAsync(work.Cancellation);
         if (findings.Count > 0 && await PlanOversight.CheckHasHead(holders, round.Units, round.OrganisationName, work.Cancellation) is { } noHeadRefusal)
             return noHeadRefusal;
-        var examined = await db.Set<OversightSample>().AsNoTracking().Where(each => each.RoundId == round.Id && each.ExaminedBy != null).ToListAsync(work.Cancellation);
+        var examined = await db.Set<OversightSample>()
+            .AsNoTracking()
+            .Where(each => each.RoundId == round.Id && each.ExaminedBy != null)
+            .ToListAsync(work.Cancellation);
         var addressee = (await officers.FindOrganisation(round.OrganisationId, work.Cancellation))?.Name ?? round.OrganisationName;
         var bureau = await agencies.FindForDivision(round.ByDivision, work.Cancellation);
         await work.Issue("OVERSIGHT-OPINION", head => OversightOpinion.Blocks(head, addressee, round, examined, findings), bureau);

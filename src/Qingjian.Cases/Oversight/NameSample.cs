@@ -3,7 +3,8 @@ namespace Qingjian.Cases.Oversight;
 /// <summary>指定案卷: adds a file by its number, either as the subject of a directed oversight or because another oversight came across it.</summary>
 internal sealed class NameSample(MattersDb db, AgencyWork agencyWork) : InspectorAction<NameSample.Request>
 {
-    internal sealed record Request(long Version, [FormField("立案文号或者检查笔录编号", MaxLength = 60, Hint = "须是被稽查单位的人员办理的")] string Number) : IRequest;
+    internal sealed record Request(long Version, [FormField("立案文号或者检查笔录编号", MaxLength = 60, Hint = "须是被稽查单位的人员办理的")] string Number)
+        : IRequest;
 
     protected override async Task<Refusal?> Change(OversightRound round, Request request, UnitOfWork work)
     {

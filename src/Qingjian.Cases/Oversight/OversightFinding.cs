@@ -100,7 +100,8 @@ internal sealed class OversightFinding : IStateful<OversightFindingState>, IOver
     public void SetDueDay(DateOnly day) => (DueAt, Reminded) = (BeijingTime.EndOf(day), false);
 
     /// <summary>Refuses a caller who may not judge this finding; otherwise null.</summary>
-    public Refusal? CheckImpartial(Caller caller) => this.CheckIsInspector(caller) ?? (caller.IsAmong(Involved) || caller.Is(OwnerId) ? OversightSides.OwnWorkRefusal : null);
+    public Refusal? CheckImpartial(Caller caller) =>
+        this.CheckIsInspector(caller) ?? (caller.IsAmong(Involved) || caller.Is(OwnerId) ? OversightSides.OwnWorkRefusal : null);
 
     public InboxSummary DescribeForInbox() =>
         new("oversight-finding", "稽查整改", $"{Number} {Sort.InChinese()}", OrganisationName, State.InChinese(), $"/oversight-findings/{Id}", InboxEntries());
@@ -109,7 +110,16 @@ internal sealed class OversightFinding : IStateful<OversightFindingState>, IOver
         State switch
         {
             OversightFindingState.Open => [.. EntriesForHeads("明确责任人"), OverdueEntry()],
-            OversightFindingState.Mending => [DueEntry("报告整改") with { Permission = Permission.HandleTasks, People = [OwnerId ?? ""] }, .. EntriesForHeads("报告整改"), OverdueEntry()],
+            OversightFindingState.Mending =>
+            [
+                DueEntry("报告整改") with
+                {
+                    Permission = Permission.HandleTasks,
+                    People = [OwnerId ?? ""],
+                },
+                .. EntriesForHeads("报告整改"),
+                OverdueEntry(),
+            ],
             OversightFindingState.Reported =>
             [
                 new("验收", ActedAt)
@@ -125,7 +135,9 @@ internal sealed class OversightFinding : IStateful<OversightFindingState>, IOver
     private InboxEntry DueEntry(string step) => new(step, ActedAt) { Due = DueAt, EscalatesWhenDue = true };
 
     private IEnumerable<InboxEntry> EntriesForHeads(string step) =>
-        Units.DefaultIfEmpty(OrganisationId).Select(unit => DueEntry(step) with { Permission = Permission.DispatchTasks, Organisation = unit, Except = [OwnerId ?? ""] });
+        Units
+            .DefaultIfEmpty(OrganisationId)
+            .Select(unit => DueEntry(step) with { Permission = Permission.DispatchTasks, Organisation = unit, Except = [OwnerId ?? ""] });
 
     private InboxEntry OverdueEntry() =>
         new("整改逾期", DueAt ?? ActedAt)

@@ -121,7 +121,15 @@ internal sealed class OversightRound : IStateful<OversightState>, IOverseen
         };
         return State switch
         {
-            OversightState.Planned => [team with { Step = "抽取", Permission = Permission.ScoreFiles, ShowsFrom = Draw is null ? null : BeijingTime.StartOf(Draw.ValueOn) }],
+            OversightState.Planned =>
+            [
+                team with
+                {
+                    Step = "抽取",
+                    Permission = Permission.ScoreFiles,
+                    ShowsFrom = Draw is null ? null : BeijingTime.StartOf(Draw.ValueOn),
+                },
+            ],
             OversightState.Examining => [team with { Permission = Permission.ReadCases }],
             OversightState.Concluded => [new("签发稽查意见书", ActedAt) { Permission = Permission.DecideCases, Division = ByDivision }],
             _ => [],

@@ -97,12 +97,22 @@ internal static class PlanOversight
                 $"{name}没有能登录的执法负责人，稽查问题无人接收。请安全管理员先为该单位设置负责人岗位，或者改为稽查它的上级单位。"
             );
 
-    private static async Task<Refusal?> SealDrawList(OversightRound round, Request request, MattersDb db, AgencyWork work, SecretBox secrets, CancellationToken ct)
+    private static async Task<Refusal?> SealDrawList(
+        OversightRound round,
+        Request request,
+        MattersDb db,
+        AgencyWork work,
+        SecretBox secrets,
+        CancellationToken ct
+    )
     {
         if (round.Kind == OversightKind.Directed)
             return null;
         var objects = await work.ListDrawObjects(round, ct);
-        var (cases, inspections) = (BuildDrawClass(OversightSampleKind.Case, request.Cases), BuildDrawClass(OversightSampleKind.Inspection, request.Inspections));
+        var (cases, inspections) = (
+            BuildDrawClass(OversightSampleKind.Case, request.Cases),
+            BuildDrawClass(OversightSampleKind.Inspection, request.Inspections)
+        );
         var picked = cases.Drawn.Count + inspections.Drawn.Count;
         if (picked == 0)
             return Refusal.OfField(

@@ -3,7 +3,9 @@ namespace Qingjian.Cases.Oversight;
 /// <summary>退回整改, with a new last day.</summary>
 internal sealed class ReturnFinding : EntityAction<OversightFinding, ReturnFinding.Request>
 {
-    internal sealed record Request(long Version, [FormField("退回理由", MaxLength = 500)] string Reason, [FormField("新的整改期限")] DateOnly MendBy) : IRequest, IHasReason;
+    internal sealed record Request(long Version, [FormField("退回理由", MaxLength = 500)] string Reason, [FormField("新的整改期限")] DateOnly MendBy)
+        : IRequest,
+            IHasReason;
 
     public override Task<Refusal?> Guard(OversightFinding entity, UnitOfWork work) => Task.FromResult(entity.CheckImpartial(work.Caller));
 

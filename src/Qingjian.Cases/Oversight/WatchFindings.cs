@@ -21,7 +21,9 @@ internal sealed class RemindOfFinding : EntityAction<OversightFinding, EmptyRequ
     public override Task<Refusal?> Execute(OversightFinding entity, EmptyRequest request, UnitOfWork work)
     {
         entity.Reminded = true;
-        work.Publish(new OutsideNotice(Notice, "yellow", entity.Number, entity.Division, null, ["county", "city"]) { Path = $"/oversight-findings/{entity.Id}" });
+        work.Publish(
+            new OutsideNotice(Notice, "yellow", entity.Number, entity.Division, null, ["county", "city"]) { Path = $"/oversight-findings/{entity.Id}" }
+        );
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -38,11 +38,7 @@ internal static class CorrectPaperReading
 
     private static Refusal? ValidateReading(PaperReading typed, SecondReader reader)
     {
-        if (
-            typed.Charges.Count is 0 or > SecondReader.MaxCharges
-            || typed.Parts.Count > SecondReader.MaxCharges
-            || typed.Charges.Any(charge => charge is null)
-        )
+        if (typed.Charges.Count is 0 or > SecondReader.MaxCharges || typed.Parts.Count > SecondReader.MaxCharges || typed.Charges.Any(charge => charge is null))
             return RefuseField("charges", $"违法行为应有1至{SecondReader.MaxCharges}项。");
         (string Field, string? Value)[] names =
         [
@@ -109,7 +105,13 @@ internal static class CorrectPaperReading
             ReviewBody = ToOptionalLine(typed.ReviewBody),
             Charges =
             [
-                .. typed.Charges.Select(charge => charge with { Duty = reader.ParseArticles(charge.Duty) ?? "", Penalty = reader.ParseArticles(charge.Penalty) ?? "" }),
+                .. typed.Charges.Select(charge =>
+                    charge with
+                    {
+                        Duty = reader.ParseArticles(charge.Duty) ?? "",
+                        Penalty = reader.ParseArticles(charge.Penalty) ?? "",
+                    }
+                ),
             ],
             Others = [.. typed.Others.Distinct()],
             StateWithin = ToldPeriod.Read(typed.StateWithin)?.ToString(),

@@ -25,7 +25,12 @@ internal static class ListPaperChecks
         DateTimeOffset UploadedAt
     );
 
-    private static readonly ListDefinition<PaperCheck, Row> Definition = new("文书核查", Permission.CheckPapers, ("paper-check.export", "list", PaperCheck.Topic), QueryChecks)
+    private static readonly ListDefinition<PaperCheck, Row> Definition = new(
+        "文书核查",
+        Permission.CheckPapers,
+        ("paper-check.export", "list", PaperCheck.Topic),
+        QueryChecks
+    )
     {
         Topic = PaperCheck.Topic,
         Numbers = [check => check.Number],
@@ -58,7 +63,8 @@ internal static class ListPaperChecks
 
     public static void Map(RouteGroupBuilder checks) => Definition.Map<Filter>(checks);
 
-    private static IQueryable<PaperCheck> QueryChecks(MattersDb db, Filter filter) => PaperCheck.VisibleToCaller(db).AsNoTracking().WhereEquals(check => check.Batch, filter.Batch);
+    private static IQueryable<PaperCheck> QueryChecks(MattersDb db, Filter filter) =>
+        PaperCheck.VisibleToCaller(db).AsNoTracking().WhereEquals(check => check.Batch, filter.Batch);
 
     private static ColouredLabel ResultLabel(Row row) =>
         row switch

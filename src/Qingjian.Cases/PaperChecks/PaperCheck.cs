@@ -88,7 +88,12 @@ internal sealed class PaperCheck : IDivisionScoped, IVersioned
     {
         var unrejected = Report!.Findings.Where((_, at) => !Reviews.Any(review => review.Finding == at + 1 && !review.Confirmed)).ToList();
         int CountGrade(FindingGrade grade) => unrejected.Count(finding => finding.Grade == grade);
-        (Grave, Defects, Doubts, Unreviewed) = (CountGrade(FindingGrade.Grave), CountGrade(FindingGrade.Defect), CountGrade(FindingGrade.Doubt), Report.Findings.Count - Reviews.Count);
+        (Grave, Defects, Doubts, Unreviewed) = (
+            CountGrade(FindingGrade.Grave),
+            CountGrade(FindingGrade.Defect),
+            CountGrade(FindingGrade.Doubt),
+            Report.Findings.Count - Reviews.Count
+        );
         Summary = string.Join('；', unrejected.Select(finding => finding.Title).Distinct());
     }
 }

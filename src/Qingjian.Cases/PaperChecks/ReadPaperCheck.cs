@@ -26,9 +26,7 @@ internal static class ReadPaperCheck
     );
 
     public static async Task<Outcome<View>> Handle(string id, MattersDb db, CancellationToken ct) =>
-        await PaperCheck.VisibleToCaller(db).AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } check
-            ? ToView(check)
-            : Refusal.NotFound;
+        await PaperCheck.VisibleToCaller(db).AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } check ? ToView(check) : Refusal.NotFound;
 
     public static View ToView(PaperCheck check) =>
         new(

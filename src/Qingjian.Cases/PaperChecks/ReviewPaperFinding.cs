@@ -7,13 +7,7 @@ internal static class ReviewPaperFinding
     /// <param name="Confirmed">Null makes the finding unreviewed again.</param>
     internal sealed record Request(long Version, int Finding, bool? Confirmed, [FormField("说明", MaxLength = 300, Optional = true)] string? Note = null);
 
-    public static async Task<Outcome<ReadPaperCheck.View>> Handle(
-        string id,
-        Request request,
-        MattersDb db,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<ReadPaperCheck.View>> Handle(string id, Request request, MattersDb db, LiveSignals live, CancellationToken ct)
     {
         if (await PaperCheck.VisibleToCaller(db).SingleOrDefaultAsync(each => each.Id == id, ct) is not { } check)
             return Refusal.NotFound;

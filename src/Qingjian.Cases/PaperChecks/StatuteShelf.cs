@@ -67,5 +67,6 @@ internal sealed partial class StatuteShelf(Statutes statutes) : IStatuteShelf
     }
 
     // The article that puts a law into force is its last, so an excerpt that has it shows how long the law is.
-    private static StatuteArticle? FindFinalArticle(Statute text) => text.Articles is [.., { Paragraphs: [var words, ..] } last] && CommencementClause.IsMatch(words) ? last : null;
+    private static StatuteArticle? FindFinalArticle(Statute text) =>
+        text.Articles is [.., { Paragraphs: [var words, ..] } last] && CommencementClause.IsMatch(words) ? last : null;
 }

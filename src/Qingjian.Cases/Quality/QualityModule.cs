@@ -11,7 +11,12 @@ namespace Qingjian.Cases.Quality;
 internal static class QualityModule
 {
     public static void AddQualityActs(this StateMachine<Case, CaseState> stateMachine) =>
-        stateMachine.UserAction<LinkEvidence, LinkEvidence.Request>("link-evidence", "对应证据", Permission.InvestigateCases, Transition.From(CaseState.Investigating));
+        stateMachine.UserAction<LinkEvidence, LinkEvidence.Request>(
+            "link-evidence",
+            "对应证据",
+            Permission.InvestigateCases,
+            Transition.From(CaseState.Investigating)
+        );
 
     public static IServiceCollection AddQuality(this IServiceCollection services)
     {

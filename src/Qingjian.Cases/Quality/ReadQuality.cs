@@ -31,6 +31,12 @@ internal static class ReadQuality
             .Where(review => review.CaseId == id)
             .OrderByDescending(review => review.DrawnAt)
             .ToListAsync(ct);
-        return new View(Completeness.Of(file), file.Elements, FatalDefects.FindAll(file), ThreeSystems.AssessAll(file), reviews.ConvertAll(ListFileReviews.Row.Of));
+        return new View(
+            Completeness.Of(file),
+            file.Elements,
+            FatalDefects.FindAll(file),
+            ThreeSystems.AssessAll(file),
+            reviews.ConvertAll(ListFileReviews.Row.Of)
+        );
     }
 }

@@ -82,7 +82,8 @@ internal sealed class ChangeDecision(CaseServices services, Undoing undoing) : C
     private static Money MinimumFine(Case caseFile, Penalty penalty, bool dropped) =>
         caseFile.Daily is not null
             ? Money.Zero
-            : caseFile.PunishedViolations(penalty)
+            : caseFile
+                .PunishedViolations(penalty)
                 .Where(one => !dropped || one.Law?.Chosen.GetTier().Fine?.Order != Ordered.May)
                 .Sum(one => one.Assessment is { } assessment ? Money.Min(new(one.Law?.Range()?.Min ?? 0), assessment.Confirmed) : Money.Zero);
 }

@@ -29,7 +29,11 @@ internal sealed class ConcludeRemedy(CaseServices services, Debts debts, FileSto
         if ((ValidateOutcome(procedure, request, undoes, work.Today) ?? await files.CheckFileIds(request.FileIds, work.Cancellation)) is { } why)
             return why;
         (procedure.EndedOn, procedure.Outcome, procedure.Ground) = (request.On, request.Outcome, undoes ? request.Ground : null);
-        (procedure.OutcomeNumber, procedure.Reason, procedure.FileIds) = (request.Number.Trim(), request.Reason.Trim(), [.. procedure.FileIds, .. request.FileIds]);
+        (procedure.OutcomeNumber, procedure.Reason, procedure.FileIds) = (
+            request.Number.Trim(),
+            request.Reason.Trim(),
+            [.. procedure.FileIds, .. request.FileIds]
+        );
         await work.Attach(files, request.FileIds);
         await work.EndClock(procedure.AnswerKey(), "未答复", request.On);
         work.AddHistory($"{procedure.Body}{request.Outcome.InChinese()}（{procedure.OutcomeNumber}）");
@@ -44,7 +48,9 @@ internal sealed class ConcludeRemedy(CaseServices services, Debts debts, FileSto
         if (undoes && decisionStands)
         {
             var outcome = new FollowOutcome.RemedyResult(procedure, request.Fine, request.Confiscated);
-            return await (caseFile.OnTheSpot ? onTheSpot.Follow(work, outcome) : work.RunAction<Case, FollowOutcome, FollowOutcome.RemedyResult>(caseFile, outcome));
+            return await (
+                caseFile.OnTheSpot ? onTheSpot.Follow(work, outcome) : work.RunAction<Case, FollowOutcome, FollowOutcome.RemedyResult>(caseFile, outcome)
+            );
         }
         await debts.Settle(work);
         return null;

@@ -38,9 +38,19 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
             procedure.RecordActivity(procedure.ActedAt, await services.Clocks.FindRunning(procedure.Id, ct));
         }
         var datesChanged = correction.Changed(nameof(procedure.AppliedOn), nameof(procedure.EndedOn));
-        if (!datesChanged && (procedure.EndedOn is null || !correction.Changed(nameof(procedure.Outcome), nameof(procedure.Body), nameof(procedure.OutcomeNumber))))
+        if (
+            !datesChanged
+            && (procedure.EndedOn is null || !correction.Changed(nameof(procedure.Outcome), nameof(procedure.Body), nameof(procedure.OutcomeNumber)))
+        )
             return null;
-        caseFile.Note(procedure, contest => contest with { From = procedure.AppliedOn, Until = procedure.EndedOn, Result = procedure.Outcome is null ? null : procedure.DescribeResult() });
+        caseFile.Note(procedure, contest =>
+            contest with
+            {
+                From = procedure.AppliedOn,
+                Until = procedure.EndedOn,
+                Result = procedure.Outcome is null ? null : procedure.DescribeResult(),
+            }
+        );
         if (datesChanged)
         {
             if (await UpdateCaseClocks(correction, caseFile) is { } failed)

@@ -66,5 +66,6 @@ internal sealed class RecordOwnCorrection(CaseServices services) : EndReviewAppl
 /// <summary>登记撤回: the party took it back, or it was entered by mistake.</summary>
 internal sealed class WithdrawReviewApplication(CaseServices services) : EndReviewApplication<ReasonRequest>(services)
 {
-    protected override Task<Refusal?> Execute(ReviewApplication procedure, ReasonRequest request, CaseWork work) => EndApplication(procedure, work, "申请已撤回", work.Today);
+    protected override Task<Refusal?> Execute(ReviewApplication procedure, ReasonRequest request, CaseWork work) =>
+        EndApplication(procedure, work, "申请已撤回", work.Today);
 }

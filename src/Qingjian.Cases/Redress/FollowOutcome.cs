@@ -32,7 +32,16 @@ internal sealed class FollowOutcome(CaseServices services, Undoing undoing) : Ca
             List<string> running = [.. (await work.Clocks.FindRunning(caseFile.Id, work.Cancellation)).Select(clock => clock.Id)];
             undone = undone with
             {
-                Before = new(remedy.Id, caseFile.State, caseFile.Execution, caseFile.Closing, caseFile.PublishedOn, caseFile.Unpublished, caseFile.Refunds.Count, running),
+                Before = new(
+                    remedy.Id,
+                    caseFile.State,
+                    caseFile.Execution,
+                    caseFile.Closing,
+                    caseFile.PublishedOn,
+                    caseFile.Unpublished,
+                    caseFile.Refunds.Count,
+                    running
+                ),
             };
         }
         work.AddHistory($"{undone.Decision.Number}被{remedy.Body}{remedy.Outcome!.Value.InChinese()}：{undone.Ground.InChinese()}", undone.Reason);

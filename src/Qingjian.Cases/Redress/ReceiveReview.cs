@@ -9,7 +9,8 @@ internal sealed class ReceiveReview(CaseServices services) : CaseAction<ReceiveR
 {
     internal sealed record Request(
         long Version,
-        [FormField("收到申请的日期", NotFuture = true, Code = "remedy-day", Hint = "当事人把申请交到本机关的用这里；复议机关已经受理的，用“登记行政复议”")] DateOnly On,
+        [FormField("收到申请的日期", NotFuture = true, Code = "remedy-day", Hint = "当事人把申请交到本机关的用这里；复议机关已经受理的，用“登记行政复议”")]
+            DateOnly On,
         [FormField<ReviewApplication>] string Claim,
         [FormField("复议申请书", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
@@ -31,7 +32,9 @@ internal sealed class ReceiveReview(CaseServices services) : CaseAction<ReceiveR
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new("remedy-day", "收到申请的日期不早于作出决定", "", it =>
-                it.Case.Decision is { } decision && it.Request.On < decision.On ? $"收到申请的日期不能早于作出决定的{BeijingTime.InChinese(decision.On)}。" : null
+                it.Case.Decision is { } decision && it.Request.On < decision.On
+                    ? $"收到申请的日期不能早于作出决定的{BeijingTime.InChinese(decision.On)}。"
+                    : null
             )
             {
                 Field = "on",

@@ -18,7 +18,9 @@ internal sealed class RecordAppeal(CaseServices services) : SubProcedureAction<R
 
     protected override Task<Refusal?> Guard(Remedy procedure, CaseWork work) =>
         Task.FromResult(
-            procedure is { Kind: RemedyKind.Suit, AppealedOn: null } ? null : Refusal.Of("no-appeal", "只有第一审的判决、裁定可以上诉（行政诉讼法第八十五条）。")
+            procedure is { Kind: RemedyKind.Suit, AppealedOn: null }
+                ? null
+                : Refusal.Of("no-appeal", "只有第一审的判决、裁定可以上诉（行政诉讼法第八十五条）。")
         );
 
     protected override Task<Refusal?> Execute(Remedy procedure, Request request, CaseWork work)

@@ -27,23 +27,47 @@ internal static class RedressModule
     )
         .SystemAction<AwaitPassingOn, EmptyRequest>("await", "起算转送期限", FromReceived)
         .UserAction<PassReviewOn, PassReviewOn.Request>("pass-on", "转送复议机关", Permission.LegalReview, FromReceived.To(ReviewApplicationState.PassedOn))
-        .UserAction<RecordOwnCorrection, RecordOwnCorrection.Request>("correct", "登记自行纠正", Permission.LegalReview, FromReceived.To(ReviewApplicationState.Corrected))
-        .UserAction<WithdrawReviewApplication, ReasonRequest>("withdraw", "登记撤回", Permission.LegalReview, FromReceived.To(ReviewApplicationState.Withdrawn));
+        .UserAction<RecordOwnCorrection, RecordOwnCorrection.Request>(
+            "correct",
+            "登记自行纠正",
+            Permission.LegalReview,
+            FromReceived.To(ReviewApplicationState.Corrected)
+        )
+        .UserAction<WithdrawReviewApplication, ReasonRequest>(
+            "withdraw",
+            "登记撤回",
+            Permission.LegalReview,
+            FromReceived.To(ReviewApplicationState.Withdrawn)
+        );
 
     public static void AddCaseActions(StateMachine<Case, CaseState> stateMachine)
     {
         CaseState[] standingStates = [Served, InExecution, Demanded, Court, Closed];
-        stateMachine.UserAction<BeginReview, BeginReview.Request>("begin-review", "登记行政复议", Permission.LegalReview, From(standingStates))
+        stateMachine
+            .UserAction<BeginReview, BeginReview.Request>("begin-review", "登记行政复议", Permission.LegalReview, From(standingStates))
             .UserAction<ReceiveReview, ReceiveReview.Request>("receive-review", "收到复议申请", Permission.LegalReview, From(standingStates))
             .UserAction<BeginSuit, BeginSuit.Request>("begin-suit", "登记行政诉讼", Permission.LegalReview, From(standingStates))
-            .UserAction<RevokeDecision, RevokeDecision.Request>("revoke-decision", "撤销决定", Permission.DecideCases, From([Decided, .. standingStates]).To(Revoked))
+            .UserAction<RevokeDecision, RevokeDecision.Request>(
+                "revoke-decision",
+                "撤销决定",
+                Permission.DecideCases,
+                From([Decided, .. standingStates]).To(Revoked)
+            )
             .RequiresReauthentication()
             .UserAction<ChangeDecision, ChangeDecision.Request>("change-decision", "变更决定", Permission.DecideCases, From(standingStates).To(Decided))
             .RequiresReauthentication()
             .UserAction<Reinvestigate, ReasonRequest>("reinvestigate", "重新调查", Permission.DecideCases, From(Revoked).To(Investigating))
-            .SystemAction<ResumeExecution, EmptyRequest>("resume-execution", "随更正恢复执行", From(InExecution, Closed).Or(Served, InExecution, Demanded, Court))
+            .SystemAction<ResumeExecution, EmptyRequest>(
+                "resume-execution",
+                "随更正恢复执行",
+                From(InExecution, Closed).Or(Served, InExecution, Demanded, Court)
+            )
             .SystemAction<RestoreDecision, EmptyRequest>("restore-decision", "随更正恢复原决定", From([Decided, Revoked, .. standingStates]).Or(standingStates))
-            .SystemAction<FollowOutcome, FollowOutcome.RemedyResult>("follow-outcome", "履行复议决定或者判决", From(standingStates).Or(Decided, Revoked, Investigating));
+            .SystemAction<FollowOutcome, FollowOutcome.RemedyResult>(
+                "follow-outcome",
+                "履行复议决定或者判决",
+                From(standingStates).Or(Decided, Revoked, Investigating)
+            );
     }
 
     public static IServiceCollection AddRedress(this IServiceCollection services) =>

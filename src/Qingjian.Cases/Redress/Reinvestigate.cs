@@ -11,7 +11,15 @@ internal sealed class Reinvestigate(CaseServices services) : CaseAction<ReasonRe
     {
         var caseFile = work.Case;
         caseFile.ReturnedReport = caseFile.Report;
-        (caseFile.Report, caseFile.Review, caseFile.Notice, caseFile.Defence, caseFile.Hearing, caseFile.LegalReview, caseFile.Discussion) = (null, null, null, null, null, null, null);
+        (caseFile.Report, caseFile.Review, caseFile.Notice, caseFile.Defence, caseFile.Hearing, caseFile.LegalReview, caseFile.Discussion) = (
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null
+        );
         (caseFile.Extension, caseFile.Closing, caseFile.SentBack) = (null, null, true);
         return work.StartClock("decision", from);
     }

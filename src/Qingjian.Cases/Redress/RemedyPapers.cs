@@ -14,7 +14,14 @@ internal static class RemedyPapers
     private const string SelfCorrectionBasis = "依据《行政处罚法》第七十五条第二款、《生态环境行政处罚办法》第八十四条的规定，";
 
     /// <summary>行政复议答复书 or 行政诉讼答辩状.</summary>
-    public static IReadOnlyList<Block> AnswerBlocks(Case caseFile, Decision decision, Remedy remedy, IReadOnlyList<CaseEvidence> evidence, string opinion, DateOnly on)
+    public static IReadOnlyList<Block> AnswerBlocks(
+        Case caseFile,
+        Decision decision,
+        Remedy remedy,
+        IReadOnlyList<CaseEvidence> evidence,
+        string opinion,
+        DateOnly on
+    )
     {
         var (agencyRole, partyRole, answer) = remedy.Kind == RemedyKind.Review ? ("被申请人", "申请人", "答复") : ("答辩人（被告）", "原告", "答辩");
         return
@@ -35,7 +42,9 @@ internal static class RemedyPapers
             .. opinion.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(line => Body(WithFullStop(line))),
             Ending("此致"),
             Flush(remedy.Body),
-            Body(caseFile.OnTheSpot ? "附：当场行政处罚决定书、当场处罚笔录和作出决定的证据、依据。" : $"附：作出决定的证据{evidence.Count}份、依据和案卷材料。"),
+            Body(
+                caseFile.OnTheSpot ? "附：当场行政处罚决定书、当场处罚笔录和作出决定的证据、依据。" : $"附：作出决定的证据{evidence.Count}份、依据和案卷材料。"
+            ),
             new SignOff(caseFile.Agency.Name, on),
         ];
     }

@@ -13,7 +13,10 @@ internal sealed class ReopenRemedy(CaseServices services, Debts debts) : SubProc
         var caseFile = work.Case;
         if (CheckCanReopen(procedure, caseFile) is { } why)
             return Refusal.Of("correction-barred", why);
-        if (!CorrectRemedy.LeftDecisionStanding(procedure) && await work.RunAction<Case, RestoreDecision, EmptyRequest>(caseFile, new(caseFile.Version)) is { } refused)
+        if (
+            !CorrectRemedy.LeftDecisionStanding(procedure)
+            && await work.RunAction<Case, RestoreDecision, EmptyRequest>(caseFile, new(caseFile.Version)) is { } refused
+        )
             return refused;
         foreach (var clock in (await debts.LoadClocks(caseFile, work.Cancellation)).Where(each => DeadlineInstance.Remedies.Contains(each.Key)))
             if (procedure.Kind == RemedyKind.Review && clock.Key == Remedy.SuitAfterReview && clock.StartOn == procedure.EndedOn)
@@ -48,7 +51,9 @@ internal sealed class ReopenRemedy(CaseServices services, Debts debts) : SubProc
     {
         const string note = "请在这里更正“主要理由”，写明文书上的实际结果";
         if (!CorrectRemedy.LeftDecisionStanding(procedure))
-            return RestoreDecision.DescribeObstacle(procedure, caseFile) is { } obstacle ? $"{obstacle}，这个结果不能撤回。{note}。{DescribeAlternative(procedure)}" : null;
+            return RestoreDecision.DescribeObstacle(procedure, caseFile) is { } obstacle
+                ? $"{obstacle}，这个结果不能撤回。{note}。{DescribeAlternative(procedure)}"
+                : null;
         if (caseFile.Decision?.PaperId != procedure.DecisionPaperId)
             return $"原决定后来已经撤销或者变更，这个结果不再影响执行。{note}。";
         return caseFile.Execution?.Contests is [.., var last] && last.TrackId == procedure.Id

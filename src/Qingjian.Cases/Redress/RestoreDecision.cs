@@ -32,7 +32,9 @@ internal sealed class RestoreDecision(CaseServices services, Debts debts) : Case
         if (caseFile.State == CaseState.Closed && !(decisionStands && before.State == CaseState.Closed))
             return "此后已经结案";
         if (undone.How == UndoneHow.Changed)
-            return caseFile.State == CaseState.Decided && caseFile.Execution!.Payments.All(each => each.Channel == "抵缴") ? null : "变更后的缴款通知已经送达或者履行";
+            return caseFile.State == CaseState.Decided && caseFile.Execution!.Payments.All(each => each.Channel == "抵缴")
+                ? null
+                : "变更后的缴款通知已经送达或者履行";
         return decisionStands || caseFile.State == CaseState.Revoked ? null : "案件已经重新调查";
     }
 

@@ -50,7 +50,13 @@ internal sealed class Undoing(Debts debts)
             newFine == (oldPenalty.Fine ?? Money.Zero)
                 ? oldPenalty.Parts
                 : oldPenalty.Parts?.Select(part => part with { Fine = onlyOneFined && part.Fine is not null ? newFine : null }).ToList();
-        return oldPenalty with { Fine = newFine > Money.Zero ? newFine : null, Confiscated = newConfiscated > Money.Zero ? newConfiscated : null, Other = other, Parts = parts };
+        return oldPenalty with
+        {
+            Fine = newFine > Money.Zero ? newFine : null,
+            Confiscated = newConfiscated > Money.Zero ? newConfiscated : null,
+            Other = other,
+            Parts = parts,
+        };
     }
 
     /// <summary>The result of the clocks that end with the decision.</summary>
@@ -88,13 +94,25 @@ internal sealed class Undoing(Debts debts)
         var formerAccount = await EndDecision(work, undone, fine + confiscated);
         var credit = Money.Min(paid, fine + confiscated);
         // Money paid as confiscated gains stays in that category; only the excess of one category moves to the other.
-        var confiscatedCredit = Money.Max(credit - fine, Money.Min(Money.Min(confiscated, credit), formerAccount?.Payments.Sum(each => each.Confiscated) ?? Money.Zero));
+        var confiscatedCredit = Money.Max(
+            credit - fine,
+            Money.Min(Money.Min(confiscated, credit), formerAccount?.Payments.Sum(each => each.Confiscated) ?? Money.Zero)
+        );
         Payment[] credited =
             credit > Money.Zero
-                ? [new(formerAccount!.EndedOn!.Value, credit - confiscatedCredit, Money.Zero, $"{undone.Decision.Number}已缴", "抵缴", work.Caller.Name) { Confiscated = confiscatedCredit }]
+                ?
+                [
+                    new(formerAccount!.EndedOn!.Value, credit - confiscatedCredit, Money.Zero, $"{undone.Decision.Number}已缴", "抵缴", work.Caller.Name)
+                    {
+                        Confiscated = confiscatedCredit,
+                    },
+                ]
                 : [];
         // The agency's own change can be contested afresh; a change by a review body or court only within the existing time limit.
-        caseFile.Execution = new(credited) { Contests = [.. (caseFile.Execution?.Contests ?? []).Where(each => undone.By != UndoneBy.Agency || each.Until is null)] };
+        caseFile.Execution = new(credited)
+        {
+            Contests = [.. (caseFile.Execution?.Contests ?? []).Where(each => undone.By != UndoneBy.Agency || each.Until is null)],
+        };
         await work.Decide(new(penalty, false, undone.Reason, paper.Number!, paper.Id, work.Today, work.Caller.Name, work.Now));
         await debts.Settle(work);
     }
@@ -102,7 +120,16 @@ internal sealed class Undoing(Debts debts)
     private static async Task RecordUndone(CaseWork work, UndoneDecision undone)
     {
         var (caseFile, decision) = (work.Case, undone.Decision);
-        caseFile.Undone = [.. caseFile.Undone, undone with { Facts = caseFile.AllFacts(), Pieces = (await work.LoadEvidence()).Count, BasisKey = caseFile.BasisKey() }];
+        caseFile.Undone =
+        [
+            .. caseFile.Undone,
+            undone with
+            {
+                Facts = caseFile.AllFacts(),
+                Pieces = (await work.LoadEvidence()).Count,
+                BasisKey = caseFile.BasisKey(),
+            },
+        ];
         work.Audit.Publish(
             new CaseDecisionUndone(
                 caseFile.Id,

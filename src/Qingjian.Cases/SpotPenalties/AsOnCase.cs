@@ -7,7 +7,8 @@ namespace Qingjian.Cases.SpotPenalties;
 /// <typeparam name="TCaseRequest">The request of the case action.</typeparam>
 internal abstract class AsOnCase<TRequest, TCaseRequest>(SpotCases cases, CaseAction<TCaseRequest> caseAction) : EntityAction<SpotPenalty, TRequest>
 {
-    public override async Task<bool> IsOffered(SpotPenalty entity, UnitOfWork work) => await cases.BuildStandIn(entity, work.Cancellation) is { } caseFile && await caseAction.IsOffered(caseFile, work);
+    public override async Task<bool> IsOffered(SpotPenalty entity, UnitOfWork work) =>
+        await cases.BuildStandIn(entity, work.Cancellation) is { } caseFile && await caseAction.IsOffered(caseFile, work);
 
     public override async Task<Refusal?> Guard(SpotPenalty entity, UnitOfWork work) =>
         await cases.BuildStandIn(entity, work.Cancellation) is { } caseFile ? await caseAction.Guard(caseFile, work) : SpotCases.NoAgency;

@@ -172,13 +172,13 @@ internal sealed class DecideOnSpot(
         var (draft, limits) = (await origin.BuildDraft(found, await db.ListVisitedWith(found, ct), actTo, ct), summary.On(db.Today));
         var others = (await officers.ListQualified(found.Division, db.Now, ct)).Where(each => !db.Caller.Is(each.PersonId));
         return new Draft(
-                draft,
-                limits,
-                [.. ListBases(draft).Where(each => each.Range(null)!.Min <= limits.Organisation.Yuan)],
-                [.. others.Select(each => new DraftOfficer(each.PersonId, each.Name, each.CertificateNumber))],
-                found.SpotPenaltyId ?? await db.Set<SpotPenalty>().Where(spot => spot.ClueId == clue).Select(spot => spot.Id).FirstOrDefaultAsync(ct),
-                (await CheckSameDay(draft, ct))?.Message
-            );
+            draft,
+            limits,
+            [.. ListBases(draft).Where(each => each.Range(null)!.Min <= limits.Organisation.Yuan)],
+            [.. others.Select(each => new DraftOfficer(each.PersonId, each.Name, each.CertificateNumber))],
+            found.SpotPenaltyId ?? await db.Set<SpotPenalty>().Where(spot => spot.ClueId == clue).Select(spot => spot.Id).FirstOrDefaultAsync(ct),
+            (await CheckSameDay(draft, ct))?.Message
+        );
     }
 
     private Refusal? CheckNotFuture(DateOnly? actTo) => actTo > db.Today ? Refusal.OfField("act-days", "actTo", "违法行为终了日不能晚于今天，请核对。") : null;
@@ -266,7 +266,10 @@ internal sealed class DecideOnSpot(
             PartyName = party.Name,
             Party = party,
             Place = draft.Place,
-            Facts = request.ActTo < today ? $"{Passages.WithFullStop(request.Facts.Trim())}该行为终了于{BeijingTime.InChinese(draft.ActTo)}。" : request.Facts.Trim(),
+            Facts =
+                request.ActTo < today
+                    ? $"{Passages.WithFullStop(request.Facts.Trim())}该行为终了于{BeijingTime.InChinese(draft.ActTo)}。"
+                    : request.Facts.Trim(),
             Violated = articles.Violated,
             Basis = articles.Basis,
             CauseName = basis?.Name,
@@ -340,7 +343,8 @@ internal sealed class DecideOnSpot(
 
     private async Task<Refusal?> CheckPartyComplete(Party party, string? enterpriseId, CancellationToken ct) =>
         party.Form is not null
-            ? PaperHeading.CheckParty(party, "请在本页填全。", null) ?? await services.CheckNotPlantName(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", ct)
+            ? PaperHeading.CheckParty(party, "请在本页填全。", null)
+                ?? await services.CheckNotPlantName(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", ct)
         : enterpriseId is null ? PaperHeading.CheckParty(party, "当事人是公民的请在本页填全；是单位的，请按普通程序立案后补正当事人信息。", null)
         : PaperHeading.CheckParty(party, "请监控中心或者监管科室先在企业档案中补全。", $"/sources/{enterpriseId}?edit=basic")
             ?? await services.CheckNotPlantName(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", ct);
@@ -358,7 +362,9 @@ internal sealed class DecideOnSpot(
             Fine = request.Fine,
             Unassigned = law.CheckAssignment(basis, division, db.Today),
         };
-        return db.CheckNow(SpotRules.CatalogueBasisRules, (applied, request.Warning)) is { } unlawful ? unlawful : (choice.FindViolatedBasis().ViolatedLaw, basis.PenaltyLaw);
+        return db.CheckNow(SpotRules.CatalogueBasisRules, (applied, request.Warning)) is { } unlawful
+            ? unlawful
+            : (choice.FindViolatedBasis().ViolatedLaw, basis.PenaltyLaw);
     }
 
     // The form shows both articles in one field.
@@ -371,6 +377,8 @@ internal sealed class DecideOnSpot(
         if (faults.Join() is { } refusal)
             return refusal with { Code = "no-basis" };
         var basis = TypedBasis.BuildCandidate("", duty, penalty, tier);
-        return db.CheckNow(SpotRules.PenaltyRangeRules, (basis, request.Fine, request.Warning)) is { } unlawful ? unlawful : (basis.ViolatedLaw, basis.PenaltyLaw);
+        return db.CheckNow(SpotRules.PenaltyRangeRules, (basis, request.Fine, request.Warning)) is { } unlawful
+            ? unlawful
+            : (basis.ViolatedLaw, basis.PenaltyLaw);
     }
 }

@@ -6,7 +6,9 @@ namespace Qingjian.Cases.SpotPenalties;
 internal sealed class FileSpotPenalty(Clocks clocks) : SpotPenaltyAction<EmptyRequest>(clocks)
 {
     public override Task<Refusal?> Guard(SpotPenalty entity, UnitOfWork work) =>
-        Task.FromResult(IsDecidingOfficer(entity, work) ? null : Refusal.OfCaller("not-handler", "由作出决定的执法人员报所属机关备案（行政处罚法第五十二条）。"));
+        Task.FromResult(
+            IsDecidingOfficer(entity, work) ? null : Refusal.OfCaller("not-handler", "由作出决定的执法人员报所属机关备案（行政处罚法第五十二条）。")
+        );
 
     protected override async Task<Refusal?> Change(SpotPenalty spot, EmptyRequest request, UnitOfWork work)
     {

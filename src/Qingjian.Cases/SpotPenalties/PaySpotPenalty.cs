@@ -28,7 +28,8 @@ internal sealed class PayableSpotPenalties(MattersDb db, SpotCases cases, Debts 
 {
     public bool OnTheSpot => true;
 
-    public async Task<FineBook> LoadBook(string id, CancellationToken ct) => await cases.Find(id, ct) is { } caseFile ? await debts.LoadBook(caseFile, ct) : new([], []);
+    public async Task<FineBook> LoadBook(string id, CancellationToken ct) =>
+        await cases.Find(id, ct) is { } caseFile ? await debts.LoadBook(caseFile, ct) : new([], []);
 
     public async Task<Refusal?> Pay(string id, Payment payment, CancellationToken ct)
     {

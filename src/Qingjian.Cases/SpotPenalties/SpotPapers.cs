@@ -14,8 +14,12 @@ internal static class SpotPapers
     public static IReadOnlyList<Block> DecisionBlocks(SpotPenalty spot, LawChoice? law, PaperHead head, bool refusedToSign, DeadlineTable limits) =>
         [
             .. PartyLines(spot.Party),
-            Body($"{PaperWords.Of(spot.DecidedAt)}，我局执法人员{DescribeOfficers(spot)}在{spot.Place}查明你（单位）有下列违法行为：{WithFullStop(spot.Facts)}"),
-            Body($"上述行为违反了{FormatArticle(spot.Violated)}的规定。执法人员已出示执法证件，告知拟作的处罚及其事实、理由、依据，并听取了你（单位）的陈述和申辩。"),
+            Body(
+                $"{PaperWords.Of(spot.DecidedAt)}，我局执法人员{DescribeOfficers(spot)}在{spot.Place}查明你（单位）有下列违法行为：{WithFullStop(spot.Facts)}"
+            ),
+            Body(
+                $"上述行为违反了{FormatArticle(spot.Violated)}的规定。执法人员已出示执法证件，告知拟作的处罚及其事实、理由、依据，并听取了你（单位）的陈述和申辩。"
+            ),
             Body(
                 $"{(law is null ? "" : LawText.DescribeAppliedLaw(law, spot.Party, false, SpotRules.ToImposed(spot.Fine, spot.Warning)) + BasisText.DescribeRange(law))}{BasisText.DescribeOrders([law?.Chosen])}"
                     + $"依据{FormatArticle(spot.Basis)}和《行政处罚法》第二十八条第一款、第五十一条的规定，我局责令你（单位）立即"

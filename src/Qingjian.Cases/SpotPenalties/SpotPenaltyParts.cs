@@ -42,7 +42,15 @@ internal static class SpotPenaltyParts
         penalties.MapPost("/{id}/papers/{paper}/prove", Prove).Requires(Permission.ServeDocuments).WithSummary("上传或更换当场处罚文书的送达凭证");
     }
 
-    private static async Task<Outcome<Standing>> Read([ById<MattersDb>] SpotPenalty spot, MattersDb db, SpotCases cases, Debts debts, SubProcedureStore procedures, Workflow<SpotPenalty> workflow, CancellationToken ct)
+    private static async Task<Outcome<Standing>> Read(
+        [ById<MattersDb>] SpotPenalty spot,
+        MattersDb db,
+        SpotCases cases,
+        Debts debts,
+        SubProcedureStore procedures,
+        Workflow<SpotPenalty> workflow,
+        CancellationToken ct
+    )
     {
         if (await cases.BuildStandIn(spot, ct) is not { } caseFile)
             return SpotCases.NoAgency;
@@ -51,16 +59,16 @@ internal static class SpotPenaltyParts
         foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(each => each.OwnerId == spot.Id).OldestFirst().ToListAsync(ct))
             papers.Add(ReadCase.View(paper) with { Next = await workflow.NextActions(spot, paper, ct) });
         return new Standing(
-                account.Balance,
-                spot.Payments,
-                [.. (await debts.LoadClocks(caseFile, ct)).Select(ClockLine.Of)],
-                account,
-                caseFile.Execution,
-                papers,
-                [.. (await procedures.ListForCase(caseFile, ct)).Select(TrackLine.Of)],
-                [.. spot.Undone.Select(ReadCase.UndoneView.Of)],
-                spot.Version
-            );
+            account.Balance,
+            spot.Payments,
+            [.. (await debts.LoadClocks(caseFile, ct)).Select(ClockLine.Of)],
+            account,
+            caseFile.Execution,
+            papers,
+            [.. (await procedures.ListForCase(caseFile, ct)).Select(TrackLine.Of)],
+            [.. spot.Undone.Select(ReadCase.UndoneView.Of)],
+            spot.Version
+        );
     }
 
     private static async Task<Outcome<Served>> Prove(

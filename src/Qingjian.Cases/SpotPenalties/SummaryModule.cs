@@ -17,7 +17,11 @@ internal static class SummaryModule
     private static readonly SpotState[] OpenStates = [SpotState.Issued, Filed, Demanded, Court];
     private static readonly SpotState[] InForceStates = [.. OpenStates, Closed];
 
-    public static readonly StateMachine<SpotPenalty, SpotState> StateMachine = new StateMachine<SpotPenalty, SpotState>("spot-penalty", "当场处罚", topic: "cases")
+    public static readonly StateMachine<SpotPenalty, SpotState> StateMachine = new StateMachine<SpotPenalty, SpotState>(
+        "spot-penalty",
+        "当场处罚",
+        topic: "cases"
+    )
         .AllOneAtATime("当场处罚须逐件办理。")
         .UserAction<FileSpotPenalty, EmptyRequest>("file", "报机关备案", Permission.ExecuteDecisions, From(SpotState.Issued).To(Filed))
         .UserAction<ReceiveCash, ReceiveCash.Request>("receive-cash", "收到交来的罚款", Permission.ExecuteDecisions, From(SpotState.Issued, Filed, Revoked))
@@ -30,14 +34,29 @@ internal static class SummaryModule
         .SystemAction<KeepSpotReceipt, KeepReceipt.ExtraReceipt>("keep-receipt", "手机签收的回证留卷", From([.. InForceStates, Revoked]))
         .OnPart<ProveSpotService, ProveService.Request>("prove-service", "上传送达凭证", Permission.ServeDocuments, From([.. InForceStates, Revoked]))
         // 延期、催告、强制执行
-        .UserAction<ApplyForSpotDeferral, ApplyForDeferral.Request>("apply-for-deferral", "申请延期（分期）缴纳", Permission.ExecuteDecisions, From(SpotState.Issued, Filed))
-        .UserAction<ApproveSpotDeferral, ApproveDeferral.Request>("approve-deferral", "同意延期（分期）缴纳", Permission.DecideCases, From(SpotState.Issued, Filed))
+        .UserAction<ApplyForSpotDeferral, ApplyForDeferral.Request>(
+            "apply-for-deferral",
+            "申请延期（分期）缴纳",
+            Permission.ExecuteDecisions,
+            From(SpotState.Issued, Filed)
+        )
+        .UserAction<ApproveSpotDeferral, ApproveDeferral.Request>(
+            "approve-deferral",
+            "同意延期（分期）缴纳",
+            Permission.DecideCases,
+            From(SpotState.Issued, Filed)
+        )
         .UserAction<RefuseSpotDeferral, Ticked>("refuse-deferral", "不同意延期（分期）缴纳", Permission.DecideCases, From(SpotState.Issued, Filed))
         .UserAction<DemandSpotPayment, EmptyRequest>("demand", "催告", Permission.ExecuteDecisions, From(Filed).To(Demanded))
         .UserAction<ObjectToSpotDemand, ObjectToDemand.Request>("object-to-demand", "催告后陈述申辩", Permission.ExecuteDecisions, From(Demanded))
         .UserAction<AnswerSpotObjection, AnswerObjectionToDemand.Request>("answer-objection", "复核催告后的申辩", Permission.ExecuteDecisions, From(Demanded))
         .UserAction<ApplySpotToCourt, ApplySpotToCourt.Request>("apply-to-court", "申请强制执行", Permission.ExecuteDecisions, From(Demanded).To(Court))
-        .UserAction<RecordSpotAcceptance, RecordAcceptance.Request>("record-acceptance", "登记法院受理", Permission.ExecuteDecisions, From(Demanded, Court).To(Court))
+        .UserAction<RecordSpotAcceptance, RecordAcceptance.Request>(
+            "record-acceptance",
+            "登记法院受理",
+            Permission.ExecuteDecisions,
+            From(Demanded, Court).To(Court)
+        )
         .UserAction<RecordSpotRejection, RecordRejection.Request>("record-rejection", "登记不予受理", Permission.ExecuteDecisions, From(Court).To(Demanded))
         .UserAction<RecordSpotRuling, RecordRuling.Request>("record-ruling", "登记法院裁定", Permission.ExecuteDecisions, From(Court, Closed))
         // 复议、诉讼、撤销

@@ -18,7 +18,9 @@ internal sealed class TakeEffect(SpotCases cases, CaseServices services, Debts d
         await debts.Settle(new CaseWork(services, caseFile, work));
         await cases.CopyToPenalty(caseFile, work.Cancellation);
         if (entity.State != SpotState.Closed)
-            work.Publish(new CaseDecided(caseFile.Id, decision.PaperId, decision.Number, caseFile.Division, caseFile.EnterpriseId, decision.On, NoPenalty: false));
+            work.Publish(
+                new CaseDecided(caseFile.Id, decision.PaperId, decision.Number, caseFile.Division, caseFile.EnterpriseId, decision.On, NoPenalty: false)
+            );
         return null;
     }
 }

@@ -21,7 +21,10 @@ internal abstract class Deliver<T, TRequest>(CaseServices services, Materials ma
         var missing = (await materials.ListLines(procedure, work.Cancellation)).Where(line => line.Missing).Select(line => line.Material.InChinese()).ToList();
         return missing.Count == 0
             ? null
-            : Refusal.Of("materials-missing", $"移送材料尚缺{string.Join("、", missing)}（{CaseText.FormatArticle(materials.SetOf(procedure).Source)}）。请先补充材料。");
+            : Refusal.Of(
+                "materials-missing",
+                $"移送材料尚缺{string.Join("、", missing)}（{CaseText.FormatArticle(materials.SetOf(procedure).Source)}）。请先补充材料。"
+            );
     }
 
     protected sealed override async Task<Refusal?> Execute(T procedure, TRequest request, CaseWork work)

@@ -13,7 +13,8 @@ internal sealed class EndByTransfer(CaseServices services, ICrimeHints hints) : 
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override async Task<bool> IsOffered(CaseWork work) => (await work.SubProcedures()).Any(procedure => procedure is Transfer { DeliveredAt: not null });
+    protected override async Task<bool> IsOffered(CaseWork work) =>
+        (await work.SubProcedures()).Any(procedure => procedure is Transfer { DeliveredAt: not null });
 
     protected override Rule<CaseWork>[] Rules =>
         [

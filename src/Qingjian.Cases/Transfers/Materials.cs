@@ -16,9 +16,9 @@ internal sealed class Materials(MattersDb db, TransferLaw law, SubProcedureStore
     public async Task<IReadOnlyList<MaterialLine>> ListLines(Transfer transfer, CancellationToken ct)
     {
         var rules = SetOf(transfer).Materials;
-        var itemsByMaterial = (transfer.DeliveredAt is null ? [.. await LoadFromCaseFile(transfer.CaseId, rules, ct), .. transfer.Enclosures] : transfer.Enclosures).ToLookup(
-            each => each.Material
-        );
+        var itemsByMaterial = (
+            transfer.DeliveredAt is null ? [.. await LoadFromCaseFile(transfer.CaseId, rules, ct), .. transfer.Enclosures] : transfer.Enclosures
+        ).ToLookup(each => each.Material);
         var needs = rules.ToDictionary(rule => rule.Material, rule => rule.Need);
         return
         [
@@ -76,7 +76,13 @@ internal sealed class Materials(MattersDb db, TransferLaw law, SubProcedureStore
         await db.Inspections.AsNoTracking().SingleOrDefaultAsync(each => each.Id == record.Id, ct) is { Content: var content }
             ?
             [
-                .. content.Interviews.Select(interview => record with { Material = TransferMaterial.Interview, Name = $"对{interview.Person}的询问，载于{record.Name}" }),
+                .. content.Interviews.Select(interview =>
+                    record with
+                    {
+                        Material = TransferMaterial.Interview,
+                        Name = $"对{interview.Person}的询问，载于{record.Name}",
+                    }
+                ),
                 .. (content.Samples ?? []).Select(sample =>
                     record with
                     {

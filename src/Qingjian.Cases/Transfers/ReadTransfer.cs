@@ -33,16 +33,16 @@ internal static class ReadTransfer
         where T : Transfer =>
         await db.Set<T>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } transfer
             ? new Parts(
-                    CaseText.FormatArticle(materials.SetOf(transfer).Source),
-                    await materials.ListLines(transfer, ct),
-                    await db.Set<DeadlineInstance>()
-                        .AsNoTracking()
-                        .Where(clock => clock.OwnerId == id)
-                        .OrderBy(clock => clock.Position)
-                        .ThenBy(clock => clock.OpenedAt)
-                        .Select(clock => ClockLine.Of(clock))
-                        .ToListAsync(ct)
-                )
+                CaseText.FormatArticle(materials.SetOf(transfer).Source),
+                await materials.ListLines(transfer, ct),
+                await db.Set<DeadlineInstance>()
+                    .AsNoTracking()
+                    .Where(clock => clock.OwnerId == id)
+                    .OrderBy(clock => clock.Position)
+                    .ThenBy(clock => clock.OpenedAt)
+                    .Select(clock => ClockLine.Of(clock))
+                    .ToListAsync(ct)
+            )
             : Refusal.NotFound;
 
     private static async Task<Outcome<Addressees>> FindAddressees<T>(string id, MattersDb db, IOutsideBodies bodies, CancellationToken ct)
@@ -68,7 +68,9 @@ internal static class ReadTransfer
     {
         if (await db.Set<T>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } procedure)
             return Refusal.NotFound;
-        var enclosures = procedure.ListEnclosures().Concat(procedure is Transfer transfer ? (await materials.ListLines(transfer, ct)).SelectMany(line => line.Items) : []);
+        var enclosures = procedure
+            .ListEnclosures()
+            .Concat(procedure is Transfer transfer ? (await materials.ListLines(transfer, ct)).SelectMany(line => line.Items) : []);
         switch (enclosures.FirstOrDefault(each => each.Id == item)?.Kind)
         {
             case EnclosureKind.Paper:

@@ -37,7 +37,9 @@ internal sealed class TransferLaw(IOptions<StorageOptions> storage)
                 AfterOrder = ground.If == Aggravation.Defied,
                 Ordered = known.Ordered && (ground.If is null or Aggravation.Defied || one.Law?.MeetsCondition(ground.If, false) == true),
             };
-        return catalogueGrounds.Concat(tableGrounds.Where(each => each.Causes is [] || each.Causes?.Contains(one.CauseCode) == true)).DistinctBy(each => each.Code);
+        return catalogueGrounds
+            .Concat(tableGrounds.Where(each => each.Causes is [] || each.Causes?.Contains(one.CauseCode) == true))
+            .DistinctBy(each => each.Code);
     }
 
     /// <summary>The materials that accompany a kind of transfer on a Beijing day.</summary>

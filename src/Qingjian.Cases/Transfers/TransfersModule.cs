@@ -115,18 +115,39 @@ internal static class TransfersModule
         CaseState[] openStates = [.. CaseStateMachine.Underway, CaseState.Terminated, CaseState.Transferred],
             allowedStates = [.. openStates, .. ProposeCrimeTransfer.DemandOnlyStates],
             undecidedStates = [.. CaseStateMachine.Undecided, CaseState.Suspended];
-        stateMachine.UserAction<EnterCrimeFigures, EnterCrimeFigures.Request>("enter-crime-figures", "核对是否涉嫌犯罪", Permission.InvestigateCases, From(HintsOfCase.AnswerableStates))
-            .UserAction<DismissCrimeHints, ReasonRequest>("dismiss-crime-hints", "认定不涉嫌犯罪", Permission.InvestigateCases, From(HintsOfCase.AnswerableStates))
+        stateMachine
+            .UserAction<EnterCrimeFigures, EnterCrimeFigures.Request>(
+                "enter-crime-figures",
+                "核对是否涉嫌犯罪",
+                Permission.InvestigateCases,
+                From(HintsOfCase.AnswerableStates)
+            )
+            .UserAction<DismissCrimeHints, ReasonRequest>(
+                "dismiss-crime-hints",
+                "认定不涉嫌犯罪",
+                Permission.InvestigateCases,
+                From(HintsOfCase.AnswerableStates)
+            )
             .UserAction<ApproveNoCrime, ReasonRequest>("approve-no-crime", "批准不移送涉嫌犯罪", Permission.DecideCases, From(HintsOfCase.AnswerableStates))
             .UserAction<RejectNoCrime, ReasonRequest>("reject-no-crime", "退回不涉嫌犯罪的认定", Permission.DecideCases, From(HintsOfCase.AnswerableStates))
-            .UserAction<ProposeCrimeTransfer, ProposeCrimeTransfer.Request>("propose-crime-transfer", "提请移送涉嫌犯罪", Permission.InvestigateCases, From(allowedStates))
+            .UserAction<ProposeCrimeTransfer, ProposeCrimeTransfer.Request>(
+                "propose-crime-transfer",
+                "提请移送涉嫌犯罪",
+                Permission.InvestigateCases,
+                From(allowedStates)
+            )
             .UserAction<EnterDemand, EnterDemand.Request>("enter-demand", "登记检察意见", Permission.InvestigateCases, From(allowedStates))
             .UserAction<ProposeDetention, ProposeDetention.Request>("propose-detention", "移送行政拘留", Permission.InvestigateCases, From(openStates))
             .UserAction<ForgoDetention, ReasonRequest>("forgo-detention", "说明不移送拘留的理由", Permission.InvestigateCases, From(CaseStateMachine.Underway))
             .UserAction<ProposeReferral, ProposeReferral.Request>("propose-referral", "移送其他机关", Permission.InvestigateCases, From(openStates))
             .UserAction<RaiseDamageClue, RaiseDamageClue.Request>("raise-damage-clue", "登记损害赔偿线索", Permission.InvestigateCases, From(openStates))
             .UserAction<EndByTransfer, Ticked>(EndByTransfer.Name, "移送后不再处罚", Permission.DecideCases, From(undecidedStates).To(CaseState.Transferred))
-            .UserAction<ResumeAfterTransfer, ReasonRequest>("resume-after-transfer", "恢复办理", Permission.DecideCases, From(CaseState.Transferred).Or(undecidedStates));
+            .UserAction<ResumeAfterTransfer, ReasonRequest>(
+                "resume-after-transfer",
+                "恢复办理",
+                Permission.DecideCases,
+                From(CaseState.Transferred).Or(undecidedStates)
+            );
     }
 
     public static void MapTransfers(this IEndpointRouteBuilder app)

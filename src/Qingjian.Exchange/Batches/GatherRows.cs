@@ -42,7 +42,11 @@ internal sealed class GatherRows(ExchangeDb db, UpwardForms forms)
                 filled.Faults.Add($"{form.KnownBy}与“{names[filled.KnownAs]}”的相同");
             // A matter in an unsent batch waits for that batch; otherwise the older row might arrive last.
             Waiting += lastRow?.State == UpwardRowState.Ready ? 1 : 0;
-            if (lastRow is null ? enteredByHand.Contains(matter.Id) : (lastRow.State == UpwardRowState.Ready || (lastRow.Sha256 == digest && !fixedRowIds.Contains(lastRow.Id))))
+            if (
+                lastRow is null
+                    ? enteredByHand.Contains(matter.Id)
+                    : (lastRow.State == UpwardRowState.Ready || (lastRow.Sha256 == digest && !fixedRowIds.Contains(lastRow.Id)))
+            )
                 continue;
             var isValid = filled.Faults.Count == 0;
             attachedBytes += matter.Files?.Sum(file => file.Size) ?? 0;

@@ -43,11 +43,20 @@ internal static class ReadUpwardBatches
     };
 
     /// <param name="format"><c>csv</c> has the platform's codes as headings; anything else is xlsx with its Chinese ones.</param>
-    public static async Task<Outcome<FileContentHttpResult>> Download([ById<ExchangeDb>] UpwardBatch batch, string? format, ExchangeDb db, AuditTrail auditTrail, CancellationToken ct)
+    public static async Task<Outcome<FileContentHttpResult>> Download(
+        [ById<ExchangeDb>] UpwardBatch batch,
+        string? format,
+        ExchangeDb db,
+        AuditTrail auditTrail,
+        CancellationToken ct
+    )
     {
         if (!(await BatchTable.Load(batch, db, ct)).Try(out var table, out var why))
             return why;
-        await auditTrail.Record(new AuditRecord("upward-batch.export", UpwardBatchStateMachine.Type, batch.Id, $"下载{batch.Number}的上报文件 {batch.Count} 条"), ct);
+        await auditTrail.Record(
+            new AuditRecord("upward-batch.export", UpwardBatchStateMachine.Type, batch.Id, $"下载{batch.Number}的上报文件 {batch.Count} 条"),
+            ct
+        );
         return string.Equals(format, "csv", StringComparison.OrdinalIgnoreCase)
             ? TypedResults.File(table.ToCsv(byCodes: true), "text/csv; charset=utf-8", $"{batch.FormName}-{batch.Number}.csv")
             : TypedResults.File(table.ToXlsx(), XlsxBook.MediaType, $"{batch.FormName}-{batch.Number}.xlsx");

@@ -20,19 +20,22 @@ internal static class ReadUpwardRows
     private static readonly Tabs<UpwardRow, UpwardRowState> Tabs = new(row => row.State);
     private static readonly Orders<UpwardRow> Orders = new() { ["place"] = row => row.Place };
 
-    public static async Task<Outcome<Page<Row>>> ListOfBatch(
-        string id,
-        [AsParameters] ListQuery query,
-        ExchangeDb db,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Page<Row>>> ListOfBatch(string id, [AsParameters] ListQuery query, ExchangeDb db, CancellationToken ct)
     {
         if (!await db.Batches.AnyAsync(batch => batch.Id == id, ct))
             return Refusal.NotFound;
         var page = await db.Rows.AsNoTracking().Where(row => row.BatchId == id).ToPage(query, Orders, Tabs, ct);
         var rowIds = page.Items.Select(row => row.Id).ToList();
         var refused = await db.Returns.AsNoTracking().Where(one => rowIds.Contains(one.RowId)).ToDictionaryAsync(one => one.RowId, one => one.Reasons, ct);
-        return page.As(row => new Row(row.Id, row.Matter.Title, row.Party, row.Matter.Path, row.Cause, row.State, refused.GetValueOrDefault(row.Id, row.Faults)));
+        return page.As(row => new Row(
+            row.Id,
+            row.Matter.Title,
+            row.Party,
+            row.Matter.Path,
+            row.Cause,
+            row.State,
+            refused.GetValueOrDefault(row.Id, row.Faults)
+        ));
     }
 
     public static async Task<Outcome<Whole>> ReadRow([ById<ExchangeDb>] UpwardRow row, ExchangeDb db, CancellationToken ct)

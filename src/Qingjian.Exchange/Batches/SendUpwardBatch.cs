@@ -19,7 +19,9 @@ internal class SendUpwardBatch(ExchangeDb db) : EntityAction<UpwardBatch, EmptyR
         var rows = await db.Rows.IgnoreQueryFilters().Where(row => row.BatchId == entity.Id && row.Ordinal != null).ToListAsync(work.Cancellation);
         rows.ForEach(row => row.State = UpwardRowState.Sent);
         var matters = rows.Select(row => row.MatterId).ToHashSet();
-        var unsettled = db.Returns.Where(one => one.FormName == entity.FormName && (one.State == ReturnedRowState.Open || one.State == ReturnedRowState.Mended));
+        var unsettled = db.Returns.Where(one =>
+            one.FormName == entity.FormName && (one.State == ReturnedRowState.Open || one.State == ReturnedRowState.Mended)
+        );
         foreach (var returned in (await unsettled.ToListAsync(work.Cancellation)).Where(one => matters.Contains(one.MatterId)))
             if (await work.RunAction<ReturnedRow, CloseReturnedRow, string>(returned, entity.Number) is { } why)
                 return why;

@@ -17,9 +17,7 @@ internal static class SupplyUpwardRow
             return Refusal.NotFound;
         if ((row.Matter.CheckMayCorrect(db.Caller) ?? FormFields.Validate(request)) is { } why)
             return why;
-        if (
-            await db.Batches.IgnoreQueryFilters().Where(batch => batch.Id == row.BatchId).Select(batch => batch.Form).SingleAsync(ct) is { Partner: not null }
-        )
+        if (await db.Batches.IgnoreQueryFilters().Where(batch => batch.Id == row.BatchId).Select(batch => batch.Form).SingleAsync(ct) is { Partner: not null })
             return Refusal.Of("batch-for-partner", "发给协作单位的内容取自线索，不能补填。请在线索上更正或者记录答复。");
         if (!(await Supplement.SetText(db, row.FormName, row.Matter, row.Blanks, request.Heading, request.Text, ct)).Try(out var auditTitle, out var refusal))
             return refusal;

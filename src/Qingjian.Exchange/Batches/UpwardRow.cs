@@ -78,5 +78,6 @@ internal sealed class UpwardRow : IDivisionScoped
 
     /// <summary>Whether the supplement was given, changed or withdrawn after this row was built.</summary>
     public bool IsOutdatedBy(Supplement supplement, UpwardForm form) =>
-        Blanks.Contains(supplement.Heading) && form.Columns.Zip(Cells).Any(cell => cell.First.Name == supplement.Heading && cell.First.ToCode(supplement.Text) != cell.Second);
+        Blanks.Contains(supplement.Heading)
+        && form.Columns.Zip(Cells).Any(cell => cell.First.Name == supplement.Heading && cell.First.ToCode(supplement.Text) != cell.Second);
 }

@@ -52,8 +52,13 @@ internal static class ListEntityChanges
         async Task<List<EntityMoved>> ListCityEpisodes(long cursor)
         {
             await using var system = scopes.AsSystem();
-            var (callerArea, all) = (caller.Current.Division, await system.ServiceProvider.GetRequiredService<StepFeed>().ListBetween(after, cursor, [Episode], ct));
-            return all.FindAll(step => DivisionScope.Prefix(step.Division) is var area && area != callerArea && callerArea.StartsWith(area, StringComparison.Ordinal));
+            var (callerArea, all) = (
+                caller.Current.Division,
+                await system.ServiceProvider.GetRequiredService<StepFeed>().ListBetween(after, cursor, [Episode], ct)
+            );
+            return all.FindAll(step =>
+                DivisionScope.Prefix(step.Division) is var area && area != callerArea && callerArea.StartsWith(area, StringComparison.Ordinal)
+            );
         }
     }
 }

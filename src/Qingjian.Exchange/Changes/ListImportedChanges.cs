@@ -20,7 +20,9 @@ internal static class ListImportedChanges
 
     /// <param name="after">The cursor of the last response; without it the feed begins with the installation's first import.</param>
     public static async Task<Outcome<ChangePage<Change>>> Handle(IImportedReadings imported, CancellationToken ct, long after = 0) =>
-        await Cursors.ReadNextPage<Change>(after, await imported.FindLastPosition(ct), async cursor => [.. (await imported.ListChanged(after, cursor, ct)).Select(ToChange)]);
+        await Cursors.ReadNextPage<Change>(after, await imported.FindLastPosition(ct), async cursor =>
+            [.. (await imported.ListChanged(after, cursor, ct)).Select(ToChange)]
+        );
 
     private static Change ToChange(ImportedReading reading) =>
         new(reading.OutletId, reading.Period, reading.Time, reading.Flag, reading.Values, reading.ImportedAt, reading.Converted, reading.Flags);

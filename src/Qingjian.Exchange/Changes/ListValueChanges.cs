@@ -20,13 +20,7 @@ internal static class ListValueChanges
 
     /// <param name="after">The cursor of the last answer; without it the feed begins with the oldest change that is kept.</param>
     /// <param name="period">Only values of this kind.</param>
-    public static Outcome<ChangePage<Change>> Handle(
-        IReadings readings,
-        IStations stations,
-        Places places,
-        long? after = null,
-        Word<PeriodKind>? period = null
-    )
+    public static Outcome<ChangePage<Change>> Handle(IReadings readings, IStations stations, Places places, long? after = null, Word<PeriodKind>? period = null)
     {
         var cursor = after ?? 0;
         var changes = readings.ListChanges(cursor, MaxScanned);

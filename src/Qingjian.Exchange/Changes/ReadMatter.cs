@@ -48,17 +48,17 @@ internal static class ReadMatter
         var inbox = entity.DescribeForInbox();
         var times = history.Where(entry => entry.ObjectId == id).Select(entry => (DateTimeOffset?)entry.At).ToList();
         return new Answer(
-                kind,
-                id,
-                entity is INumbered { Number: [_, ..] number } ? number : null,
-                inbox.Title,
-                JsonNamingPolicy.CamelCase.ConvertName(state),
-                inbox.State,
-                entity.Division,
-                times.Min()?.ToOffset(BeijingTime.Offset),
-                times.Max()?.ToOffset(BeijingTime.Offset),
-                inbox.Entries.Min(item => item.Due)?.ToOffset(BeijingTime.Offset),
-                settings["Site:PublicAddress"]?.TrimEnd('/') + inbox.Path
-            );
+            kind,
+            id,
+            entity is INumbered { Number: [_, ..] number } ? number : null,
+            inbox.Title,
+            JsonNamingPolicy.CamelCase.ConvertName(state),
+            inbox.State,
+            entity.Division,
+            times.Min()?.ToOffset(BeijingTime.Offset),
+            times.Max()?.ToOffset(BeijingTime.Offset),
+            inbox.Entries.Min(item => item.Due)?.ToOffset(BeijingTime.Offset),
+            settings["Site:PublicAddress"]?.TrimEnd('/') + inbox.Path
+        );
     }
 }

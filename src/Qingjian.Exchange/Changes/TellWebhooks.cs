@@ -29,7 +29,15 @@ internal sealed class TellWebhooks(IWebhooks webhooks, ISources sources, TimePro
 
     public Task HandleEvent(VerdictReached message, CancellationToken ct) =>
         webhooks.Publish(
-            new($"{message.VerdictId} {message.Trigger}", Verdict, "reached", message.VerdictId, message.Division, clock.GetUtcNow(), $"/verdicts/{message.VerdictId}")
+            new(
+                $"{message.VerdictId} {message.Trigger}",
+                Verdict,
+                "reached",
+                message.VerdictId,
+                message.Division,
+                clock.GetUtcNow(),
+                $"/verdicts/{message.VerdictId}"
+            )
             {
                 State = message.Trigger,
                 OutletId = message.OutletId,
@@ -57,10 +65,18 @@ internal sealed class TellWebhooks(IWebhooks webhooks, ISources sources, TimePro
     }
 
     public Task HandleEvent(LinkSilent message, CancellationToken ct) =>
-        NotifyForOutlet(message.OutletId, new($"{message.SilenceId} {message.OutletId}", Silence, "began", message.SilenceId, "", message.Since, "/links/silences"), ct);
+        NotifyForOutlet(
+            message.OutletId,
+            new($"{message.SilenceId} {message.OutletId}", Silence, "began", message.SilenceId, "", message.Since, "/links/silences"),
+            ct
+        );
 
     public Task HandleEvent(LinkBack message, CancellationToken ct) =>
-        NotifyForOutlet(message.OutletId, new($"{message.SilenceId} {message.OutletId}", Silence, "ended", message.SilenceId, "", message.At, "/links/silences"), ct);
+        NotifyForOutlet(
+            message.OutletId,
+            new($"{message.SilenceId} {message.OutletId}", Silence, "ended", message.SilenceId, "", message.At, "/links/silences"),
+            ct
+        );
 
     private async Task NotifyForOutlet(string outletId, WebhookEvent webhookEvent, CancellationToken ct)
     {

@@ -25,7 +25,14 @@ internal static class AddUpwardForm
     public static async Task<Outcome<ParsedForm>> Preview(Sheet sheet, UpwardForms forms, FileStore files, CancellationToken ct) =>
         (await ParseSheet(sheet, forms, files, ct)).Try(out var found, out var why) ? found.Read : why;
 
-    public static async Task<Outcome<Added>> Handle([Validated] Request request, ExchangeDb db, UpwardForms forms, IEnumerable<ISentRows> senders, FileStore files, CancellationToken ct)
+    public static async Task<Outcome<Added>> Handle(
+        [Validated] Request request,
+        ExchangeDb db,
+        UpwardForms forms,
+        IEnumerable<ISentRows> senders,
+        FileStore files,
+        CancellationToken ct
+    )
     {
         if (!(await ParseSheet(new(request.Subject, request.FileIds), forms, files, ct)).Try(out var sheet, out var why))
             return why;

@@ -49,13 +49,21 @@ internal sealed class UpwardForms(ExchangeDb db, ShippedForms shipped, IEnumerab
     {
         var division = db.Caller.DivisionCode;
         var senders = await db.Senders.AsNoTracking().Where(one => one.Division == division).ToListAsync(ct);
-        return senders.Select(one => one.AsPartner()).OfType<Partner>().Select(BuildPartnerForm).FirstOrDefault(form => form.Name == name) ?? await FindByName(name, ct);
+        return senders.Select(one => one.AsPartner()).OfType<Partner>().Select(BuildPartnerForm).FirstOrDefault(form => form.Name == name)
+            ?? await FindByName(name, ct);
     }
 
     public async Task<IReadOnlyList<UpwardForm>> ListAll(CancellationToken ct)
     {
         var ownForms = await db.OwnForms.AsNoTracking().OrderBy(one => one.Name).ThenByDescending(one => one.Edition).ToListAsync(ct);
-        return [.. ownForms.Where(one => IsRelatedArea(DivisionScope.Prefix(one.Area))).Select(one => one.Form).Concat(shipped.On(db.Today)).DistinctBy(form => form.Name)];
+        return
+        [
+            .. ownForms
+                .Where(one => IsRelatedArea(DivisionScope.Prefix(one.Area)))
+                .Select(one => one.Form)
+                .Concat(shipped.On(db.Today))
+                .DistinctBy(form => form.Name),
+        ];
     }
 
     public async Task<UpwardForm?> FindByName(string name, CancellationToken ct) => (await ListAll(ct)).FirstOrDefault(form => form.Name == name);

@@ -24,7 +24,9 @@ internal sealed class EnterOutside(ExchangeDb db, CopySheets sheets, FileStore f
         var number = UserInput.Optional(UserInput.ToHalfWidth(request.OutsideNumber ?? "")) ?? entity.OutsideNumber;
         if (await RenumberOutside.CheckNumberUnused(db, entity, number, work.Cancellation) is { } duplicate)
             return duplicate;
-        work.AddHistory((entity.State == OutsideEntryState.Changed ? $"已在对方系统更正{entity.Changes}" : "已录入") + (number is null ? "" : $"，对方编号{number}"));
+        work.AddHistory(
+            (entity.State == OutsideEntryState.Changed ? $"已在对方系统更正{entity.Changes}" : "已录入") + (number is null ? "" : $"，对方编号{number}")
+        );
         (entity.OutsideNumber, entity.Cells, entity.ByFile, entity.Changes) = (number, sheet.Cells, false, "");
         (entity.EnteredBy, entity.EnteredAt, entity.FileIds) = (work.Caller.Name, work.Now, [.. entity.FileIds.Union(request.FileIds ?? [])]);
         return null;

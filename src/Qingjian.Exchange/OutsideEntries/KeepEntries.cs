@@ -7,8 +7,14 @@ namespace Qingjian.Exchange.OutsideEntries;
 /// <summary>Creates an entry for each matter that a higher-level system requires, and reopens it when the matter changes. A step on a matter queues it. Changes
 /// without such a step, such as in the file of its source, are found by the daily pass.</summary>
 [Job("列出要录入外部系统的事项")]
-internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays calendar, IOfficers officers, Workflow<OutsideEntry> workflow, LiveSignals live)
-    : QueuedJob("outside")
+internal sealed class KeepEntries(
+    ExchangeDb db,
+    UpwardForms forms,
+    IWorkingDays calendar,
+    IOfficers officers,
+    Workflow<OutsideEntry> workflow,
+    LiveSignals live
+) : QueuedJob("outside")
 {
     // A case may be closed long after it was filed, and a pass chooses cases by their filing.
     private const int YearsBack = 3;
@@ -83,7 +89,11 @@ internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays
     )
     {
         var entered = entry?.Cells is not null;
-        if (fields is null || OutsideSystem.FindNearest(systems, fields.Matter.Division) is not { } system || (!entered && FindStartDay(fields, system) is null))
+        if (
+            fields is null
+            || OutsideSystem.FindNearest(systems, fields.Matter.Division) is not { } system
+            || (!entered && FindStartDay(fields, system) is null)
+        )
             return new(entered && entry!.State != Changed ? entry.State : Lapsed);
         var changes = entered ? string.Join('、', entry!.ListChangedHeadings(cells())) : "";
         var from =

@@ -31,14 +31,22 @@ internal sealed class OutsideEntry : IStateful<OutsideEntryState>
 {
     public const string Type = "outside-entry";
 
-    public static readonly StateMachine<OutsideEntry, OutsideEntryState> StateMachine = new StateMachine<OutsideEntry, OutsideEntryState>(Type, "录入事项", topic: "outside-entries")
+    public static readonly StateMachine<OutsideEntry, OutsideEntryState> StateMachine = new StateMachine<OutsideEntry, OutsideEntryState>(
+        Type,
+        "录入事项",
+        topic: "outside-entries"
+    )
         .UserAction<EnterOutside, EnterOutside.Request>("enter", "登记已录入", Permission.MendReturns, From(Waiting, Changed).To(Entered))
         .UserAction<RenumberOutside, RenumberOutside.Request>("renumber", "更正对方编号", Permission.MendReturns, From(Entered, Changed))
         .OneAtATime("每个事项有自己的编号，请逐个更正。")
         .UserAction<ReasonRequest>("waive", "不录入", Permission.ReportUpward, From(Waiting).To(Waived))
         .UserAction<ReopenOutside, ReasonRequest>("reopen", "重新列入待录", Permission.MendReturns, From(Entered, Changed, Waived).To(Waiting))
         .SystemAction<EnterByBatch, EnterByBatch.Sent>("upload", "随表格上传", From(Waiting, Changed).To(Entered))
-        .SystemAction<FollowMatter, FollowMatter.TargetState>("follow", "随事项变动", From(Waiting, Changed, Entered, Lapsed).Or(Waiting, Changed, Entered, Lapsed));
+        .SystemAction<FollowMatter, FollowMatter.TargetState>(
+            "follow",
+            "随事项变动",
+            From(Waiting, Changed, Entered, Lapsed).Or(Waiting, Changed, Entered, Lapsed)
+        );
 
     public required string Id { get; init; }
     public required string Division { get; set; }
@@ -117,6 +125,14 @@ internal sealed class OutsideEntry : IStateful<OutsideEntryState>
                 Permission = Permission.MendReturns,
                 People = [.. NameList.Split(People)],
             };
-        yield return People.Length == 0 ? entry : entry with { Box = InboxBox.Urged, ShowsFrom = DueAt, EscalatesWhenDue = false, Except = [.. NameList.Split(People)] };
+        yield return People.Length == 0
+            ? entry
+            : entry with
+            {
+                Box = InboxBox.Urged,
+                ShowsFrom = DueAt,
+                EscalatesWhenDue = false,
+                Except = [.. NameList.Split(People)],
+            };
     }
 }

@@ -27,7 +27,9 @@ internal sealed class OutsideSystem
 
     /// <summary>The setting that holds for a matter of a division: that of the nearest bureau. Null where there is none, or it is stopped.</summary>
     public static OutsideSystem? FindNearest(IEnumerable<OutsideSystem> formSystems, string division) =>
-        formSystems.Where(one => division.StartsWith(DivisionScope.Prefix(one.Area), StringComparison.Ordinal)).MaxBy(one => DivisionScope.Prefix(one.Area).Length)
+        formSystems
+            .Where(one => division.StartsWith(DivisionScope.Prefix(one.Area), StringComparison.Ordinal))
+            .MaxBy(one => DivisionScope.Prefix(one.Area).Length)
             is { Stopped: false } nearest
             ? nearest
             : null;

@@ -71,7 +71,10 @@ internal static class ReadCopySheet
             {
                 if (!sheet.Cells.TryGetValue(request.Heading, out var text))
                     return Refusal.OfField("no-heading", "heading", "对方系统没有这个栏目，请刷新页面。");
-                await auditTrail.Record(new AuditRecord("outside-entry.copy", OutsideEntry.Type, id, $"为“{entry.FormName}”复制{entry.Title}的{request.Heading}"), ct);
+                await auditTrail.Record(
+                    new AuditRecord("outside-entry.copy", OutsideEntry.Type, id, $"为“{entry.FormName}”复制{entry.Title}的{request.Heading}"),
+                    ct
+                );
                 return new Whole(text);
             },
             ct
@@ -86,7 +89,12 @@ internal static class ReadCopySheet
             {
                 if (FormFields.Validate(request) is { } fault)
                     return fault;
-                if (!(await Supplement.SetText(db, entry.FormName, entry.Matter, sheet.Blanks, request.Heading, request.Text, ct)).Try(out var auditTitle, out var why))
+                if (
+                    !(await Supplement.SetText(db, entry.FormName, entry.Matter, sheet.Blanks, request.Heading, request.Text, ct)).Try(
+                        out var auditTitle,
+                        out var why
+                    )
+                )
                     return why;
                 await db.Commit(new AuditRecord("outside-entry.supply", OutsideEntry.Type, id, auditTitle), ct);
                 return new Whole(UserInput.Text(request.Text));
@@ -107,9 +115,7 @@ internal static class ReadCopySheet
             return Refusal.NotFound;
         if (entry.CheckMayEnter(db.Caller) is { } refusal)
             return refusal;
-        return (await sheets.LoadSheet(entry, ct)).Try(out var sheet, out var why) && (await answer(entry, sheet)).Try(out var found, out why)
-            ? found
-            : why;
+        return (await sheets.LoadSheet(entry, ct)).Try(out var sheet, out var why) && (await answer(entry, sheet)).Try(out var found, out why) ? found : why;
     }
 
     private static Cell ToCell(UpwardColumn column, OutsideEntry entry, CopySheet sheet)
@@ -130,5 +136,6 @@ internal static class ReadCopySheet
         );
     }
 
-    private static string MaskText(string text) => text.Length == 0 ? "" : $"{text[..Math.Min(3, text.Length / 3)]}******{text[^Math.Min(2, text.Length / 4)..]}";
+    private static string MaskText(string text) =>
+        text.Length == 0 ? "" : $"{text[..Math.Min(3, text.Length / 3)]}******{text[^Math.Min(2, text.Length / 4)..]}";
 }

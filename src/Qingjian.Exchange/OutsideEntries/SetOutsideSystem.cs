@@ -35,7 +35,14 @@ internal static class SetOutsideSystem
         return TypedResults.Ok(new View([.. rows], await ListOffers(forms, ct)));
     }
 
-    public static async Task<Refusal?> Handle([Validated] Request request, ExchangeDb db, UpwardForms forms, IOfficers officers, LiveSignals live, CancellationToken ct)
+    public static async Task<Refusal?> Handle(
+        [Validated] Request request,
+        ExchangeDb db,
+        UpwardForms forms,
+        IOfficers officers,
+        LiveSignals live,
+        CancellationToken ct
+    )
     {
         if ((await ListOffers(forms, ct)).Find(offer => offer.Form == request.Form) is not { } form)
             return Refusal.OfField("no-form", "form", "没有这个系统的栏目，请从列表中选择。");
@@ -69,5 +76,9 @@ internal static class SetOutsideSystem
     }
 
     private static async Task<List<Offer>> ListOffers(UpwardForms forms, CancellationToken ct) =>
-        [.. (await forms.ListAll(ct)).Select(form => new Offer(form.Name, [.. forms.FindReportable(form.Subject)?.Days ?? []])).Where(offer => offer.Days.Count > 0)];
+        [
+            .. (await forms.ListAll(ct))
+                .Select(form => new Offer(form.Name, [.. forms.FindReportable(form.Subject)?.Days ?? []]))
+                .Where(offer => offer.Days.Count > 0),
+        ];
 }

@@ -56,8 +56,18 @@ internal sealed class DatasetTable(IDataset dataset, ISources sources, IDivision
         foreach (var dimension in model.Dimensions)
         {
             var note = dimension.Several ? "几项之间用 | 分开" : "";
-            columns.Add($"by_{dimension.Key}", $"{dimension.Title}代码", line => string.Join('|', dimension.Of(line.Row).Select(one => one.Key)), description: note);
-            columns.Add($"by_{dimension.Key}_name", dimension.Title, line => string.Join('|', dimension.Of(line.Row).Select(one => one.Name)), description: note);
+            columns.Add(
+                $"by_{dimension.Key}",
+                $"{dimension.Title}代码",
+                line => string.Join('|', dimension.Of(line.Row).Select(one => one.Key)),
+                description: note
+            );
+            columns.Add(
+                $"by_{dimension.Key}_name",
+                dimension.Title,
+                line => string.Join('|', dimension.Of(line.Row).Select(one => one.Name)),
+                description: note
+            );
         }
         foreach (var measure in model.Measures)
         {

@@ -41,7 +41,9 @@ internal sealed class ValueTable(bool ofOutlets, Cadence cadence, Places places,
                 chosen.Add(withFormerFactors);
         if (choice.CheckAllMatched(chosen) is { } fault)
             return fault;
-        var expectedRows = chosen.Sum(place => Math.Max(1, place.Factors.Count(choice.Includes)) * EstimatePeriods(place, days.Intersect(Stretch.UpTo(clock.GetUtcNow()))));
+        var expectedRows = chosen.Sum(place =>
+            Math.Max(1, place.Factors.Count(choice.Includes)) * EstimatePeriods(place, days.Intersect(Stretch.UpTo(clock.GetUtcNow())))
+        );
         if (expectedRows > MaxRows)
             return Refusal.Of(
                 "package-too-many",

@@ -59,7 +59,8 @@ internal sealed class ParcelRows(FileStore files, IEnumerable<IImportKind> kinds
             var refusalReason =
                 parcel.Subject != SourcesSubject ? null
                 : !isImportable ? "这张报表不能导入，请改用“污染源档案（报上级的本系统）”。"
-                : !row.Cell(headings.IndexOf(DivisionHeading)).StartsWith(DivisionScope.Prefix(parcel.SenderDivision), StringComparison.Ordinal) ? "不在发送方的辖区内。"
+                : !row.Cell(headings.IndexOf(DivisionHeading)).StartsWith(DivisionScope.Prefix(parcel.SenderDivision), StringComparison.Ordinal)
+                    ? "不在发送方的辖区内。"
                 : checkedRow!.Changes?.Any(change => columns[change.Column].Title == DivisionHeading) == true
                     ? "上级登记的同一企业在另一个区划。确实迁移的，请上级手工更改后再报。"
                 : null;

@@ -70,7 +70,11 @@ internal sealed record ParcelZip(byte[] ManifestBytes, byte[] Rows, Attestation 
                 && JsonSerializer.Deserialize<Proof>(ReadEntry(zip, ProofName), StrictJson) is { } proof
             )
             {
-                var parcel = new ParcelZip(manifestBytes, ReadEntry(zip, Manifest.RowsFileName), new(ReadEntry(zip, CheckpointName), proof.Index, proof.Entry, proof.Path))
+                var parcel = new ParcelZip(
+                    manifestBytes,
+                    ReadEntry(zip, Manifest.RowsFileName),
+                    new(ReadEntry(zip, CheckpointName), proof.Index, proof.Entry, proof.Path)
+                )
                 {
                     Attached = [.. manifest.Files.Skip(1).Select((_, at) => ReadEntry(zip, Manifest.AttachmentName(at)))],
                 };

@@ -18,7 +18,11 @@ internal sealed class PartnerInbox(ExchangeDb db, UpwardForms forms, GatherRows 
         var trialBatch = MakeUpwardBatch.NewEmptyBatch(forms.BuildPartnerForm(partner), db);
         await gather.AddRowsTo(trialBatch, ct);
         await db.DiscardChanges();
-        return (trialBatch.FormName, trialBatch.Count + trialBatch.Further, await db.UnsentBatches(trialBatch.Division, trialBatch.FormName).Select(batch => batch.Id).FirstOrDefaultAsync(ct));
+        return (
+            trialBatch.FormName,
+            trialBatch.Count + trialBatch.Further,
+            await db.UnsentBatches(trialBatch.Division, trialBatch.FormName).Select(batch => batch.Id).FirstOrDefaultAsync(ct)
+        );
     }
 
     public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)

@@ -34,13 +34,7 @@ internal static class ReadParcels
         ["receivedAt"] = new("接收时间"),
     };
 
-    public static async Task<Outcome<Contents>> ListRows(
-        string id,
-        [AsParameters] ListQuery query,
-        ExchangeDb db,
-        ParcelRows reader,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Contents>> ListRows(string id, [AsParameters] ListQuery query, ExchangeDb db, ParcelRows reader, CancellationToken ct)
     {
         if (await Find(id, db, ct) is not { } parcel)
             return Refusal.NotFound;
@@ -54,13 +48,7 @@ internal static class ReadParcels
     }
 
     /// <summary>Its table as it came, for the import or for another program.</summary>
-    public static async Task<Outcome<FileContentHttpResult>> Table(
-        string id,
-        ExchangeDb db,
-        ParcelRows reader,
-        AuditTrail auditTrail,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<FileContentHttpResult>> Table(string id, ExchangeDb db, ParcelRows reader, AuditTrail auditTrail, CancellationToken ct)
     {
         if (await Find(id, db, ct) is not { } parcel)
             return Refusal.NotFound;

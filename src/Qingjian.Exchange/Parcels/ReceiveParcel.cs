@@ -31,7 +31,10 @@ internal static class ReceiveParcel
             await auditTrail.RecordRefusal(new AuditRecord("parcel.receive", "file", file.Id, $"接收交换包 {file.Name}"), why.Message, ct);
             return why;
         }
-        var (parcel, work) = (verified.Parcel, workflow.BeginCreate(verified.Parcel, "receive", $"核验通过，收到{verified.Parcel.Count}条", ct).AttachDigest(file.Sha256));
+        var (parcel, work) = (
+            verified.Parcel,
+            workflow.BeginCreate(verified.Parcel, "receive", $"核验通过，收到{verified.Parcel.Count}条", ct).AttachDigest(file.Sha256)
+        );
         rows.ForEach(row => work.Publish(row));
         await workflow.Commit(parcel, work);
         return new Received(parcel.Id);
@@ -48,13 +51,20 @@ internal static class ReceiveParcel
         foreach (var (manifestFile, bytes) in verified.Manifest.Files.Skip(1).Zip(verified.Zip.Attached))
         {
             using var content = new MemoryStream(bytes);
-            if (!(await files.SaveEvidence(content, manifestFile.Title ?? manifestFile.Name, verified.Parcel.Division, manifestFile.Sha256, ct)).Try(out var file, out why))
+            if (
+                !(await files.SaveEvidence(content, manifestFile.Title ?? manifestFile.Name, verified.Parcel.Division, manifestFile.Sha256, ct)).Try(
+                    out var file,
+                    out why
+                )
+            )
                 return why;
             stored.Add((manifestFile.Row, file.Id));
         }
         return table
             .Skip(1)
-            .Select((row, at) => verified.Parcel.ToPartnerRow(table[0], row) with { FileIds = [.. stored.Where(file => file.Row == at).Select(file => file.Id)] })
+            .Select(
+                (row, at) => verified.Parcel.ToPartnerRow(table[0], row) with { FileIds = [.. stored.Where(file => file.Row == at).Select(file => file.Id)] }
+            )
             .ToList();
     }
 
@@ -106,7 +116,10 @@ internal static class ReceiveParcel
         if (receivedDigests.Contains(parcel.Sha256))
             return Refusal.Of("parcel-twice", $"第{parcel.Number}号交换包已经收过，不用再接收。");
         if (parcel.Number > receivedDigests.Count + 1)
-            return Refusal.Of("parcel-gap", $"这是第{parcel.Number}号交换包，第{receivedDigests.Count + 1}号还没有收到。请先接收在先的；丢失的，请对方重新下载。");
+            return Refusal.Of(
+                "parcel-gap",
+                $"这是第{parcel.Number}号交换包，第{receivedDigests.Count + 1}号还没有收到。请先接收在先的；丢失的，请对方重新下载。"
+            );
         return parcel.Number == receivedDigests.Count + 1 && previous == receivedDigests.LastOrDefault()
             ? null
             : Refusal.Of("parcel-fork", $"第{parcel.Number}号交换包与已经收到的接不上，对方可能恢复过备份。请对方以新的名称添加报表，从第1号重新发送。");

@@ -148,7 +148,8 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
         if (reason is null)
             return null;
         // Platforms write a line for each fault of a row.
-        var existingReturn = db.Returns.Local.FirstOrDefault(one => one.RowId == sent.Id) ?? await db.Returns.FirstOrDefaultAsync(one => one.RowId == sent.Id, ct);
+        var existingReturn = db.Returns.Local.FirstOrDefault(one => one.RowId == sent.Id)
+            ?? await db.Returns.FirstOrDefaultAsync(one => one.RowId == sent.Id, ct);
         if (existingReturn is not null)
             existingReturn.Reasons = [.. existingReturn.Reasons.Union([reason])];
         else
@@ -174,7 +175,11 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
         return null;
     }
 
-    private static CheckedRow ToUnchangedRow(Cells cells) => cells.ToCheckedRow(new Dictionary<string, string>(), () => Task.FromResult<AuditRecord?>(null)) with { Changes = [] };
+    private static CheckedRow ToUnchangedRow(Cells cells) =>
+        cells.ToCheckedRow(new Dictionary<string, string>(), () => Task.FromResult<AuditRecord?>(null)) with
+        {
+            Changes = [],
+        };
 
     // Platforms hand numbers back with other brackets than they were sent with.
     private static string NormaliseKey(string key) => Brackets().Replace(UserInput.NameKey(key), "|");

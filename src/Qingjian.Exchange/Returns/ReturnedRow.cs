@@ -61,7 +61,9 @@ internal static class ReturnedRowStateMachine
 {
     public static readonly StateMachine<ReturnedRow, ReturnedRowState> Table = new StateMachine<ReturnedRow, ReturnedRowState>("returned-row", "退回事项")
         .UserAction<MendReturnedRow, EmptyRequest>("mend", "更正后再报", Permission.MendReturns, From(Open).To(Mended).Or(Resent))
-        .UserAction<ReasonRequest>("waive", "不再上报", Permission.ReportUpward, From(Open).To(Waived), guard: (row, caller) => row.Matter.CheckMayCorrect(caller))
+        .UserAction<ReasonRequest>("waive", "不再上报", Permission.ReportUpward, From(Open).To(Waived), guard: (row, caller) =>
+            row.Matter.CheckMayCorrect(caller)
+        )
         .SystemAction<CloseReturnedRow, string>("resend", "再报", From(Open, Mended).To(Resent));
 
     /// <summary>Refuses a caller who may not correct the matter. The reporting staff may stand in for officers who have left, but not for those who

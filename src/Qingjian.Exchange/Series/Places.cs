@@ -33,7 +33,8 @@ internal sealed class Places(IStations stations, ISources sources, ISourceRules 
         logger.Division.StartsWith(caller.Current.Division, StringComparison.Ordinal) && caller.Current.Sees(logger.EnterpriseId);
 
     /// <summary>Looks up a factor in the catalogue of HJ 212. A manufacturer's own code is returned without name or unit.</summary>
-    public PlaceFactor LookUpFactor(string code) => rules.FindFactor(code) is { } known ? new(code, known.Name, UnitText.Format(known.Unit)) : new(code, code, "");
+    public PlaceFactor LookUpFactor(string code) =>
+        rules.FindFactor(code) is { } known ? new(code, known.Name, UnitText.Format(known.Unit)) : new(code, code, "");
 
     private PlaceFactor ToPlaceFactor(OutletFactor factor) => LookUpFactor(factor.Code) with { Unit = UnitText.Format(factor.Unit) };
 }

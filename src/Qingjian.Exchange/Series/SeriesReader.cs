@@ -61,7 +61,14 @@ internal sealed class SeriesReader(IReadings readings, IImportedReadings importe
 
         IReadOnlyList<Reading> ReadLoggerRows(Station logger) =>
             stretch.Intersect(place.DaysOf(logger)).Intersect(LoggerStoreRange) is { IsEmpty: false } loggerStretch
-                ? readings.Take(logger.Mn, KindOf(cadence, logger).Kind, RoundUpToSecond(loggerStretch.From), RoundUpToSecond(loggerStretch.Until), max, newestFirst)
+                ? readings.Take(
+                    logger.Mn,
+                    KindOf(cadence, logger).Kind,
+                    RoundUpToSecond(loggerStretch.From),
+                    RoundUpToSecond(loggerStretch.Until),
+                    max,
+                    newestFirst
+                )
                 : [];
     }
 

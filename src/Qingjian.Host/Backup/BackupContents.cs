@@ -16,7 +16,15 @@ internal sealed class BackupContents(MainDatabase database, IConfiguration setti
     public static readonly string SealingKeys = Path.Combine("keys", "sealing");
 
     // Entries that belong to one run of the program, or that are copied separately.
-    private static readonly string[] ExcludedNames = ["in-use", "tmp", DatabaseDamage.MarkFileName, FileParts.Folder, DataVerification.LogFolder, "evidence-second"];
+    private static readonly string[] ExcludedNames =
+    [
+        "in-use",
+        "tmp",
+        DatabaseDamage.MarkFileName,
+        FileParts.Folder,
+        DataVerification.LogFolder,
+        "evidence-second",
+    ];
 
     private string Folder => Path.GetFullPath(database.Folder);
 
@@ -42,9 +50,19 @@ internal sealed class BackupContents(MainDatabase database, IConfiguration setti
         await SealingFolder.EnsureKeysPresent(database, CancellationToken.None);
         if (Disk.IsWithin(Folder, to))
             throw new DataFolderException($"备份不能放在数据目录 {Folder} 里。请换一个目录，最好在另一块磁盘上。");
-        string?[] forbiddenFolders = [Folder, to, FolderSetting("Backup:Folder"), FolderSetting("Backup:SecondFolder"), FolderSetting("Storage:SealingKeys"), FolderSetting("Law:LocalFolder")];
+        string?[] forbiddenFolders =
+        [
+            Folder,
+            to,
+            FolderSetting("Backup:Folder"),
+            FolderSetting("Backup:SecondFolder"),
+            FolderSetting("Storage:SealingKeys"),
+            FolderSetting("Law:LocalFolder"),
+        ];
         if (key is { Length: > 0 } && forbiddenFolders.FirstOrDefault(folder => folder is not null && Disk.IsWithin(folder, key)) is { } containingFolder)
-            throw new DataFolderException($"备份密钥不能放在 {containingFolder} 里，否则它会随数据一起丢失，或者随备份一起泄露。请把它移到别处，例如 /etc/qingjian。");
+            throw new DataFolderException(
+                $"备份密钥不能放在 {containingFolder} 里，否则它会随数据一起丢失，或者随备份一起泄露。请把它移到别处，例如 /etc/qingjian。"
+            );
     }
 
     /// <summary>Copies the evidence log before the database rows. Missing log entries are rewritten from the rows at the next start, but an entry without a row

@@ -210,9 +210,14 @@ internal static class BackupEndpoints
         if (!CheckBackup.IsPresent(note))
             return Refusal.Of("backup-away", "这份备份不在原来的目录，或者程序读不到它。请在它所在的机器上用命令 qingjian check 核验。");
         if (options.Value.FormerKeyNumberOf(note.Folder) is { } number)
-            return Refusal
-                .Of("backup-former-key", $"这份备份用的是以前的密钥（编号 {number}）。请在服务器上用命令 qingjian check 和那个密钥核验。");
-        return await EnqueueRequest(new(Chore.Check, id, note.Folder, caller.Current.Name), new AuditRecord("backup.check", "backup", id, "发起备份核验"), queue, jobs, auditTrail);
+            return Refusal.Of("backup-former-key", $"这份备份用的是以前的密钥（编号 {number}）。请在服务器上用命令 qingjian check 和那个密钥核验。");
+        return await EnqueueRequest(
+            new(Chore.Check, id, note.Folder, caller.Current.Name),
+            new AuditRecord("backup.check", "backup", id, "发起备份核验"),
+            queue,
+            jobs,
+            auditTrail
+        );
     }
 
     private static async Task<Refusal?> BeginDrill(

@@ -22,13 +22,21 @@ internal sealed class BackupHealth(BackupBook book, MainDatabase database, IOpti
         var scheduled = pace is null ? null : await book.FindLastScheduled(ct);
         var part = lastGood is null
             ? BuildPart("备份", "还没有备份", "没有完好的备份记录。")
-            : BuildPart("备份", FormatAge(now - since), $"最近一份做于{BeijingTime.ClockOf(since):yyyy-MM-dd HH:mm}，{HealthPart.FormatSize(lastGood.Bytes ?? 0)}。");
+            : BuildPart(
+                "备份",
+                FormatAge(now - since),
+                $"最近一份做于{BeijingTime.ClockOf(since):yyyy-MM-dd HH:mm}，{HealthPart.FormatSize(lastGood.Bytes ?? 0)}。"
+            );
         return part.WorsenIf(
                 await book.ListLatest(1, ct) is [var last] && last.Id != lastGood?.Id,
                 HealthLevel.Faulty,
                 "最近一次备份失败或者核验不符。请按列表里的说明排除原因。"
             )
-            .WorsenIf(lastGood?.At > now + ClockSlack, HealthLevel.Faulty, "最近一份备份的时间晚于当前时间，无法判断备份是否及时。请核对服务器时钟，并立即备份。")
+            .WorsenIf(
+                lastGood?.At > now + ClockSlack,
+                HealthLevel.Faulty,
+                "最近一份备份的时间晚于当前时间，无法判断备份是否及时。请核对服务器时钟，并立即备份。"
+            )
             .WorsenIf(lastGood is null, HealthLevel.Doubtful, "请做第一次备份。")
             .WorsenIf(
                 !await IsOnOtherDisk(ct),
@@ -62,7 +70,11 @@ internal sealed class BackupHealth(BackupBook book, MainDatabase database, IOpti
                     .WorsenIf(!options.Value.CanDrill(database.Kind), HealthLevel.Doubtful, advice)
                     .WorsenIf(now - await book.FindFirstTime(ct) > DrillOverdue, HealthLevel.Faulty, $"备份已有一个多月，还没有演练过。{advice}");
         var (goal, day) = (Drill.GoalSeconds(last.Bytes ?? 0), $"{BeijingTime.DayOf(last.At):yyyy-MM-dd}");
-        return BuildPart(name, FormatAge(now - last.At), last.Fault is null ? $"{day}恢复并核验用时 {last.Seconds} 秒，目标 {goal} 秒。" : $"{day}的演练没有通过。")
+        return BuildPart(
+                name,
+                FormatAge(now - last.At),
+                last.Fault is null ? $"{day}恢复并核验用时 {last.Seconds} 秒，目标 {goal} 秒。" : $"{day}的演练没有通过。"
+            )
             .WorsenIf(last.Fault is not null, HealthLevel.Faulty, "最近一次演练失败，备份可能无法恢复。请排除原因后再演练一次。")
             .WorsenIf(last.At > now + ClockSlack, HealthLevel.Faulty, $"最近一次演练的时间晚于当前时间。请核对服务器时钟。{advice}")
             .WorsenIf(now - last.At > DrillOverdue, HealthLevel.Faulty, $"一个多月没有演练。{advice}")

@@ -37,7 +37,10 @@ internal static class CanUndo
                 $"不能：{program} 已经开始改变数据格式，还有 {state.Waiting.Count} 处没有做完。请再启动它做完；要退回 {previousVersion}，请恢复升级之前的备份。"
             );
         if (state.Waiting.Count > 0)
-            return (false, $"不能：{program} 第一次启动就会改变数据格式（{SummariseMigrations(state.Waiting)}），之后 {previousVersion} 打不开。请先备份，要退回时恢复这份备份。");
+            return (
+                false,
+                $"不能：{program} 第一次启动就会改变数据格式（{SummariseMigrations(state.Waiting)}），之后 {previousVersion} 打不开。请先备份，要退回时恢复这份备份。"
+            );
         if (last is null || last.Version != program)
             return (true, $"能：{program} 不改变数据格式，随时可以装回 {previousVersion}。");
 

@@ -13,11 +13,14 @@ internal static class CheckBackup
     {
         // Without building the application, since this machine may have no installation.
         using var configuration = new ConfigurationManager();
-        configuration.AddJsonFile(Path.Combine(AppContext.BaseDirectory, "appsettings.json"), optional: true)
+        configuration
+            .AddJsonFile(Path.Combine(AppContext.BaseDirectory, "appsettings.json"), optional: true)
             .AddEnvironmentVariables("QINGJIAN_")
             .AddCommandLine(settings);
         var path = Path.GetFullPath(folder);
-        var key = BackupOptions.Of(configuration).CurrentKey() ?? await FindStoredKey(path, configuration["Storage:Folder"], settings) ?? CommandSettings.AskKey(path);
+        var key = BackupOptions.Of(configuration).CurrentKey()
+            ?? await FindStoredKey(path, configuration["Storage:Folder"], settings)
+            ?? CommandSettings.AskKey(path);
         return CheckData.PrintReport(Verify(path, key, setAsideDamaged: false, null, CancellationToken.None), Console.Out);
     }
 

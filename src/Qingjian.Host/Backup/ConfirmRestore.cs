@@ -7,13 +7,7 @@ internal static class ConfirmRestore
 {
     private const string NotACopy = "本系统已是正式系统，无需确认。";
 
-    public static async Task<Refusal?> ConfirmFromPage(
-        MainDatabase database,
-        AuditTrail auditTrail,
-        ReadOnlyCopy copy,
-        ClockHold hold,
-        CancellationToken ct
-    )
+    public static async Task<Refusal?> ConfirmFromPage(MainDatabase database, AuditTrail auditTrail, ReadOnlyCopy copy, ClockHold hold, CancellationToken ct)
     {
         hold.ThrowIfHeld();
         if (await RestoreMark.FindUnconfirmed(database, ct) is not { } backupAt)

@@ -44,7 +44,8 @@ internal sealed class DrillDatabase(NpgsqlConnection server, string address) : I
 
     private static async Task DropAll(NpgsqlConnection server)
     {
-        const string ownDatabasesSql = "SELECT datname::text FROM pg_database WHERE datname ~ '^qingjian_drill_[0-9a-f]{32}$' AND pg_get_userbyid(datdba) = current_user";
+        const string ownDatabasesSql =
+            "SELECT datname::text FROM pg_database WHERE datname ~ '^qingjian_drill_[0-9a-f]{32}$' AND pg_get_userbyid(datdba) = current_user";
         while (await Run(server, ownDatabasesSql) is string name)
         {
             // WITH (FORCE) would need PostgreSQL 13.

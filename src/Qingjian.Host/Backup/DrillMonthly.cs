@@ -14,7 +14,10 @@ internal sealed class DrillMonthly(BackupBook book, BackupQueue queue, Jobs jobs
         var now = clock.GetUtcNow();
         if (await book.ListDrills(1, ct) is [var last] && last.At <= now && now - last.At < TimeSpan.FromDays(last.Fault is null ? 30 : 1))
             return;
-        if (await Drill.FindNewestBackup(book, options.Value, ct) is { } backup && await queue.TryEnqueue(new(Chore.Drill, NewId.Make(), backup, BackUpOnSchedule.By)))
+        if (
+            await Drill.FindNewestBackup(book, options.Value, ct) is { } backup
+            && await queue.TryEnqueue(new(Chore.Drill, NewId.Make(), backup, BackUpOnSchedule.By))
+        )
             jobs.RequestRun(typeof(RunBackups));
     }
 }

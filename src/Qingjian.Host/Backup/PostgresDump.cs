@@ -18,7 +18,8 @@ internal static class PostgresDump
 
     /// <summary>Streams the dump while it is being made. It is uncompressed, so unchanged rows produce the same bytes again.</summary>
     /// <exception cref="UnfitStoreException">The program is missing or failed.</exception>
-    public static Task StreamDump(string database, Action<Stream> consume, CancellationToken ct) => Run("pg_dump", database, [.. DumpOptions, "--compress=0"], consume, ct);
+    public static Task StreamDump(string database, Action<Stream> consume, CancellationToken ct) =>
+        Run("pg_dump", database, [.. DumpOptions, "--compress=0"], consume, ct);
 
     /// <summary>Fills an empty database in one transaction.</summary>
     /// <exception cref="UnfitStoreException">The program is missing or failed.</exception>

@@ -4,7 +4,8 @@ namespace Qingjian.Host.Backup;
 
 /// <summary>Refuses every request that would change a <see cref="RestoredCopy"/>, and ends that state once the restore is confirmed: on the page, by a
 /// command or in another program.</summary>
-internal sealed class ReadOnlyCopy(MainDatabase database, ClockHold hold, IConfiguration settings, TimeProvider clock, ILogger<ReadOnlyCopy> log) : BackgroundService
+internal sealed class ReadOnlyCopy(MainDatabase database, ClockHold hold, IConfiguration settings, TimeProvider clock, ILogger<ReadOnlyCopy> log)
+    : BackgroundService
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
 

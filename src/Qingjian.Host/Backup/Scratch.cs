@@ -10,7 +10,9 @@ internal sealed class Scratch : IDisposable
 
     public Scratch(MainDatabase database, BackupOptions options)
     {
-        var parentFolder = Path.GetFullPath(options.WorkFolder is { Length: > 0 } workFolder ? workFolder : Directory.CreateDirectory(Path.Combine(database.Folder, "tmp")).FullName);
+        var parentFolder = Path.GetFullPath(
+            options.WorkFolder is { Length: > 0 } workFolder ? workFolder : Directory.CreateDirectory(Path.Combine(database.Folder, "tmp")).FullName
+        );
         Disk.DemandFolder(parentFolder);
         foreach (var mark in Directory.GetFiles(parentFolder, $"backup-*{LockSuffix}"))
             if (Disk.TryLockFile(mark) is { } staleLock)

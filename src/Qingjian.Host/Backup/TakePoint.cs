@@ -50,7 +50,13 @@ internal sealed class TakePoint
         );
         if (!database.Shared && builder.HasLostAllKeys())
             throw new DataFolderException("上一份备份中的密封密钥已全部不在数据目录里，数据目录可能丢失过。为保住完整的备份，不再写入新的；请按备份手册恢复。");
-        var point = new RestorePoint(ProgramVersions.Current, at, database.Kind, firstLogEntry, [.. builder.files.OrderBy(file => file.Name, StringComparer.Ordinal)]);
+        var point = new RestorePoint(
+            ProgramVersions.Current,
+            at,
+            database.Kind,
+            firstLogEntry,
+            [.. builder.files.OrderBy(file => file.Name, StringComparer.Ordinal)]
+        );
         return (library.Add(point, ct), point, entries);
     }
 

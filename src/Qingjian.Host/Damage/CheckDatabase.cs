@@ -4,7 +4,8 @@ namespace Qingjian.Host.Damage;
 [Job("检查数据库是否损坏")]
 internal sealed class CheckDatabase(MainDatabase database) : IRecurringJob
 {
-    public Task Run(CancellationToken ct) => database.Kind == StorageKind.Postgres ? ReadTables(ct) : Task.Run(() => database.Damage.DetectDamage(database.Kind), ct);
+    public Task Run(CancellationToken ct) =>
+        database.Kind == StorageKind.Postgres ? ReadTables(ct) : Task.Run(() => database.Damage.DetectDamage(database.Kind), ct);
 
     // Skips partitions: they store packets and readings, which have a check of their own.
     private async Task ReadTables(CancellationToken ct)

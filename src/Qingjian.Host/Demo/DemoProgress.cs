@@ -10,7 +10,8 @@ internal sealed class DemoProgress
     public View Now { get; set; } = new(true, 100);
 
     public static void Map(IEndpointRouteBuilder app) =>
-        app.MapGroup("/api").MapGet("/demo/progress", (DemoProgress progress) => TypedResults.Ok(progress.Now))
+        app.MapGroup("/api")
+            .MapGet("/demo/progress", (DemoProgress progress) => TypedResults.Ok(progress.Now))
             .Open()
             .WithMetadata(new SameForAll())
             .WithTags("session")

@@ -62,7 +62,9 @@ internal static class LiveDemo
             """
         );
         if (simulatorProcess is not null)
-            Console.WriteLine(demoClock is null ? "现在就可以登录，今天的数据会陆续出现。" : "正在办理演示城市最近几周的事项，办完就可以登录。登录页上有进度。");
+            Console.WriteLine(
+                demoClock is null ? "现在就可以登录，今天的数据会陆续出现。" : "正在办理演示城市最近几周的事项，办完就可以登录。登录页上有进度。"
+            );
         // Stop the simulator before the server: otherwise its simulated people would report failed connections.
         var stopping = app.Lifetime.ApplicationStopping;
         stopping.Register(() => simulatorProcess?.Kill(entireProcessTree: true));

@@ -16,7 +16,9 @@ internal sealed class CachedDocument
     {
         var (request, response) = (http.Request, http.Response);
         var provider = http.RequestServices.GetRequiredKeyedService<IOpenApiDocumentProvider>(name);
-        var (plain, packed, digest) = await cached.GetOrAdd(name, _ => new(() => Task.Run(() => LoadDocument(name, provider)))).Value.WaitAsync(http.RequestAborted);
+        var (plain, packed, digest) = await cached
+            .GetOrAdd(name, _ => new(() => Task.Run(() => LoadDocument(name, provider))))
+            .Value.WaitAsync(http.RequestAborted);
         var acceptsGzip = request.GetTypedHeaders().AcceptEncoding.Any(each => each.Value == "gzip" && each.Quality != 0);
         (response.Headers.Vary, response.Headers.CacheControl) = (HeaderNames.AcceptEncoding, "no-cache");
         if (acceptsGzip)

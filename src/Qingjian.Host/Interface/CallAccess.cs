@@ -30,7 +30,8 @@ internal static class CallAccess
             return Task.CompletedTask;
         }
         var acceptsKeys = SignInModule.OpensToKeys(FormatCall(call), permission);
-        operation.Description = permission == Permission.SignedIn ? "须登录，不要求其他职责。" : $"所需职责：{PermissionLabels.All.First(each => each.Duty == permission).Words}。";
+        operation.Description =
+            permission == Permission.SignedIn ? "须登录，不要求其他职责。" : $"所需职责：{PermissionLabels.All.First(each => each.Duty == permission).Words}。";
         (operation.Extensions ??= new Dictionary<string, IOpenApiExtension>())["x-duty"] = new JsonNodeExtension(
             JsonValue.Create(JsonNamingPolicy.CamelCase.ConvertName(permission.ToString()))
         );

@@ -63,7 +63,9 @@ internal sealed class Examples
             JsonSchemaType.String => ExampleWords.PickText(schema, field, formField),
             JsonSchemaType.Integer or JsonSchemaType.Number => schema.Default?.DeepClone() ?? ExampleWords.PickNumber(field, schema.Type!.Value),
             JsonSchemaType.Boolean => false,
-            JsonSchemaType.Array => depth < MaxListDepth && schema.Items is { } items && BuildExample(items, field.TrimEnd('s'), formField, depth + 1) is { } item
+            JsonSchemaType.Array => depth < MaxListDepth
+            && schema.Items is { } items
+            && BuildExample(items, field.TrimEnd('s'), formField, depth + 1) is { } item
                 ? new JsonArray(item)
                 : new JsonArray(),
             _ => BuildObject(schema, depth),

@@ -38,7 +38,11 @@ internal static class InterfaceDescription
     {
         Add(document.Extensions ??= new Dictionary<string, IOpenApiExtension>(), "x-kinds", context.ApplicationServices.GetRequiredService<ObjectWords>().All);
         Add(document.Extensions, "x-files", new { Most = FileKinds.MaxBytes, FileKinds.Endings });
-        Add(document.Extensions, "x-topics", LiveTopics.ListAll(context.ApplicationServices.GetServices<IStateMachine>().Select(stateMachine => stateMachine.Topic)));
+        Add(
+            document.Extensions,
+            "x-topics",
+            LiveTopics.ListAll(context.ApplicationServices.GetServices<IStateMachine>().Select(stateMachine => stateMachine.Topic))
+        );
         return Task.CompletedTask;
     }
 

@@ -54,7 +54,8 @@ internal sealed class CopyMainTables(ITableCopier carrier, SqliteConnection sour
             .Select(row => (Name: $"\"{row[0]}\"", InKey: row[1] is not 0L, Whole: row[2] is 1L))
             .ToList();
         // Slice by the integer key column with the widest range, or else by the last text column of the key.
-        var (sliceColumn, spread) = allColumns.Where(column => column.InKey)
+        var (sliceColumn, spread) = allColumns
+            .Where(column => column.InKey)
             .Select(column =>
                 (column.Name, Spread: column.Whole ? QueryNumber($"SELECT (SELECT max({column.Name}) FROM {table}) - min({column.Name}) FROM {table}") : 0)
             )

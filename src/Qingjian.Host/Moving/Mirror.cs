@@ -37,7 +37,10 @@ internal sealed class Mirror(NpgsqlConnection target, TableRows tableRows, Actio
         if (targetSums.Count > 0)
         {
             var sourceSums = SumBySlice(Source());
-            staleSlices = [.. targetSums.Keys.Union(sourceSums.Keys).Where(slice => targetSums.GetValueOrDefault(slice) != sourceSums.GetValueOrDefault(slice))];
+            staleSlices =
+            [
+                .. targetSums.Keys.Union(sourceSums.Keys).Where(slice => targetSums.GetValueOrDefault(slice) != sourceSums.GetValueOrDefault(slice)),
+            ];
             if (staleSlices.Count == 0)
                 return (Total(targetSums.Values), 0);
             scope = $"{scope} AND {SliceInSql()} = ANY ('{{{string.Join(',', staleSlices)}}}'::bigint[])";
@@ -102,7 +105,9 @@ internal sealed class Mirror(NpgsqlConnection target, TableRows tableRows, Actio
     }
 
     private NpgsqlDbType TypeOf(string column, string name) =>
-        SupportedTypes.TryGetValue(name, out var type) ? type : throw new UnfitStoreException($"{tableRows.Table}.{column} 的类型 {name} 不能迁移。请换用更新的版本。");
+        SupportedTypes.TryGetValue(name, out var type)
+            ? type
+            : throw new UnfitStoreException($"{tableRows.Table}.{column} 的类型 {name} 不能迁移。请换用更新的版本。");
 
     private IEnumerable<object?[]> Source()
     {

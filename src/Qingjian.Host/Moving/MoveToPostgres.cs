@@ -128,7 +128,9 @@ internal static class MoveToPostgres
     {
         await using var scope = targetServices.AsSystem();
         var title = $"数据从 SQLite 迁到 PostgreSQL：{carrier.Tables.Count} 张表，{carrier.Tables.Values.Sum(table => table.Rows)} 行";
-        await scope.ServiceProvider.GetRequiredService<AuditTrail>().Record(new AuditRecord("backup.move", "backup", NewId.Make(), title), CancellationToken.None);
+        await scope
+            .ServiceProvider.GetRequiredService<AuditTrail>()
+            .Record(new AuditRecord("backup.move", "backup", NewId.Make(), title), CancellationToken.None);
         var (now, target) = (BeijingTime.ClockOf(targetServices.GetRequiredService<TimeProvider>().GetUtcNow()), carrier.Target);
         var draft = Path.Combine(database.Folder, $"{MoveMarks.MovedFileName}.new");
         await File.WriteAllTextAsync(draft, $"{now:yyyy-MM-dd HH:mm}{DescribeTarget(target)}");

@@ -56,12 +56,7 @@ internal static class BackupSettings
         return TypedResults.Ok(new View(folders, places[0], places[1], onDataDisk, trial.Proposed, key, current.KeyNumber));
     }
 
-    private static async Task<Outcome<FolderTrial.Passed>> TryFolder(
-        OneFolder request,
-        FolderTrial trial,
-        AuditTrail auditTrail,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<FolderTrial.Passed>> TryFolder(OneFolder request, FolderTrial trial, AuditTrail auditTrail, CancellationToken ct)
     {
         if (!trial.TestFolder(request.Folder, "folder", 0).Try(out var passed, out var why))
             return why;
@@ -86,7 +81,11 @@ internal static class BackupSettings
             return why;
         if (UserInput.Text(request.SecondFolder).Length == 0)
             return await settingsStore.Save(FoldersGroup, new(request.Version, first.Folder) { Values = { ["Backup:Folder"] = first.Folder } }, ct);
-        if (!trial.TestFolder(request.SecondFolder, "secondFolder", request.SecondFolder == options.Value.SecondFolder ? 0 : neededBytes).Try(out var second, out why))
+        if (
+            !trial
+                .TestFolder(request.SecondFolder, "secondFolder", request.SecondFolder == options.Value.SecondFolder ? 0 : neededBytes)
+                .Try(out var second, out why)
+        )
             return why;
         if (FolderTrial.AreOverlapping(first.Folder, second.Folder))
             return Refusal.OfField("folder-same", "secondFolder", "第二存放处不能和备份目录相同，也不能互相包含。请选另一块磁盘上的目录。");

@@ -20,7 +20,11 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, MainDatab
     public static void Map(RouteGroupBuilder settings)
     {
         settings.MapGet("/checkpoint", Show).Requires(Permission.ManageSettings).WithSummary("查看存证检查点的第二存放处");
-        settings.MapPut("/checkpoint", Set).Requires(Permission.ManageSettings).WithMetadata(Reauthentication.ByPolicy).WithSummary("设置存证检查点的第二存放处");
+        settings
+            .MapPut("/checkpoint", Set)
+            .Requires(Permission.ManageSettings)
+            .WithMetadata(Reauthentication.ByPolicy)
+            .WithSummary("设置存证检查点的第二存放处");
     }
 
     public Task<IReadOnlyList<HealthPart>> CheckHealth(CancellationToken ct) =>
@@ -28,7 +32,11 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, MainDatab
             options.Value.ChosenPlaceOf(database) is { } place
                 ?
                 [
-                    new HealthPart("存证检查点", HealthLevel.Sound, "另存第二处", $"最新的检查点另存在 {place}。") { Path = "/settings", OfHouse = true }.WorsenIf(
+                    new HealthPart("存证检查点", HealthLevel.Sound, "另存第二处", $"最新的检查点另存在 {place}。")
+                    {
+                        Path = "/settings",
+                        OfHouse = true,
+                    }.WorsenIf(
                         !Directory.Exists(place),
                         HealthLevel.Faulty,
                         "这个目录不见了，检查点现在只存在数据目录里。请挂载它的磁盘，或者在系统设置里另选目录。"

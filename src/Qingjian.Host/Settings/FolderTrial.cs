@@ -19,7 +19,8 @@ internal sealed class FolderTrial(MainDatabase database, Disks disks, IConfigura
 
     public string Data => Path.TrimEndingDirectorySeparator(Path.GetFullPath(database.Folder));
 
-    public static bool AreOverlapping(string one, string other) => Disk.IsWithin(Disk.ResolveRealPath(one), Disk.ResolveRealPath(other)) || Disk.IsWithin(Disk.ResolveRealPath(other), Disk.ResolveRealPath(one));
+    public static bool AreOverlapping(string one, string other) =>
+        Disk.IsWithin(Disk.ResolveRealPath(one), Disk.ResolveRealPath(other)) || Disk.IsWithin(Disk.ResolveRealPath(other), Disk.ResolveRealPath(one));
 
     public bool IsBesideData(string folder) => !disks.IsOnOtherDisk(folder);
 
@@ -67,7 +68,9 @@ internal sealed class FolderTrial(MainDatabase database, Disks disks, IConfigura
             return $"{reserved} 是系统自己使用的目录。请另选一个目录。";
         // These folders are private to the service, and systemd empties them when it stops.
         string[] temporaryFolders = SystemdHelpers.IsSystemdService() ? ["/run", "/dev", "/tmp", "/var/tmp"] : [];
-        return temporaryFolders.Any(each => Disk.IsWithin(each, Disk.ResolveRealPath(folder))) ? "这是临时目录，重启后里面的文件会消失。请另选一个目录。" : null;
+        return temporaryFolders.Any(each => Disk.IsWithin(each, Disk.ResolveRealPath(folder)))
+            ? "这是临时目录，重启后里面的文件会消失。请另选一个目录。"
+            : null;
     }
 
     private static bool CanWriteAndRead(string folder)

@@ -9,7 +9,8 @@ namespace Qingjian.Host.Settings;
 
 /// <summary>The step 服务器和备份 of the opening guide. Nothing here stops a case: without PDF or a public address a paper is still issued and served.
 /// </summary>
-internal sealed class ServerOpening(SiteReadiness site, SettingsStore settingsStore, BackupBook book, BackupHealth backups, IOptions<MapOptions> maps) : IOpeningSource
+internal sealed class ServerOpening(SiteReadiness site, SettingsStore settingsStore, BackupBook book, BackupHealth backups, IOptions<MapOptions> maps)
+    : IOpeningSource
 {
     public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {

@@ -13,10 +13,21 @@ internal static class StartSettings
     /// <param name="FixedBy">Where the setting is configured; null if the default applies.</param>
     internal sealed record Row(string Name, string Value, string Why, string? FixedBy);
 
-    public static Ok<List<Row>> List(SettingsStore settingsStore, IConfiguration configuration, MainDatabase database, IOptions<LogOptions> log, IOptions<GatewayOptions> gateway) =>
+    public static Ok<List<Row>> List(
+        SettingsStore settingsStore,
+        IConfiguration configuration,
+        MainDatabase database,
+        IOptions<LogOptions> log,
+        IOptions<GatewayOptions> gateway
+    ) =>
         TypedResults.Ok<List<Row>>([
             new("数据目录", Path.GetFullPath(database.Folder), "页面上的设置就保存在数据里。", settingsStore.FindFixingSource("Storage:Folder")),
-            new("数据库", database.Kind == StorageKind.Embedded ? "内置数据库" : "PostgreSQL", "以后要换，用迁移命令。", settingsStore.FindFixingSource("Storage:Kind")),
+            new(
+                "数据库",
+                database.Kind == StorageKind.Embedded ? "内置数据库" : "PostgreSQL",
+                "以后要换，用迁移命令。",
+                settingsStore.FindFixingSource("Storage:Kind")
+            ),
             new("网页的监听地址", configuration["Urls"] ?? "无", "先有它，才能打开页面。", settingsStore.FindFixingSource("Urls")),
             new(
                 "加密访问",
@@ -25,6 +36,11 @@ internal static class StartSettings
                 settingsStore.FindFixingSource("Https:Enabled")
             ),
             new("数采仪接入端口", $"{gateway.Value.Port}", "端口在启动时打开，还要在防火墙上放行。", settingsStore.FindFixingSource("Gateway:Port")),
-            new("存证日志的名称", log.Value.Origin, "第一次启动时写入签名，以后改了也不生效；不改也能使用。", settingsStore.FindFixingSource("Evidence:Origin")),
+            new(
+                "存证日志的名称",
+                log.Value.Origin,
+                "第一次启动时写入签名，以后改了也不生效；不改也能使用。",
+                settingsStore.FindFixingSource("Evidence:Origin")
+            ),
         ]);
 }

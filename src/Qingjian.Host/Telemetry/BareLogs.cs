@@ -14,7 +14,10 @@ internal sealed class BareLogs : BaseProcessor<LogRecord>
     {
         var values = data.Attributes ?? [];
         data.Body = values.FirstOrDefault(value => value.Key == TemplateKey).Value as string ?? data.CategoryName;
-        List<KeyValuePair<string, object?>> exported = [.. values.Where(value => value.Value is int or long or double or bool || AllowedKeys.Contains(value.Key))];
+        List<KeyValuePair<string, object?>> exported =
+        [
+            .. values.Where(value => value.Value is int or long or double or bool || AllowedKeys.Contains(value.Key)),
+        ];
         if (data.Exception is { } fault)
             exported.AddRange([new("exception.type", fault.GetType().FullName), new("exception.stacktrace", FormatStackTrace(fault))]);
         (data.Attributes, data.FormattedMessage, data.Exception) = (exported, null, null);

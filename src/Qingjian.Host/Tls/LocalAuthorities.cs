@@ -10,8 +10,9 @@ internal sealed class LocalAuthorities(IOptions<HttpsOptions> options, MainDatab
 
     /// <param name="localAddress">The address of this machine that somebody connects to.</param>
     public LocalAuthority GetAuthority(IPAddress localAddress) =>
-        byHost.GetOrAdd(options.Value.Host ?? (localAddress.IsIPv4MappedToIPv6 ? localAddress.MapToIPv4() : new IPAddress(localAddress.GetAddressBytes())).ToString(), host =>
-            new(host, database, clock)
+        byHost.GetOrAdd(
+            options.Value.Host ?? (localAddress.IsIPv4MappedToIPv6 ? localAddress.MapToIPv4() : new IPAddress(localAddress.GetAddressBytes())).ToString(),
+            host => new(host, database, clock)
         );
 
     /// <summary>The addresses at which the last opened HTTPS port can be reached, the likeliest first.</summary>

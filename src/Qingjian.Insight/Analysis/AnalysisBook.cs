@@ -35,7 +35,8 @@ internal static class AnalysisBook
         lines.AddRange(answer.Words.Concat(answer.Notes).Select(ToTextRow));
         lines.Add([]);
         var (top, chart, dataSheetName) = (lines.Count, AnalysisChart.Of(answer), $"图表{number}");
-        AnalysisGrid[] grids = answer.Shape is AnalysisShape.Pivot ? [AnalysisGrid.BuildCrossTable(answer), AnalysisGrid.Of(answer)] : [AnalysisGrid.Of(answer)];
+        AnalysisGrid[] grids =
+            answer.Shape is AnalysisShape.Pivot ? [AnalysisGrid.BuildCrossTable(answer), AnalysisGrid.Of(answer)] : [AnalysisGrid.Of(answer)];
         foreach (var grid in grids)
         {
             lines.Add([.. grid.Heads.Select(head => new SheetCell(head, CellLook.Head))]);
@@ -44,7 +45,10 @@ internal static class AnalysisBook
         }
         lines.AddRange(answer.Measures.Select(measure => ToTextRow($"{measure.Title}：{measure.Definition}")));
         var widths = Enumerable.Range(0, grids.Max(grid => grid.Heads.Count)).Select(column => column < answer.By.Count ? 26.0 : 16).ToList();
-        book.Add(new(name, widths) { Chart = chart is null ? null : new(chart.ToXml(dataSheetName), top), OnePageWide = widths.Count <= MaxColumnsOnPage }, lines);
+        book.Add(
+            new(name, widths) { Chart = chart is null ? null : new(chart.ToXml(dataSheetName), top), OnePageWide = widths.Count <= MaxColumnsOnPage },
+            lines
+        );
         if (chart is not null)
             book.Add(new(dataSheetName, [26]) { Hidden = true }, BuildChartData(chart));
     }

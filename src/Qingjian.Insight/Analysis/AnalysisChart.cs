@@ -20,7 +20,11 @@ internal static class AnalysisChart
         var yearPrefix = answer.From?.Year == answer.To?.Year && answer.By[0].Key != "year" ? $"{answer.To?.Year}年" : "";
         return new(
             $"{(answer.By.Count > 1 || series.Count(each => !each.Earlier) == 1 ? answer.Measures[0].Title : answer.Title)}（{answer.Measures[0].Unit}）",
-            [.. categories.Select(member => isTimeAxis && member.Name.StartsWith(yearPrefix, StringComparison.Ordinal) ? member.Name[yearPrefix.Length..] : member.Name)],
+            [
+                .. categories.Select(member =>
+                    isTimeAxis && member.Name.StartsWith(yearPrefix, StringComparison.Ordinal) ? member.Name[yearPrefix.Length..] : member.Name
+                ),
+            ],
             [.. series.Select((each, at) => new ChartSeries(each.Name, [.. each.Cells.Select(cell => cell?.Value)], each.Earlier ? Grey : Colours[at]))],
             Lines: answer.Shape is AnalysisShape.Line,
             Lying: !isTimeAxis && (categories.Count > AnalysisPlots.MaxSeries || categories.Any(member => member.Name.Length > LongNameLength))

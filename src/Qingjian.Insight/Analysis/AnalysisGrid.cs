@@ -47,7 +47,9 @@ internal sealed record AnalysisGrid(IReadOnlyList<string> Heads, IReadOnlyList<I
         return new(
             [answer.By[0].Title, .. series.Select(each => each.Name), TotalLabel],
             [
-                .. categories.Select(IReadOnlyList<object> (member, at) => [member.Name, .. series.Select(each => ToCellValue(each.Cells[at])), ToCellValue(totals[at])]),
+                .. categories.Select(
+                    IReadOnlyList<object> (member, at) => [member.Name, .. series.Select(each => ToCellValue(each.Cells[at])), ToCellValue(totals[at])]
+                ),
                 [TotalLabel, .. series.Select(each => ToCellValue(each.Total)), ToCellValue(answer.Total[0].Now)],
             ],
             1

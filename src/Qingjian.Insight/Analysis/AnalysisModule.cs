@@ -17,11 +17,7 @@ internal static class AnalysisModule
         analysis.MapGet("/file", DownloadFile).Requires(Permission.ReadReports).WithSummary("下载自助分析的结果");
     }
 
-    private static async Task<Outcome<AnalysisAnswer>> Answer(
-        [AsParameters] AnalysisAddress asked,
-        Analyst analyst,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<AnalysisAnswer>> Answer([AsParameters] AnalysisAddress asked, Analyst analyst, CancellationToken ct)
     {
         if (!(await analyst.Answer(asked.ToQuestion(), asked.Division, null, ct)).Try(out var answer, out var why))
             return why;

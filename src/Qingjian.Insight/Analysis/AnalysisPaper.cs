@@ -32,7 +32,12 @@ internal static class AnalysisPaper
                     chart is { Lying: true, Slices: null } ? Math.Clamp(24 + (5 * chart.Categories.Count * chart.Series.Count), 45, 150) : 60
                 );
             if (answer.Shape is not AnalysisShape.Figure && (answer.By.Count == 0 || answer.Total.Any(cell => cell.Now.Rows > 0 || cell.Before?.Rows > 0)))
-                foreach (var block in BuildTables(answer.Shape is AnalysisShape.Pivot ? AnalysisGrid.BuildCrossTable(answer) : AnalysisGrid.Of(answer), section.Heading))
+                foreach (
+                    var block in BuildTables(
+                        answer.Shape is AnalysisShape.Pivot ? AnalysisGrid.BuildCrossTable(answer) : AnalysisGrid.Of(answer),
+                        section.Heading
+                    )
+                )
                     yield return block;
             foreach (var note in answer.Notes)
                 yield return new Paragraph($"注：{note}");

@@ -26,10 +26,12 @@ internal sealed class AnalysisPlots(Selection selection, List<string> notes)
             AnalysisShape.Pivot when dimensionCount < 2 => (AnalysisShape.Table, "要选两个分组"),
             AnalysisShape.Line when !AnalysisRows.IsGroupedByTime(selection) => (AnalysisShape.Bar, "的第一个分组要是时间"),
             AnalysisShape.Map when !mapped => (AnalysisShape.Bar, "用于只按区县看一个市，或者只按地市看一个省"),
-            AnalysisShape.Pie when dimensionCount > 1 || !hasAllGroups || !AnalysisRows.IsAdditive(selection) || slices.Count > MaxSeries || slices.Exists(value => value < 0) => (
-                AnalysisShape.Bar,
-                $"用于一个分组、不超过{MaxSeries}块、各块相加等于合计的指标"
-            ),
+            AnalysisShape.Pie
+                when dimensionCount > 1
+                    || !hasAllGroups
+                    || !AnalysisRows.IsAdditive(selection)
+                    || slices.Count > MaxSeries
+                    || slices.Exists(value => value < 0) => (AnalysisShape.Bar, $"用于一个分组、不超过{MaxSeries}块、各块相加等于合计的指标"),
             _ => (requested, ""),
         };
         if (shape != requested)
@@ -42,7 +44,10 @@ internal sealed class AnalysisPlots(Selection selection, List<string> notes)
     {
         var shownRows = LimitRows(shape, shape is AnalysisShape.Pie ? rows.FindAll(row => row.Cells[0].Now.Value != 0) : rows);
         var singleSeries = shape is AnalysisShape.Pie or AnalysisShape.Map;
-        var drawnMeasures = selection.Measures.Index().Where(each => each.Index == 0 || (!singleSeries && each.Item.Unit == selection.Measures[0].Unit)).ToList();
+        var drawnMeasures = selection
+            .Measures.Index()
+            .Where(each => each.Index == 0 || (!singleSeries && each.Item.Unit == selection.Measures[0].Unit))
+            .ToList();
         var series = drawnMeasures.ConvertAll(each => new AnalysisSeries(each.Item.Title, [.. shownRows.Select(row => row.Cells[each.Index].Now)], null));
         if (comparisonName is not null && !singleSeries && series.Count == 1)
             series.Add(new(comparisonName, [.. shownRows.Select(row => row.Cells[0].Before)], null, Earlier: true));
@@ -66,7 +71,11 @@ internal sealed class AnalysisPlots(Selection selection, List<string> notes)
             let member = column.Members[0]
             select new AnalysisSeries(
                 member.Name,
-                [.. shownRows.Select(row => cells.GetValueOrDefault((row.Members[0].Key, member.Key)) ?? selection.CountCells(new([row.Members[0], member], []))[0])],
+                [
+                    .. shownRows.Select(row =>
+                        cells.GetValueOrDefault((row.Members[0].Key, member.Key)) ?? selection.CountCells(new([row.Members[0], member], []))[0]
+                    ),
+                ],
                 column.Cells[0].Now
             );
         return CreatePlot(shownRows, [.. series]);

@@ -12,7 +12,8 @@ internal static class AnalysisRows
 
     public static bool IsGroupedByTime(Selection selection) => selection.By is [var first, ..] && Periods.IsPeriod(first.Key);
 
-    public static IReadOnlyList<AnalysisCell> BuildTotals(Selection current, Selection? before) => PairCells(current, [], CountTotalCells(current), before is null ? null : CountTotalCells(before));
+    public static IReadOnlyList<AnalysisCell> BuildTotals(Selection current, Selection? before) =>
+        PairCells(current, [], CountTotalCells(current), before is null ? null : CountTotalCells(before));
 
     /// <param name="expected">Members that have a row although nothing was counted under them.</param>
     public static Outcome<List<AnalysisRow>> BuildRows(Selection current, Selection? before, IEnumerable<Member> expected)
@@ -32,7 +33,10 @@ internal static class AnalysisRows
                 .Select(MarkIfPartial)
                 .ToList();
 
-        var (currentByKey, earlierByKey) = (table.Groups.ToDictionary(group => KeyOf(group.Members)), earlierGroups.ToDictionary(group => KeyOf(group.Members)));
+        var (currentByKey, earlierByKey) = (
+            table.Groups.ToDictionary(group => KeyOf(group.Members)),
+            earlierGroups.ToDictionary(group => KeyOf(group.Members))
+        );
         return table
             .Groups.Concat(earlierGroups)
             .Select(group => group.Members)

@@ -29,7 +29,10 @@ internal static class AnalysisWords
         if (levels.Count > 1)
         {
             var (low, high) = (levels[0], levels[^1]);
-            var share = AnalysisRows.IsAdditive(selection) && AnalysisCell.Percent(high.Key, total) is { } part ? $"，{WordIfSeveral(high, "各")}占{FormatNumber(part)}%" : "";
+            var share =
+                AnalysisRows.IsAdditive(selection) && AnalysisCell.Percent(high.Key, total) is { } part
+                    ? $"，{WordIfSeveral(high, "各")}占{FormatNumber(part)}%"
+                    : "";
             yield return $"按{dimension.Title}看{completeOnlyNote}，{JoinNames(high)}最高（{WordIfSeveral(high, "均为")}{FormatAmount(high.Key, measure)}{share}），"
                 + $"{JoinNames(low)}最低（{WordIfSeveral(low, "均为")}{FormatAmount(low.Key, measure)}）。";
         }
@@ -38,7 +41,11 @@ internal static class AnalysisWords
         if (levels.Count > 0 && rows.FindAll(row => row.Cells[0].Now.Value is null) is { Count: > 0 } unknown)
             yield return $"{JoinNames(unknown)}没有数据。";
         var rowsByChange = rows.Where(row => GetDifference(row.Cells[0]) is not (null or 0)).GroupBy(row => Math.Abs(GetDifference(row.Cells[0])!.Value));
-        if (against is not null && rows.Count(row => GetDifference(row.Cells[0]) is not null) > 1 && rowsByChange.MaxBy(same => same.Key)?.ToList() is [var mostChanged])
+        if (
+            against is not null
+            && rows.Count(row => GetDifference(row.Cells[0]) is not null) > 1
+            && rowsByChange.MaxBy(same => same.Key)?.ToList() is [var mostChanged]
+        )
             yield return $"变化最大的是{mostChanged.Members[0].Name}{DescribeChange(measure, mostChanged.Cells[0], against)}。";
         if (dimension.Several && rows.Count > 1 && measure.How is Aggregate.Count or Aggregate.Sum)
             yield return $"一条记录可以计入几个{dimension.Title}，各项相加可能大于合计。";

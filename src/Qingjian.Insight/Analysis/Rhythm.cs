@@ -33,5 +33,6 @@ internal static class Rhythms
     }
 
     /// <summary>The last period that ended before a day.</summary>
-    public static (DateOnly From, DateOnly To) PeriodBefore(this Rhythm rhythm, DateOnly day) => rhythm.PeriodContaining(rhythm.PeriodContaining(day).From.AddDays(-1));
+    public static (DateOnly From, DateOnly To) PeriodBefore(this Rhythm rhythm, DateOnly day) =>
+        rhythm.PeriodContaining(rhythm.PeriodContaining(day).From.AddDays(-1));
 }

@@ -34,8 +34,7 @@ internal sealed class PostAnnouncement(InsightDb db, Workflow<Announcement> work
         if (file.Hearing is not { } hearing || hearing.At <= db.Now)
             return Refusal.Of("no-hearing", "本案没有将要公开举行的听证。请先通知听证；不公开举行的不发公告（《行政处罚法》第六十四条）。");
         if (!request.Open)
-            return Refusal
-                .OfField("hearing-closed", "open", "涉及国家秘密、商业秘密或者个人隐私的，听证不公开举行，不发公告（《行政处罚法》第六十四条）。");
+            return Refusal.OfField("hearing-closed", "open", "涉及国家秘密、商业秘密或者个人隐私的，听证不公开举行，不发公告（《行政处罚法》第六十四条）。");
         var text =
             $"依据《中华人民共和国行政处罚法》第六十四条，我局就{file.Title}公开举行听证。\n时间：{PaperWords.Of(hearing.At)}\n地点：{hearing.Place}\n"
             + $"需要旁听的，请在听证开始前与我局联系。\n联系电话：{file.Phone}";
@@ -58,7 +57,13 @@ internal sealed class PostAnnouncement(InsightDb db, Workflow<Announcement> work
         var text =
             $"{file.PartyName}：\n因无法以其他方式送达，依据《中华人民共和国行政处罚法》第六十一条、《中华人民共和国民事诉讼法》第九十五条，现向{file.You}公告送达{paper.Name}。{paper.Gist}\n"
             + $"请到我局领取文书。自{PaperWords.Of(paper.AnnouncedOn)}公告之日起经过{noticePeriod.Rule.LimitOnPaper}，即{PaperWords.Of(noticePeriod.OpensOn)}，视为送达。\n地址：{file.Address}\n联系电话：{file.Phone}";
-        return await Post(id, file, new(AnnouncementKind.Service, paperId, $"向{file.PartyName}送达{paper.Name}的公告", text, noticePeriod.End), request.Reason, ct);
+        return await Post(
+            id,
+            file,
+            new(AnnouncementKind.Service, paperId, $"向{file.PartyName}送达{paper.Name}的公告", text, noticePeriod.End),
+            request.Reason,
+            ct
+        );
     }
 
     private sealed record NoticeContent(AnnouncementKind Kind, string PaperId, string Title, string Text, DateOnly LastDay);

@@ -12,7 +12,12 @@ internal static class BoardTemplates
 
     public static readonly IReadOnlyList<Board> All =
     [
-        CreateBoard("overview", "总览", AnalysisPeriod.ThisMonth, [.. Blocks.Select((block, at) => new BoardPiece("", at % 2 == 0 ? 7 : 5, 2, null, false, block))]),
+        CreateBoard(
+            "overview",
+            "总览",
+            AnalysisPeriod.ThisMonth,
+            [.. Blocks.Select((block, at) => new BoardPiece("", at % 2 == 0 ? 7 : 5, 2, null, false, block))]
+        ),
         CreateBoard(
             "weekly",
             "执法工作周报",

@@ -55,6 +55,12 @@ internal sealed class ExportBoard(InsightDb db, Analyst analyst, IDivisions divi
         }
         if (sections.Count == 0)
             return Refusal.Of("board-no-report", "这个看板上没有分析，总览的板块不进报告。请先添加一项分析。");
-        return new AnalysisFile(await AnalysisFile.FindAgencyName(db.Caller, officers, ct), divisions.GetAreaName(area) + board.Title, days.Describe(), sections, db.Now);
+        return new AnalysisFile(
+            await AnalysisFile.FindAgencyName(db.Caller, officers, ct),
+            divisions.GetAreaName(area) + board.Title,
+            days.Describe(),
+            sections,
+            db.Now
+        );
     }
 }

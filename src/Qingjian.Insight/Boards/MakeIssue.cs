@@ -41,7 +41,10 @@ internal sealed class MakeIssue(InsightDb db, ExportBoard output, LiveSignals li
             PostId = schedule.PostId,
             Site = schedule.Site,
         };
-        await db.Commit(new AuditRecord("board.issue", Board.Type, board.Id, $"生成{schedule.Rhythm.InChinese()}的定时报告：{issue.Title}").Publish(notice), ct);
+        await db.Commit(
+            new AuditRecord("board.issue", Board.Type, board.Id, $"生成{schedule.Rhythm.InChinese()}的定时报告：{issue.Title}").Publish(notice),
+            ct
+        );
         live.Raise(Topic);
         return null;
     }

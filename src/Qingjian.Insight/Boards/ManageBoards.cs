@@ -24,7 +24,9 @@ internal static class ManageBoards
     }
 
     private static async Task<Ok<IEnumerable<View>>> List(InsightDb db, CancellationToken ct) =>
-        TypedResults.Ok((await QueryOwnBoards(db).OrderBy(board => board.Title).ToListAsync(ct)).Concat(BoardTemplates.All).Select(board => ToView(board, db.Caller)));
+        TypedResults.Ok(
+            (await QueryOwnBoards(db).OrderBy(board => board.Title).ToListAsync(ct)).Concat(BoardTemplates.All).Select(board => ToView(board, db.Caller))
+        );
 
     private static async Task<Outcome<View>> Read(string id, InsightDb db, CancellationToken ct) =>
         await db.FindBoard(id, ct) is { } board ? ToView(board, db.Caller) : Refusal.NotFound;

@@ -20,13 +20,7 @@ internal static class ManageSchedules
     private static async Task<Ok<List<View>>> List(InsightDb db, CancellationToken ct) =>
         TypedResults.Ok((await QueryOwnSchedules(db).OrderBy(each => each.DueOn).ThenBy(each => each.Title).ToListAsync(ct)).ConvertAll(ToView));
 
-    private static async Task<Outcome<View>> Subscribe(
-        Request request,
-        HttpContext http,
-        InsightDb db,
-        MakeIssue issue,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<View>> Subscribe(Request request, HttpContext http, InsightDb db, MakeIssue issue, CancellationToken ct)
     {
         if (!Enum.IsDefined(request.Rhythm) || await db.FindBoard(request.BoardId, ct) is not { } board)
             return Refusal.NotFound;

@@ -16,7 +16,12 @@ internal static class ReadIssues
         IReadOnlyList<BoardIssueSection> Sections
     );
 
-    private static readonly ListDefinition<BoardIssue, Row> Definition = new("定时报告", Permission.ReadReports, ("board.export", "list", "board-issues"), QueryOwnIssues)
+    private static readonly ListDefinition<BoardIssue, Row> Definition = new(
+        "定时报告",
+        Permission.ReadReports,
+        ("board.export", "list", "board-issues"),
+        QueryOwnIssues
+    )
     {
         Topic = "board-issues",
         Texts = [issue => issue.Title],
@@ -41,12 +46,7 @@ internal static class ReadIssues
     private static async Task<Outcome<Row>> Read(string id, InsightDb db, CancellationToken ct) =>
         await QueryOwnIssues(db).Where(issue => issue.Id == id).Select(Definition.View).FirstOrDefaultAsync(ct) is { } row ? row : Refusal.NotFound;
 
-    private static async Task<Outcome<FileContentHttpResult>> Download(
-        string id,
-        Word<AnalysisFormat>? format,
-        InsightDb db,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<FileContentHttpResult>> Download(string id, Word<AnalysisFormat>? format, InsightDb db, CancellationToken ct)
     {
         if (await QueryOwnIssues(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } issue)
             return Refusal.NotFound;

@@ -43,13 +43,18 @@ internal sealed class Counter(
     public async Task ReadExpected(CancellationToken ct)
     {
         var (queries, results) = (expectedQueries.ToList(), new QueryResult[expectedQueries.Count]);
-        await Parallel.ForAsync(0, results.Length, new ParallelOptions { MaxDegreeOfParallelism = MaxParallelQueries, CancellationToken = ct }, async (at, token) =>
-        {
-            await using var scope = scopes.CreateAsyncScope();
-            var scopedCaller = scope.ServiceProvider.GetRequiredService<CallerContext>();
-            (scopedCaller.Current, scopedCaller.Segment) = (caller.Current, caller.Segment);
-            results[at] = await ReadDataset(scope.ServiceProvider.GetServices<IDataset>(), queries[at].Key, queries[at].Value, token);
-        });
+        await Parallel.ForAsync(
+            0,
+            results.Length,
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelQueries, CancellationToken = ct },
+            async (at, token) =>
+            {
+                await using var scope = scopes.CreateAsyncScope();
+                var scopedCaller = scope.ServiceProvider.GetRequiredService<CallerContext>();
+                (scopedCaller.Current, scopedCaller.Segment) = (caller.Current, caller.Segment);
+                results[at] = await ReadDataset(scope.ServiceProvider.GetServices<IDataset>(), queries[at].Key, queries[at].Value, token);
+            }
+        );
         cachedResults.AddRange(results);
         expectedQueries.Clear();
     }
@@ -68,7 +73,11 @@ internal sealed class Counter(
         if (question.From > question.To)
             return Refusal.OfField("dataset-days", "from", "开始日期晚于结束日期，请改正。");
         var dimensions = shared.ListDimensions(model).ToDictionary(dimension => dimension.Key);
-        var (measures, by, conditions) = (CountQuestion.SplitList(question.Measures, ','), CountQuestion.SplitList(question.By, ','), question.ParseConditions().ToList());
+        var (measures, by, conditions) = (
+            CountQuestion.SplitList(question.Measures, ','),
+            CountQuestion.SplitList(question.By, ','),
+            question.ParseConditions().ToList()
+        );
         var usedDimensions = by.Concat(conditions.Select(condition => condition.Dimension)).ToList();
         if (measures.Except(model.Measures.Select(measure => measure.Key)).Any() || usedDimensions.Except(dimensions.Keys).Any())
             return Refusal.Of("dataset-field", $"“{model.Title}”没有所选的指标或者分组，请重新选择。");

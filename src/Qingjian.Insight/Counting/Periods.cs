@@ -10,7 +10,9 @@ internal static class Periods
     private static Dimension[] All() =>
         [
             CreateDimension("year", "年", day => new(FormatInvariant($"{day:yyyy}"), FormatInvariant($"{day.Year}年"))),
-            CreateDimension("quarter", "季度", day => new(FormatInvariant($"{day:yyyy}-Q{(day.Month + 2) / 3}"), FormatInvariant($"{day.Year}年第{(day.Month + 2) / 3}季度"))),
+            CreateDimension("quarter", "季度", day =>
+                new(FormatInvariant($"{day:yyyy}-Q{(day.Month + 2) / 3}"), FormatInvariant($"{day.Year}年第{(day.Month + 2) / 3}季度"))
+            ),
             CreateDimension("month", "月", day => new(FormatInvariant($"{day:yyyy-MM}"), FormatInvariant($"{day.Year}年{day.Month}月"))),
             CreateDimension("week", "周", day => new(FormatInvariant($"{MondayOf(day):O}"), FormatInvariant($"{MondayOf(day):yyyy年M月d日}起一周"))),
             CreateDimension("day", "日", day => new(FormatInvariant($"{day:O}"), FormatInvariant($"{day:yyyy年M月d日}"))),
@@ -53,7 +55,13 @@ internal static class Periods
     private static Dimension CreateDimension(string key, string title, Func<DateOnly, Member> toMember)
     {
         var memberByDay = new Dictionary<DateOnly, Member>();
-        return new(key, title, row => [row.Day is { } day ? memberByDay.GetValueOrDefault(day) ?? (memberByDay[day] = toMember(day)) : Member.None], false, Day);
+        return new(
+            key,
+            title,
+            row => [row.Day is { } day ? memberByDay.GetValueOrDefault(day) ?? (memberByDay[day] = toMember(day)) : Member.None],
+            false,
+            Day
+        );
     }
 
     // The first day of the calendar was a Monday.

@@ -86,7 +86,8 @@ internal sealed record Selection(
 
     /// <summary>Says which days are on record for the first measure, as a note.</summary>
     /// <param name="periodName">The name of the period in the note.</param>
-    public string? Note(string periodName) => DescribeCoverage(Measures[0]) is { } brief ? Known!.Note(Model.PartlyImported ? brief : periodName + brief) : null;
+    public string? Note(string periodName) =>
+        DescribeCoverage(Measures[0]) is { } brief ? Known!.Note(Model.PartlyImported ? brief : periodName + brief) : null;
 
     /// <summary>The first and the last day that count for some members. The question has to name its first day.</summary>
     public (DateOnly From, DateOnly To) DaysOf(IReadOnlyList<Member> members)

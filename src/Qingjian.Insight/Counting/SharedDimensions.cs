@@ -67,12 +67,19 @@ internal sealed class SharedDimensions(IDivisions divisions, ISources sources, I
         new(key, title, row => [enterprises.GetValueOrDefault(row.EnterpriseId ?? "") is { } enterprise ? toMember(enterprise) : none], false, EnterpriseField);
 
     private Dimension IndustryDimension(string key, string title, Func<string, string> toGroupCode) =>
-        new(key, title, row => [industries.GetValueOrDefault(row.EnterpriseId ?? "") is { } code ? ToIndustryMember(toGroupCode(code)) : NoIndustry], false, EnterpriseField);
+        new(
+            key,
+            title,
+            row => [industries.GetValueOrDefault(row.EnterpriseId ?? "") is { } code ? ToIndustryMember(toGroupCode(code)) : NoIndustry],
+            false,
+            EnterpriseField
+        );
 
     private Member ToIndustryMember(string code) => code.Length > 0 ? new(code, divisions.IndustryName(code)) : NoIndustry;
 
     // Where borders overlap, the first by name.
-    private Member FindParkMember(SourceEnterprise enterprise) => allParks?.FirstOrDefault(park => park.Holds(enterprise)) is { } found ? new(found.Id, found.Name) : NoPark;
+    private Member FindParkMember(SourceEnterprise enterprise) =>
+        allParks?.FirstOrDefault(park => park.Holds(enterprise)) is { } found ? new(found.Id, found.Name) : NoPark;
 
     private Member ToAreaMember(string code, string upperLevelSuffix) =>
         new(code, (divisions.Find(code)?.Name ?? code) + (code.EndsWith(upperLevelSuffix, StringComparison.Ordinal) ? "本级" : ""));

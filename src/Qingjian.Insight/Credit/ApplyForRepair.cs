@@ -3,7 +3,14 @@ using Qingjian.Insight.Disclosure;
 namespace Qingjian.Insight.Credit;
 
 /// <summary>申请信用修复: submitted by the enterprise from its own account, or entered by the bureau from a written application.</summary>
-internal sealed class ApplyForRepair(InsightDb db, Workflow<CreditRepair> workflow, RepairConditions conditions, ShowingTerms terms, Rulebook book, FileStore files)
+internal sealed class ApplyForRepair(
+    InsightDb db,
+    Workflow<CreditRepair> workflow,
+    RepairConditions conditions,
+    ShowingTerms terms,
+    Rulebook book,
+    FileStore files
+)
 {
     internal sealed record Request(
         [FormField("履行和改正情况", MaxLength = 1000)] string Statement,
@@ -13,8 +20,7 @@ internal sealed class ApplyForRepair(InsightDb db, Workflow<CreditRepair> workfl
 
     internal sealed record Applied(string Id);
 
-    public static Task<Outcome<Applied>> Handle(string id, Request request, ApplyForRepair act, CancellationToken ct) =>
-        act.Apply(id, request, ct);
+    public static Task<Outcome<Applied>> Handle(string id, Request request, ApplyForRepair act, CancellationToken ct) => act.Apply(id, request, ct);
 
     /// <summary>Why repair cannot be applied for now; null if it can.</summary>
     public async Task<Refusal?> Guard(Publication publication, CancellationToken ct) =>

@@ -65,7 +65,15 @@ internal sealed class CreditBatch : IStateful<CreditBatchState>
     public long Version { get; set; }
 
     public InboxSummary DescribeForInbox() =>
-        new("credit-batch", "信用报送", $"{FormatName}：{Purpose.InChinese()}{Count}件", Agency, State.InChinese(), $"/credit-batches/{Id}", [.. InboxEntries()]);
+        new(
+            "credit-batch",
+            "信用报送",
+            $"{FormatName}：{Purpose.InChinese()}{Count}件",
+            Agency,
+            State.InChinese(),
+            $"/credit-batches/{Id}",
+            [.. InboxEntries()]
+        );
 
     private IEnumerable<InboxEntry> InboxEntries()
     {

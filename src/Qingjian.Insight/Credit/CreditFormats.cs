@@ -87,7 +87,11 @@ internal sealed record CreditFormat(string Code, string Name, bool Persons, stri
 
     /// <summary>The headings of required columns whose values are unknown.</summary>
     public IReadOnlyList<string> ListMissingColumns(CreditFacts facts, string? agencyCode, string? identity) =>
-        [.. Columns.Where(column => column.Required && IsApplicable(column, facts) && GetCell(column, facts, agencyCode, identity) is null or "").Select(c => c.Name)];
+        [
+            .. Columns
+                .Where(column => column.Required && IsApplicable(column, facts) && GetCell(column, facts, agencyCode, identity) is null or "")
+                .Select(c => c.Name),
+        ];
 
     private static bool IsApplicable(CreditColumn column, CreditFacts facts) =>
         column.Value switch

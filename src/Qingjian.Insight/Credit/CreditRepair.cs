@@ -36,7 +36,8 @@ internal sealed class CreditRepair : IStateful<CreditRepairState>, IOfEnterprise
     public CreditRepairState State { get; set; }
     public long Version { get; set; }
 
-    public InboxSummary DescribeForInbox() => new("credit-repair", "信用修复", $"{Party} {Number}", Party, State.InChinese(), $"/credit-repairs/{Id}", [.. InboxEntries()]);
+    public InboxSummary DescribeForInbox() =>
+        new("credit-repair", "信用修复", $"{Party} {Number}", Party, State.InChinese(), $"/credit-repairs/{Id}", [.. InboxEntries()]);
 
     private IEnumerable<InboxEntry> InboxEntries()
     {
@@ -59,7 +60,15 @@ internal sealed class CreditRepair : IStateful<CreditRepairState>, IOfEnterprise
 /// <summary>From the application to the answer.</summary>
 internal static class RepairStateMachine
 {
-    public static readonly StateMachine<CreditRepair, CreditRepairState> Table = new StateMachine<CreditRepair, CreditRepairState>("credit-repair", "信用修复申请")
+    public static readonly StateMachine<CreditRepair, CreditRepairState> Table = new StateMachine<CreditRepair, CreditRepairState>(
+        "credit-repair",
+        "信用修复申请"
+    )
         .UserAction<GrantRepair, EmptyRequest>("grant", "准予修复", Permission.Publish, Transition.From(CreditRepairState.Asked).To(CreditRepairState.Granted))
-        .UserAction<RefuseRepair, ReasonRequest>("refuse", "不予修复", Permission.Publish, Transition.From(CreditRepairState.Asked).To(CreditRepairState.Refused));
+        .UserAction<RefuseRepair, ReasonRequest>(
+            "refuse",
+            "不予修复",
+            Permission.Publish,
+            Transition.From(CreditRepairState.Asked).To(CreditRepairState.Refused)
+        );
 }

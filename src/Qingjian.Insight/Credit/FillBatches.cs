@@ -34,8 +34,14 @@ internal sealed class FillBatches(InsightDb db, Workflow<CreditBatch> workflow, 
         if (await db.Set<CreditEntry>().SingleOrDefaultAsync(e => e.Id == message.RowId, ct) is not { } refusedEntry)
             return;
         var (today, sentBatch) = (db.Today, await db.Set<CreditBatch>().SingleAsync(b => b.Id == refusedEntry.BatchId, ct));
-        var (publication, format) = (await db.Publications.AsNoTracking().SingleAsync(p => p.Id == refusedEntry.PublicationId, ct), formats.FindForBatch(sentBatch, today));
-        if ((await FindLastEntry(publication, format, ct))?.Id != refusedEntry.Id || (refusedEntry.Purpose == CreditPurpose.Show && refusedEntry.Sha256 != publication.Sha256))
+        var (publication, format) = (
+            await db.Publications.AsNoTracking().SingleAsync(p => p.Id == refusedEntry.PublicationId, ct),
+            formats.FindForBatch(sentBatch, today)
+        );
+        if (
+            (await FindLastEntry(publication, format, ct))?.Id != refusedEntry.Id
+            || (refusedEntry.Purpose == CreditPurpose.Show && refusedEntry.Sha256 != publication.Sha256)
+        )
             return;
         var batch = await FindOrOpenBatch(format, refusedEntry.Purpose, sentBatch.AgencyId, sentBatch.Agency, sentBatch.Division, ct);
         await Add(batch, publication, refusedEntry, refusedEntry.Facts, refusedEntry.DueOn ?? today, ct);
@@ -49,7 +55,11 @@ internal sealed class FillBatches(InsightDb db, Workflow<CreditBatch> workflow, 
 
     private async Task AddShowEntry(Publication publication, CreditFormat format, CreditEntry? last, CancellationToken ct)
     {
-        if (await decisions.Find(publication.CaseId, ct) is not { } decision || decision.PaperId != publication.PaperId || !(decision.IsOrganisation || format.Persons))
+        if (
+            await decisions.Find(publication.CaseId, ct) is not { } decision
+            || decision.PaperId != publication.PaperId
+            || !(decision.IsOrganisation || format.Persons)
+        )
             return;
         var publicFields = publication.Fields;
         var facts = new CreditFacts(

@@ -5,7 +5,8 @@ namespace Qingjian.Insight.Credit;
 /// <summary>准予修复: the public entry ends with the same commit.</summary>
 internal sealed class GrantRepair(InsightDb db, RepairConditions conditions) : EntityAction<CreditRepair, EmptyRequest>
 {
-    public override async Task<Refusal?> Guard(CreditRepair entity, UnitOfWork work) => await conditions.CheckConditions(await LoadPublication(entity, work), work.Cancellation);
+    public override async Task<Refusal?> Guard(CreditRepair entity, UnitOfWork work) =>
+        await conditions.CheckConditions(await LoadPublication(entity, work), work.Cancellation);
 
     public override async Task<Refusal?> Execute(CreditRepair entity, EmptyRequest request, UnitOfWork work)
     {
@@ -15,5 +16,6 @@ internal sealed class GrantRepair(InsightDb db, RepairConditions conditions) : E
         return await work.RunAction<Publication, EndShowing, EndShowing.Why>(publication, new(Repaired: true));
     }
 
-    private Task<Publication> LoadPublication(CreditRepair repair, UnitOfWork work) => db.Publications.SingleAsync(p => p.Id == repair.PublicationId, work.Cancellation);
+    private Task<Publication> LoadPublication(CreditRepair repair, UnitOfWork work) =>
+        db.Publications.SingleAsync(p => p.Id == repair.PublicationId, work.Cancellation);
 }

@@ -22,8 +22,12 @@ internal static class PartyPenalties
     /// <param name="Applications">Newest first.</param>
     internal sealed record Outlook(Row Decision, IReadOnlyList<RepairCondition> Conditions, string? Blocked, IReadOnlyList<ReadRepairs.Row> Applications);
 
-    private static readonly ListDefinition<Publication, Row> Definition = new("处罚公示", Permission.StateDefence, ("publication.export", "publication", "list"), QueryPublications, p =>
-        ToRow(p)
+    private static readonly ListDefinition<Publication, Row> Definition = new(
+        "处罚公示",
+        Permission.StateDefence,
+        ("publication.export", "publication", "list"),
+        QueryPublications,
+        p => ToRow(p)
     )
     {
         Topic = "publications",
@@ -62,23 +66,17 @@ internal static class PartyPenalties
     private static IQueryable<Publication> QueryPublications(InsightDb db, ListQuery query) =>
         db.Publications.AsNoTracking().VisibleTo(db.Caller).Between(query, p => p.DecidedOn);
 
-    private static async Task<Outcome<Outlook>> Read(
-        string id,
-        InsightDb db,
-        RepairConditions conditions,
-        ApplyForRepair apply,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Outlook>> Read(string id, InsightDb db, RepairConditions conditions, ApplyForRepair apply, CancellationToken ct)
     {
         if (await db.Publications.AsNoTracking().VisibleTo(db.Caller).SingleOrDefaultAsync(p => p.Id == id, ct) is not { } publication)
             return Refusal.NotFound;
         var applications = await db.Set<CreditRepair>().AsNoTracking().Where(r => r.PublicationId == id).OrderByDescending(r => r.AskedAt).ToListAsync(ct);
         return new Outlook(
-                ToRow(publication),
-                publication is { State: PublicationState.Published, NoPenalty: false } ? await conditions.EvaluateConditions(publication, ct) : [],
-                (await apply.Guard(publication, ct))?.Message,
-                applications.ConvertAll(ReadRepairs.ToRow)
-            );
+            ToRow(publication),
+            publication is { State: PublicationState.Published, NoPenalty: false } ? await conditions.EvaluateConditions(publication, ct) : [],
+            (await apply.Guard(publication, ct))?.Message,
+            applications.ConvertAll(ReadRepairs.ToRow)
+        );
     }
 
     private static Row ToRow(Publication p) => new(p.Id, p.Number, p.Title, p.State, p.Serious, p.DecidedOn, p.RepairFrom, p.ShownUntil);

@@ -44,27 +44,43 @@ internal static class ReadBatches
         batches.MapGet("/{id}/file", Download).Requires(Permission.Publish).WithSummary("下载信用报送文件");
     }
 
-    private static async Task<Outcome<IReadOnlyList<Line>>> Entries([ById<InsightDb>] CreditBatch batch, InsightDb db, CreditFormats formats, ICasePublicity cases, IOfficers people, CancellationToken ct)
+    private static async Task<Outcome<IReadOnlyList<Line>>> Entries(
+        [ById<InsightDb>] CreditBatch batch,
+        InsightDb db,
+        CreditFormats formats,
+        ICasePublicity cases,
+        IOfficers people,
+        CancellationToken ct
+    )
     {
         var format = formats.FindForBatch(batch, db.Today);
         var code = batch.SealedOn is null ? (await people.FindOrganisation(batch.AgencyId, ct))?.CreditCode : batch.AgencyCode;
-        return (IReadOnlyList<Line>)[
-            .. from row in await LoadUploadRows(batch, code, db, cases, ct)
-            let facts = row.Entry.Facts
-            select new Line(
-                row.Entry.PublicationId,
-                facts.Number,
-                facts.Party,
-                facts.Result,
-                facts.Remark,
-                row.Entry.DueOn,
-                format.ListMissingColumns(facts, code, row.Identity)
-            ),
-        ];
+        return (IReadOnlyList<Line>)
+            [
+                .. from row in await LoadUploadRows(batch, code, db, cases, ct)
+                let facts = row.Entry.Facts
+                select new Line(
+                    row.Entry.PublicationId,
+                    facts.Number,
+                    facts.Party,
+                    facts.Result,
+                    facts.Remark,
+                    row.Entry.DueOn,
+                    format.ListMissingColumns(facts, code, row.Identity)
+                ),
+            ];
     }
 
     // The headings are in the first row with nothing above them, as the platforms expect: Chinese names in xlsx, column codes in csv.
-    private static async Task<Outcome<FileContentHttpResult>> Download([ById<InsightDb>] CreditBatch batch, string? format, InsightDb db, CreditFormats formats, ICasePublicity cases, AuditTrail auditTrail, CancellationToken ct)
+    private static async Task<Outcome<FileContentHttpResult>> Download(
+        [ById<InsightDb>] CreditBatch batch,
+        string? format,
+        InsightDb db,
+        CreditFormats formats,
+        ICasePublicity cases,
+        AuditTrail auditTrail,
+        CancellationToken ct
+    )
     {
         if (batch.SealedOn is not { } day)
             return Refusal.Of("batch-not-sealed", "请先定稿，再下载报送文件。");
@@ -79,7 +95,9 @@ internal static class ReadBatches
         var csv = string.Equals(format, "csv", StringComparison.OrdinalIgnoreCase);
         List<SheetColumn<UploadRow>> columns =
         [
-            .. fieldList.Columns.Select(c => new SheetColumn<UploadRow>(csv ? c.Code : c.Name, row => fieldList.GetCell(c, row.Entry.Facts, row.AgencyCode, row.Identity))),
+            .. fieldList.Columns.Select(c => new SheetColumn<UploadRow>(csv ? c.Code : c.Name, row =>
+                fieldList.GetCell(c, row.Entry.Facts, row.AgencyCode, row.Identity)
+            )),
         ];
         if (csv)
             SheetExport.WriteCsv(file, columns, rows);

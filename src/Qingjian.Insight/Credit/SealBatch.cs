@@ -26,7 +26,8 @@ internal sealed class SealBatch(InsightDb db, IOfficers people) : EntityAction<C
     {
         entity.FieldsOn = work.Today;
         (entity.SealedOn, entity.AgencyCode) = (work.Today, (await people.FindOrganisation(entity.AgencyId, work.Cancellation))?.CreditCode);
-        work.AddHistory($"定稿，共{entity.Count}件").AddEvidenceDetail(await db.Set<CreditEntry>().Where(e => e.BatchId == entity.Id).Select(e => e.Sha256).ToListAsync(work.Cancellation));
+        work.AddHistory($"定稿，共{entity.Count}件")
+            .AddEvidenceDetail(await db.Set<CreditEntry>().Where(e => e.BatchId == entity.Id).Select(e => e.Sha256).ToListAsync(work.Cancellation));
         return null;
     }
 }

@@ -43,7 +43,9 @@ internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : EntityActio
         entity.FirstAnsweredAt ??= work.Now;
         (entity.Cells, entity.AnsweredBy, entity.AnsweredAt, entity.StandsSince) = (cells, work.Caller.Name, work.Now, work.Now);
         var step = work.Caller.DivisionCode == entity.Division ? "填报" : "代为填报";
-        work.AddHistory(corrections.Count > 0 ? $"{step}，更正{corrections.Count}项" : step).WithReason(string.Join('；', corrections)).AddEvidenceDetail(cells);
+        work.AddHistory(corrections.Count > 0 ? $"{step}，更正{corrections.Count}项" : step)
+            .WithReason(string.Join('；', corrections))
+            .AddEvidenceDetail(cells);
         return null;
     }
 

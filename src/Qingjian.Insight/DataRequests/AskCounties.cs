@@ -29,8 +29,7 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
     /// <summary>The areas to which the caller can send a canvass.</summary>
     public static Ok<IReadOnlyList<Division>> ListAreas(InsightDb db, IDivisions divisions) => TypedResults.Ok(divisions.PartsOf(db.Caller.DivisionCode));
 
-    public static async Task<Outcome<Asked>> Handle(Request request, AskCounties input, CancellationToken ct) =>
-        await input.Ask(request, ct);
+    public static async Task<Outcome<Asked>> Handle(Request request, AskCounties input, CancellationToken ct) => await input.Ask(request, ct);
 
     private async Task<Outcome<Asked>> Ask(Request request, CancellationToken ct)
     {

@@ -50,7 +50,11 @@ internal sealed class CanvassReply : IStateful<CanvassReplyState>
             Due = DueAt,
             EscalatesWhenDue = UrgedAt is null,
         };
-        foreach (var entry in Offices.Select(office => baseEntry with { Organisation = office }).DefaultIfEmpty(baseEntry with { Step = "代为填报", People = [AskerId] }))
+        foreach (
+            var entry in Offices
+                .Select(office => baseEntry with { Organisation = office })
+                .DefaultIfEmpty(baseEntry with { Step = "代为填报", People = [AskerId] })
+        )
         {
             yield return entry;
             if (UrgedAt is { } urged)

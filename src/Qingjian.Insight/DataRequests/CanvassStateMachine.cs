@@ -37,7 +37,10 @@ internal static class CanvassStateMachine
         .UserAction<UrgeCanvass, EmptyRequest>("urge", "催报", Permission.DispatchTasks, From(CanvassState.Open))
         .UserAction<CloseCanvass, EmptyRequest>("close", "截止并汇总", Permission.DispatchTasks, From(CanvassState.Open).To(CanvassState.Closed));
 
-    public static readonly StateMachine<CanvassReply, CanvassReplyState> Replies = new StateMachine<CanvassReply, CanvassReplyState>("canvass-reply", "调度表填报")
+    public static readonly StateMachine<CanvassReply, CanvassReplyState> Replies = new StateMachine<CanvassReply, CanvassReplyState>(
+        "canvass-reply",
+        "调度表填报"
+    )
         .UserAction<AnswerCanvass, AnswerCanvass.Request>("answer", "填报", Permission.HandleTasks, From(Waiting, Answered).To(Answered))
         .UserAction<SendBackReply, ReasonRequest>("send-back", "退回重填", Permission.DispatchTasks, From(Answered).To(Waiting))
         .SystemAction<UrgeReply, EmptyRequest>("urge", "催报", From(Waiting))

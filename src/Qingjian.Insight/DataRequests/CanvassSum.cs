@@ -23,7 +23,8 @@ internal sealed record CanvassSum(decimal? Value, string Note)
             return new(null, "不能相加");
         if (cells.Any(cell => cell is not null && cell.Value != cell.Counted?.Value))
             return new(null, "有更正，不能合算");
-        var pooled = (column.How is Aggregate.Mean ? 1 : 100) * cellsWithValue.Sum(cell => cell.Counted!.Part) / cellsWithValue.Sum(cell => cell.Counted!.Whole);
+        var pooled =
+            (column.How is Aggregate.Mean ? 1 : 100) * cellsWithValue.Sum(cell => cell.Counted!.Part) / cellsWithValue.Sum(cell => cell.Counted!.Whole);
         return new(Math.Round(pooled, 2, MidpointRounding.AwayFromZero), note);
     }
 }

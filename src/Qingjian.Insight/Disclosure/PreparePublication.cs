@@ -6,7 +6,8 @@ namespace Qingjian.Insight.Disclosure;
 /// <summary>Prepares the public text of a new decision: an explicit list of fields, each masked. A no-penalty decision is not published unless ruling U19 is
 /// set to <c>published</c>.</summary>
 [StoredName("Qingjian.Insight.Disclosure.PreparePublication", Title = "准备处罚决定公开")]
-internal sealed class PreparePublication(InsightDb db, IDecisions decisions, Rulebook book, ShowingTerms terms, Workflow<Publication> workflow) : IHandle<CaseDecided>
+internal sealed class PreparePublication(InsightDb db, IDecisions decisions, Rulebook book, ShowingTerms terms, Workflow<Publication> workflow)
+    : IHandle<CaseDecided>
 {
     public async Task HandleEvent(CaseDecided message, CancellationToken ct)
     {

@@ -89,48 +89,48 @@ internal static class PublicDecisions
         if (await db.Decisions.AsNoTracking().SingleOrDefaultAsync(d => d.Id == id, ct) is not { } d)
             return Refusal.NotFound;
         return d is { WithdrawnAt: null, EndedAt: null }
-                ? new PublicPage(
-                    d.Id,
-                    d.Number,
-                    d.Party,
-                    d.CreditCode,
-                    d.LegalRepresentative,
-                    d.Cause,
-                    d.Facts,
-                    d.Place,
-                    d.Basis,
-                    d.Result,
-                    d.Agency,
-                    d.DecidedOn,
-                    d.PublishedAt,
-                    d.Sha256,
-                    null,
-                    null
-                )
-                {
-                    ShownUntil = d.ShownUntil,
-                }
-                : new PublicPage(
-                    d.Id,
-                    d.Number,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    d.Agency,
-                    d.DecidedOn,
-                    d.PublishedAt,
-                    null,
-                    d.WithdrawnAt,
-                    d.WithdrawnReason
-                )
-                {
-                    EndedAt = d.EndedAt,
-                    EndNote = d.EndNote,
-                };
+            ? new PublicPage(
+                d.Id,
+                d.Number,
+                d.Party,
+                d.CreditCode,
+                d.LegalRepresentative,
+                d.Cause,
+                d.Facts,
+                d.Place,
+                d.Basis,
+                d.Result,
+                d.Agency,
+                d.DecidedOn,
+                d.PublishedAt,
+                d.Sha256,
+                null,
+                null
+            )
+            {
+                ShownUntil = d.ShownUntil,
+            }
+            : new PublicPage(
+                d.Id,
+                d.Number,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                d.Agency,
+                d.DecidedOn,
+                d.PublishedAt,
+                null,
+                d.WithdrawnAt,
+                d.WithdrawnReason
+            )
+            {
+                EndedAt = d.EndedAt,
+                EndNote = d.EndNote,
+            };
     }
 }

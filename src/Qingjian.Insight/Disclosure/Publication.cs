@@ -85,7 +85,8 @@ internal sealed class Publication : IStateful<PublicationState>
     public DateOnly GetTakeDownDeadline(Rulebook book, DateOnly today) =>
         WithdrawBy ?? book.Calendar.WorkdaysAfter(today, book.DeadlinesOn(today)!["disclosure_withdraw"].Limit).Day;
 
-    InboxSummary IStateful.DescribeForInbox() => new("publication", "决定公开", $"{Number} {Title}", "处罚决定", State.InChinese(), $"/publication/{Id}", [.. InboxEntries()]);
+    InboxSummary IStateful.DescribeForInbox() =>
+        new("publication", "决定公开", $"{Number} {Title}", "处罚决定", State.InChinese(), $"/publication/{Id}", [.. InboxEntries()]);
 
     private IEnumerable<InboxEntry> InboxEntries()
     {

@@ -57,7 +57,13 @@ internal static class PublicationStateMachine
             From(Prepared, Withdrawn),
             EditPublication.Answer
         )
-        .UserAction<DecideDoubt, DecideDoubt.Request, EditPublication.Edited>("decide", "决定存疑处", Permission.Publish, From(Prepared, Withdrawn), DecideDoubt.Answer)
+        .UserAction<DecideDoubt, DecideDoubt.Request, EditPublication.Edited>(
+            "decide",
+            "决定存疑处",
+            Permission.Publish,
+            From(Prepared, Withdrawn),
+            DecideDoubt.Answer
+        )
         .UserAction<PublishDecision, PublishDecision.Request, PublishDecision.Done>(
             "publish",
             "公开",
@@ -72,10 +78,24 @@ internal static class PublicationStateMachine
             From(Published, Fallen).To(Withdrawn),
             WithdrawDecision.Answer
         )
-        .UserAction<ProposeWithholding, ProposeWithholding.Request>("propose-withholding", "提请不予公开", Permission.Publish, From(Prepared, Withdrawn).To(Withholding))
+        .UserAction<ProposeWithholding, ProposeWithholding.Request>(
+            "propose-withholding",
+            "提请不予公开",
+            Permission.Publish,
+            From(Prepared, Withdrawn).To(Withholding)
+        )
         .UserAction<WithholdDecision, EmptyRequest>("withhold", "批准不予公开", Permission.DecideCases, From(Withholding).To(PublicationState.Withheld))
-        .UserAction<EndWithholding, ReasonRequest>("release", "决定应予公开", Permission.DecideCases, From(Withholding, PublicationState.Withheld).To(Prepared).Or(Withdrawn))
-        .SystemAction<RecordRevocation, CaseDecisionUndone>("fall", "决定被变更、撤销", From(Enum.GetValues<PublicationState>()).Or(Fallen, Withdrawn, NotPublished))
+        .UserAction<EndWithholding, ReasonRequest>(
+            "release",
+            "决定应予公开",
+            Permission.DecideCases,
+            From(Withholding, PublicationState.Withheld).To(Prepared).Or(Withdrawn)
+        )
+        .SystemAction<RecordRevocation, CaseDecisionUndone>(
+            "fall",
+            "决定被变更、撤销",
+            From(Enum.GetValues<PublicationState>()).Or(Fallen, Withdrawn, NotPublished)
+        )
         .SystemAction<RestorePublication, EmptyRequest>(
             "restore",
             "决定恢复原状",

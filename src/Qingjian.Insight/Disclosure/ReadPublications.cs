@@ -77,25 +77,25 @@ internal static class ReadPublications
         if (await db.Publications.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } p)
             return Refusal.NotFound;
         return new PublicationFile(
-                Row(p),
-                p.Version,
-                p.Fields,
-                p.Working,
-                p.Sha256,
-                p.WithdrawnAt,
-                p.WithdrawnByName,
-                p.WithdrawnReason,
-                await db.Steps.AsNoTracking().ToHistory([id]).ToListAsync(ct),
-                await workflow.NextActions(p, ct)
-            )
-            {
-                NoPenalty = p.NoPenalty,
-                OnTheSpot = p.OnTheSpot,
-                Serious = p.Serious,
-                WithheldFor = p.WithheldFor,
-                WithheldReason = p.WithheldReason,
-                FallReason = p.FallReason,
-            };
+            Row(p),
+            p.Version,
+            p.Fields,
+            p.Working,
+            p.Sha256,
+            p.WithdrawnAt,
+            p.WithdrawnByName,
+            p.WithdrawnReason,
+            await db.Steps.AsNoTracking().ToHistory([id]).ToListAsync(ct),
+            await workflow.NextActions(p, ct)
+        )
+        {
+            NoPenalty = p.NoPenalty,
+            OnTheSpot = p.OnTheSpot,
+            Serious = p.Serious,
+            WithheldFor = p.WithheldFor,
+            WithheldReason = p.WithheldReason,
+            FallReason = p.FallReason,
+        };
     }
 
     private static PublicationRow Row(Publication p) =>

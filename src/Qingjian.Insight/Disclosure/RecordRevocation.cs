@@ -10,7 +10,8 @@ internal sealed class RecordRevocation(Rulebook book) : EntityAction<Publication
     public override Task<Refusal?> Execute(Publication entity, CaseDecisionUndone request, UnitOfWork work)
     {
         (entity.FellOn, entity.FellHow) = (request.On, request.How);
-        entity.FallReason = $"该决定已于{BeijingTime.InChinese(request.On)}被{request.By}依法{request.How}{(request.Ground.Length > 0 ? $"（{request.Ground}）" : "")}。";
+        entity.FallReason =
+            $"该决定已于{BeijingTime.InChinese(request.On)}被{request.By}依法{request.How}{(request.Ground.Length > 0 ? $"（{request.Ground}）" : "")}。";
         SetWithdrawDeadline(entity, book);
         entity.State = entity.State switch
         {
@@ -41,7 +42,10 @@ internal sealed class HandleRevocation(InsightDb db, Workflow<Publication> workf
     public async Task HandleEvent(CaseDecisionRestored message, CancellationToken ct)
     {
         if (await db.Publications.SingleOrDefaultAsync(p => p.PaperId == message.VoidedPaperId, ct) is { } change)
-            await HandleEvent(new CaseDecisionUndone(message.CaseId, change.PaperId, change.Number, change.Division, db.Today, "撤销", "本机关", "登记有误"), ct);
+            await HandleEvent(
+                new CaseDecisionUndone(message.CaseId, change.PaperId, change.Number, change.Division, db.Today, "撤销", "本机关", "登记有误"),
+                ct
+            );
     }
 
     public async Task HandleEvent(CaseDecisionUndone message, CancellationToken ct)

@@ -29,7 +29,8 @@ internal sealed class ShowingTerms(IOptions<StorageOptions> storage)
     {
         var table = On(publication.PenalisedOn()).Body;
         publication.PartyId = decision?.EnterpriseId;
-        publication.Serious = decision is not null && (decision.CauseCodes.Intersect(table.SeriousCauses).Any() || decision.Kinds.Intersect(table.SeriousKinds).Any());
+        publication.Serious =
+            decision is not null && (decision.CauseCodes.Intersect(table.SeriousCauses).Any() || decision.Kinds.Intersect(table.SeriousKinds).Any());
         var term = publication.Serious ? table.Serious : table.Ordinary;
         publication.RepairFrom = publication.PenalisedOn().AddMonths(term.LeastMonths).AddDays(1);
         publication.ShownUntil = publication.PenalisedOn().AddMonths(term.MostMonths);

@@ -4,7 +4,9 @@ namespace Qingjian.Insight.Disclosure;
 internal sealed class WithholdDecision : EntityAction<Publication, EmptyRequest>
 {
     public override Task<Refusal?> Guard(Publication entity, UnitOfWork work) =>
-        Task.FromResult(work.Caller.Is(entity.WithheldAskedBy) ? Refusal.OfCaller("same-person", "提请不予公开的人员不得自己批准，请由其他负责人审批。") : null);
+        Task.FromResult(
+            work.Caller.Is(entity.WithheldAskedBy) ? Refusal.OfCaller("same-person", "提请不予公开的人员不得自己批准，请由其他负责人审批。") : null
+        );
 
     public override Task<Refusal?> Execute(Publication entity, EmptyRequest request, UnitOfWork work)
     {

@@ -5,13 +5,7 @@ internal static class BeginDrill
 {
     internal sealed record Begun(string Id);
 
-    public static async Task<Outcome<Begun>> Handle(
-        DrillPlan plan,
-        InsightDb db,
-        DrillForm form,
-        Workflow<Drill> workflow,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Begun>> Handle(DrillPlan plan, InsightDb db, DrillForm form, Workflow<Drill> workflow, CancellationToken ct)
     {
         var drill = new Drill
         {

@@ -13,7 +13,9 @@ internal sealed class CloseDrill(InsightDb db, RankDrill rank) : EntityAction<Dr
 
     public override Task<Refusal?> Guard(Drill entity, UnitOfWork work) =>
         Task.FromResult(
-            work.Today < entity.ToDay ? Refusal.Of("drill-running", $"活动到{BeijingTime.InChinese(entity.ToDay)}结束。要提前结束，请先修改方案中的日期。") : null
+            work.Today < entity.ToDay
+                ? Refusal.Of("drill-running", $"活动到{BeijingTime.InChinese(entity.ToDay)}结束。要提前结束，请先修改方案中的日期。")
+                : null
         );
 
     public override async Task<Refusal?> Execute(Drill entity, Request request, UnitOfWork work)
@@ -26,9 +28,16 @@ internal sealed class CloseDrill(InsightDb db, RankDrill rank) : EntityAction<Dr
         {
             Officers =
             [
-                .. currentRanks.Officers.Select(one => one.Rank <= request.Officers && one.Points > 0 ? one with { Honour = UserInput.Line(request.OfficerHonour) } : one),
+                .. currentRanks.Officers.Select(one =>
+                    one.Rank <= request.Officers && one.Points > 0 ? one with { Honour = UserInput.Line(request.OfficerHonour) } : one
+                ),
             ],
-            Units = [.. currentRanks.Units.Select(one => one.Rank <= request.Units && one.Points > 0 ? one with { Honour = UserInput.Line(request.UnitHonour) } : one)],
+            Units =
+            [
+                .. currentRanks.Units.Select(one =>
+                    one.Rank <= request.Units && one.Points > 0 ? one with { Honour = UserInput.Line(request.UnitHonour) } : one
+                ),
+            ],
         };
         db.Add(new KeptRanks { Id = entity.Id, Ranks = ranks });
         foreach (var one in ranks.Officers.Where(one => one.Honour is not null))

@@ -50,7 +50,13 @@ internal sealed class DrillForm(Counter counter, IPersonnel personnel, IOfficerR
         if (ids.Count == 0 || !ids.TrueForAll(candidates.ContainsKey))
             return Refusal.OfField("drill-people", "personIds", "请从本地区的在岗人员中选择参加人员。");
 
-        (drill.Title, drill.FromDay, drill.ToDay, drill.Items, drill.Participants) = (title, plan.FromDay, plan.ToDay, items, ids.ConvertAll(id => candidates[id]));
+        (drill.Title, drill.FromDay, drill.ToDay, drill.Items, drill.Participants) = (
+            title,
+            plan.FromDay,
+            plan.ToDay,
+            items,
+            ids.ConvertAll(id => candidates[id])
+        );
         drill.Guests = NameList.Of(drill.Participants.Select(one => DivisionScope.Prefix(one.Division).PadRight(6, '0')));
         return null;
     }

@@ -96,7 +96,8 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
         // A sheet may list a namesake who is not a participant, and a unit may be written in full or abbreviated.
         if (
             namesakes.FindAll(one =>
-                UserInput.NameKey(one.Unit) is var participantUnit && (unit.EndsWith(participantUnit, StringComparison.Ordinal) || participantUnit.EndsWith(unit, StringComparison.Ordinal))
+                UserInput.NameKey(one.Unit) is var participantUnit
+                && (unit.EndsWith(participantUnit, StringComparison.Ordinal) || participantUnit.EndsWith(unit, StringComparison.Ordinal))
             )
             is [var person]
         )
@@ -107,7 +108,10 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
         if (namesakes.Count == 0)
             cells.AddFault(PersonColumn, "参加人员中没有这个人，请核对姓名。");
         else
-            cells.AddFault(UnitColumn, $"叫这个名字的参加人员在{string.Join('、', namesakes.Select(one => one.Unit))}，请照此写明单位；同一单位同名的请在活动页面录入。");
+            cells.AddFault(
+                UnitColumn,
+                $"叫这个名字的参加人员在{string.Join('、', namesakes.Select(one => one.Unit))}，请照此写明单位；同一单位同名的请在活动页面录入。"
+            );
         return null;
     }
 

@@ -35,8 +35,22 @@ internal sealed class DrawUpSheet(MeasureCalculator calculator, EvaluationLaw la
         var gauges = new List<Gauge>();
         foreach (var (group, key, better) in offeredGauges)
         {
-            var (current, previous) = (await calculator.Calculate(key, extent, null, null, ct), await calculator.Calculate(key, before, null, null, ct, baseline: true));
-            gauges.Add(new(group, current.Head, better, current.Total, previous.Total, Gauge.DescribeFormula(current.Head, current.Total), current.Known, !current.IsCovered));
+            var (current, previous) = (
+                await calculator.Calculate(key, extent, null, null, ct),
+                await calculator.Calculate(key, before, null, null, ct, baseline: true)
+            );
+            gauges.Add(
+                new(
+                    group,
+                    current.Head,
+                    better,
+                    current.Total,
+                    previous.Total,
+                    Gauge.DescribeFormula(current.Head, current.Total),
+                    current.Known,
+                    !current.IsCovered
+                )
+            );
         }
         return new EvaluationSheet(
             extent.AreaName(divisions),

@@ -8,7 +8,12 @@ internal static class EvaluationModule
 {
     public static void AddEvaluation(this IServiceCollection services)
     {
-        services.AddSingleton<EvaluationLaw>().AddScoped<MeasureCalculator>().AddScoped<DrawUpSheet>().AddScoped<IntegrityHints>().AddSingleton<ImprovementFigures>();
+        services
+            .AddSingleton<EvaluationLaw>()
+            .AddScoped<MeasureCalculator>()
+            .AddScoped<DrawUpSheet>()
+            .AddScoped<IntegrityHints>()
+            .AddSingleton<ImprovementFigures>();
         services
             .AddWorkflow<InsightDb, ConcludedEvaluation>(EvaluationStateMachine.Table)
             .Corrects<ConcludedEvaluation>(it => it.NotCorrected("结论和当时的指标一起存档。写错的请作废后重新作出。").WithdrawnBy("withdraw"))

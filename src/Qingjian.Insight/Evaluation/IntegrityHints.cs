@@ -37,7 +37,9 @@ internal sealed class IntegrityHints(MeasureCalculator calculator, EvaluationLaw
 
     private async Task<IEnumerable<Hint>> FindRepeatedVisits(Extent extent, Thresholds rule, CancellationToken ct)
     {
-        var triggers = (await calculator.Calculate("inspections.count", extent, "trigger", null, ct)).Members.Select(member => member.Key).Except(ExemptTriggers);
+        var triggers = (await calculator.Calculate("inspections.count", extent, "trigger", null, ct))
+            .Members.Select(member => member.Key)
+            .Except(ExemptTriggers);
         var triggerFilter = $"trigger:{string.Join('|', triggers.Order(StringComparer.Ordinal))}";
         var totals = await calculator.Calculate("inspections.count", extent, "enterprise", triggerFilter, ct);
         var pairs = await calculator.Select("inspections", extent.ToQuestion("count", "officer,enterprise", triggerFilter), ct);

@@ -39,7 +39,11 @@ internal sealed class MeasureCalculator(Counter counter)
         var keys = measureKeys.ToList();
         foreach (var key in keys)
             Expect(key, extent, null);
-        foreach (var dataset in keys.SelectMany(key => key == PerHead ? [DecisionCountKey, HeadCountKey] : new[] { key }).Select(key => SplitKey(key).Dataset).Distinct())
+        foreach (
+            var dataset in keys.SelectMany(key => key == PerHead ? [DecisionCountKey, HeadCountKey] : new[] { key })
+                .Select(key => SplitKey(key).Dataset)
+                .Distinct()
+        )
             if (!(await counter.Select(dataset, extent.ToQuestion(""), ct)).Try(out _, out var why))
                 return why;
         return null;

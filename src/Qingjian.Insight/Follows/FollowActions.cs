@@ -37,7 +37,13 @@ internal static class FollowActions
         follows.MapPost("/{code}/end", End).Open().WithSummary("取消关注");
     }
 
-    private static async Task<Refusal?> RequestFollow([Validated] Request request, PublicSources sources, IOptions<PublicOptions> installation, IServiceScopeFactory scopes, CancellationToken ct)
+    private static async Task<Refusal?> RequestFollow(
+        [Validated] Request request,
+        PublicSources sources,
+        IOptions<PublicOptions> installation,
+        IServiceScopeFactory scopes,
+        CancellationToken ct
+    )
     {
         if (PublicMail.ParseAddress(request.Address) is not { } address)
             return Refusal.OfField("follow-address", "address", "请填写完整的邮箱地址，如name@example.com。");

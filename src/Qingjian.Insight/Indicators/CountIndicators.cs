@@ -25,7 +25,12 @@ internal sealed class CountIndicators(IndicatorLaw law, Counter counter, IDivisi
             var readings = new List<IndicatorReading>();
             foreach (var indicator in plan.Body.Indicators)
                 readings.Add(
-                    await CountIndicator(indicator, plan.Body, new(indicator.Measure, "county", indicator.Where, scope.Division, null, lastDay, scope.Segment), ct)
+                    await CountIndicator(
+                        indicator,
+                        plan.Body,
+                        new(indicator.Measure, "county", indicator.Where, scope.Division, null, lastDay, scope.Segment),
+                        ct
+                    )
                 );
             plans.Add(new(plan.Title, plan.Document, plan.Sha256, readings));
         }
@@ -78,7 +83,17 @@ internal sealed class CountIndicators(IndicatorLaw law, Counter counter, IDivisi
                 : IndicatorStanding.Short,
         };
         return lastDay == today
-            ? await AddForecast(reading, indicator, plan, question with { By = null }, coverage is null ? null : selection.CountKnownDays(selection.Measures[0], []), ct)
+            ? await AddForecast(
+                reading,
+                indicator,
+                plan,
+                question with
+                {
+                    By = null,
+                },
+                coverage is null ? null : selection.CountKnownDays(selection.Measures[0], []),
+                ct
+            )
             : reading;
     }
 
@@ -92,10 +107,7 @@ internal sealed class CountIndicators(IndicatorLaw law, Counter counter, IDivisi
     )
     {
         var (value, met) = (reading.Cell!.Value!.Value, reading.Standing is IndicatorStanding.Met);
-        if (
-            indicator.Forecast is { } measure
-            && (await counter.Table(indicator.Dataset!, question with { Measures = measure }, ct)).Try(out var table, out _)
-        )
+        if (indicator.Forecast is { } measure && (await counter.Table(indicator.Dataset!, question with { Measures = measure }, ct)).Try(out var table, out _))
             return reading with
             {
                 Forecast = table.Total[0].Value,

@@ -34,8 +34,7 @@ internal static class ReadIndicators
         indicators.MapGet("/export", Export).Requires(Permission.ReadReports);
     }
 
-    private static async Task<Outcome<View>> Handle([AsParameters] Scope scope, CountIndicators count, CancellationToken ct) =>
-        await count.CountAll(scope, ct);
+    private static async Task<Outcome<View>> Handle([AsParameters] Scope scope, CountIndicators count, CancellationToken ct) => await count.CountAll(scope, ct);
 
     private static async Task<Outcome<FileStreamHttpResult>> Export(
         [AsParameters] Scope scope,

@@ -27,7 +27,12 @@ internal sealed class TargetSheet(IndicatorLaw law) : IRuleSheet
             new(Target, "至少要达到的数值。", Required: true, Example: "100", Width: 10) { Also = ["目标"] },
             new(UnitColumn, "由本系统统计的指标可以不填。", Example: "%", Width: 8),
             new(BindingColumn, "约束性或者预期性。", Required: true, Choices: Cells.Words(Bindings), Width: 10) { Also = ["指标属性", "指标性质"] },
-            new(MethodColumn, "完成值按哪一项统计；与指标名称相同的可以不填。", Choices: [.. law.Countable.Select(each => each.Name), UncountedChoice], Width: 40),
+            new(
+                MethodColumn,
+                "完成值按哪一项统计；与指标名称相同的可以不填。",
+                Choices: [.. law.Countable.Select(each => each.Name), UncountedChoice],
+                Width: 40
+            ),
             new(BaselineColumn, "规划期开始时的水平，照原文填写，可以带年份和单位。", Width: 16) { Also = ["现状值", "基准值"] },
         ];
 

@@ -24,13 +24,7 @@ internal static class DraftLetter
                 : Refusal.Of("letter-not-shown", "联合惩戒只能依据正在公示的处罚决定。")
         );
 
-    public static async Task<Outcome<Drafted>> Handle(
-        string id,
-        Request request,
-        InsightDb db,
-        Workflow<JointLetter> workflow,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Drafted>> Handle(string id, Request request, InsightDb db, Workflow<JointLetter> workflow, CancellationToken ct)
     {
         if (await db.Publications.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } publication)
             return Refusal.NotFound;

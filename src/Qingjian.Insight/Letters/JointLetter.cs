@@ -61,7 +61,8 @@ internal sealed class JointLetter : IStateful<JointLetterState>
     public JointLetterState State { get; set; }
     public long Version { get; set; }
 
-    public InboxSummary DescribeForInbox() => new("joint-letter", "联合惩戒", $"致{Recipient}：{Party}", Decision, State.InChinese(), $"/joint-letters/{Id}", [.. InboxEntries()]);
+    public InboxSummary DescribeForInbox() =>
+        new("joint-letter", "联合惩戒", $"致{Recipient}：{Party}", Decision, State.InChinese(), $"/joint-letters/{Id}", [.. InboxEntries()]);
 
     private IEnumerable<InboxEntry> InboxEntries()
     {

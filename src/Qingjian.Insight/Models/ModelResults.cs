@@ -90,13 +90,22 @@ internal static class ModelResults
             var lines =
                 from member in cluesByKey.Values.Concat(hitsByKey.Values).Select(part => part.Members[0]).DistinctBy(member => member.Key)
                 let emptyPart = new Selection.Part([member], [])
-                let line = BuildLine(member, hits.CountCells(hitsByKey.GetValueOrDefault(member.Key, emptyPart)), raisedClues.CountCells(cluesByKey.GetValueOrDefault(member.Key, emptyPart)))
+                let line = BuildLine(
+                    member,
+                    hits.CountCells(hitsByKey.GetValueOrDefault(member.Key, emptyPart)),
+                    raisedClues.CountCells(cluesByKey.GetValueOrDefault(member.Key, emptyPart))
+                )
                 orderby line.Yield.Cell.Rows descending, line.Clues.Rows descending, line.Hits.Rows descending, line.Key
                 select line;
             groupings.Add(new(key, title, [.. lines]));
             totalLine ??= BuildLine(new("", "全部"), hits.CountCells(new([], [.. hits.Rows])), raisedClues.CountCells(new([], [.. raisedClues.Rows])));
         }
-        Way[] ways = [new("模型线索", totalLine!.Precision), new("按排序安排的检查", ToRate(ranked.Total[0])), new("日常检查和随机抽查", ToRate(routine.Total[0]))];
+        Way[] ways =
+        [
+            new("模型线索", totalLine!.Precision),
+            new("按排序安排的检查", ToRate(ranked.Total[0])),
+            new("日常检查和随机抽查", ToRate(routine.Total[0])),
+        ];
         return new Answer(extent, rule.BandPercent, rule.WorthPercent, barPercent, totalLine, ways, groupings);
 
         Rate ToRate(CountedCell cell) => new(cell, cell.Rows == 0 ? null : rule.WithInterval((double)(cell.Part / cell.Whole), cell.Rows));

@@ -39,7 +39,10 @@ internal static class ShowBudget
             .Where(clue => clue.ToldAt is not null)
             .ToLookup(clue => StartOfMonth(BeijingTime.DayOf(clue.RegisteredAt)));
         var firstMonth = StartOfMonth(await db.FindFirstDay(ct) ?? db.Today);
-        var months = Enumerable.Range(0, MonthsShown).Select(back => currentMonth.AddMonths(-back)).Where(first => first >= firstMonth || cluesByMonth.Contains(first));
+        var months = Enumerable
+            .Range(0, MonthsShown)
+            .Select(back => currentMonth.AddMonths(-back))
+            .Where(first => first >= firstMonth || cluesByMonth.Contains(first));
         return TypedResults.Ok(
             new Answer(
                 ToSetting(book.PatternsOn(db.Today) ?? newest),

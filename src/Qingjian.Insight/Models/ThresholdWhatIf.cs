@@ -64,21 +64,26 @@ internal static class ThresholdWhatIf
             select (HitId: hit.HitId!, Clue: clue)
         ).ToLookup(each => each.HitId, each => each.Clue);
         var hitsWithVerdict = cluesByHit.Where(same => same.First().Found is not null).Select(same => same.Key).ToHashSet();
-        if (!(await models.RunTrial(code, WhatIf.ParseNumbers(thresholds), extent.Division, extent.From, extent.To, hitsWithVerdict, ct)).Try(out var trial, out why))
+        if (
+            !(await models.RunTrial(code, WhatIf.ParseNumbers(thresholds), extent.Division, extent.From, extent.To, hitsWithVerdict, ct)).Try(
+                out var trial,
+                out why
+            )
+        )
             return why;
 
         var (past, sampled) = (trial.Past.ToLookup(hit => hit.Fate), trial.Sampled.ToLookup(hit => hit.Fate));
         var rows = past[ClueFate.Lost].Concat(sampled[ClueFate.Added].Take(MaxListed)).Concat(past[ClueFate.Kept]);
         return new Answer(
-                trial.Findings,
-                CountVerdicts(ClueFate.Kept),
-                CountVerdicts(ClueFate.Lost),
-                trial.Sample,
-                sampled[ClueFate.Kept].Count() + sampled[ClueFate.Lost].Count(),
-                sampled[ClueFate.Added].Count(),
-                sampled[ClueFate.Lost].Count(),
-                [.. rows.Select(hit => ToRow(hit, FindClue(hit)))]
-            );
+            trial.Findings,
+            CountVerdicts(ClueFate.Kept),
+            CountVerdicts(ClueFate.Lost),
+            trial.Sample,
+            sampled[ClueFate.Kept].Count() + sampled[ClueFate.Lost].Count(),
+            sampled[ClueFate.Added].Count(),
+            sampled[ClueFate.Lost].Count(),
+            [.. rows.Select(hit => ToRow(hit, FindClue(hit)))]
+        );
 
         ModelClue? FindClue(TriedHit hit) => hit.FindingId is { } id ? cluesByHit[id].FirstOrDefault() : null;
 

@@ -93,14 +93,14 @@ internal static class WhatIf
             .Take(MaxListed)
             .Select(each => ToRow(each, rule));
         return new Answer(
-                extent,
-                currentRule.Rule.InForceFrom,
-                currentRule.ClueFrom,
-                [.. currentRule.Patterns.Values.Select(pattern => new Model(pattern.Code, pattern.Name, pattern.Weight, thresholds.ListThresholds(pattern)))],
-                BuildPoint(rule.ClueFrom, chosen),
-                [.. curve],
-                [.. rows]
-            );
+            extent,
+            currentRule.Rule.InForceFrom,
+            currentRule.ClueFrom,
+            [.. currentRule.Patterns.Values.Select(pattern => new Model(pattern.Code, pattern.Name, pattern.Weight, thresholds.ListThresholds(pattern)))],
+            BuildPoint(rule.ClueFrom, chosen),
+            [.. curve],
+            [.. rows]
+        );
 
         Func<decimal, List<Replayed>> PrepareReplay(PatternRule trialRule)
         {

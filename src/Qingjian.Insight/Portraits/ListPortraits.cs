@@ -28,7 +28,10 @@ internal static class ListPortraits
     {
         if (PortraitKind.Find(kind) is not { } portraitKind)
             return Refusal.NotFound;
-        if (!asked.Resolve(db, divisions).Try(out var extent, out var why) || !(await gather.ListAll(portraitKind, extent, ct)).Try(out var visibleSubjects, out why))
+        if (
+            !asked.Resolve(db, divisions).Try(out var extent, out var why)
+            || !(await gather.ListAll(portraitKind, extent, ct)).Try(out var visibleSubjects, out why)
+        )
             return why;
         var (keys, cards) = (visibleSubjects.Select(subject => subject.Key).ToHashSet(), new List<(Card Card, decimal Members)>());
         foreach (var division in visibleSubjects.Select(subject => subject.Area).Distinct())

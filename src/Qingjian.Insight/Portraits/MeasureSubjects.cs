@@ -20,7 +20,8 @@ internal sealed class TraitValues(Trait trait, Selection selection)
     public bool IsEmpty => selection.Rows.Count == 0 || Known is not null;
 
     /// <summary>The raw count, with the address of its rows.</summary>
-    public CountedCell GetCell(PortraitSubject subject) => selection.CountCells(parts.GetValueOrDefault(subject.Key) ?? new([new(subject.Key, subject.Name)], []))[0];
+    public CountedCell GetCell(PortraitSubject subject) =>
+        selection.CountCells(parts.GetValueOrDefault(subject.Key) ?? new([new(subject.Key, subject.Name)], []))[0];
 
     /// <summary>The value used for comparison, divided by the subject's size where the trait requires it; null if unknown.</summary>
     public decimal? GetValue(PortraitSubject subject)

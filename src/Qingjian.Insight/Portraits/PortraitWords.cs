@@ -24,7 +24,10 @@ internal sealed class PortraitWords(PortraitKind kind, IReadOnlyList<TraitValues
     /// <summary>The traits in which the subject stands out, the most extreme first.</summary>
     public IEnumerable<int> ListOutstanding(PortraitSubject subject) =>
         from each in field.GetRanks(subject).Index()
-        where each.Item is { } rank && Math.Abs(rank.Percentile - 50) >= StandOutDistance && IsApart(each.Index, traits[each.Index].GetValue(subject)!.Value, rank.Median)
+        where
+            each.Item is { } rank
+            && Math.Abs(rank.Percentile - 50) >= StandOutDistance
+            && IsApart(each.Index, traits[each.Index].GetValue(subject)!.Value, rank.Median)
         orderby Math.Abs(each.Item!.Percentile - 50) descending
         select each.Index;
 

@@ -66,7 +66,10 @@ internal static class ReadPortrait
     {
         if (PortraitKind.Find(kind) is not { } portraitKind)
             return Refusal.NotFound;
-        if (!asked.Resolve(db, divisions).Try(out var requestedExtent, out var why) || !(await gather.ListAll(portraitKind, requestedExtent, ct)).Try(out var visibleSubjects, out why))
+        if (
+            !asked.Resolve(db, divisions).Try(out var requestedExtent, out var why)
+            || !(await gather.ListAll(portraitKind, requestedExtent, ct)).Try(out var visibleSubjects, out why)
+        )
             return why;
         if (portraitKind == PortraitKind.Agency && requestedExtent.To < await db.FindFirstDay(ct))
             return Refusal.OfField("portrait-early", "from", "启用本系统以前的在岗人数不详，不能为机构画像。请改选启用以后的时间。");
@@ -120,17 +123,21 @@ internal static class ReadPortrait
             makeups.Add(new(makeup.Title, table.Measures[0].Unit, [.. parts]));
         }
         return new Portrait(
-                ListPortraits.BuildCard(subject, field, words),
-                extent,
-                earlier,
-                extent.AreaName(divisions),
-                subject.Peers,
-                field.Sitters.Count,
-                sides,
-                [.. words.ListOutstanding(subject).Select(at => words.DescribeStanding(subject, at))],
-                [.. sides.Select((side, at) => side.Known is null ? words.DescribeChange(subject, at, side.Before, side.CellBefore) : null).OfType<PortraitSentence>()],
-                [.. nearest],
-                makeups
-            );
+            ListPortraits.BuildCard(subject, field, words),
+            extent,
+            earlier,
+            extent.AreaName(divisions),
+            subject.Peers,
+            field.Sitters.Count,
+            sides,
+            [.. words.ListOutstanding(subject).Select(at => words.DescribeStanding(subject, at))],
+            [
+                .. sides
+                    .Select((side, at) => side.Known is null ? words.DescribeChange(subject, at, side.Before, side.CellBefore) : null)
+                    .OfType<PortraitSentence>(),
+            ],
+            [.. nearest],
+            makeups
+        );
     }
 }

@@ -61,7 +61,17 @@ internal static class PublicPowers
         return TypedResults.Ok(
             new Charter(
                 today,
-                [.. agencies.Select(a => new Body(a.Name, divisions.NameOf(a.Division), a.Address, a.Phone, a.ReviewBody, a.Court, DescribeHearingLimits(a.Division)))],
+                [
+                    .. agencies.Select(a => new Body(
+                        a.Name,
+                        divisions.NameOf(a.Division),
+                        a.Address,
+                        a.Phone,
+                        a.ReviewBody,
+                        a.Court,
+                        DescribeHearingLimits(a.Division)
+                    )),
+                ],
                 [.. causes.Select(cause => ToPower(cause, divisions))],
                 ListLimits(ProcedureDeadlines),
                 ListLimits(RemedyDeadlines),
@@ -99,7 +109,9 @@ internal static class PublicPowers
         var (basis, tiers) = (cause.Basis, cause.Basis.Tiers);
         // Sanctions that all tiers share are listed once.
         var commonSanctions = tiers[0].DescribeOtherPenalties().Where(words => tiers.All(tier => tier.DescribeOtherPenalties().Contains(words))).ToList();
-        var tierSanctions = tiers.SelectMany(tier => tier.DescribeOtherPenalties().Except(commonSanctions).Select(words => PrefixCondition(tier, words, "一般情形")));
+        var tierSanctions = tiers.SelectMany(tier =>
+            tier.DescribeOtherPenalties().Except(commonSanctions).Select(words => PrefixCondition(tier, words, "一般情形"))
+        );
         string?[] limits = [basis.Area is { } area ? $"适用于{divisions.NameOf(area)}" : null, basis.Authority];
         return new(
             cause.ItemName is { } item ? $"{cause.Name}（{item}）" : cause.Name,
@@ -129,7 +141,12 @@ internal static class PublicPowers
             table.Rule.Title,
             table.Rule.Document,
             table.Rule.InForceFrom,
-            [.. table.Factors.Select(factor => new Grading(factor.Name, [.. factor.Options.Select(option => $"{option.Text}：{FormatNumber(option.Percent)}%")]))]
+            [
+                .. table.Factors.Select(factor => new Grading(
+                    factor.Name,
+                    [.. factor.Options.Select(option => $"{option.Text}：{FormatNumber(option.Percent)}%")]
+                )),
+            ]
         );
 
     private static string FormatYuan(decimal yuan) => yuan >= 10_000 ? $"{FormatNumber(yuan / 10_000)}万元" : $"{FormatNumber(yuan)}元";

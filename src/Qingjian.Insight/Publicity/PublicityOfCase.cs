@@ -45,12 +45,7 @@ internal static class PublicityOfCase
             IStateful[] entities =
             [
                 publication,
-                .. await db.Set<CreditBatch>()
-                    .AsNoTracking()
-                    .Where(b => batches.Contains(b.Id))
-                    .OrderBy(b => b.OpenedAt)
-                    .ThenBy(b => b.Format)
-                    .ToListAsync(ct),
+                .. await db.Set<CreditBatch>().AsNoTracking().Where(b => batches.Contains(b.Id)).OrderBy(b => b.OpenedAt).ThenBy(b => b.Format).ToListAsync(ct),
                 .. await db.Set<JointLetter>().AsNoTracking().Where(l => l.PublicationId == sourcePublicationId).OrderBy(l => l.DraftedAt).ToListAsync(ct),
                 .. await db.Set<CreditRepair>().AsNoTracking().Where(r => r.PublicationId == sourcePublicationId).OrderBy(r => r.AskedAt).ToListAsync(ct),
                 .. await db.Set<TypicalCase>().AsNoTracking().Where(t => t.PublicationId == sourcePublicationId).ToListAsync(ct),
@@ -58,10 +53,10 @@ internal static class PublicityOfCase
             lines.AddRange(entities.Select(entity => ToLine(entity, sourcePublicationId)));
         }
         return new View(
-                lines,
-                file.Hearing is { } hearing && hearing.At > db.Now && !IsRunning(AnnouncementKind.Hearing, hearing.PaperId) ? hearing.At : null,
-                [.. file.Unserved.Where(paper => !IsRunning(AnnouncementKind.Service, paper.PaperId))]
-            );
+            lines,
+            file.Hearing is { } hearing && hearing.At > db.Now && !IsRunning(AnnouncementKind.Hearing, hearing.PaperId) ? hearing.At : null,
+            [.. file.Unserved.Where(paper => !IsRunning(AnnouncementKind.Service, paper.PaperId))]
+        );
 
         bool IsRunning(AnnouncementKind kind, string paperId) =>
             notices.Exists(a => a.Kind == kind && a.PaperId == paperId && a.State is AnnouncementState.Shown or AnnouncementState.Ran);

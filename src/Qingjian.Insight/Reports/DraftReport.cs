@@ -42,7 +42,10 @@ internal sealed class DraftReport(InsightDb db, ISupervisionFigures figures, IDi
     {
         var counted = await figures.Count(division, from, to, ct);
         var (beforeFrom, beforeTo) = ReportPeriod.GetRange(kind, from.AddDays(-1));
-        return (counted, ReportWords.DraftSections(kind, divisions.NameOf(division), from, to, counted, await figures.Count(division, beforeFrom, beforeTo, ct)));
+        return (
+            counted,
+            ReportWords.DraftSections(kind, divisions.NameOf(division), from, to, counted, await figures.Count(division, beforeFrom, beforeTo, ct))
+        );
     }
 }
 

@@ -28,8 +28,7 @@ internal static class MakeReport
         if (from > db.Today)
             return Refusal.OfField("period-ahead", "day", "这一期还没有开始，没有数据可报。");
         if (to >= db.Today)
-            return Refusal
-                .OfField("period-running", "day", $"这一期尚未结束，请在{BeijingTime.InChinese(to.AddDays(1))}或以后编制，或改选已结束的一期。");
+            return Refusal.OfField("period-running", "day", $"这一期尚未结束，请在{BeijingTime.InChinese(to.AddDays(1))}或以后编制，或改选已结束的一期。");
         var existing = await db.Reports.FirstOrDefaultAsync(r => r.Kind == request.Kind && r.Division == division && r.FromDay == from, ct);
         if (existing is { State: ReportState.Approved or ReportState.Sent } && existing.IsPartial())
             return await workflow.Run<RedoReport, EmptyRequest>(existing, new(existing.Version), ct) is { } why

@@ -68,7 +68,13 @@ internal static class ReadReports
         reports.MapGet("/{id}/docx", DownloadDocx).Requires(Permission.ReadReports).WithSummary("下载监控报告（Word）");
     }
 
-    private static async Task<Outcome<ReportView>> Read([ById<InsightDb>] Report r, InsightDb db, ISupervisionFigures figures, Workflow<Report> workflow, CancellationToken ct)
+    private static async Task<Outcome<ReportView>> Read(
+        [ById<InsightDb>] Report r,
+        InsightDb db,
+        ISupervisionFigures figures,
+        Workflow<Report> workflow,
+        CancellationToken ct
+    )
     {
         var steps = await db
             .Steps.AsNoTracking()
@@ -78,17 +84,17 @@ internal static class ReadReports
             .ToListAsync(ct);
         var next = await workflow.NextActions(r, ct);
         return new ReportView(
-                ToRow(r),
-                r.Version,
-                r.Agency,
-                r.Sections,
-                r.Figures,
-                figures.ExplainCounts(r.Figures, r.Division, r.FromDay, r.ToDay),
-                steps,
-                r.DocxSha256,
-                [.. next.Where(each => each.Blocked is null).Select(each => each.Act)],
-                next
-            );
+            ToRow(r),
+            r.Version,
+            r.Agency,
+            r.Sections,
+            r.Figures,
+            figures.ExplainCounts(r.Figures, r.Division, r.FromDay, r.ToDay),
+            steps,
+            r.DocxSha256,
+            [.. next.Where(each => each.Blocked is null).Select(each => each.Act)],
+            next
+        );
     }
 
     private static async Task<Outcome<FileContentHttpResult>> DownloadDocx([ById<InsightDb>] Report report, InsightDb db, CancellationToken ct)

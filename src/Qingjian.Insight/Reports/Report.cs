@@ -83,7 +83,8 @@ internal sealed class Report : IStateful<ReportState>
     /// <summary>The people responsible for its text, who therefore may not approve it.</summary>
     public IReadOnlyList<string> Writers => SubmittedBy is { } by && by != MadeBy ? [MadeBy, by] : [MadeBy];
 
-    InboxSummary IStateful.DescribeForInbox() => new("report", "报告", $"{Number} {Title}", MadeByName, State.InChinese(), $"/reports/{Id}", [.. InboxEntries()]);
+    InboxSummary IStateful.DescribeForInbox() =>
+        new("report", "报告", $"{Number} {Title}", MadeByName, State.InChinese(), $"/reports/{Id}", [.. InboxEntries()]);
 
     private IEnumerable<InboxEntry> InboxEntries()
     {

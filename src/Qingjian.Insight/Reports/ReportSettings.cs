@@ -23,7 +23,9 @@ internal static class ReportSettings
     }
 
     private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<ReportOptions> options, IDivisions divisions, CancellationToken ct) =>
-        TypedResults.Ok(new View(await settingsStore.LoadState(Group, ct), [.. options.Value.Divisions.Select(code => new Area(code, divisions.NameOf(code)))]));
+        TypedResults.Ok(
+            new View(await settingsStore.LoadState(Group, ct), [.. options.Value.Divisions.Select(code => new Area(code, divisions.NameOf(code)))])
+        );
 
     private static async Task<Refusal?> Set(Choice choice, SettingsStore settingsStore, IDivisions divisions, CancellationToken ct)
     {

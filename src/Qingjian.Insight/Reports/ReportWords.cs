@@ -3,7 +3,14 @@ namespace Qingjian.Insight.Reports;
 /// <summary>Drafts the text of a report from its figures alone. A person edits the text before it is approved.</summary>
 internal static class ReportWords
 {
-    public static List<ReportSection> DraftSections(ReportKind kind, string area, DateOnly from, DateOnly to, SupervisionFigures figures, SupervisionFigures before)
+    public static List<ReportSection> DraftSections(
+        ReportKind kind,
+        string area,
+        DateOnly from,
+        DateOnly to,
+        SupervisionFigures figures,
+        SupervisionFigures before
+    )
     {
         var period = kind switch
         {
@@ -33,7 +40,11 @@ internal static class ReportWords
                             : $"数据传输中断涉及数采仪{figures.Silences}台，累计{figures.SilentHours.ToString("0.#", CultureInfo.InvariantCulture)}小时。"
                     )
             ),
-            new("超标情况", DescribeExceedances(figures) + (figures.Unjudged > 0 ? $"\n另有{figures.Unjudged}个排放口的数据因为缺少因子、标准或者限值没有判定，不能说明其是否达标。" : "")),
+            new(
+                "超标情况",
+                DescribeExceedances(figures)
+                    + (figures.Unjudged > 0 ? $"\n另有{figures.Unjudged}个排放口的数据因为缺少因子、标准或者限值没有判定，不能说明其是否达标。" : "")
+            ),
             new("电子督办情况", DescribeOrders(figures, before, previousName)),
         };
         if (figures.Alarms > 0)
@@ -55,7 +66,8 @@ internal static class ReportWords
         var factors = string.Join("、", figures.Factors.Take(5).Select(each => $"{each.Name}{each.Exceeded}次"));
         var worst = string.Join(
             "；",
-            figures.Enterprises.Take(5)
+            figures
+                .Enterprises.Take(5)
                 .Select(e =>
                     $"{e.Name}（{e.DivisionName}）{string.Join("、", e.Factors)}，{DescribeCounts(e)}"
                     + (e.MostMultiple is { } max ? $"，最高超标{max.ToString("0.###", CultureInfo.InvariantCulture)}倍" : "")

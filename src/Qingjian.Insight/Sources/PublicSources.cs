@@ -66,7 +66,9 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
         return TypedResults.Ok(
             (await GetIndex(ct))
                 .ById.Values.Where(row => row.Division.StartsWith(area, StringComparison.Ordinal))
-                .Where(row => words.Count == 0 || UserInput.NameKey(row.Name + row.DivisionName + row.IndustryName) is var all && words.TrueForAll(all.Contains))
+                .Where(row =>
+                    words.Count == 0 || UserInput.NameKey(row.Name + row.DivisionName + row.IndustryName) is var all && words.TrueForAll(all.Contains)
+                )
                 .OrderByDescending(row => row.Standing == "高于限值")
                 .ThenBy(row => row.Name, StringComparer.Ordinal)
                 .ToList()
@@ -86,8 +88,7 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
         return [.. from place in all.Places let metres = place.Value.MetresTo(new(lon, lat)) where metres <= 3000 orderby metres select all.ById[place.Key]];
     }
 
-    private async Task<Outcome<PublicSource>> Read(string id, CancellationToken ct) =>
-        await Find(id, ct) is { } page ? page : Refusal.NotFound;
+    private async Task<Outcome<PublicSource>> Read(string id, CancellationToken ct) => await Find(id, ct) is { } page ? page : Refusal.NotFound;
 
     private async Task<Outcome<ContentHttpResult>> GetFeed(string id, HttpContext http, CancellationToken ct) =>
         await Find(id, ct) is { } page
@@ -143,7 +144,10 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
             StringComparer.Ordinal
         );
         return new(
-            enterprises.ToDictionary(each => each.Id, each => new Row(each.Id, each.Name, each.Division, each.DivisionName, each.IndustryName, standing[each.Id])),
+            enterprises.ToDictionary(
+                each => each.Id,
+                each => new Row(each.Id, each.Name, each.Division, each.DivisionName, each.IndustryName, standing[each.Id])
+            ),
             enterprises
                 .Where(each => each is { Longitude: not null, Latitude: not null })
                 .ToDictionary(each => each.Id, each => new Coordinates(each.Longitude!.Value, each.Latitude!.Value))

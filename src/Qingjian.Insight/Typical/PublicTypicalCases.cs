@@ -41,8 +41,8 @@ internal static class PublicTypicalCases
     private static async Task<Outcome<Shown>> Read(string id, InsightDb db, CancellationToken ct) =>
         await db.Set<PublicTypicalCase>().AsNoTracking().SingleOrDefaultAsync(t => t.Id == id, ct) is { } t
             ? new Shown(
-                    t.WithdrawnReason is null ? new(t.Title, t.Cause, t.Facts, t.Handling, t.Lesson, t.Agency, t.PublishedAt, t.Sha256) : null,
-                    t.WithdrawnReason
-                )
+                t.WithdrawnReason is null ? new(t.Title, t.Cause, t.Facts, t.Handling, t.Lesson, t.Agency, t.PublishedAt, t.Sha256) : null,
+                t.WithdrawnReason
+            )
             : Refusal.NotFound;
 }

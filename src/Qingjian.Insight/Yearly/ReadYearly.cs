@@ -64,14 +64,21 @@ internal static class ReadYearly
             );
     }
 
-    public static async Task<Outcome<FileContentHttpResult>> DownloadPaper([ById<InsightDb>] YearlyReport report, InsightDb db, AuditTrail auditTrail, CancellationToken ct)
+    public static async Task<Outcome<FileContentHttpResult>> DownloadPaper(
+        [ById<InsightDb>] YearlyReport report,
+        InsightDb db,
+        AuditTrail auditTrail,
+        CancellationToken ct
+    )
     {
         await auditTrail.Record(new AuditRecord("yearly-report.export", YearlyReport.Type, report.Id, $"下载{report.Title()}"), ct);
         return await YearlyPaper.Download(report, db, ct);
     }
 
     public static async Task<Ok<Page<Shown>>> ListPublic([AsParameters] ListQuery query, InsightDb db, CancellationToken ct) =>
-        TypedResults.Ok(await QueryPublished(db).WhereContains(query, one => one.Agency).InDivision(query.Division).ToPage(query, Order, one => ToPublicView(one), ct));
+        TypedResults.Ok(
+            await QueryPublished(db).WhereContains(query, one => one.Agency).InDivision(query.Division).ToPage(query, Order, one => ToPublicView(one), ct)
+        );
 
     public static async Task<Outcome<FileContentHttpResult>> DownloadPublicPaper(string id, InsightDb db, CancellationToken ct) =>
         await QueryPublished(db).SingleOrDefaultAsync(one => one.Id == id, ct) is { } report ? await YearlyPaper.Download(report, db, ct) : Refusal.NotFound;

@@ -33,7 +33,11 @@ internal sealed class RenameCountyReports(InsightDb db, IAgencies agencies, Area
                 .ToListAsync(ct)
         )
         {
-            if (await agencies.FindForDivision(report.Division, ct) is not { } parentAgency || parentAgency.Division == report.Division || parentAgency.Name != report.Agency)
+            if (
+                await agencies.FindForDivision(report.Division, ct) is not { } parentAgency
+                || parentAgency.Division == report.Division
+                || parentAgency.Name != report.Agency
+            )
                 continue;
             var ownOfficeName = await offices.FindOfficeName(report.Division, ct);
             await workflow.RunOnEach<RenameYearly, string>([report.Id], one => one.Agency == ownOfficeName ? null : ownOfficeName, ct);

@@ -102,7 +102,8 @@ internal sealed class YearlyReport : IStateful<YearlyState>
 
     public string FormatHeading(YearFigure figure) => figure.Money ? $"{figure.Title}（{(InYuan ? "元" : "万元")}）" : figure.Title;
 
-    public InboxSummary DescribeForInbox() => new(Type, KindName, $"{Year}年度行政执法统计年报", Agency, State.InChinese(), $"/yearly-reports/{Id}", [.. InboxEntries()]);
+    public InboxSummary DescribeForInbox() =>
+        new(Type, KindName, $"{Year}年度行政执法统计年报", Agency, State.InChinese(), $"/yearly-reports/{Id}", [.. InboxEntries()]);
 
     // The report is in the inbox from the end of its year until the next report is due.
     private IEnumerable<InboxEntry> InboxEntries()

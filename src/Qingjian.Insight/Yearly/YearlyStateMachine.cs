@@ -29,7 +29,16 @@ internal static class MakeYearly
 
     internal sealed record Made(string Id);
 
-    public static async Task<Outcome<Made>> Handle([Validated] Request request, InsightDb db, IAgencies agencies, AreaOffices offices, YearlyLaw law, CountYear count, Workflow<YearlyReport> workflow, CancellationToken ct)
+    public static async Task<Outcome<Made>> Handle(
+        [Validated] Request request,
+        InsightDb db,
+        IAgencies agencies,
+        AreaOffices offices,
+        YearlyLaw law,
+        CountYear count,
+        Workflow<YearlyReport> workflow,
+        CancellationToken ct
+    )
     {
         var division = db.Caller.DivisionCode;
         if (request.Year > db.Today.Year)
@@ -59,8 +68,11 @@ internal sealed class FillYearly(CountYear count) : EntityAction<YearlyReport, F
     private const decimal MaxValue = 100_000_000_000;
 
     /// <param name="Figures">By key; amounts in yuan.</param>
-    internal sealed record Request(long Version, IReadOnlyDictionary<string, decimal> Figures, [FormField<YearlyReport>(Optional = true)] string? TypedNote = null)
-        : IRequest;
+    internal sealed record Request(
+        long Version,
+        IReadOnlyDictionary<string, decimal> Figures,
+        [FormField<YearlyReport>(Optional = true)] string? TypedNote = null
+    ) : IRequest;
 
     public override async Task<Refusal?> Execute(YearlyReport entity, Request request, UnitOfWork work)
     {
@@ -82,7 +94,8 @@ internal sealed class FillYearly(CountYear count) : EntityAction<YearlyReport, F
         YearFigure WithEnteredValue(YearFigure figure) =>
             figure with
             {
-                Typed = request.Figures.TryGetValue(figure.Key, out var value) && (value != 0 || figure is { Counted: null } or { Partial: true }) ? value : null,
+                Typed =
+                    request.Figures.TryGetValue(figure.Key, out var value) && (value != 0 || figure is { Counted: null } or { Partial: true }) ? value : null,
             };
     }
 }
@@ -142,7 +155,12 @@ internal sealed class SubmitYearly(CountYear count) : EntityAction<YearlyReport,
     {
         if (!(await count.CountTables(entity, work.Cancellation)).Try(out var currentTables, out var why))
             return why;
-        if (!currentTables.SelectMany(table => table.Figures).Select(figure => figure.Counted).SequenceEqual(entity.AllFigures().Select(figure => figure.Counted)))
+        if (
+            !currentTables
+                .SelectMany(table => table.Figures)
+                .Select(figure => figure.Counted)
+                .SequenceEqual(entity.AllFigures().Select(figure => figure.Counted))
+        )
             return Refusal.Of("yearly-stale", "统计以后，这一年的记录有了变动。请点“重新统计”，核对后再提交。");
         entity.SubmittedBy = work.Caller.PersonId;
         return null;

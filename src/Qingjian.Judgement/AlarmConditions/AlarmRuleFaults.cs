@@ -56,9 +56,7 @@ public static class AlarmRuleFaults
             case AlarmTermKind.All or AlarmTermKind.Any:
                 return term.Terms.Count == 0 ? Refusal.OfField("alarm-term-empty", "levels", $"“{name}”里有一组条件是空的，请添加条件或者删去这一组。") : null;
             case AlarmTermKind.NoData:
-                return term.Minutes is < 1 or > MaxMinutes
-                    ? Refusal.OfField("alarm-silence", "levels", $"“{name}”的无数据时间为1分钟到{MaxDays}天。")
-                    : null;
+                return term.Minutes is < 1 or > MaxMinutes ? Refusal.OfField("alarm-silence", "levels", $"“{name}”的无数据时间为1分钟到{MaxDays}天。") : null;
         }
         if (term.Terms.Count > 0)
             return Refusal.OfField("alarm-term", "levels", $"“{name}”的比较条件里不能再有条件。");

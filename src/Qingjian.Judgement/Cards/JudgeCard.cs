@@ -61,7 +61,9 @@ public static class JudgeCard
         if (facts.Amounts.Count == 0)
             working.Add("没有同时具备年排放量和许可排放量的主要污染物，不比较总量");
         foreach (var amount in facts.Amounts)
-            working.Add($"{amount.Factor}年排放量{FormatTonnes(amount.Tonnes)}吨，许可{FormatTonnes(amount.Permitted)}吨，{(amount.IsOver ? "超过许可量" : "未超过")}");
+            working.Add(
+                $"{amount.Factor}年排放量{FormatTonnes(amount.Tonnes)}吨，许可{FormatTonnes(amount.Permitted)}吨，{(amount.IsOver ? "超过许可量" : "未超过")}"
+            );
         var yellow = rule.Join == CardJoin.Either ? reachesShare || overPermit.Count > 0 : reachesShare && overPermit.Count > 0;
         working.Add($"两项条件按“{(rule.Join == CardJoin.Either ? "满足一项" : "同时满足")}”合并：{(yellow ? "符合" : "不符合")}黄牌条件");
 
@@ -83,7 +85,8 @@ public static class JudgeCard
         );
     }
 
-    private static string FormatPercent(decimal share) => $"{Math.Round(share * 100, 2, MidpointRounding.ToEven).ToString("0.##", CultureInfo.InvariantCulture)}%";
+    private static string FormatPercent(decimal share) =>
+        $"{Math.Round(share * 100, 2, MidpointRounding.ToEven).ToString("0.##", CultureInfo.InvariantCulture)}%";
 
     private static string FormatTonnes(decimal tonnes) => tonnes.ToString("0.###", CultureInfo.InvariantCulture);
 }

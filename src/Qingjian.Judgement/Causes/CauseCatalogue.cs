@@ -131,7 +131,12 @@ public sealed class CauseCatalogue
         var predecessorKeys = rows.Where(cause => cause.Code == code && IsNewer(cause)).SelectMany(ListPredecessorKeys).Distinct();
         var paired = predecessorKeys
             .SelectMany(key => ListRows(key.Split('/')[0]).Where(cause => cause.Key == key && cause.HoldsOn(actDay)))
-            .Concat(actDayRows.Where(cause => !rows.Exists(next => ListPredecessorKeys(next).Contains(cause.Key))).SelectMany(cause => successorsByKey[cause.Key]).Where(IsNewer));
+            .Concat(
+                actDayRows
+                    .Where(cause => !rows.Exists(next => ListPredecessorKeys(next).Contains(cause.Key)))
+                    .SelectMany(cause => successorsByKey[cause.Key])
+                    .Where(IsNewer)
+            );
         return [.. rows.Concat(paired).DistinctBy(cause => cause.Key)];
 
         bool IsNewer(Cause cause) => cause.ValidFrom > actDay && cause.HoldsOn(decisionDay);
@@ -141,7 +146,8 @@ public sealed class CauseCatalogue
     public IReadOnlyList<Provision> Provisions(string code, DateOnly actDay, DateOnly decisionDay) =>
         [.. Candidates(code, actDay, decisionDay).SelectMany(row => row.Basis.Tiers.Select(tier => Provision.Of(row, tier)))];
 
-    private static IEnumerable<string> ListPredecessorKeys(Cause row) => row.Predecessors.SelectMany(each => each.Rows).Select(each => each.GetRowKey()).Distinct();
+    private static IEnumerable<string> ListPredecessorKeys(Cause row) =>
+        row.Predecessors.SelectMany(each => each.Rows).Select(each => each.GetRowKey()).Distinct();
 
     /// <summary>The rows that some words or a text of facts point to: one for each act, the likeliest first. A person chooses.</summary>
     /// <param name="text">Chinese, as an officer or a verdict words it; or a code, or an article.</param>

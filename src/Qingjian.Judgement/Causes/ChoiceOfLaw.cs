@@ -19,7 +19,8 @@ public static class ChoiceOfLaw
     {
         var chosenIsOld = chosen.HoldsOn(facts.ActTo);
         var (otherLawName, chosenSide) = (chosenIsOld ? "新法" : "行为时的法律", new LawSide(chosen, RangeOf(chosen, facts.Counted), facts.Fine));
-        LawOutcome CreateOutcome(LawApplied applies, string explanation, LawSide? other) => new(applies, explanation) { Old = chosenIsOld ? chosenSide : other, New = chosenIsOld ? other : chosenSide };
+        LawOutcome CreateOutcome(LawApplied applies, string explanation, LawSide? other) =>
+            new(applies, explanation) { Old = chosenIsOld ? chosenSide : other, New = chosenIsOld ? other : chosenSide };
 
         var counterparts = chosen.FindCounterparts(all, facts.ActTo);
         if (counterparts.Count == 0 && !chosenIsOld)
@@ -39,11 +40,15 @@ public static class ChoiceOfLaw
         var established = fitting.FindAll(each => IsEstablished(each.Tier.If));
         // An aggravated tier that applies replaces the corresponding ordinary tier.
         var options = established.FindAll(each =>
-            each.Tier.If is not null || !established.Exists(aggravated => aggravated.Tier.If is not null && aggravated.Row == each.Row && aggravated.Tier.Parties.SequenceEqual(each.Tier.Parties))
+            each.Tier.If is not null
+            || !established.Exists(aggravated =>
+                aggravated.Tier.If is not null && aggravated.Row == each.Row && aggravated.Tier.Parties.SequenceEqual(each.Tier.Parties)
+            )
         );
         if (options.Count == 0)
         {
-            var explanation = $"{otherLawName}（{fitting[0].Penalty}）只在“{fitting[0].Tier.When ?? fitting[0].Tier.If?.InChinese()}”时处罚，本案没有认定这一情形。";
+            var explanation =
+                $"{otherLawName}（{fitting[0].Penalty}）只在“{fitting[0].Tier.When ?? fitting[0].Tier.If?.InChinese()}”时处罚，本案没有认定这一情形。";
             return CreateOutcome(LawApplied.Neither, explanation, new(fitting[0], new(0, 0), 0)) with { Conditions = conditions };
         }
 
@@ -55,7 +60,9 @@ public static class ChoiceOfLaw
             : options;
         var fineBase = BaseOf(chosen) ?? pool.Select(BaseOf).OfType<string>().FirstOrDefault();
         FineRange? ComparableRange(Provision each) =>
-            BaseOf(each) is null || (BaseOf(each) == fineBase && (facts.Counted is not null || BaseOf(chosen) == fineBase)) ? RangeOf(each, facts.Counted) : null;
+            BaseOf(each) is null || (BaseOf(each) == fineBase && (facts.Counted is not null || BaseOf(chosen) == fineBase))
+                ? RangeOf(each, facts.Counted)
+                : null;
         var other = pool.MaxBy(each => (ComparableRange(each)?.Max ?? decimal.MaxValue, ComparableRange(each)?.Min))!;
         var otherSide = new LawSide(other, ComparableRange(other), CalculateOtherFine(chosenSide, other, ComparableRange(other), facts));
         var (oldSide, newSide) = chosenIsOld ? (chosenSide, otherSide) : (otherSide, chosenSide);

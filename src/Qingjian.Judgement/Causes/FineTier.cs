@@ -202,7 +202,11 @@ public sealed record FurtherPenalty(IReadOnlyList<string> Kinds, Ordered Order)
     /// <summary>Whether this penalty is the alternative to the given one in such a choice.</summary>
     /// <param name="ownPenalty">A penalty of the same tier.</param>
     public bool Replaces(FurtherPenalty ownPenalty) =>
-        Instead && By is not null && ownPenalty.By is null && ownPenalty.If == If && ownPenalty.Kinds.Any(kind => kind.StartsWith("责令", StringComparison.Ordinal));
+        Instead
+        && By is not null
+        && ownPenalty.By is null
+        && ownPenalty.If == If
+        && ownPenalty.Kinds.Any(kind => kind.StartsWith("责令", StringComparison.Ordinal));
 
     /// <summary>Its kinds as the articles word them.</summary>
     public string DescribeKinds() =>

@@ -56,7 +56,13 @@ public static class FlatCauses
     private static CauseBasis ReadBasis(LawNode row)
     {
         var summary = row.Text("aggravated_zh");
-        var tier = BuildTier(ReadOptionalAmount(row, "fine_min"), ReadOptionalAmount(row, "fine_max"), row.Text("fine_basis"), row.NumberOr("fine_base_floor"), summary);
+        var tier = BuildTier(
+            ReadOptionalAmount(row, "fine_min"),
+            ReadOptionalAmount(row, "fine_max"),
+            row.Text("fine_basis"),
+            row.NumberOr("fine_base_floor"),
+            summary
+        );
         string[] restrictionKinds = ["限制开展生产经营活动", "责令停产整治"];
         FurtherPenalty[] restrictions = row.TextOr("limit_or_stop") switch
         {

@@ -52,7 +52,8 @@ internal static class OtherPenalties
         return consequences;
     }
 
-    private static List<FurtherPenalty> FindPenalties(Provision provision, string[] kinds) => [.. provision.Tier.Further.Where(each => each.Kinds.Any(kinds.Contains))];
+    private static List<FurtherPenalty> FindPenalties(Provision provision, string[] kinds) =>
+        [.. provision.Tier.Further.Where(each => each.Kinds.Any(kinds.Contains))];
 
     private static string DescribeGainsBasis(Provision provision) => FindPenalties(provision, [ConfiscateGains]).Count > 0 ? "本条有规定" : "依行政处罚法";
 

@@ -53,7 +53,8 @@ public sealed record Provision(string Row, string Penalty, FineTier Tier)
         var rows = otherSide.FindAll(each => isOld ? each.IsSuccessorOf(this, otherSide) : IsSuccessorOf(each, sameSide));
         // What one law has as an item the other may have as a tier, under the same name.
         var matched = rows.FindAll(each =>
-            (isOld ? each.ListsAsPredecessor(this) : ListsAsPredecessor(each)) || (each.Tier.Id is { } id ? id == Tier.Id || id == Item : each.Item is not null && each.Item == Tier.Id)
+            (isOld ? each.ListsAsPredecessor(this) : ListsAsPredecessor(each))
+            || (each.Tier.Id is { } id ? id == Tier.Id || id == Item : each.Item is not null && each.Item == Tier.Id)
         );
         var tiers = sameSide.Where(each => each.Row == Row).Select(each => each.Tier.Id).OfType<string>().ToHashSet();
         var takenNames = tiers.Union(sameSide.Where(each => each.Regime == Regime).Select(each => each.Item).OfType<string>()).ToHashSet();

@@ -55,7 +55,12 @@ public static class LineFaults
 
     private static IEnumerable<PatternHit> RunChecks(LineHour line, PatternRule rule)
     {
-        if (rule.Find("L01") is { } crc && line.Packets >= crc["packets"] && (decimal)line.CrcWrong / line.Packets is var wrongShare && wrongShare > crc["share"])
+        if (
+            rule.Find("L01") is { } crc
+            && line.Packets >= crc["packets"]
+            && (decimal)line.CrcWrong / line.Packets is var wrongShare
+            && wrongShare > crc["share"]
+        )
             yield return CreateHit(
                 crc,
                 wrongShare,
@@ -93,5 +98,6 @@ public static class LineFaults
             FindPatterns.Hit(check, "", line.From, line.From.AddHours(1), statistic, threshold, score, say);
     }
 
-    private static string DescribeClockSkew(decimal seconds) => $"数采仪时钟{(seconds > 0 ? "快" : "慢")}{FindPatterns.Format(Math.Round(Math.Abs(seconds)))}秒";
+    private static string DescribeClockSkew(decimal seconds) =>
+        $"数采仪时钟{(seconds > 0 ? "快" : "慢")}{FindPatterns.Format(Math.Round(Math.Abs(seconds)))}秒";
 }

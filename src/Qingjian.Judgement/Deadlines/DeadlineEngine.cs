@@ -123,7 +123,13 @@ public sealed class DeadlineEngine
     }
 
     // With instalments, the later of both ends (ruling U17).
-    private static CountResult PickLaterEnd(CountResult restarted, DeadlineRequest request, DeadlineRule rule, List<(DateOnly From, DateOnly To)> union, DeadlineSheet sheet)
+    private static CountResult PickLaterEnd(
+        CountResult restarted,
+        DeadlineRequest request,
+        DeadlineRule rule,
+        List<(DateOnly From, DateOnly To)> union,
+        DeadlineSheet sheet
+    )
     {
         sheet.UseRuling("U17");
         var ordinary = CalendarDays.Count(request.Start, rule.Limit, rule.Unit, union, sheet);
@@ -154,7 +160,8 @@ public sealed class DeadlineEngine
             }
             sheet.AddSkippedLines();
             sheet.AddLine(
-                $"{DeadlineSheet.FormatLongDate(rawEnd)}不是工作日，顺延至{DeadlineSheet.FormatLongDate(day)}" + (rule.Side == DeadlineSide.Agency ? "；机关应按原届满日提醒" : "")
+                $"{DeadlineSheet.FormatLongDate(rawEnd)}不是工作日，顺延至{DeadlineSheet.FormatLongDate(day)}"
+                    + (rule.Side == DeadlineSide.Agency ? "；机关应按原届满日提醒" : "")
             );
             return (day, 0);
         }

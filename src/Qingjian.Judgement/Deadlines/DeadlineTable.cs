@@ -119,7 +119,8 @@ public sealed record DeadlineRule(
     public string LimitOnPaper => LimitWords.FormatForPaper(Limit, Unit, Calendar);
 
     /// <summary>The limit with all that its extensions may add, e.g. 150日.</summary>
-    public string LongestInChinese => LimitWords.FormatForPages(Limit + Extensions.Where(each => each.Kind == "extend").Sum(each => each.Limit), Unit, Calendar);
+    public string LongestInChinese =>
+        LimitWords.FormatForPages(Limit + Extensions.Where(each => each.Kind == "extend").Sum(each => each.Limit), Unit, Calendar);
 }
 
 /// <summary>A length of time in words.</summary>

@@ -165,7 +165,9 @@ public static class Discretion
         var (adjusted, mitigated) = (final, adjustment?.Kind == AdjustmentKind.Mitigated);
         var wholeYuan = RoundToYuan(adjusted, mitigated ? 0 : table.Min, table.Max);
         final = ApplyRounding(table, adjusted, wholeYuan, mitigated, band);
-        var rounded = table.Rounding is { } rule ? $"{rule.InWords()}{(rule.Round(adjusted) == final ? "" : "且不超出适用的罚款幅度")}，为{FormatYuan(final)}元" : null;
+        var rounded = table.Rounding is { } rule
+            ? $"{rule.InWords()}{(rule.Round(adjusted) == final ? "" : "且不超出适用的罚款幅度")}，为{FormatYuan(final)}元"
+            : null;
         if (rounded is not null)
             lines.Add($"取整：{rounded}");
         var sum = addsPercents ? Math.Min(SumWeights(table, weights), table.CapPercent) : fine / table.Max * 100m;
@@ -255,7 +257,9 @@ public static class Discretion
     {
         var fine = table.OpenEnded ? 2 * table.Min : (table.Min + table.Max) / 2;
         lines.Add(
-            table.OpenEnded ? $"一般情形为最低额的2倍，即{FormatYuan(fine)}元，从重不超过5倍" : $"一般情形取幅度的平均值{FormatYuan(fine)}元，从重不低于它，从轻低于它"
+            table.OpenEnded
+                ? $"一般情形为最低额的2倍，即{FormatYuan(fine)}元，从重不超过5倍"
+                : $"一般情形取幅度的平均值{FormatYuan(fine)}元，从重不低于它，从轻低于它"
         );
         return fine;
     }
@@ -366,7 +370,9 @@ public static class Discretion
             {
                 rulings.Add("U6");
                 var mitigated = Math.Max(0, table.Min - table.Min * adjustment.Percent / 100m);
-                lines.Add($"减轻：法定最低额{FormatYuan(table.Min)} − {FormatYuan(table.Min)} × {FormatNumber(adjustment.Percent)}% = {FormatYuan(mitigated)}元");
+                lines.Add(
+                    $"减轻：法定最低额{FormatYuan(table.Min)} − {FormatYuan(table.Min)} × {FormatNumber(adjustment.Percent)}% = {FormatYuan(mitigated)}元"
+                );
                 return (mitigated, needsDiscussion, null);
             }
         }
@@ -378,10 +384,17 @@ public static class Discretion
             return (
                 0,
                 false,
-                Refusal.OfField("adjustment-percent", "percent", $"所适用的清单事项规定降低{FormatNumber(cut.Least)}%至{FormatNumber(cut.Most)}%，请在此范围内填写")
+                Refusal.OfField(
+                    "adjustment-percent",
+                    "percent",
+                    $"所适用的清单事项规定降低{FormatNumber(cut.Least)}%至{FormatNumber(cut.Most)}%，请在此范围内填写"
+                )
             );
         var lower = fine * (100 - percent) / 100m;
-        lines.Add($"从轻：{FormatYuan(fine)} ×（1 − {FormatNumber(percent)}%）= {FormatYuan(lower)}元" + (lower < table.Min ? $"，低于法定最低额，取{FormatYuan(table.Min)}元" : ""));
+        lines.Add(
+            $"从轻：{FormatYuan(fine)} ×（1 − {FormatNumber(percent)}%）= {FormatYuan(lower)}元"
+                + (lower < table.Min ? $"，低于法定最低额，取{FormatYuan(table.Min)}元" : "")
+        );
         return (Math.Max(lower, table.Min), false, null);
     }
 

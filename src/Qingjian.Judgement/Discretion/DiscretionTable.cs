@@ -152,7 +152,11 @@ public sealed record DiscretionTable(
             return ForRange(range);
         var unitFine = fine with { Min = 1, Max = null, Least = null, Most = null };
         var fittingFactors = Factors.Select(factor => factor with { Options = [.. factor.Options.Where(option => option.Band!.IsWithin(fine))] }).ToList();
-        return ForRange(range) with { BandUnit = unitFine.CalculateRange(counted)!.Min, Factors = fittingFactors.Exists(factor => factor.Options.Count == 0) ? Factors : fittingFactors };
+        return ForRange(range) with
+        {
+            BandUnit = unitFine.CalculateRange(counted)!.Min,
+            Factors = fittingFactors.Exists(factor => factor.Options.Count == 0) ? Factors : fittingFactors,
+        };
     }
 
     /// <summary>A table from the bytes of a law file of the kind <c>discretion</c>; refused with the first fault.</summary>
@@ -193,7 +197,9 @@ public sealed record DiscretionTable(
             AllCauses = node.Flag("all_causes"),
             Element = node.TextOr("element"),
             NationalFactors = node.Flag("national_factors"),
-            WrittenFor = node.Part("written_for") is { } writtenFor ? new(writtenFor.TextOr("figures"), writtenFor.NumberOr("most"), writtenFor.Flag("of_persons")) : null,
+            WrittenFor = node.Part("written_for") is { } writtenFor
+                ? new(writtenFor.TextOr("figures"), writtenFor.NumberOr("most"), writtenFor.Flag("of_persons"))
+                : null,
             Formula = node.TextOr("formula"),
             // A published example has this field without <c>way</c>; there it only describes the rounding to whole yuan that every table does.
             Rounding = node.Part("rounding") is { } rounding && rounding.Has("way") ? FineRounding.Read(rounding) : null,

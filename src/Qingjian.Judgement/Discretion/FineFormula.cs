@@ -64,7 +64,10 @@ internal static class FineFormula
                 BinaryExpression { Type: BinaryExpressionType.Minus } difference => Evaluate(difference.LeftExpression) - Evaluate(difference.RightExpression),
                 BinaryExpression { Type: BinaryExpressionType.Times } product => Evaluate(product.LeftExpression) * Evaluate(product.RightExpression),
                 BinaryExpression { Type: BinaryExpressionType.Div } quotient => Evaluate(quotient.LeftExpression) / Evaluate(quotient.RightExpression),
-                BinaryExpression { Type: BinaryExpressionType.Exponentiation } power => RaiseToPower(Evaluate(power.LeftExpression), Evaluate(power.RightExpression)),
+                BinaryExpression { Type: BinaryExpressionType.Exponentiation } power => RaiseToPower(
+                    Evaluate(power.LeftExpression),
+                    Evaluate(power.RightExpression)
+                ),
                 Function { Parameters.Count: > 0 } call => CallFunction(NameOf(call), [.. SelectArguments(call, factors).Select(Evaluate)]),
                 _ => throw UnsupportedSyntax(),
             };
@@ -72,7 +75,12 @@ internal static class FineFormula
 
     /// <summary>The parser treats <c>^</c> as exclusive or, which binds less tightly than a sum; its power operator is <c>**</c>.</summary>
     public static LogicalExpression Parse(string formula) =>
-        LogicalExpressionParser.Parse(formula.Replace("^", "**", StringComparison.Ordinal), ParserOptions, CultureInfo.InvariantCulture, CancellationToken.None);
+        LogicalExpressionParser.Parse(
+            formula.Replace("^", "**", StringComparison.Ordinal),
+            ParserOptions,
+            CultureInfo.InvariantCulture,
+            CancellationToken.None
+        );
 
     /// <summary>The name of a function, also where it is written as in a spreadsheet.</summary>
     public static string NameOf(Function call) =>
@@ -113,7 +121,11 @@ internal static class FineFormula
             ("floor", [var number]) => Math.Floor(RoundOffError(number)),
             ("ceil", [var number]) => Math.Ceiling(RoundOffError(number)),
             ("round", [var number]) => Math.Round(RoundOffError(number), MidpointRounding.AwayFromZero),
-            ("round", [var number, var places]) => Math.Round(RoundOffError(number), RequireInteger(places, MaxPlaces, "保留的小数位数"), MidpointRounding.AwayFromZero),
+            ("round", [var number, var places]) => Math.Round(
+                RoundOffError(number),
+                RequireInteger(places, MaxPlaces, "保留的小数位数"),
+                MidpointRounding.AwayFromZero
+            ),
             ("pow" or "floor" or "ceil" or "round", _) => throw new NotSupportedException(
                 "中函数的写法应为pow(数,次数)、floor(数)、ceil(数)、round(数)或者round(数,位数)"
             ),

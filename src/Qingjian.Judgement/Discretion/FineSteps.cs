@@ -39,7 +39,13 @@ internal static class FineSteps
             : $" = {FormatYuan(amounts.Raw)}，{(amounts.Raw < amounts.Fine ? $"低于{MinLabel}，按下限计" : $"高于{MaxLabel}，按上限计")}";
         List<FineStep> steps = [new(MinLabel, "", FormatYuan(table.Min)), new(MaxLabel, "", table.OpenEnded ? "未规定" : FormatYuan(table.Max))];
         if (table.AddsPercents)
-            steps.Add(new("起点", table is { StartPercent: null, Model: "percent_sum" } ? $"{MinLabel} ÷ {MaxLabel}" : "裁量基准规定", $"{FormatNumber(table.Start)}%"));
+            steps.Add(
+                new(
+                    "起点",
+                    table is { StartPercent: null, Model: "percent_sum" } ? $"{MinLabel} ÷ {MaxLabel}" : "裁量基准规定",
+                    $"{FormatNumber(table.Start)}%"
+                )
+            );
         steps.AddRange(table.Factors.Select(factor => BuildFactorStep(table, factor, choices.GetValueOrDefault(factor.Id) ?? [], weights)));
         if (table.AddsPercents)
             steps.Add(new("合计", $"起点与各项情节相加{capNote}", $"{FormatNumber(Math.Min(sum, table.CapPercent))}%"));
@@ -59,7 +65,12 @@ internal static class FineSteps
     /// <summary>Six decimal places of a percentage keep a fine of 100 million accurate to the yuan.</summary>
     public static string FormatNumber(decimal number) => number.ToString("#,0.######", CultureInfo.InvariantCulture);
 
-    private static FineStep BuildFactorStep(DiscretionTable table, DiscretionFactor factor, IReadOnlyList<string> chosen, IReadOnlyDictionary<string, decimal?> weights)
+    private static FineStep BuildFactorStep(
+        DiscretionTable table,
+        DiscretionFactor factor,
+        IReadOnlyList<string> chosen,
+        IReadOnlyDictionary<string, decimal?> weights
+    )
     {
         var options = factor.Options.Where(option => chosen.Contains(option.Id)).ToList();
         var (weight, heaviest) = (weights.GetValueOrDefault(factor.Id.ToUpperInvariant()), options.MaxBy(option => option.Weight) ?? factor.Mildest);
@@ -101,10 +112,15 @@ internal static class FineSteps
     }
 
     private static FineStep BuildRoundingStep(FineRounding rule, Amounts amounts) =>
-        new("取整", rule.InWords() + (rule.Round(amounts.Adjusted) == amounts.Final ? "" : "，但不超出适用的罚款幅度"), FormatChange(amounts.Adjusted, amounts.Final));
+        new(
+            "取整",
+            rule.InWords() + (rule.Round(amounts.Adjusted) == amounts.Final ? "" : "，但不超出适用的罚款幅度"),
+            FormatChange(amounts.Adjusted, amounts.Final)
+        );
 
     // The rows show fen, and their changes have to add up as they are shown.
-    private static string FormatChange(decimal from, decimal to) => IsSameToFen(from, to) ? Unchanged : $"{(to > from ? "+" : "")}{FormatYuan(RoundToFen(to) - RoundToFen(from))}";
+    private static string FormatChange(decimal from, decimal to) =>
+        IsSameToFen(from, to) ? Unchanged : $"{(to > from ? "+" : "")}{FormatYuan(RoundToFen(to) - RoundToFen(from))}";
 
     private static bool IsSameToFen(decimal one, decimal other) => RoundToFen(one) == RoundToFen(other);
 

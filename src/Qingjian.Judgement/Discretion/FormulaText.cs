@@ -45,7 +45,8 @@ internal static class FormulaText
     {
         return FormatOperand(expression, 0);
 
-        string FormatOperand(LogicalExpression part, int minPrecedence) => FormatPart(part) is var (text, precedence) && precedence < minPrecedence ? $"({text})" : text;
+        string FormatOperand(LogicalExpression part, int minPrecedence) =>
+            FormatPart(part) is var (text, precedence) && precedence < minPrecedence ? $"({text})" : text;
 
         (string Text, int Binds) FormatPart(LogicalExpression part) =>
             part switch
@@ -64,7 +65,8 @@ internal static class FormulaText
         (string, int) FormatBinary(BinaryExpression binary, string sign, int precedence) =>
             (FormatOperand(binary.LeftExpression, precedence) + sign + FormatOperand(binary.RightExpression, precedence + 1), precedence);
 
-        (string, int) FormatPower(LogicalExpression number, LogicalExpression exponent) => ($"{FormatOperand(number, AtomLevel)}的{FormatOperand(exponent, AtomLevel)}次方", PowerLevel);
+        (string, int) FormatPower(LogicalExpression number, LogicalExpression exponent) =>
+            ($"{FormatOperand(number, AtomLevel)}的{FormatOperand(exponent, AtomLevel)}次方", PowerLevel);
 
         (string, int) FormatCall(string name, List<LogicalExpression> operands)
         {
@@ -77,7 +79,12 @@ internal static class FormulaText
                 "max" => ($"最大值({listed})", AtomLevel),
                 "floor" => ($"向下取整({listed})", AtomLevel),
                 "ceil" => ($"向上取整({listed})", AtomLevel),
-                _ => (operands.Count == 1 ? $"四舍五入取整({listed})" : $"四舍五入({FormatOperand(operands[0], 0)}，保留{FormatOperand(operands[1], AtomLevel)}位小数)", AtomLevel),
+                _ => (
+                    operands.Count == 1
+                        ? $"四舍五入取整({listed})"
+                        : $"四舍五入({FormatOperand(operands[0], 0)}，保留{FormatOperand(operands[1], AtomLevel)}位小数)",
+                    AtomLevel
+                ),
             };
         }
     }

@@ -46,7 +46,9 @@ public static class TableTrial
         var fitted = table.ForRange(TrialRange);
         for (var round = 0; round < 32; round++)
         {
-            var choices = fitted.Factors.Index().ToDictionary(each => each.Item.Id, each => (IReadOnlyList<string>)[PickGrade(each.Item, each.Index, round).Id]);
+            var choices = fitted
+                .Factors.Index()
+                .ToDictionary(each => each.Item.Id, each => (IReadOnlyList<string>)[PickGrade(each.Item, each.Index, round).Id]);
             if (!Discretion.Suggest(fitted, choices).Try(out _, out var why))
                 return why.Message;
             foreach (var (factor, sway) in fitted.Factors.Zip(Sensitivity.Analyse(fitted, choices)))

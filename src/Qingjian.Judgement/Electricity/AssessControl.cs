@@ -55,7 +55,11 @@ public static class AssessControl
     {
         var hasNoData = used is { Kwh: 0, Covered: 0 };
         if (baseline is not { } dailyBaseline || dailyBaseline <= 0)
-            return new(ControlResult.NoBaseline, null, $"{(hasNoData ? "没有用电数据" : $"用电{FormatNumber(used.Kwh)}千瓦时")}；此前正常生产日不足，没有基准，不作认定");
+            return new(
+                ControlResult.NoBaseline,
+                null,
+                $"{(hasNoData ? "没有用电数据" : $"用电{FormatNumber(used.Kwh)}千瓦时")}；此前正常生产日不足，没有基准，不作认定"
+            );
         var baselineForHours = dailyBaseline * hours / 24m;
         var allowed = decimal.Round(measure == ControlMeasure.Stop ? rule.StopShare * baselineForHours : (limit + rule.LimitTolerance) * baselineForHours, 1);
         var demand =
@@ -65,7 +69,8 @@ public static class AssessControl
         var periodText = hours < 24 ? $"{hours:0.#}小时内" : "当日";
         if (hasNoData)
             return new(ControlResult.Insufficient, allowed, $"{periodText}没有用电数据；{demand}（{FormatNumber(allowed)}千瓦时）；不作认定");
-        var explanation = $"{periodText}用电{FormatNumber(used.Kwh)}千瓦时，为基准{FormatNumber(baselineForHours)}千瓦时的{FormatPercent(used.Kwh / baselineForHours)}；{demand}（{FormatNumber(allowed)}千瓦时）";
+        var explanation =
+            $"{periodText}用电{FormatNumber(used.Kwh)}千瓦时，为基准{FormatNumber(baselineForHours)}千瓦时的{FormatPercent(used.Kwh / baselineForHours)}；{demand}（{FormatNumber(allowed)}千瓦时）";
         if (used.Kwh <= allowed)
             return used.Covered < rule.CoveredShare
                 ? new(ControlResult.Insufficient, allowed, $"{explanation}；数据只覆盖{FormatPercent(used.Covered)}，不作认定")

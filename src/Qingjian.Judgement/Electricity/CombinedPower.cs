@@ -43,7 +43,8 @@ public static class CombinedPower
             {
                 while (cursors[meter] + 1 < meters[meter].Count && meters[meter][cursors[meter] + 1].At <= moment)
                     cursors[meter]++;
-                sum = cursors[meter] >= 0 && meters[meter][cursors[meter]].At + rule.Holds > moment ? sum + Math.Max(0m, meters[meter][cursors[meter]].Kw) : null;
+                sum =
+                    cursors[meter] >= 0 && meters[meter][cursors[meter]].At + rule.Holds > moment ? sum + Math.Max(0m, meters[meter][cursors[meter]].Kw) : null;
             }
             return sum;
         }

@@ -68,9 +68,19 @@ public static class Linkage
             if (productionSpans[i].State != MeterState.Running)
                 continue;
             // A start or an end next to a data gap is not known to be a real start or end.
-            if (lead > TimeSpan.Zero && i > 0 && IsStopped(productionSpans[i - 1]) && FindTreatmentGap(treatmentSpans, productionSpans[i].From - lead, productionSpans[i].From) is { } late)
+            if (
+                lead > TimeSpan.Zero
+                && i > 0
+                && IsStopped(productionSpans[i - 1])
+                && FindTreatmentGap(treatmentSpans, productionSpans[i].From - lead, productionSpans[i].From) is { } late
+            )
                 found.Add(new(LinkageFault.Lead, late.From, late.To));
-            if (lag > TimeSpan.Zero && i + 1 < productionSpans.Count && IsStopped(productionSpans[i + 1]) && FindTreatmentGap(treatmentSpans, productionSpans[i].To, productionSpans[i].To + lag) is { } early)
+            if (
+                lag > TimeSpan.Zero
+                && i + 1 < productionSpans.Count
+                && IsStopped(productionSpans[i + 1])
+                && FindTreatmentGap(treatmentSpans, productionSpans[i].To, productionSpans[i].To + lag) is { } early
+            )
                 found.Add(new(LinkageFault.Lag, early.From, early.To));
         }
         return [.. found.OrderBy(finding => finding.From).ThenBy(finding => finding.Fault)];
@@ -120,7 +130,10 @@ public static class Linkage
         }
     }
 
-    private static IEnumerable<(DateTimeOffset From, DateTimeOffset To)> FindUntreatedSpans(IReadOnlyList<MeterSpan> productionSpans, IReadOnlyList<MeterSpan> treatmentSpans)
+    private static IEnumerable<(DateTimeOffset From, DateTimeOffset To)> FindUntreatedSpans(
+        IReadOnlyList<MeterSpan> productionSpans,
+        IReadOnlyList<MeterSpan> treatmentSpans
+    )
     {
         (DateTimeOffset From, DateTimeOffset To)? last = null;
         foreach (var run in productionSpans.Where(run => run.State == MeterState.Running))

@@ -24,7 +24,9 @@ internal static class ChooseValue
             : chosen with
             {
                 Value = value * factor,
-                Because = sheet.FormatLine($"{chosen.Because}；{VerdictJson.FormatNumber(value)} {unit} 换算为 {VerdictJson.FormatNumber(value * factor)} {limit.Unit}"),
+                Because = sheet.FormatLine(
+                    $"{chosen.Because}；{VerdictJson.FormatNumber(value)} {unit} 换算为 {VerdictJson.FormatNumber(value * factor)} {limit.Unit}"
+                ),
             };
     }
 
@@ -47,7 +49,9 @@ internal static class ChooseValue
                 zsAvg,
                 "zs-avg",
                 null,
-                sheet.FormatLine($"取折算浓度 {VerdictJson.FormatNumber(zsAvg)}（氧含量{VerdictJson.FormatNumber(oxygen)}%，基准{VerdictJson.FormatNumber(reference)}%）")
+                sheet.FormatLine(
+                    $"取折算浓度 {VerdictJson.FormatNumber(zsAvg)}（氧含量{VerdictJson.FormatNumber(oxygen)}%，基准{VerdictJson.FormatNumber(reference)}%）"
+                )
             );
         if (hour.Avg is not { } avg)
             return UseMeasuredMean(hour, sheet);
@@ -61,5 +65,7 @@ internal static class ChooseValue
     }
 
     private static Result UseMeasuredMean(HourValue hour, Worksheet sheet) =>
-        hour.Avg is { } avg ? new(avg, "avg", null, sheet.FormatLine($"取实测均值 {VerdictJson.FormatNumber(avg)}")) : new(null, "avg", "missing", "没有实测均值");
+        hour.Avg is { } avg
+            ? new(avg, "avg", null, sheet.FormatLine($"取实测均值 {VerdictJson.FormatNumber(avg)}"))
+            : new(null, "avg", "missing", "没有实测均值");
 }

@@ -36,7 +36,9 @@ internal static class Comparison
             sheet.AddLine($"有{applicable.Binding}项有约束力的限值，以{chosen.Binding.Name}的{chosen.Binding.Text} {chosen.Binding.Unit}为准");
         }
 
-        Result? binding = chosen.Binding is { } bindingLimit ? CompareWithLimit(bindingLimit, valueFor(bindingLimit), overRange, waterTemperature, sheet) : null;
+        Result? binding = chosen.Binding is { } bindingLimit
+            ? CompareWithLimit(bindingLimit, valueFor(bindingLimit), overRange, waterTemperature, sheet)
+            : null;
         if (binding is { Outcome: VerdictOutcome.Exceeded or VerdictOutcome.NotJudged or VerdictOutcome.Warning })
             return binding;
 

@@ -12,7 +12,9 @@ public static partial class Exceedances
     {
         var text = new StringBuilder();
         foreach (
-            var group in sentences.Select(sentence => (Sentence: sentence, Parts: ExceededPattern().Match(sentence))).GroupBy(each => GetGroupKey(each.Parts, each.Sentence))
+            var group in sentences
+                .Select(sentence => (Sentence: sentence, Parts: ExceededPattern().Match(sentence)))
+                .GroupBy(each => GetGroupKey(each.Parts, each.Sentence))
         )
             text.Append(group.Count() > 1 && group.First().Parts.Success ? JoinGroup([.. group.Select(each => each.Parts)]) : group.First().Sentence);
         return text.ToString();

@@ -107,7 +107,9 @@ public static partial class Judge
             sheet
         );
         if (day.LoggerMean is { } loggerMean && result.Value is { } mean)
-            sheet.AddLine($"记录器上报的日均值为{Comparison.FormatValue(loggerMean)}，与计算值相差{Comparison.FormatValue(Math.Abs(loggerMean - mean))}，以计算值为准");
+            sheet.AddLine(
+                $"记录器上报的日均值为{Comparison.FormatValue(loggerMean)}，与计算值相差{Comparison.FormatValue(Math.Abs(loggerMean - mean))}，以计算值为准"
+            );
         return Finish(result, result is { Outcome: VerdictOutcome.NotJudged, Reason: not "over-range" } ? Validity.Invalid : Validity.Valid, null);
 
         (Comparison.Result, Validity, string?, int) Finish(Comparison.Result comparison, Validity validity, string? because) =>
@@ -171,7 +173,9 @@ public static partial class Judge
                     weighted,
                     "flow-weighted",
                     null,
-                    sheet.FormatLine($"日均值按排放量加权：{values.Count}个小时值，总排放量{Comparison.FormatValue(volume)} m³，加权平均 = {Comparison.FormatValue(weighted)}")
+                    sheet.FormatLine(
+                        $"日均值按排放量加权：{values.Count}个小时值，总排放量{Comparison.FormatValue(volume)} m³，加权平均 = {Comparison.FormatValue(weighted)}"
+                    )
                 );
             }
             sheet.UseRuling("J7");
@@ -182,7 +186,9 @@ public static partial class Judge
             mean,
             converted ? "zs-avg" : "plain",
             null,
-            sheet.FormatLine($"日均值 = {values.Count}个小时{(converted ? "折算" : "")}值之和{Comparison.FormatValue(sum)} ÷ {values.Count} = {Comparison.FormatValue(mean)}")
+            sheet.FormatLine(
+                $"日均值 = {values.Count}个小时{(converted ? "折算" : "")}值之和{Comparison.FormatValue(sum)} ÷ {values.Count} = {Comparison.FormatValue(mean)}"
+            )
         );
     }
 }

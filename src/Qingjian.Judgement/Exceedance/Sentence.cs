@@ -26,7 +26,9 @@ internal static class Sentence
         };
         var value = $"{opening}{kind}{Comparison.FormatValue(comparison.Value!.Value)}{unit}";
         var limitText = limit.Range.Low is null ? $"限值{limit.Text}{unit}（{limit.Name}）" : $"{limit.Text}的范围（{limit.Name}）";
-        var multipleText = comparison.Multiple is { } multiple ? string.Create(CultureInfo.InvariantCulture, $"，超出{VerdictJson.FormatNumber(multiple)}倍") : "";
+        var multipleText = comparison.Multiple is { } multiple
+            ? string.Create(CultureInfo.InvariantCulture, $"，超出{VerdictJson.FormatNumber(multiple)}倍")
+            : "";
         return comparison switch
         {
             { Outcome: VerdictOutcome.Compliant } when limit.Range.Low is null => $"{value}，未超过{limitText}，达标。",

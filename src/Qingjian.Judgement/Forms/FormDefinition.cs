@@ -57,7 +57,9 @@ public sealed record FormDefinition(string Id, string Title, string Version, IRe
     public IEnumerable<(string ItemId, string Message)> ListFaults(IEnumerable<FormAnswer> answers, IReadOnlySet<string> withPhoto)
     {
         var asked = ListAsked(answers);
-        return from each in asked from fault in each.Question.ListFaults(each.Answer, withPhoto.Contains(each.Question.Id), FindAnswer) select (each.Question.Id, fault);
+        return from each in asked
+            from fault in each.Question.ListFaults(each.Answer, withPhoto.Contains(each.Question.Id), FindAnswer)
+            select (each.Question.Id, fault);
 
         (FormQuestion? Question, string Answer) FindAnswer(string id)
         {

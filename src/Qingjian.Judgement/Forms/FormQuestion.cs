@@ -243,7 +243,8 @@ public sealed partial record FormQuestion(
     private static partial Regex PositionPattern();
 
     // Only a concentration has a detection limit: for anything else, 5L means litres.
-    internal Undetected? ParseUndetected(string answer) => Factor is not null || Unit?.Contains("g/", StringComparison.Ordinal) == true ? Undetected.Parse(answer) : null;
+    internal Undetected? ParseUndetected(string answer) =>
+        Factor is not null || Unit?.Contains("g/", StringComparison.Ordinal) == true ? Undetected.Parse(answer) : null;
 
     private static DateOnly? ParseDay(string answer) =>
         DateOnly.TryParseExact(answer, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day : null;

@@ -68,7 +68,10 @@ public static class FurnaceVerdict
     public static Verdict BuildVerdict(string subject, CemsUpkeep upkeep, IncinerationRule rule)
     {
         // A warning share is reached at equality, but the allowance is exceeded only beyond it.
-        var reachedShare = rule.QuotaWarn.Where(share => upkeep.Before < share * upkeep.Allowed && upkeep.Total >= share * upkeep.Allowed).DefaultIfEmpty(0).Max();
+        var reachedShare = rule
+            .QuotaWarn.Where(share => upkeep.Before < share * upkeep.Allowed && upkeep.Total >= share * upkeep.Allowed)
+            .DefaultIfEmpty(0)
+            .Max();
         var (outcome, reason) =
             upkeep.Before <= upkeep.Allowed && upkeep.Total > upkeep.Allowed ? (VerdictOutcome.Exceeded, "upkeep-beyond")
             : reachedShare > 0 ? (VerdictOutcome.Warning, "upkeep-warning")

@@ -78,7 +78,14 @@ public sealed record FurnaceYear(IReadOnlyDictionary<DateTime, FurnaceHour> Hour
     {
         var stoppedMask = CoveredMinutes(mark => mark.Effect == FurnaceEffect.Stopped);
         if (BitOperations.PopCount(stoppedMask) > rule.ExemptMinutes)
-            return new(hour, FurnaceHourKind.Stopped, stoppedMask | SlotExemptMinutes(), BitOperations.PopCount(stoppedMask), JoinMarkNames(FurnaceEffect.Stopped), "已标记“停运”")
+            return new(
+                hour,
+                FurnaceHourKind.Stopped,
+                stoppedMask | SlotExemptMinutes(),
+                BitOperations.PopCount(stoppedMask),
+                JoinMarkNames(FurnaceEffect.Stopped),
+                "已标记“停运”"
+            )
             {
                 LeftOut = RecordLeftOut(CoveredMinutes(mark => mark.Effect == FurnaceEffect.LeftOut) & ~stoppedMask),
             };
@@ -177,7 +184,8 @@ public sealed record FurnaceYear(IReadOnlyDictionary<DateTime, FurnaceHour> Hour
                 ? BitOperations.PopCount(minutes) > rule.ExemptMinutes
                     ? denialReason
                     : null
-                : $"已标记“{JoinMarkNames(FurnaceEffect.Exempt, FurnaceEffect.LeftOut)}”" + (hourKind == FurnaceHourKind.Exempt ? "，在豁免时长内" : "，不计入均值");
+                : $"已标记“{JoinMarkNames(FurnaceEffect.Exempt, FurnaceEffect.LeftOut)}”"
+                    + (hourKind == FurnaceHourKind.Exempt ? "，在豁免时长内" : "，不计入均值");
     }
 
     private static int GetMinutesLeft(FurnaceAccount account, DateTime hour, Dictionary<(string, DateOnly), AccountUse> accountUses) =>

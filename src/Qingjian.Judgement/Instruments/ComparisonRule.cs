@@ -43,7 +43,9 @@ public sealed record ComparisonRule(Rule Rule, Medium Medium, IReadOnlyList<Comp
     {
         var factorGrades = Grades.Where(grade => grade.Factors.Contains(factor)).ToList();
         // A named factor in another unit is not compared by the general row.
-        return (factorGrades.Count > 0 ? factorGrades : [.. Grades.Where(grade => grade.Factors.Count == 0)]).Find(grade => IsSameUnit(grade.Unit, unit) && grade.Contains(manual));
+        return (factorGrades.Count > 0 ? factorGrades : [.. Grades.Where(grade => grade.Factors.Count == 0)]).Find(grade =>
+            IsSameUnit(grade.Unit, unit) && grade.Contains(manual)
+        );
     }
 
     private static bool IsSameUnit(string unit, string other) => string.Equals(NormaliseUnit(unit), NormaliseUnit(other), StringComparison.OrdinalIgnoreCase);

@@ -65,7 +65,13 @@ public static class OutOfControlPeriods
             }
             var next = at + 1 < checks.Count ? checks[at + 1].At : until;
             if (openPeriod is null && days is { } max && next > check.At.AddDays(max))
-                openPeriod = new(check.Factor, check.At.AddDays(max), null, $"{GetCheckName(check.Kind, rule)}已满{max}天未做（上次为{check.At:M月d日HH:mm}）", check.Id);
+                openPeriod = new(
+                    check.Factor,
+                    check.At.AddDays(max),
+                    null,
+                    $"{GetCheckName(check.Kind, rule)}已满{max}天未做（上次为{check.At:M月d日HH:mm}）",
+                    check.Id
+                );
         }
         if (openPeriod is not null && openPeriod.From < until)
             yield return openPeriod;

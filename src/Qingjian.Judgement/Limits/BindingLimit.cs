@@ -33,5 +33,6 @@ internal sealed record BindingLimit(Limit? Binding, Limit? Strictest, Limit? Lax
     private static Limit? FindStrictest(IEnumerable<Limit> limits) =>
         limits.Aggregate((Limit?)null, (best, next) => best is null || ConvertRange(next, best.Unit).IsStricterThan(best.Range) ? next : best);
 
-    private static LimitRange ConvertRange(Limit limit, string unit) => Units.FindRatio(limit.Unit, unit) is { } factor ? limit.Range.Times(factor) : limit.Range;
+    private static LimitRange ConvertRange(Limit limit, string unit) =>
+        Units.FindRatio(limit.Unit, unit) is { } factor ? limit.Range.Times(factor) : limit.Range;
 }

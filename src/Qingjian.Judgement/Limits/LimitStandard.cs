@@ -93,7 +93,9 @@ public sealed record LimitStandard(Rule Rule, LimitAuthority Authority, DateOnly
             Categories =
             [
                 .. Categories,
-                .. supplement.Categories.Where(addedCategory => Categories.All(own => own.Name != addedCategory.Name)).Select(addedCategory => addedCategory with { AddedBy = supplement.Rule }),
+                .. supplement
+                    .Categories.Where(addedCategory => Categories.All(own => own.Name != addedCategory.Name))
+                    .Select(addedCategory => addedCategory with { AddedBy = supplement.Rule }),
             ],
         };
 

@@ -155,7 +155,10 @@ public static class Contradictions
         var last = mark.To.AddMinutes(-1);
         var lastMarkedHour = last.Date.AddHours(last.Hour);
         return
-            factor.Hours.TryGetValue(lastMarkedHour, out var high) && factor.Hours.TryGetValue(hourAfter, out var low) && high > factor.DayLimit && low <= factor.DayLimit
+            factor.Hours.TryGetValue(lastMarkedHour, out var high)
+            && factor.Hours.TryGetValue(hourAfter, out var low)
+            && high > factor.DayLimit
+            && low <= factor.DayLimit
             ? MarkDoubt.Of(
                 check,
                 mark.To,

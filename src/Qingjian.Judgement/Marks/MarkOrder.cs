@@ -113,7 +113,11 @@ public static class MarkOrder
             return null;
         var sameKind = others.Where(other => other.Code == mark.Code).ToList();
         var days = 1;
-        for (var back = 1; back < check.Threshold && sameKind.Any(other => Math.Abs((other.From.AddDays(back) - mark.From).TotalMinutes) <= check.Minutes); back++)
+        for (
+            var back = 1;
+            back < check.Threshold && sameKind.Any(other => Math.Abs((other.From.AddDays(back) - mark.From).TotalMinutes) <= check.Minutes);
+            back++
+        )
             days++;
         return days < check.Threshold ? null : MarkDoubt.Of(check, mark.From, $"连续{days}天都在{mark.From:HH:mm}前后标记“{kind.Name}”");
     }

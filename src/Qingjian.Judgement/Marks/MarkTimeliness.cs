@@ -34,7 +34,9 @@ public sealed record MarkTimeliness(DateOnly Day, DateTime Due, IReadOnlyList<Da
         var dayMarks = marks.Where(mark => mark.From < begin.AddDays(1) && mark.To > begin).ToList();
         var unmarked = gaps.Where(gap =>
                 gap.Factors.Any(factor =>
-                    !dayMarks.Exists(mark => mark.From < gap.Hour.AddHours(1) && mark.To > gap.Hour && (mark.Factors.Count == 0 || mark.Factors.Contains(factor)))
+                    !dayMarks.Exists(mark =>
+                        mark.From < gap.Hour.AddHours(1) && mark.To > gap.Hour && (mark.Factors.Count == 0 || mark.Factors.Contains(factor))
+                    )
                 )
             )
             .Select(gap => gap.Hour)
@@ -45,7 +47,8 @@ public sealed record MarkTimeliness(DateOnly Day, DateTime Due, IReadOnlyList<Da
             due,
             [.. unmarked],
             [
-                .. dayMarks.Where(mark => mark.MadeAt > due)
+                .. dayMarks
+                    .Where(mark => mark.MadeAt > due)
                     .OrderBy(mark => mark.From)
                     .ThenBy(mark => mark.To)
                     .ThenBy(mark => mark.MadeAt)

@@ -14,7 +14,10 @@ internal static class Analyses
         // Without sampling times, the usual length of a run of equal values shows how long an analysis is carried forward.
         var carriedHours = stretches.Count < MinStretches ? 1 : LowerMedian([.. stretches.Select(stretch => stretch.Count)]);
         var analysisIndexes = stretches.SelectMany(stretch => stretch.Where((at, n) => hours[at].Sample is null ? n % carriedHours == 0 : n == 0)).ToList();
-        var apart = analysisIndexes.Count < 2 ? 1 : LowerMedian([.. analysisIndexes.Zip(analysisIndexes.Skip(1), (one, next) => (int)(hours[next].Start - hours[one].Start).TotalHours)]);
+        var apart =
+            analysisIndexes.Count < 2
+                ? 1
+                : LowerMedian([.. analysisIndexes.Zip(analysisIndexes.Skip(1), (one, next) => (int)(hours[next].Start - hours[one].Start).TotalHours)]);
         return (analysisIndexes, apart);
     }
 

@@ -79,7 +79,9 @@ public static class Balances
                 )
             );
         if (balance is { DemandIn: { } before, DemandOut: { } after } && after > before)
-            hits.Add(Hit(ChemicalOxygenDemand, after, before, $"出水化学需氧量{FormatNumber(after)}高于进水{FormatNumber(before)}{FormatSource(balance.DemandFrom)}"));
+            hits.Add(
+                Hit(ChemicalOxygenDemand, after, before, $"出水化学需氧量{FormatNumber(after)}高于进水{FormatNumber(before)}{FormatSource(balance.DemandFrom)}")
+            );
         if (balance is { WaterRatio: { } times, WaterIn: { } entered, WaterOut: { } left } && times > pattern["water_times"])
             hits.Add(
                 Hit(

@@ -104,17 +104,22 @@ public sealed class ClueReplay
         var scored = weighed.OrderBy(moment => moment.Key).Select(moment => ToAddedClue(moment.Key, moment.Value.FirstOrDefault())).ToList();
         // A clue is raised when its score passes the threshold. A higher threshold would often have raised it some days later, and then it does not count as
         // lost.
-        var peaks = raisedTimes.FindAll(IsInPeriod)
+        var peaks = raisedTimes
+            .FindAll(IsInPeriod)
             .ConvertAll(at => scored.Where(each => each.At >= at && each.At < at.AddDays(rule.ScoreDays)).MaxBy(each => each.Score)! with { At = at });
         return clueFrom =>
         {
             var clues = peaks.ConvertAll(peak => peak with { Fate = peak.Score >= clueFrom ? ClueFate.Kept : ClueFate.Lost });
-            var raised = raisedTimes.Except(clues.Where(clue => clue.Fate == ClueFate.Lost).Select(clue => clue.At))
+            var raised = raisedTimes
+                .Except(clues.Where(clue => clue.Fate == ClueFate.Lost).Select(clue => clue.At))
                 .Select(at => new RaisedClue(BeijingTime.ClockOf(at), weighed[at].FirstOrDefault()?.Hits ?? []))
                 .ToList();
             var tuned = rule with { ClueFrom = clueFrom };
             foreach (var at in scored.Where(each => each.Score >= clueFrom && IsInPeriod(each.At)).Select(each => each.At))
-                if (weighed[at].Find(matter => matter.IsClue(tuned) && !CluePause.IsPaused(raised, matter, BeijingTime.ClockOf(at), tuned)) is { } unpausedMatter)
+                if (
+                    weighed[at].Find(matter => matter.IsClue(tuned) && !CluePause.IsPaused(raised, matter, BeijingTime.ClockOf(at), tuned)) is
+                    { } unpausedMatter
+                )
                 {
                     clues.Add(ToAddedClue(at, unpausedMatter));
                     raised.Add(new(BeijingTime.ClockOf(at), unpausedMatter.Hits));

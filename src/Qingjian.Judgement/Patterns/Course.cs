@@ -26,7 +26,9 @@ internal sealed record Course(FactorSeries Series, DateTime First, double[] Valu
             };
             Array.Fill(course.Values, double.NaN);
             foreach (
-                var at in series is { Medium: Medium.Water, Factor: not WaterFlow } ? Analyses.FindAnalysisHours(series.Hours).At : Enumerable.Range(0, series.Hours.Count)
+                var at in series is { Medium: Medium.Water, Factor: not WaterFlow }
+                    ? Analyses.FindAnalysisHours(series.Hours).At
+                    : Enumerable.Range(0, series.Hours.Count)
             )
                 if (series.Hours[at] is { Value: { } value } hour && (series.Factor == WaterFlow || !stopped.Contains(hour.Start)))
                     course.Values[course.IndexOf(hour.Start)] = (double)value;
@@ -95,7 +97,16 @@ internal sealed record Course(FactorSeries Series, DateTime First, double[] Valu
 
     /// <summary>A hit whose score is a half at the threshold and full at twice the threshold.</summary>
     internal PatternHit BuildHit(Pattern pattern, int from, int until, double statistic, decimal threshold, string say, bool? falls = null) =>
-        FindPatterns.Hit(pattern, Factor, Hour(from), Hour(until), Robust.ToStoredDecimal(statistic), threshold, Robust.ToStoredDecimal(statistic) / (2m * threshold), say) with
+        FindPatterns.Hit(
+            pattern,
+            Factor,
+            Hour(from),
+            Hour(until),
+            Robust.ToStoredDecimal(statistic),
+            threshold,
+            Robust.ToStoredDecimal(statistic) / (2m * threshold),
+            say
+        ) with
         {
             Falls = falls,
         };

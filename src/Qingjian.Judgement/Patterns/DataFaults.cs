@@ -72,7 +72,9 @@ internal static class DataFaults
                         : null
                 )
             )
-            .Concat(ScanHours(series, since, rule.Find("D26"), (_, hour) => hour.Total is { } total and < 0m ? new(total, 0m, $"累计值{Format(total)}为负") : null));
+            .Concat(
+                ScanHours(series, since, rule.Find("D26"), (_, hour) => hour.Total is { } total and < 0m ? new(total, 0m, $"累计值{Format(total)}为负") : null)
+            );
 
     private static IEnumerable<PatternHit> FindOxygenFaults(FactorSeries series, DateTime since, PatternRule rule)
     {
@@ -85,7 +87,9 @@ internal static class DataFaults
             )
             .Concat(
                 ScanHours(series, since, rule.Find("D10"), (_, hour) =>
-                    hour is { Flag: 'N', Measured: { } measured, Oxygen: null } ? new(measured, 0m, $"实测{Format(measured)}而没有有效的氧含量，不能折算") : null
+                    hour is { Flag: 'N', Measured: { } measured, Oxygen: null }
+                        ? new(measured, 0m, $"实测{Format(measured)}而没有有效的氧含量，不能折算")
+                        : null
                 )
             )
             .Concat(

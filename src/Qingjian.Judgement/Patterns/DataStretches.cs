@@ -187,6 +187,15 @@ internal static class DataStretches
             && series.Hours.Count(hour => !hour.MarkedStopped) is var due
             && due >= neverSentCheck["hours"]
         )
-            yield return FindPatterns.Hit(neverSentCheck, series, 0, series.Hours.Count, due, neverSentCheck["hours"], 0.5m, $"登记的因子在{due}小时内一次也没有上报");
+            yield return FindPatterns.Hit(
+                neverSentCheck,
+                series,
+                0,
+                series.Hours.Count,
+                due,
+                neverSentCheck["hours"],
+                0.5m,
+                $"登记的因子在{due}小时内一次也没有上报"
+            );
     }
 }

@@ -29,7 +29,9 @@ public static class Electricity
         if (powers.Count == 0)
             return [];
         var (hits, medianPower, factor) = (new List<PatternHit>(), FindPatterns.Median(powers), pattern["factor"]);
-        foreach (var run in FindRuns(hours, hour => hour is { Flow: 0m, Power: { } power } && power > pattern["power_share"] * medianPower, pattern.Count("hours")))
+        foreach (
+            var run in FindRuns(hours, hour => hour is { Flow: 0m, Power: { } power } && power > pattern["power_share"] * medianPower, pattern.Count("hours"))
+        )
             hits.Add(
                 FindPatterns.Hit(
                     pattern,

@@ -67,7 +67,9 @@ internal static class Level
                     count,
                     range,
                     frozen["range"],
-                    stretches.Count(earlier => earlier.From < from - Week) >= usual || IsMostlyWithoutFlow(from, count) ? UsualScore : count / (2m * frozen["hours"]),
+                    stretches.Count(earlier => earlier.From < from - Week) >= usual || IsMostlyWithoutFlow(from, count)
+                        ? UsualScore
+                        : count / (2m * frozen["hours"]),
                     $"pH值连续{count}小时几乎没有变化"
                 );
             yield break;
@@ -112,7 +114,11 @@ internal static class Level
         for (var from = 0; from < analysisHours.Count; )
         {
             var (low, high, end) = (series.Hours[analysisHours[from]].Value!.Value, series.Hours[analysisHours[from]].Value!.Value, from + 1);
-            for (; end < analysisHours.Count && series.Hours[analysisHours[end]].Start <= series.Hours[analysisHours[end - 1]].Start.AddHours(hoursApart); end++)
+            for (
+                ;
+                end < analysisHours.Count && series.Hours[analysisHours[end]].Start <= series.Hours[analysisHours[end - 1]].Start.AddHours(hoursApart);
+                end++
+            )
             {
                 var next = series.Hours[analysisHours[end]].Value!.Value;
                 if (Math.Max(high, next) - Math.Min(low, next) > series.LastDecimal)

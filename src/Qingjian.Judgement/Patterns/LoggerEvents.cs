@@ -34,7 +34,8 @@ public static class LoggerEvents
 {
     /// <summary>P15 and P16: parameters that changed although nobody is known to have worked there.</summary>
     /// <param name="uploads">In order of time.</param>
-    /// <param name="works">Known maintenance and replacements; each explains changes of its own factors and, where it names one, of its own serial number.</param>
+    /// <param name="works">Known maintenance and replacements; each explains changes of its own factors and, where it names one, of its own serial
+    /// number.</param>
     /// <param name="limits">Limit of a factor, null without one.</param>
     /// <param name="rule">The settings in force.</param>
     public static IReadOnlyList<PatternHit> FindParameterChanges(
@@ -190,7 +191,8 @@ public static class LoggerEvents
         ];
     }
 
-    private static decimal? ParseNumber(string text) => decimal.TryParse(text, NumberStyles.Number, CultureInfo.InvariantCulture, out var number) ? number : null;
+    private static decimal? ParseNumber(string text) =>
+        decimal.TryParse(text, NumberStyles.Number, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     private static string NameOf(string code) =>
         code switch

@@ -123,7 +123,8 @@ public static class MinuteValues
             .SelectMany(series =>
                 FindFlatRuns(series)
                     .Where(run =>
-                        (run.To - run.From).TotalMinutes.ToDecimal() >= pattern["minutes"] && (run.Most > 0m || IsSourceRunning(factors, run.From, run.To, rule))
+                        (run.To - run.From).TotalMinutes.ToDecimal() >= pattern["minutes"]
+                        && (run.Most > 0m || IsSourceRunning(factors, run.From, run.To, rule))
                     )
                     .Select(run => (run.From, run.To, series.Factor))
             )

@@ -52,7 +52,8 @@ public static class OwnSettings
             Weight = tuning.Weight == original.Weight ? shipped.Weight : tuning.Weight,
             Numbers = shipped.Numbers.ToDictionary(
                 number => number.Key,
-                number => tuning.Numbers.TryGetValue(number.Key, out var tuned) && tuned != original.Numbers.GetValueOrDefault(number.Key) ? tuned : number.Value,
+                number =>
+                    tuning.Numbers.TryGetValue(number.Key, out var tuned) && tuned != original.Numbers.GetValueOrDefault(number.Key) ? tuned : number.Value,
                 StringComparer.Ordinal
             ),
         };

@@ -81,7 +81,11 @@ public static class Pictures
                 var band = BuildDailyLine("预测值", (habit, all) => BandPoints(habit, new Forecast(habit, all).Value, pattern["band"], pattern["band"]));
                 // Hides the forecasts within the hit, which are based on the outlier and only repeat it.
                 var bandPoints = band.Points.Select(point => point.At > hit.From && point.At < hit.To ? new(point.At, null) : point);
-                return new("实测值与预测区间", "虚线是按此前各小时和同时的其他因子作出的预测，色带是预测区间", [measured, band with { Points = [.. bandPoints] }]);
+                return new(
+                    "实测值与预测区间",
+                    "虚线是按此前各小时和同时的其他因子作出的预测，色带是预测区间",
+                    [measured, band with { Points = [.. bandPoints] }]
+                );
             case "P30":
                 var days = BuildDailyLine($"{Relation.Hours}小时中位数", (habit, all) => PlainPoints(habit, new Relation(habit, all).Actual));
                 return new(
@@ -93,14 +97,17 @@ public static class Pictures
                         {
                             Reckoned = false,
                         },
-                        BuildDailyLine("应有水平", (habit, all) => BandPoints(habit, new Relation(habit, all).Expected, pattern["z"], Departures.RiseThreshold(course, pattern))),
+                        BuildDailyLine("应有水平", (habit, all) =>
+                            BandPoints(habit, new Relation(habit, all).Expected, pattern["z"], Departures.RiseThreshold(course, pattern))
+                        ),
                     ]
                 )
                 {
                     Peers = ListPeers(),
                 };
             case "P32":
-                PictureLine LowLine(string name, decimal widths) => BuildDailyLine(name, (habit, _) => ConstantPoints(habit, new Lows(habit, pattern).ValueBelowUsual((double)widths)));
+                PictureLine LowLine(string name, decimal widths) =>
+                    BuildDailyLine(name, (habit, _) => ConstantPoints(habit, new Lows(habit, pattern).ValueBelowUsual((double)widths)));
                 return new(
                     "实测值与以往的低位",
                     "上面的虚线是以往各日的低位；一天中有几个小时落到下面的虚线以下才提示。两条线逐日重算，也参照每周的同一天",
@@ -144,7 +151,8 @@ public static class Pictures
                 return new("数值与上限", "虚线是数值反复停住的高度", [measured, FlatLine(course, "上限", first, last, top)]);
             case Visits.InspectionCode or "P27":
                 var hours = pattern.Count("hours");
-                var (since, left, visitLabel, afterLabel) = hit.Code == "P27" ? (until - hours, until - hours, "运维", "运维后") : (from, until, "现场检查", "检查期间");
+                var (since, left, visitLabel, afterLabel) =
+                    hit.Code == "P27" ? (until - hours, until - hours, "运维", "运维后") : (from, until, "现场检查", "检查期间");
                 var levels = Visits.LevelsAround(course, from, since, until, hours);
                 return new(
                     $"{visitLabel}前后的水平",
@@ -169,7 +177,10 @@ public static class Pictures
         var course = Course.Of(factors).Single(each => each.Factor == twin.Other.Factor);
         var first = Math.Max(0, course.IndexOf(twin.Day) - Day / 2);
         var own = MeasuredLine(course, first, Math.Min(course.Values.Length, Math.Min(course.IndexOf(until), first + MaxDays * Day)));
-        var other = own.Points.Select(point => new PicturePoint(point.At, ToPointValue(twin.Scale * twin.Other.At(point.At.AddHours(-twin.Lag)) + twin.Offset)));
+        var other = own.Points.Select(point => new PicturePoint(
+            point.At,
+            ToPointValue(twin.Scale * twin.Other.At(point.At.AddHours(-twin.Lag)) + twin.Offset)
+        ));
         return new("两家企业的曲线", "虚线是另一家企业的曲线，已按比例、差值和时差对齐", [own, new(plant, true, [.. other])]);
     }
 

@@ -20,7 +20,11 @@ internal static class Standstill
 
     /// <summary>The signals that show the load of a source: its flow, and the velocity in its stack.</summary>
     internal static List<Signal> LoadSignals(IReadOnlyList<FactorSeries> factors) =>
-        [.. Signal.Extract(factors, Course.WaterFlow), .. Signal.Extract(factors, Course.GasFlow), .. Signal.Extract(factors, Course.Velocity, hour => hour.Velocity)];
+        [
+            .. Signal.Extract(factors, Course.WaterFlow),
+            .. Signal.Extract(factors, Course.GasFlow),
+            .. Signal.Extract(factors, Course.Velocity, hour => hour.Velocity),
+        ];
 
     // A load that goes on, or oxygen that shows a fire, says that the source runs. Air at the probe of a stack under load is therefore no standstill.
     private static IEnumerable<DateTime> FindIdleHours(IReadOnlyList<FactorSeries> factors, double share, double airOxygen, int days)

@@ -20,7 +20,8 @@ internal static class CitationMatching
 
     public static IReadOnlyList<Citation> ParsePlaces(string? written) => [.. (written ?? "").Split('；').SelectMany(part => Citation.Parse(part) ?? [])];
 
-    private static string FormatNumbers(Citation place) => $"{FormatPart(place.Article, '条')}{FormatPart(place.Paragraph, '款')}{FormatPart(place.Item, '项')}";
+    private static string FormatNumbers(Citation place) =>
+        $"{FormatPart(place.Article, '条')}{FormatPart(place.Paragraph, '款')}{FormatPart(place.Item, '项')}";
 
     private static int? ParagraphOf(Citation place) => place.Paragraph ?? (place.Item is null ? null : 1);
 

@@ -51,7 +51,8 @@ public sealed class SecondReader(Rulebook book, IStatuteShelf shelf)
             : null;
 
     /// <summary>The last day that the facts give for the act, if their wording rules out that it ended on the given day; else null.</summary>
-    public static DateOnly? FindConflictingEnd(string facts, DateOnly ended) => new DayReader(new FlatText($"{DayReader.NormaliseDates(facts).TrimEnd()}。")).FindConflictingEnd(ended);
+    public static DateOnly? FindConflictingEnd(string facts, DateOnly ended) =>
+        new DayReader(new FlatText($"{DayReader.NormaliseDates(facts).TrimEnd()}。")).FindConflictingEnd(ended);
 
     /// <summary>The text with stars in the middle of each identity number. Every character keeps its position.</summary>
     public static string MaskIdentityNumbers(string text)

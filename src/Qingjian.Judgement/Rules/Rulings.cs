@@ -37,7 +37,10 @@ public sealed class Rulings
     internal Rulings ApplySupplement(Rulings supplement) =>
         new(
             Rule,
-            [.. All.Select(each => each with { Answer = supplement.Find(each.Code)?.Answer ?? each.Answer }), .. supplement.All.Where(each => Find(each.Code) is null)]
+            [
+                .. All.Select(each => each with { Answer = supplement.Find(each.Code)?.Answer ?? each.Answer }),
+                .. supplement.All.Where(each => Find(each.Code) is null),
+            ]
         );
 
     internal static Rulings Read(LawNode node, Rule rule)

@@ -77,5 +77,6 @@ public static class SpanVerdict
 
     internal static string FormatPercent(decimal share) => (share * 100m).ToString("0.##", CultureInfo.InvariantCulture) + "%";
 
-    internal static string FormatPeriod(DateTime start, bool hour) => hour ? BeijingTime.HourInChinese(start) : BeijingTime.InChinese(DateOnly.FromDateTime(start));
+    internal static string FormatPeriod(DateTime start, bool hour) =>
+        hour ? BeijingTime.HourInChinese(start) : BeijingTime.InChinese(DateOnly.FromDateTime(start));
 }

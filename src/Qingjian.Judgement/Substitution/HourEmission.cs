@@ -15,7 +15,10 @@ public readonly record struct HourEmission(decimal? Reported, decimal? Recompute
 
     /// <summary>Reported and recomputed differ by more than 5 % of what was reported and by more than the last decimal sent.</summary>
     public bool Differs =>
-        Reported is { } reported && Recomputed is { } recomputed && Math.Abs(reported - recomputed) > MinDifference && Math.Abs(reported - recomputed) > Tolerance * Math.Abs(reported);
+        Reported is { } reported
+        && Recomputed is { } recomputed
+        && Math.Abs(reported - recomputed) > MinDifference
+        && Math.Abs(reported - recomputed) > Tolerance * Math.Abs(reported);
 
     /// <summary>HJ 212-2017 D2.5 (33) for gas, D.1 for water.</summary>
     /// <param name="medium">Air or water.</param>

@@ -20,8 +20,8 @@ public static class AssessTransmission
 {
     /// <summary>Assesses the hours of one day.</summary>
     /// <param name="hours">Each of the 24 hours at most once; one that is absent did not come and is due.</param>
-    /// <param name="hoursAtCutoff">The same hours as they stood when the day was counted in time (即时), without later values, marks and decisions; null for a day
-    /// before the program began to receive data, for which the arrival time of values is not checked.</param>
+    /// <param name="hoursAtCutoff">The same hours as they stood when the day was counted in time (即时), without later values, marks and decisions; null for a
+    /// day before the program began to receive data, for which the arrival time of values is not checked.</param>
     /// <param name="factor">HJ 212-2017 code.</param>
     /// <param name="day">The natural day, Beijing.</param>
     /// <param name="rules">Rules of validity of the day.</param>
@@ -82,7 +82,13 @@ public static class AssessTransmission
             : DueCell.Late;
     }
 
-    private static IEnumerable<(DueHour Hour, string Reason)> AssessHours(IEnumerable<HourArrival> hours, string factor, DateOnly day, DayRules rules, bool arrivalUnknown)
+    private static IEnumerable<(DueHour Hour, string Reason)> AssessHours(
+        IEnumerable<HourArrival> hours,
+        string factor,
+        DateOnly day,
+        DayRules rules,
+        bool arrivalUnknown
+    )
     {
         var known = hours.ToDictionary(hour => hour.Value.Start.Hour);
         for (var clock = 0; clock < 24; clock++)

@@ -16,7 +16,13 @@ internal static class AskForAssist
 
     public static void Map(RouteGroupBuilder requests) => requests.MapPost("/", Handle).Requires(Permission.HandleTasks).WithSummary("请求协助调查");
 
-    private static async Task<Outcome<Sent>> Handle([Validated] Request request, MattersDb db, IOfficers officers, Workflow<AssistRequest> workflow, CancellationToken ct)
+    private static async Task<Outcome<Sent>> Handle(
+        [Validated] Request request,
+        MattersDb db,
+        IOfficers officers,
+        Workflow<AssistRequest> workflow,
+        CancellationToken ct
+    )
     {
         if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == request.ClueId, ct) is not { } clue)
             return Refusal.NotFound;
@@ -28,7 +34,9 @@ internal static class AskForAssist
         // A partial name would be taken for an external bureau, and nobody would be notified of the request.
         if (
             helper is null
-            && agencies.FirstOrDefault(each => UserInput.NameKey(each.Name).Contains(name.Replace("县", "", StringComparison.Ordinal), StringComparison.Ordinal))
+            && agencies.FirstOrDefault(each =>
+                UserInput.NameKey(each.Name).Contains(name.Replace("县", "", StringComparison.Ordinal), StringComparison.Ordinal)
+            )
                 is { } partialMatch
         )
             return Refusal.OfField("assist-unclear", "helper", $"是“{partialMatch.ShortName}”吗？请写它的名称；是其他单位的，请写全称。");

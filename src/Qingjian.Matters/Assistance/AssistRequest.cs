@@ -73,7 +73,8 @@ internal sealed class AssistRequest : IStateful<AssistState>, IShared
     public AssistState State { get; set; }
     public long Version { get; set; }
 
-    public InboxSummary DescribeForInbox() => new("assist-request", "协助调查", $"{Number} {Target}", Asker, State.InChinese(), $"/assist-requests/{Id}", [.. InboxEntries()]);
+    public InboxSummary DescribeForInbox() =>
+        new("assist-request", "协助调查", $"{Number} {Target}", Asker, State.InChinese(), $"/assist-requests/{Id}", [.. InboxEntries()]);
 
     /// <summary>A refusal when the caller does not speak for the bureau that is asked.</summary>
     public Refusal? CheckIsHelper(Caller caller) =>
@@ -96,6 +97,10 @@ internal sealed class AssistRequest : IStateful<AssistState>, IShared
                 EscalatesWhenDue = true,
             };
         if (State == AssistState.Answered)
-            yield return new InboxEntry("核对并接收", Custodies is [.., var last] ? last.HandedAt : AskedAt) { Permission = Permission.HandleTasks, People = [AskedById] };
+            yield return new InboxEntry("核对并接收", Custodies is [.., var last] ? last.HandedAt : AskedAt)
+            {
+                Permission = Permission.HandleTasks,
+                People = [AskedById],
+            };
     }
 }

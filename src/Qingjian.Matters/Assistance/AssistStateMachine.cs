@@ -10,9 +10,13 @@ internal static class AssistStateMachine
         .ForGuests()
         .UserAction<AnswerAssist, AnswerAssist.Request>("answer", "交回证据", Permission.HandleTasks, From(Taken).To(Answered))
         .ForGuests()
-        .UserAction<ReasonRequest>("decline", "不能协助", Permission.HandleTasks, From(AssistState.Asked, Taken).To(Declined), (request, caller) => request.CheckIsHelper(caller))
+        .UserAction<ReasonRequest>("decline", "不能协助", Permission.HandleTasks, From(AssistState.Asked, Taken).To(Declined), (request, caller) =>
+            request.CheckIsHelper(caller)
+        )
         .ForGuests()
         .UserAction<ReceiveExhibits, EmptyRequest>("receive", "核对并接收", Permission.HandleTasks, From(Answered).To(Received))
         .UserAction<ReasonRequest>("send-back", "请求补充", Permission.HandleTasks, From(Answered).To(Taken), (request, caller) => request.CheckIsAsker(caller))
-        .UserAction<ReasonRequest>("withdraw", "撤回", Permission.HandleTasks, From(AssistState.Asked, Taken).To(Withdrawn), (request, caller) => request.CheckIsAsker(caller));
+        .UserAction<ReasonRequest>("withdraw", "撤回", Permission.HandleTasks, From(AssistState.Asked, Taken).To(Withdrawn), (request, caller) =>
+            request.CheckIsAsker(caller)
+        );
 }

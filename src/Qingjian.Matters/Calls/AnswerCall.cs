@@ -10,14 +10,7 @@ internal static class AnswerCall
 
     public static void Map(RouteGroupBuilder calls) => calls.MapPost("/{callId}/answer", Handle).Requires(Permission.ReadCases).WithSummary("接听视频连线");
 
-    private static async Task<Refusal?> Handle(
-        string id,
-        string callId,
-        Request request,
-        MattersDb db,
-        VideoCalls calls,
-        CancellationToken ct
-    )
+    private static async Task<Refusal?> Handle(string id, string callId, Request request, MattersDb db, VideoCalls calls, CancellationToken ct)
     {
         var (task, call, problem) = await calls.LoadCall(id, callId, ct);
         if ((problem ?? call.CheckNotEnded()) is { } refused)

@@ -29,7 +29,8 @@ internal static class ListIncomingCalls
     /// <param name="Enabled">The installation uses live video.</param>
     internal sealed record Answer(bool Enabled, IReadOnlyList<Row> Calls);
 
-    public static void Map(RouteGroupBuilder calls) => calls.MapGet("/", Handle).Requires(Permission.ReadCases).WithSummary("等待接听、正在进行和未接的视频连线");
+    public static void Map(RouteGroupBuilder calls) =>
+        calls.MapGet("/", Handle).Requires(Permission.ReadCases).WithSummary("等待接听、正在进行和未接的视频连线");
 
     private static async Task<Ok<Answer>> Handle(MattersDb db, Outing outing, MediaServer media, CancellationToken ct)
     {

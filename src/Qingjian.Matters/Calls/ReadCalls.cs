@@ -65,16 +65,16 @@ internal static class ReadCalls
             )
         );
         return new Answer(
-                calls.ConvertAll(call => new Row(
-                    call.Id,
-                    call.PersonName,
-                    call.StartedAt,
-                    call.IsRinging(db.Now),
-                    call.AnswererName,
-                    call.EndedAt,
-                    call.Ending,
-                    [.. marksByCall[call.Id]]
-                ))
-            );
+            calls.ConvertAll(call => new Row(
+                call.Id,
+                call.PersonName,
+                call.StartedAt,
+                call.IsRinging(db.Now),
+                call.AnswererName,
+                call.EndedAt,
+                call.Ending,
+                [.. marksByCall[call.Id]]
+            ))
+        );
     }
 }

@@ -14,7 +14,8 @@ internal sealed class VideoCalls(MattersDb db, Outing outing, Workflow<FieldTask
         return (task, call!, call is null ? problem ?? Refusal.NotFound : null);
     }
 
-    public Task SaveChange(FieldTask task, string name, string historyText, CancellationToken ct) => SaveChange(task, workflow.BeginChange(task, name, historyText, ct));
+    public Task SaveChange(FieldTask task, string name, string historyText, CancellationToken ct) =>
+        SaveChange(task, workflow.BeginChange(task, name, historyText, ct));
 
     public async Task SaveChange(FieldTask task, UnitOfWork work)
     {

@@ -28,7 +28,16 @@ internal static partial class AddPoints
     public static void Map(RouteGroupBuilder campaigns) =>
         campaigns.MapPost("/{id}/points", Handle).Requires(Permission.DispatchTasks).WithSummary("给专项行动增加点位");
 
-    private static async Task<Outcome<Answer>> Handle(string id, [Validated] Request request, MattersDb db, ISources sources, IDivisions divisions, Workflow<Campaign> workflow, Workflow<CampaignPoint> points, CancellationToken ct)
+    private static async Task<Outcome<Answer>> Handle(
+        string id,
+        [Validated] Request request,
+        MattersDb db,
+        ISources sources,
+        IDivisions divisions,
+        Workflow<Campaign> workflow,
+        Workflow<CampaignPoint> points,
+        CancellationToken ct
+    )
     {
         if (await db.Set<Campaign>().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } campaign)
             return Refusal.NotFound;
@@ -72,13 +81,10 @@ internal static partial class AddPoints
             );
         }
         if (found.Count == 0)
-            return Refusal
-                .Of(
-                    "campaign-nothing",
-                    request.Around is null
-                        ? "没有找到要添加的点位：请选一个标签、粘贴地点，或者填写半径。"
-                        : "这个半径内没有登记了坐标的在产单位，可以加大半径。"
-                );
+            return Refusal.Of(
+                "campaign-nothing",
+                request.Around is null ? "没有找到要添加的点位：请选一个标签、粘贴地点，或者填写半径。" : "这个半径内没有登记了坐标的在产单位，可以加大半径。"
+            );
         var newPoints = SelectNew(found, existingPoints);
         if (existingPoints.Count + newPoints.Count > MaxPoints)
             return Refusal.Of("campaign-many", $"一次行动最多{MaxPoints}个点位，这次会达到{existingPoints.Count + newPoints.Count}个，请用条件更窄的标签。");
@@ -130,7 +136,9 @@ internal static partial class AddPoints
     public static Outcome<List<Place>> ReadPlaces(string? text, Caller caller, IDivisions divisions)
     {
         var (found, lineErrors) = (new List<Place>(), new List<string>());
-        foreach (var (line, at) in UserInput.ToHalfWidth(text ?? "").Split('\n').Select((line, at) => (line.Trim(), at + 1)).Where(each => each.Item1.Length > 0))
+        foreach (
+            var (line, at) in UserInput.ToHalfWidth(text ?? "").Split('\n').Select((line, at) => (line.Trim(), at + 1)).Where(each => each.Item1.Length > 0)
+        )
             if (Read(line).Try(out var place, out var why))
                 found.Add(place);
             // Skips the header row, which is often copied with the table.

@@ -35,7 +35,13 @@ internal static class BeginCampaign
 
     public static void Map(RouteGroupBuilder campaigns) => campaigns.MapPost("/", Handle).Requires(Permission.DispatchTasks).WithSummary("发起专项行动");
 
-    private static async Task<Outcome<Begun>> Handle([Validated] Request request, MattersDb db, InquiryLaw law, Workflow<Campaign> workflow, CancellationToken ct)
+    private static async Task<Outcome<Begun>> Handle(
+        [Validated] Request request,
+        MattersDb db,
+        InquiryLaw law,
+        Workflow<Campaign> workflow,
+        CancellationToken ct
+    )
     {
         if (request.Until < request.From)
             return Refusal.OfField("campaign-days", "until", "结束日期不能早于开始日期。");

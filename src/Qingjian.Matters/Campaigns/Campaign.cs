@@ -114,7 +114,8 @@ internal sealed class Campaign : IStateful<CampaignState>, IShared, IWithdrawabl
 
     public Refusal? CheckApproved() => Approval is null ? Refusal.Of("campaign-unapproved", "还没有登记批准。请先点“登记批准”。") : null;
 
-    public InboxSummary DescribeForInbox() => new("campaign", "专项行动", Title, BegunBy, State.InChinese(), $"/campaigns/{Id}", [.. EntriesAfterApproval(), .. InboxEntries()]);
+    public InboxSummary DescribeForInbox() =>
+        new("campaign", "专项行动", Title, BegunBy, State.InChinese(), $"/campaigns/{Id}", [.. EntriesAfterApproval(), .. InboxEntries()]);
 
     private InboxEntry[] InboxEntries() =>
         State switch

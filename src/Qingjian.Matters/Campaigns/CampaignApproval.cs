@@ -47,7 +47,10 @@ internal sealed class RecordApproval(IUnits units) : EntityAction<Campaign, Reco
             return Refusal.OfField("campaign-days", "on", "批准日期晚于已经登记的备案日期，请核对；备案日期有误的，先重新登记备案。");
         if ((await units.LoadBook(work.Cancellation)).Find(request.By, entity.Division) is { Own: true } unit && unit.Division == entity.Division)
             return Refusal.OfField("campaign-own-approval", "by", "本机关不能批准自己的专项检查。请填写县级以上政府或者上一级机关。");
-        var (previous, now) = (entity.Approval, entity.Approval = new(UserInput.Line(request.By), UserInput.Line(request.Number), request.On, request.FromAbove, entity.From, entity.Until));
+        var (previous, now) = (
+            entity.Approval,
+            entity.Approval = new(UserInput.Line(request.By), UserInput.Line(request.Number), request.On, request.FromAbove, entity.From, entity.Until)
+        );
         work.AddHistory($"{(previous is null ? "" : "更正为")}{now.By}于{BeijingTime.InChinese(now.On)}{(now.FromAbove ? "部署" : "批准")}，{now.Number}");
         return null;
     }
@@ -79,7 +82,8 @@ internal sealed class RecordFiling : EntityAction<Campaign, RecordFiling.Request
 /// <summary>向社会公布: the name, days, approval and this text appear on the public site. Publishing again changes the text.</summary>
 internal sealed class PublishCampaign : EntityAction<Campaign, PublishCampaign.Request>
 {
-    internal sealed record Request(long Version, [FormField("公布的检查范围和内容", MaxLength = 2000, Hint = "不要写企业名单和到场的时间")] string Text) : IRequest;
+    internal sealed record Request(long Version, [FormField("公布的检查范围和内容", MaxLength = 2000, Hint = "不要写企业名单和到场的时间")] string Text)
+        : IRequest;
 
     public override Task<bool> IsOffered(Campaign entity, UnitOfWork work) => Task.FromResult(entity.Approval is not null);
 

@@ -79,22 +79,11 @@ internal static class CampaignBoard
             .ToListAsync(ct);
         var rechecks = db.Caller.May(Permission.ReadClues) ? await RecheckProblem.LoadLatest(db, campaign.Id, ct) : [];
         return new Board(
-                sites.ConvertAll(s => new Ring(
-                    s.Id,
-                    s.Name,
-                    s.Longitude,
-                    s.Latitude,
-                    s.Radius,
-                    s.BeginsAt,
-                    s.EndsAt,
-                    s.QuietHours,
-                    s.Keeper,
-                    s.IsQuietAt(db.Now)
-                )),
-                spots,
-                problems.ConvertAll(problem => ToFinding(problem, spots, sites, rechecks.GetValueOrDefault(problem.Id))),
-                sites.Count > 0 && db.Caller.May(Permission.ReadClues) ? await ListComplaints(campaign, sites, spots, db, ct) : null
-            );
+            sites.ConvertAll(s => new Ring(s.Id, s.Name, s.Longitude, s.Latitude, s.Radius, s.BeginsAt, s.EndsAt, s.QuietHours, s.Keeper, s.IsQuietAt(db.Now))),
+            spots,
+            problems.ConvertAll(problem => ToFinding(problem, spots, sites, rechecks.GetValueOrDefault(problem.Id))),
+            sites.Count > 0 && db.Caller.May(Permission.ReadClues) ? await ListComplaints(campaign, sites, spots, db, ct) : null
+        );
     }
 
     private static Finding ToFinding(Problem it, List<Spot> spots, List<ExamSite> sites, RecheckProblem.Recheck? recheck)

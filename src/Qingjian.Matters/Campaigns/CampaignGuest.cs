@@ -42,7 +42,8 @@ internal sealed class InviteGuest(MattersDb db, IPostHolders holders) : EntityAc
             return groupRefusal;
         if ((await ListInvitable(entity, work.Cancellation)).Find(one => one.PersonId == request.PersonId) is not { } person)
             return Refusal.OfField("guest-unknown", "personId", "请从列表中选择。还没有账号的，请安全管理员开设“外地参加人员”账号。");
-        var guest = await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == entity.Id && one.PersonId == person.PersonId, work.Cancellation);
+        var guest = await db.Set<CampaignGuest>()
+            .SingleOrDefaultAsync(one => one.CampaignId == entity.Id && one.PersonId == person.PersonId, work.Cancellation);
         if (guest is null)
             db.Add(
                 guest = new CampaignGuest
@@ -68,11 +69,15 @@ internal sealed class EndGuest(MattersDb db) : EntityAction<Campaign, EndGuest.R
 {
     internal sealed record Request(long Version, [FormField("人员")] string PersonId) : IRequest;
 
-    public override Task<bool> IsOffered(Campaign entity, UnitOfWork work) => db.Set<CampaignGuest>().AnyAsync(one => one.CampaignId == entity.Id, work.Cancellation);
+    public override Task<bool> IsOffered(Campaign entity, UnitOfWork work) =>
+        db.Set<CampaignGuest>().AnyAsync(one => one.CampaignId == entity.Id, work.Cancellation);
 
     public override async Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
     {
-        if (await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == entity.Id && one.PersonId == request.PersonId, work.Cancellation) is not { } guest)
+        if (
+            await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == entity.Id && one.PersonId == request.PersonId, work.Cancellation)
+            is not { } guest
+        )
             return Refusal.OfField("guest-unknown", "personId", "他不在这次行动的外地人员里，请刷新后重新选择。");
         db.Remove(guest);
         work.AddHistory($"取消邀请{guest.Unit}{guest.Name}");

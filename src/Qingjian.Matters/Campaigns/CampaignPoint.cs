@@ -63,5 +63,6 @@ internal sealed class CampaignPoint : IStateful<PointState>, ITellsOfTask, IWith
 
     public string? RevealedTaskId() => State == PointState.Inspecting ? TaskId : null;
 
-    public InboxSummary DescribeForInbox() => new("campaign-point", "点位", Name, "", State.InChinese(), $"/campaigns/{CampaignId}", []) { EnterpriseId = EnterpriseId };
+    public InboxSummary DescribeForInbox() =>
+        new("campaign-point", "点位", Name, "", State.InChinese(), $"/campaigns/{CampaignId}", []) { EnterpriseId = EnterpriseId };
 }

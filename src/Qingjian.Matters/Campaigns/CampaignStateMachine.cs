@@ -24,7 +24,11 @@ internal static class CampaignStateMachine
         .UserAction<IssueBulletin, IssueBulletin.Request>("bulletin", "编发通报", Permission.DispatchTasks, From(CampaignState.Running, CampaignState.Ended))
         .UserAction<EndCampaign, EndCampaign.Request>("end", "结束", Permission.DispatchTasks, From(CampaignState.Running).To(CampaignState.Ended));
 
-    public static readonly StateMachine<CampaignPoint, PointState> Points = new StateMachine<CampaignPoint, PointState>("campaign-point", "点位", topic: "campaigns")
+    public static readonly StateMachine<CampaignPoint, PointState> Points = new StateMachine<CampaignPoint, PointState>(
+        "campaign-point",
+        "点位",
+        topic: "campaigns"
+    )
         .UserAction<RecordPoint, RecordPoint.Request>(
             "record",
             "登记结果",
@@ -44,10 +48,20 @@ internal static class CampaignStateMachine
             Permission.CheckOrders,
             From(PointState.Waiting, PointState.Missed, PointState.Clean, PointState.Found)
         )
-        .UserAction<InspectPoint, EmptyRequest>("inspect", "派发检查", Permission.DispatchTasks, From(PointState.Waiting, PointState.Missed).To(PointState.Inspecting))
+        .UserAction<InspectPoint, EmptyRequest>(
+            "inspect",
+            "派发检查",
+            Permission.DispatchTasks,
+            From(PointState.Waiting, PointState.Missed).To(PointState.Inspecting)
+        )
         .UserAction<ReasonRequest>("remove", "移除", Permission.DispatchTasks, From(PointState.Waiting, PointState.Missed).To(PointState.Removed))
         .UserAction<RestorePoint, EmptyRequest>("restore", "重新列入", Permission.DispatchTasks, From(PointState.Removed).To(PointState.Waiting))
-        .UserAction<ReopenPoint, ReasonRequest>("reopen", "撤回结果", Permission.CheckOrders, From(PointState.Clean, PointState.Found, PointState.Missed).To(PointState.Waiting))
+        .UserAction<ReopenPoint, ReasonRequest>(
+            "reopen",
+            "撤回结果",
+            Permission.CheckOrders,
+            From(PointState.Clean, PointState.Found, PointState.Missed).To(PointState.Waiting)
+        )
         .UserAction<RegroupPoint, RegroupPoint.Request>("regroup", "改分组", Permission.DispatchTasks, From(PointState.Waiting, PointState.Missed))
         .UserAction<PledgePoint, PledgePoint.Request>(
             "pledge",

@@ -24,7 +24,10 @@ internal sealed class ChangeGroups(IOfficers officers, IUnits units) : EntityAct
             return unknownMember;
         var book = await units.LoadBook(work.Cancellation);
         if (
-            SplitNames(request.Partners).Select(partner => book.CheckKnown("partners", partner, entity.Division, work)).FirstOrDefault(why => why is not null) is { } unknown
+            SplitNames(request.Partners)
+                .Select(partner => book.CheckKnown("partners", partner, entity.Division, work))
+                .FirstOrDefault(why => why is not null) is
+            { } unknown
         )
             return unknown;
         var name = request.Name.Trim();

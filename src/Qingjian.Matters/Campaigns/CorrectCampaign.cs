@@ -32,7 +32,10 @@ internal static class CorrectCampaign
     public static async Task<Refusal?> FollowPoint(CorrectionContext<CampaignPoint> correction)
     {
         var point = correction.Entity;
-        if (await correction.Get<MattersDb>().Set<Problem>().FirstOrDefaultAsync(each => each.Id == point.ProblemId, correction.Work.Cancellation) is not { } problem)
+        if (
+            await correction.Get<MattersDb>().Set<Problem>().FirstOrDefaultAsync(each => each.Id == point.ProblemId, correction.Work.Cancellation)
+            is not { } problem
+        )
             return null;
         if (problem.State != ProblemState.Listed)
         {
@@ -53,7 +56,11 @@ internal static class CorrectCampaign
             return why;
         if (AddPoints.DivisionAt(site.Longitude, site.Latitude, correction.Work.Caller, correction.Get<IDivisions>()) is not { } division)
             return Refusal.Of("campaign-place", AddPoints.OutsideMessage);
-        if ((await rings.LoadSites(site.CampaignId, correction.Work.Cancellation)).Exists(other => other.Id != site.Id && UserInput.NameKey(other.Name) == UserInput.NameKey(site.Name)))
+        if (
+            (await rings.LoadSites(site.CampaignId, correction.Work.Cancellation)).Exists(other =>
+                other.Id != site.Id && UserInput.NameKey(other.Name) == UserInput.NameKey(site.Name)
+            )
+        )
             return Refusal.Of("campaign-places", $"已经有考点“{site.Name}”；同名的请加上区县或者校区。");
         (site.QuietHours, site.Division) = (hours, division);
         if (!correction.Changed(nameof(ExamSite.Name), nameof(ExamSite.Longitude), nameof(ExamSite.Latitude), nameof(ExamSite.Radius)))
@@ -79,14 +86,18 @@ internal sealed class ReopenPoint(MattersDb db) : EntityAction<CampaignPoint, Re
 {
     public override async Task<Refusal?> Guard(CampaignPoint entity, UnitOfWork work) =>
         entity.TaskId is not null ? Refusal.Of("point-inspected", "这个结果来自检查笔录，请在任务中办理。")
-        : (await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation))?.State != CampaignState.Running ? Refusal.Of("campaign-not-running", "行动已经结束。")
+        : (await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation))?.State != CampaignState.Running
+            ? Refusal.Of("campaign-not-running", "行动已经结束。")
         : await FindProblem(entity, work.Cancellation) is { State: not ProblemState.Listed } problem
             ? Refusal.Of("point-problem", $"问题{problem.Number}已经交办，请先在它的页面撤回。")
         : null;
 
     public override async Task<Refusal?> Execute(CampaignPoint entity, ReasonRequest request, UnitOfWork work)
     {
-        if (await FindProblem(entity, work.Cancellation) is { } problem && await work.RunAction<Problem, DropProblem, ReasonRequest>(problem, request) is { } refused)
+        if (
+            await FindProblem(entity, work.Cancellation) is { } problem
+            && await work.RunAction<Problem, DropProblem, ReasonRequest>(problem, request) is { } refused
+        )
             return refused;
         work.AddHistory($"撤回结果：{entity.State.InChinese()}{(entity.Note is null ? "" : $"，{entity.Note}")}");
         (entity.Note, entity.VisitedBy, entity.VisitedAt, entity.ProblemId, entity.FileIds) = (null, null, null, null, []);

@@ -17,7 +17,8 @@ internal enum FoundKind
 }
 
 /// <summary>登记新发现 on a stretch of a survey (排查): the discovered source gets its own file, and a point with its photo is added beside the stretch.</summary>
-internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions divisions, FileStore files) : EntityAction<CampaignPoint, DiscoverSource.Request>
+internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions divisions, FileStore files)
+    : EntityAction<CampaignPoint, DiscoverSource.Request>
 {
     internal sealed record Request(
         long Version,
@@ -49,7 +50,10 @@ internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions 
         )
             return Refusal.OfField("survey-photos", "fileIds", "请上传现场的照片，不要用其他文件。");
         var (name, key) = (UserInput.Line(request.Name), UserInput.NameKey(request.Name));
-        var discoveredNames = await db.Set<CampaignPoint>().Where(each => each.State == PointState.Discovered).Select(each => each.Name).ToListAsync(work.Cancellation);
+        var discoveredNames = await db.Set<CampaignPoint>()
+            .Where(each => each.State == PointState.Discovered)
+            .Select(each => each.Name)
+            .ToListAsync(work.Cancellation);
         if ((await sources.AllEnterprises(work.Cancellation)).Select(each => each.Name).Concat(discoveredNames).Any(known => UserInput.NameKey(known) == key))
             return Refusal.OfField("survey-known", "name", $"“{name}”已经有档案；确是另一处的，请在名称里写明位置。");
         var owner = $"责任主体：{(UserInput.Text(request.Owner) is { Length: > 0 } named ? named : "待查")}";
@@ -73,7 +77,17 @@ internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions 
         var kind = CodeOf(request.Kind);
         work.AddHistory($"发现{name}")
             .Create(point, "discover", $"在{entity.Name}排查发现，{owner}")
-            .Publish(new SourceFound(point.EnterpriseId, kind, name, division, request.Longitude, request.Latitude, $"{work.Caller.Name}在{entity.Name}排查发现。{owner}"));
+            .Publish(
+                new SourceFound(
+                    point.EnterpriseId,
+                    kind,
+                    name,
+                    division,
+                    request.Longitude,
+                    request.Latitude,
+                    $"{work.Caller.Name}在{entity.Name}排查发现。{owner}"
+                )
+            );
         return null;
     }
 

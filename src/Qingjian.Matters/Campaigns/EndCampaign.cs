@@ -11,7 +11,9 @@ internal sealed class EndCampaign(MattersDb db) : EntityAction<Campaign, EndCamp
 
     public override async Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
     {
-        var waiting = await db.Set<CampaignPoint>().Where(each => each.CampaignId == entity.Id && each.State == PointState.Waiting).ToListAsync(work.Cancellation);
+        var waiting = await db.Set<CampaignPoint>()
+            .Where(each => each.CampaignId == entity.Id && each.State == PointState.Waiting)
+            .ToListAsync(work.Cancellation);
         var unvisitedReason = UserInput.Text(request.Unvisited);
         if (waiting.Count > 0 && unvisitedReason.Length == 0)
             return Refusal.OfField("campaign-unvisited", "unvisited", $"还有{waiting.Count}个点位没有查，请写明原因。");

@@ -71,7 +71,10 @@ internal sealed class LeaveRing : EntityAction<CampaignPoint, EmptyRequest>
 /// <summary>登记承诺停工 of a point for the days of the exam; without a day the entry is taken back.</summary>
 internal sealed class PledgePoint(MattersDb db) : EntityAction<CampaignPoint, PledgePoint.Request>
 {
-    internal sealed record Request(long Version, [FormField("承诺的日期", Optional = true, NotFuture = true, Hint = "登记错了的，清空日期")] DateOnly? On = null) : IRequest;
+    internal sealed record Request(
+        long Version,
+        [FormField("承诺的日期", Optional = true, NotFuture = true, Hint = "登记错了的，清空日期")] DateOnly? On = null
+    ) : IRequest;
 
     public override async Task<bool> IsOffered(CampaignPoint entity, UnitOfWork work) => await Guard(entity, work) is null;
 

@@ -82,7 +82,11 @@ internal static partial class QuietTimes
     public static Outcome<string> Read(string? typed)
     {
         var spans = ParseSpans(UserInput.ToHalfWidth(typed ?? ""));
-        if (spans.Count == 0 || SpanPattern().Replace(UserInput.ToHalfWidth(typed ?? ""), "").Any(char.IsLetterOrDigit) || spans.Exists(span => span.From == span.Until))
+        if (
+            spans.Count == 0
+            || SpanPattern().Replace(UserInput.ToHalfWidth(typed ?? ""), "").Any(char.IsLetterOrDigit)
+            || spans.Exists(span => span.From == span.Until)
+        )
             return Refusal.OfField("exam-hours", "quietHours", "禁噪时段请写成“22:00-06:00、08:30-11:30”这样。");
         return string.Join('、', spans.Select(span => string.Create(CultureInfo.InvariantCulture, $"{span.From:HH:mm}-{span.Until:HH:mm}")));
     }

@@ -37,12 +37,8 @@ internal static class GuestPoints
         points.MapPost("/{id}/accompany", Accompany).Requires(Permission.JoinCampaigns).WithSummary("点位：登记协同情况");
     }
 
-    private static async Task<Refusal?> Accompany(
-        string id,
-        NoteOnTask.Request request,
-        Workflow<CampaignPoint> workflow,
-        CancellationToken ct
-    ) => (await workflow.RunForUser<AccompanyVisit, NoteOnTask.Request>(id, request, ct)).Try(out _, out var problem) ? null : problem;
+    private static async Task<Refusal?> Accompany(string id, NoteOnTask.Request request, Workflow<CampaignPoint> workflow, CancellationToken ct) =>
+        (await workflow.RunForUser<AccompanyVisit, NoteOnTask.Request>(id, request, ct)).Try(out _, out var problem) ? null : problem;
 
     private static async Task<Ok<List<JoinedCampaign>>> Read(MattersDb db, ISources sources, CancellationToken ct)
     {
@@ -111,11 +107,19 @@ internal sealed class AccompanyVisit(MattersDb db) : EntityAction<CampaignPoint,
         var me = work.Caller.PersonId;
         if (
             await db.Tasks.SingleOrDefaultAsync(task => task.Id == entity.TaskId && task.ArrivedAt != null, work.Cancellation) is not { } visit
-            || await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == entity.CampaignId && one.PersonId == me, work.Cancellation) is not { } guest
+            || await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == entity.CampaignId && one.PersonId == me, work.Cancellation)
+                is not { } guest
         )
             return Refusal.Of("point-not-inspected", "本地执法人员还没有到这个点位检查。自己查看的，请点“登记结果”。");
         work.WithReason(request.Note);
-        var companion = new Companion(me, $"{guest.Name}（执法证号{guest.Certificate}）", guest.Unit, entity.Division, Joining.Partner, UserInput.Text(request.Note))
+        var companion = new Companion(
+            me,
+            $"{guest.Name}（执法证号{guest.Certificate}）",
+            guest.Unit,
+            entity.Division,
+            Joining.Partner,
+            UserInput.Text(request.Note)
+        )
         {
             FromElsewhere = true,
         };

@@ -18,11 +18,20 @@ internal sealed class IssueBulletin(MattersDb db, CampaignProgress progress) : E
         if (request.Until < request.From)
             return Refusal.OfField("campaign-days", "until", "结束日期不能早于开始日期。");
         if (request.From < entity.From || request.Until > work.Today)
-            return Refusal.OfField("campaign-span", request.Until > work.Today ? "until" : "from", $"通报的时间在行动开始（{entity.From:yyyy-MM-dd}）到今天之间。");
-        var (overall, inPeriod) = (await progress.LoadProgress(entity.Id, null, null, work.Cancellation), await progress.LoadProgress(entity.Id, request.From, request.Until, work.Cancellation));
+            return Refusal.OfField(
+                "campaign-span",
+                request.Until > work.Today ? "until" : "from",
+                $"通报的时间在行动开始（{entity.From:yyyy-MM-dd}）到今天之间。"
+            );
+        var (overall, inPeriod) = (
+            await progress.LoadProgress(entity.Id, null, null, work.Cancellation),
+            await progress.LoadProgress(entity.Id, request.From, request.Until, work.Cancellation)
+        );
         var problems = await db.Set<Problem>()
             .AsNoTracking()
-            .Where(each => each.CampaignId == entity.Id && each.FoundOn >= request.From && each.FoundOn <= request.Until && each.State != ProblemState.Withdrawn)
+            .Where(each =>
+                each.CampaignId == entity.Id && each.FoundOn >= request.From && each.FoundOn <= request.Until && each.State != ProblemState.Withdrawn
+            )
             .OrderBy(each => each.ListedAt)
             .Take(30)
             .ToListAsync(work.Cancellation);
@@ -37,7 +46,10 @@ internal sealed class IssueBulletin(MattersDb db, CampaignProgress progress) : E
                     "总体进展",
                     $"共{overall.Totals.Points}个点位，已检查{overall.Totals.Done}个；列入问题清单{overall.Totals.Problems}个，已销号{overall.Totals.Mended}个。"
                 ),
-                new("各区县", string.Join("\n", overall.Counties.Select(each => $"{each.Name}：{each.Points}个点位，已检查{each.Done}个，有问题{each.Found}个"))),
+                new(
+                    "各区县",
+                    string.Join("\n", overall.Counties.Select(each => $"{each.Name}：{each.Points}个点位，已检查{each.Done}个，有问题{each.Found}个"))
+                ),
                 new(
                     "主要问题",
                     problems.Count == 0 ? "本期没有发现问题。" : string.Join("\n", problems.Select((each, at) => $"{at + 1}．{each.Target}：{each.Matter}"))

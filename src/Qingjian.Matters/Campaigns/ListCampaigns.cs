@@ -81,7 +81,12 @@ internal static class ListCampaigns
 
     internal sealed record Filter(string? CampaignId = null);
 
-    private static readonly ListDefinition<CampaignPoint, Point> Points = new("点位", Permission.ReadCases, ("campaign-point.export", "campaign-point", "list"), Rows)
+    private static readonly ListDefinition<CampaignPoint, Point> Points = new(
+        "点位",
+        Permission.ReadCases,
+        ("campaign-point.export", "campaign-point", "list"),
+        Rows
+    )
     {
         ToRows = View,
         Topic = "campaigns",

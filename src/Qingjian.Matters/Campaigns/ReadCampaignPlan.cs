@@ -35,14 +35,14 @@ internal static class ReadCampaignPlan
             .Select(one => new Guest(one.PersonId, one.Name, one.Unit, one.Certificate, one.Group))
             .ToListAsync(ct);
         return new Plan(
-                Campaign.InspectionKinds.Contains(campaign.Kind),
-                campaign.Approval,
-                campaign.Filing,
-                campaign.Notice,
-                ofYear.Count(approval => approval is not { FromAbove: true }),
-                guests,
-                db.Caller.May(Permission.DispatchTasks) ? await invite.ListInvitable(campaign, ct) : []
-            );
+            Campaign.InspectionKinds.Contains(campaign.Kind),
+            campaign.Approval,
+            campaign.Filing,
+            campaign.Notice,
+            ofYear.Count(approval => approval is not { FromAbove: true }),
+            guests,
+            db.Caller.May(Permission.DispatchTasks) ? await invite.ListInvitable(campaign, ct) : []
+        );
     }
 
     public static async Task<Ok<Page<PublicCampaign>>> ListPublic([AsParameters] ListQuery query, MattersDb db, IDivisions divisions, CancellationToken ct) =>

@@ -3,8 +3,10 @@ namespace Qingjian.Matters.Complaints;
 /// <summary>登记回访 of an informant who was not content with the reply.</summary>
 internal sealed class CallBack : EntityAction<Complaint, CallBack.Request>
 {
-    internal sealed record Request(long Version, [FormField<Complaint>(Property = nameof(Complaint.CalledBack), Hint = "哪里不满意、怎样解释或者补办")] string Result)
-        : IRequest;
+    internal sealed record Request(
+        long Version,
+        [FormField<Complaint>(Property = nameof(Complaint.CalledBack), Hint = "哪里不满意、怎样解释或者补办")] string Result
+    ) : IRequest;
 
     public override Task<bool> IsOffered(Complaint entity, UnitOfWork work) => Task.FromResult(entity.Satisfaction == Satisfaction.Discontent);
 

@@ -38,7 +38,12 @@ internal sealed class CarryLastDay(MattersDb db, SealInformant seal, Timetable t
     {
         await db.Clues.IgnoreQueryFilters().Where(clue => clue.TaskId == task.Id).LoadAsync(work.Cancellation);
         var nearest = db.Clues.Local.Where(clue => clue.TaskId == task.Id && clue.OuterDueAt is not null).MinBy(clue => clue.OuterDueAt);
-        if (nearest?.OuterDueAt is { } outerDue && outerDue != task.OuterDueAt && task.FeedbackBy is { } currentFeedbackBy && timetable.FeedbackBy(outerDue, work.Now) is { } newFeedbackBy)
+        if (
+            nearest?.OuterDueAt is { } outerDue
+            && outerDue != task.OuterDueAt
+            && task.FeedbackBy is { } currentFeedbackBy
+            && timetable.FeedbackBy(outerDue, work.Now) is { } newFeedbackBy
+        )
         {
             // A later day never shortens the officers' time, and an earlier one never lengthens it.
             task.FeedbackBy = (outerDue > task.OuterDueAt) == (newFeedbackBy > currentFeedbackBy) ? newFeedbackBy : currentFeedbackBy;

@@ -248,7 +248,11 @@ internal sealed class Complaint : IStateful<ComplaintState>, INumbered, IWithdra
                 ComplaintState.Accepted => [InboxEntry("答复", AcceptedAt ?? ReceivedAt)],
                 ComplaintState.Replied when OpenAppeal is { } open =>
                 [
-                    new InboxEntry($"登记{open.Stage.InChinese()}意见", BeijingTime.StartOf(open.AskedOn)) { Permission = Permission.TriageClues, Due = open.AnswerBy },
+                    new InboxEntry($"登记{open.Stage.InChinese()}意见", BeijingTime.StartOf(open.AskedOn))
+                    {
+                        Permission = Permission.TriageClues,
+                        Due = open.AnswerBy,
+                    },
                 ],
                 ComplaintState.Replied when Satisfaction == Complaints.Satisfaction.Discontent && CalledBack is null && ImportedOn is null =>
                 [

@@ -61,7 +61,9 @@ internal static partial class ComplaintKinds
             (["污水", "废水"], Nuisance.Sewage),
             (["噪声", "噪音"], Nuisance.Noise),
         ];
-        return descriptionWords.Where(each => each.Words.Any(word => UserInput.FindMention(text, word) >= 0)).Select(each => each.Kind).Distinct().ToList() is [var only]
+        return
+            descriptionWords.Where(each => each.Words.Any(word => UserInput.FindMention(text, word) >= 0)).Select(each => each.Kind).Distinct().ToList()
+                is [var only]
             ? only
             : null;
     }

@@ -125,7 +125,9 @@ internal sealed class ComplaintProgress(
         var taskId = clue?.TaskId;
         var task = taskId is null ? null : await db.Tasks.AsNoTracking().SingleOrDefaultAsync(each => each.Id == taskId, ct);
         var reportedTask = task is { State: TaskState.Feedback or TaskState.Verified or TaskState.Closed, Found: not null } ? task : null;
-        var record = reportedTask?.InspectionId is { } inspectionId ? await db.Inspections.AsNoTracking().SingleOrDefaultAsync(each => each.Id == inspectionId, ct) : null;
+        var record = reportedTask?.InspectionId is { } inspectionId
+            ? await db.Inspections.AsNoTracking().SingleOrDefaultAsync(each => each.Id == inspectionId, ct)
+            : null;
         var seen = reportedTask is null ? null : await DescribeVisit(reportedTask, record, ct);
         var problems = reportedTask is null
             ? []
@@ -156,7 +158,9 @@ internal sealed class ComplaintProgress(
                 ? []
                 : [record.Content.SiteContact, record.Content.LegalRepresentative, .. record.Content.Interviews.Select(talk => talk.Person)];
             draft = ReplyDraft.Of(secret ? new(complaint, agency, null, [], null, null) : new(complaint, agency, seen, problems, course, clue, onSite), text =>
-                people.Where(name => name.Length > 1).Aggregate(mask.Hide(text), (maskedText, name) => maskedText.Replace(name, "有关人员", StringComparison.Ordinal))
+                people
+                    .Where(name => name.Length > 1)
+                    .Aggregate(mask.Hide(text), (maskedText, name) => maskedText.Replace(name, "有关人员", StringComparison.Ordinal))
             );
         }
         return new(
@@ -226,8 +230,13 @@ internal sealed class ComplaintProgress(
     private async Task<List<Earlier>> ListEarlier(Complaint complaint, CancellationToken ct)
     {
         var since = complaint.ReceivedAt.AddDays(-EarlierDays);
-        var period = db.Set<Complaint>().AsNoTracking().Where(each => each.Id != complaint.Id && each.ReceivedAt >= since && each.ReceivedAt <= complaint.ReceivedAt);
-        var nearbyIds = (await receive.FindSimilar(complaint, ct, EarlierDays)).Where(each => each.Metres is null or <= NearMetres).Select(each => each.Complaint.Id).ToList();
+        var period = db.Set<Complaint>()
+            .AsNoTracking()
+            .Where(each => each.Id != complaint.Id && each.ReceivedAt >= since && each.ReceivedAt <= complaint.ReceivedAt);
+        var nearbyIds = (await receive.FindSimilar(complaint, ct, EarlierDays))
+            .Where(each => each.Metres is null or <= NearMetres)
+            .Select(each => each.Complaint.Id)
+            .ToList();
         var related = period.Where(each => nearbyIds.Contains(each.Id) || (each.EnterpriseId != null && each.EnterpriseId == complaint.EnterpriseId));
         var checkedIds = await related.WhereFigure(ComplaintFigure.Looked, db).Select(each => each.Id).ToListAsync(ct);
         var provedIds = await related.WhereFigure(ComplaintFigure.Proved, db).Select(each => each.Id).ToListAsync(ct);

@@ -8,11 +8,21 @@ internal static class ComplaintStateMachine
 {
     public static readonly StateMachine<Complaint, ComplaintState> Table = new StateMachine<Complaint, ComplaintState>("complaint", "举报件")
         .UserAction<AcceptComplaint, AcceptComplaint.Request>("accept", "受理", Permission.TriageClues, From(Received).To(ComplaintState.Accepted))
-        .UserAction<DispatchComplaint, DispatchComplaint.Request>("accept-dispatch", "受理并派发", Permission.DispatchTasks, From(Received).To(ComplaintState.Accepted))
+        .UserAction<DispatchComplaint, DispatchComplaint.Request>(
+            "accept-dispatch",
+            "受理并派发",
+            Permission.DispatchTasks,
+            From(Received).To(ComplaintState.Accepted)
+        )
         .UserAction<DispatchComplaint, DispatchComplaint.Request>("dispatch", "派发", Permission.DispatchTasks, From(ComplaintState.Accepted))
         .UserAction<DeclineComplaint, ReasonRequest>("decline", "不予受理", Permission.TriageClues, From(Received).To(Declined))
         .UserAction<ReopenComplaint, ReasonRequest>("reopen", "撤销不予受理", Permission.TriageClues, From(Declined).To(Received))
-        .UserAction<ForwardComplaint, ForwardComplaint.Request>("forward", "转其他部门", Permission.TriageClues, From(Received, ComplaintState.Accepted).To(Forwarded))
+        .UserAction<ForwardComplaint, ForwardComplaint.Request>(
+            "forward",
+            "转其他部门",
+            Permission.TriageClues,
+            From(Received, ComplaintState.Accepted).To(Forwarded)
+        )
         .UserAction<ReturnComplaint, ReturnComplaint.Request>("return", "异议退回", Permission.TriageClues, From(Received).To(Forwarded))
         .UserAction<ReplyToComplaint, ReplyToComplaint.Request>("reply", "答复", Permission.TriageClues, From(ComplaintState.Accepted).To(Replied))
         .OneAtATime("答复写的是这一件查到的情况。同一件事的几件举报，在其中一件上一并答复。")

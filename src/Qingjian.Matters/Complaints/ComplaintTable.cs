@@ -83,7 +83,9 @@ internal static class ComplaintTable
                 known?.CountKnown(month, last) is 0,
                 last > db.Today || known?.Covers(month, last) is false
             );
-        return TypedResults.Ok(new Table(from, to, await LoadLines(query, db, divisions, ct), [.. trend], known?.CountKnown(from, to) is 0, Note(known, from, to)));
+        return TypedResults.Ok(
+            new Table(from, to, await LoadLines(query, db, divisions, ct), [.. trend], known?.CountKnown(from, to) is 0, Note(known, from, to))
+        );
     }
 
     private static async Task<FileStreamHttpResult> Export(
@@ -96,13 +98,19 @@ internal static class ComplaintTable
     )
     {
         query = ResolvePeriod(query, db.Today);
-        var audit = new AuditRecord("complaint.export", "complaint", "monthly", string.Create(CultureInfo.InvariantCulture, $"导出信访举报月报 {query.From:yyyy-MM}"));
+        var audit = new AuditRecord(
+            "complaint.export",
+            "complaint",
+            "monthly",
+            string.Create(CultureInfo.InvariantCulture, $"导出信访举报月报 {query.From:yyyy-MM}")
+        );
         var (from, to, known) = (query.From!.Value, query.To!.Value, await LoadKnownDays(query, db, days, ct));
         var scope = Note(known, from, to) is { } missingDaysNote ? $"{query.Scope}。{missingDaysNote}" : query.Scope;
         return await sheet.Answer("信访举报月报", scope, Columns, known?.CountKnown(from, to) is 0 ? [] : await LoadLines(query, db, divisions, ct), audit, ct);
     }
 
-    private static string? Note(KnownDays? known, DateOnly from, DateOnly to) => known?.DescribeKnown(from, to) is { } brief ? known.Note($"这段时间{brief}") : null;
+    private static string? Note(KnownDays? known, DateOnly from, DateOnly to) =>
+        known?.DescribeKnown(from, to) is { } brief ? known.Note($"这段时间{brief}") : null;
 
     private static Task<KnownDays?> LoadKnownDays(ListQuery query, MattersDb db, IKnownDays days, CancellationToken ct) =>
         days.Find("Complaint", query, async slice => (await Rows(db, slice).Select(one => one.ReceivedAt).ToListAsync(ct)).Select(BeijingTime.DayOf), ct);

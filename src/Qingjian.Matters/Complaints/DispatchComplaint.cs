@@ -26,7 +26,8 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
         IReadOnlyList<string>? Matters = null
     ) : IRequest;
 
-    public override async Task<bool> IsOffered(Complaint entity, UnitOfWork work) => entity.State == ComplaintState.Received || await IsWaitingForCrew(entity, work);
+    public override async Task<bool> IsOffered(Complaint entity, UnitOfWork work) =>
+        entity.State == ComplaintState.Received || await IsWaitingForCrew(entity, work);
 
     private sealed record DispatchInput(Complaint Complaint, Request Ask);
 
@@ -95,7 +96,8 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
         if (
             task.State == TaskState.Initiated
             && TaskRules.StepRules.FindFirstRefusal((task, work)) is null
-            && await work.RunAction<FieldTask, TriageTask, TriageTask.Request>(task, new(task.Version, task.Priority, task.Alert, null, instruction)) is { } triageRefusal
+            && await work.RunAction<FieldTask, TriageTask, TriageTask.Request>(task, new(task.Version, task.Priority, task.Alert, null, instruction))
+                is { } triageRefusal
         )
             return triageRefusal;
         if (TaskRules.StepRules.FindFirstRefusal((task, work)) is { } waitRefusal)
@@ -106,7 +108,10 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
             return null;
         }
         work.AddHistory(isUnaccepted ? $"受理，登记线索{clue.Number}，派员核查" : "派员核查");
-        return await work.RunAction<FieldTask, DispatchTask, DispatchTask.Request>(task, new(task.Version, request.Lead, request.Second, request.VisitOn, instruction));
+        return await work.RunAction<FieldTask, DispatchTask, DispatchTask.Request>(
+            task,
+            new(task.Version, request.Lead, request.Second, request.VisitOn, instruction)
+        );
     }
 
     private DateTimeOffset? DefaultFeedbackBy(Complaint entity, Request request, UnitOfWork work) =>

@@ -21,7 +21,9 @@ internal sealed class ExtendOuterDue : EntityAction<Complaint, ExtendOuterDue.Re
     private static readonly Rule<(DateTimeOffset Was, DateTimeOffset Until, DateTimeOffset Now)>[] RequestRules =
     [
         new("extension-backwards", "延期后的期限晚于原期限，并在一年以内", "", it =>
-            it.Until <= it.Was || it.Until > it.Now.AddYears(1) ? $"延期后的期限应晚于原期限（{OuterLimit.FormatMoment(it.Was)}），并在一年以内，请核对。" : null
+            it.Until <= it.Was || it.Until > it.Now.AddYears(1)
+                ? $"延期后的期限应晚于原期限（{OuterLimit.FormatMoment(it.Was)}），并在一年以内，请核对。"
+                : null
         )
         {
             Field = "until",

@@ -70,36 +70,30 @@ internal static class FollowComplaint
             .AsNoTracking()
             .SingleOrDefaultAsync(each => each.ComplaintId == complaint.Id && (each.State == RewardState.Approved || each.State == RewardState.Paid), ct);
         return new Followed(
-                complaint.Number,
-                complaint.Kind,
-                complaint.Place,
-                complaint.State,
-                (await receive.FindDesk(complaint.Division, ct))?.Name ?? "",
-                complaint.ReceivedAt,
-                complaint.AcceptBy,
-                complaint.AcceptedAt,
-                clue?.FindingsAt is not null,
-                complaint.CloseBy,
-                complaint.ExtendedFor,
-                complaint.ForwardedTo,
-                complaint.Reply,
-                complaint.RepliedAt,
-                receive.AppealBy(complaint),
-                complaint.Appeals,
-                complaint.Satisfaction,
-                complaint.FileIds.Count,
-                reward is null ? null : new(reward.Amount, reward.State, reward.State == RewardState.Approved ? reward.PayCode : null, reward.ClaimBy!.Value),
-                await RemoveDeclinedFiles.FindRemovalTime(db, complaint.Id, ct)
-            );
+            complaint.Number,
+            complaint.Kind,
+            complaint.Place,
+            complaint.State,
+            (await receive.FindDesk(complaint.Division, ct))?.Name ?? "",
+            complaint.ReceivedAt,
+            complaint.AcceptBy,
+            complaint.AcceptedAt,
+            clue?.FindingsAt is not null,
+            complaint.CloseBy,
+            complaint.ExtendedFor,
+            complaint.ForwardedTo,
+            complaint.Reply,
+            complaint.RepliedAt,
+            receive.AppealBy(complaint),
+            complaint.Appeals,
+            complaint.Satisfaction,
+            complaint.FileIds.Count,
+            reward is null ? null : new(reward.Amount, reward.State, reward.State == RewardState.Approved ? reward.PayCode : null, reward.ClaimBy!.Value),
+            await RemoveDeclinedFiles.FindRemovalTime(db, complaint.Id, ct)
+        );
     }
 
-    private static async Task<Outcome<int>> Add(
-        string code,
-        IFormFile file,
-        PublicUploads strangers,
-        IServiceScopeFactory scopes,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<int>> Add(string code, IFormFile file, PublicUploads strangers, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         var system = scope.ServiceProvider;
@@ -137,12 +131,7 @@ internal static class FollowComplaint
     private static Refusal? CheckFileType(string type) =>
         type.Split('/')[0] is "image" or "video" ? null : Refusal.Of("complaint-file-kind", "只能附照片或者录像。");
 
-    private static async Task<Refusal?> Rate(
-        string code,
-        RateReply.Request request,
-        IServiceScopeFactory scopes,
-        CancellationToken ct
-    )
+    private static async Task<Refusal?> Rate(string code, RateReply.Request request, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         if (await Find(scope.ServiceProvider, code, ct) is not { } complaint)

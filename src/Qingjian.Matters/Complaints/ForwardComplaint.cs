@@ -25,7 +25,10 @@ internal sealed class ForwardComplaint(MattersDb db) : EntityAction<Complaint, F
         // The clue is transferred too, unless another accepted complaint shares it.
         if (await db.Clues.IgnoreQueryFilters().FirstOrDefaultAsync(clue => clue.Id == entity.ClueId, work.Cancellation) is not { } clue)
             return null;
-        if (await db.Set<Complaint>().AnyAsync(each => each.ClueId == clue.Id && each.Id != entity.Id && each.State == ComplaintState.Accepted, work.Cancellation))
+        if (
+            await db.Set<Complaint>()
+                .AnyAsync(each => each.ClueId == clue.Id && each.Id != entity.Id && each.State == ComplaintState.Accepted, work.Cancellation)
+        )
             return null;
         return work.CheckNow(Rules, clue)
             ?? await work.RunAction<Clue, TransferClue, TransferClue.Request>(clue, new(clue.Version, entity.ForwardedTo, request.Reply.Trim(), null));

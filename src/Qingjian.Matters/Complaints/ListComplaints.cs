@@ -187,7 +187,14 @@ internal static class ListComplaints
 
     private static Row ToListRow(Complaint one, IDivisions divisions) => ToBasicRow.Value(one) with { County = divisions.Find(CountyOf(one.Division))?.Name };
 
-    private static async Task<Outcome<Beside>> ReadRelated([ById<MattersDb>] Complaint one, MattersDb db, ReceiveComplaint receive, FileStore files, IDecisions decisions, CancellationToken ct)
+    private static async Task<Outcome<Beside>> ReadRelated(
+        [ById<MattersDb>] Complaint one,
+        MattersDb db,
+        ReceiveComplaint receive,
+        FileStore files,
+        IDecisions decisions,
+        CancellationToken ct
+    )
     {
         var clue = await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == one.ClueId, ct);
         var reward = await db.Set<Reward>()
@@ -200,32 +207,32 @@ internal static class ListComplaints
             : null;
         var decision = clue?.CaseId is { } filed ? await decisions.Find(filed, ct) : null;
         return new Beside(
-                [.. (await files.Find([.. one.FileIds], ct)).Select(file => new FileLine(file.Id, file.Name, file.Type))],
-                [
-                    .. (await receive.FindSimilar(one, ct)).Select(each => new Similar(
-                        each.Complaint.Id,
-                        each.Complaint.Number,
-                        each.Complaint.Place,
-                        each.Metres,
-                        each.Complaint.ReceivedAt,
-                        each.Complaint.State,
-                        each.Complaint.ClueId
-                    )),
-                ],
-                clue is null
-                    ? null
-                    : new(clue.Id, clue.Number, clue.State.InChinese(), assignBy)
-                    {
-                        Findings = clue.Findings,
-                        CaseId = clue.CaseId,
-                        Decision = decision is null ? null : $"{decision.Number}，{decision.Result}",
-                    },
-                reward is null ? null : new(reward.Id, reward.Amount, reward.State)
-            )
-            {
-                Sealed = await db.HasSealed(one.Id, ct),
-                FilesRemovedAt = await RemoveDeclinedFiles.FindRemovalTime(db, one.Id, ct),
-            };
+            [.. (await files.Find([.. one.FileIds], ct)).Select(file => new FileLine(file.Id, file.Name, file.Type))],
+            [
+                .. (await receive.FindSimilar(one, ct)).Select(each => new Similar(
+                    each.Complaint.Id,
+                    each.Complaint.Number,
+                    each.Complaint.Place,
+                    each.Metres,
+                    each.Complaint.ReceivedAt,
+                    each.Complaint.State,
+                    each.Complaint.ClueId
+                )),
+            ],
+            clue is null
+                ? null
+                : new(clue.Id, clue.Number, clue.State.InChinese(), assignBy)
+                {
+                    Findings = clue.Findings,
+                    CaseId = clue.CaseId,
+                    Decision = decision is null ? null : $"{decision.Number}，{decision.Result}",
+                },
+            reward is null ? null : new(reward.Id, reward.Amount, reward.State)
+        )
+        {
+            Sealed = await db.HasSealed(one.Id, ct),
+            FilesRemovedAt = await RemoveDeclinedFiles.FindRemovalTime(db, one.Id, ct),
+        };
     }
 
     private static async Task<Ok<Rates>> ReadRates([AsParameters] ListQuery query, MattersDb db, CancellationToken ct)

@@ -53,7 +53,10 @@ internal static partial class OrderFields
             (OrderPart.Due, $"(?:办理|办结|回复|答复|处理|反馈)(?:期限|时限|截止{TimeWords})|(?:截止|到期|要求完成|要求办结|限办){TimeWords}"),
             (OrderPart.Name, $"{CallerWords}(?:姓名|名称|称呼|信息)?|姓名"),
             (OrderPart.Phone, $"{CallerWords}?(?:联系|来电|回复|回访|主叫)?(?:电话|手机|号码)(?:号码?)?|{CallerWords}?联系方式"),
-            (OrderPart.Home, $".*(?:住址|住所|居住地|常住地|户籍地?)|(?:{CallerWords}|家庭|居住|联系|通[讯信]|常住|户籍|现住).*(?:地址|所在.*|区域|区县|小区|社区)"),
+            (
+                OrderPart.Home,
+                $".*(?:住址|住所|居住地|常住地|户籍地?)|(?:{CallerWords}|家庭|居住|联系|通[讯信]|常住|户籍|现住).*(?:地址|所在.*|区域|区县|小区|社区)"
+            ),
             (OrderPart.County, "(?:所属|所在|事发)(?:区县|县区|区域)|区县"),
             (OrderPart.Place, "(?:事发|问题|事件|发生|污染|涉事|被投诉|被举报|企业)(?:详细)?(?:地点|地址|点位|位置|地)|地点"),
             (OrderPart.Address, "(?:详细|具体)?地址"),
@@ -151,12 +154,19 @@ internal static partial class OrderFields
         {
             var (label, start) = (StripDecoration(mark.Groups["label"].Value), mark.Index);
             var before = text.AsSpan(0, start).TrimEnd(" 　");
-            var (beginsLine, inStory) = (before is [] or [.., '\n'], currentField.Part is OrderPart.Story or OrderPart.Addition || currentField.Label.Length == 0);
+            var (beginsLine, inStory) = (
+                before is [] or [.., '\n'],
+                currentField.Part is OrderPart.Story or OrderPart.Addition || currentField.Label.Length == 0
+            );
             var isValue = currentField.Label.Length > 0 && text.AsSpan(from, start - from).IsWhiteSpace();
             if (!mark.Groups["sure"].Success)
             {
                 // Without a colon only its place and its words tell a label from a value.
-                if (isValue ? !IsKnown(label) || label is "市民" or "群众" : !LooksLikeLabel(label) && !(currentField.Label.Length > 0 && mark.Value.EndsWith('\t')))
+                if (
+                    isValue
+                        ? !IsKnown(label) || label is "市民" or "群众"
+                        : !LooksLikeLabel(label) && !(currentField.Label.Length > 0 && mark.Value.EndsWith('\t'))
+                )
                     continue;
             }
             else if (!IsKnown(label))

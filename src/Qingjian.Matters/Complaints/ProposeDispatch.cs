@@ -112,7 +112,10 @@ internal sealed partial class ProposeDispatch(
 
     private async Task<List<Suspect>> FindSuspects(Complaint one, List<Complaint> similar, CancellationToken ct)
     {
-        var (complaintText, earlier) = (UserInput.NameKey(one.Place + one.Text), similar.Select(each => each.EnterpriseId).OfType<string>().CountBy(id => id).ToDictionary());
+        var (complaintText, earlier) = (
+            UserInput.NameKey(one.Place + one.Text),
+            similar.Select(each => each.EnterpriseId).OfType<string>().CountBy(id => id).ToDictionary()
+        );
         var pin = one is { Longitude: { } east, Latitude: { } north } ? new Coordinates(east, north) : (Coordinates?)null;
         var found = (
             from firm in await sources.AllEnterprises(ct)
@@ -156,7 +159,9 @@ internal sealed partial class ProposeDispatch(
     private async Task<List<Candidate>> ListCandidates(string division, string? firm, DateOnly day, CancellationToken ct)
     {
         var recused = await db.LoadRecusalReasons(firm, ct);
-        var free = (await officers.ListQualified(division, DispatchTask.CertificateCheckTime(day, db.Now), ct)).Where(each => !recused.ContainsKey(each.PersonId)).ToList();
+        var free = (await officers.ListQualified(division, DispatchTask.CertificateCheckTime(day, db.Now), ct))
+            .Where(each => !recused.ContainsKey(each.PersonId))
+            .ToList();
         var ranked = await freest.Rank(free, division, day, ct);
         return ranked.ConvertAll(each => new Candidate(each.Officer.PersonId, each.Officer.Name, each.Officer.OrganisationName, each.Busy));
     }

@@ -84,7 +84,8 @@ internal static partial class ReadOrderText
         if (text is null)
             notes.Add("没有认出反映内容。");
         // 大气污染 alone does not say which kind.
-        var classKinds = FirstLineOf(OrderPart.Class) is { } named && !named.EndsWith("大气污染", StringComparison.Ordinal) ? ComplaintKinds.FromClassName(named) : [];
+        var classKinds =
+            FirstLineOf(OrderPart.Class) is { } named && !named.EndsWith("大气污染", StringComparison.Ordinal) ? ComplaintKinds.FromClassName(named) : [];
         return new(
             origin.Contains("12345", StringComparison.Ordinal) ? Channel.CityLine
                 : origin.Contains("12369", StringComparison.Ordinal) ? Channel.Hotline

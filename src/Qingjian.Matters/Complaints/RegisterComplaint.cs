@@ -26,7 +26,15 @@ internal static class RegisterComplaint
 
     public static void Map(RouteGroupBuilder complaints) => complaints.MapPost("/", Handle).Requires(Permission.TriageClues).WithSummary("登记信访举报");
 
-    private static async Task<Outcome<Registered>> Handle([Validated] Request request, MattersDb db, ReceiveComplaint receive, ComplaintRules rules, FileStore files, InformantMasks masks, CancellationToken ct)
+    private static async Task<Outcome<Registered>> Handle(
+        [Validated] Request request,
+        MattersDb db,
+        ReceiveComplaint receive,
+        ComplaintRules rules,
+        FileStore files,
+        InformantMasks masks,
+        CancellationToken ct
+    )
     {
         if (await files.CheckFileIds(request.FileIds, ct) is { } lacking)
             return lacking;

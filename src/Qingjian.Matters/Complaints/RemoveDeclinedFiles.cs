@@ -4,7 +4,8 @@ namespace Qingjian.Matters.Complaints;
 
 /// <summary>Removes the files that the public uploaded to a declined complaint after a retention period.</summary>
 [Job("删除不予受理的举报所附的文件")]
-internal sealed class RemoveDeclinedFiles(MattersDb db, Workflow<Complaint> workflow, PublicUploads strangers, IOptions<PublicUploadOptions> options) : IRecurringJob
+internal sealed class RemoveDeclinedFiles(MattersDb db, Workflow<Complaint> workflow, PublicUploads strangers, IOptions<PublicUploadOptions> options)
+    : IRecurringJob
 {
     /// <summary>When files of a complaint were last removed; null if none ever were.</summary>
     public static Task<DateTimeOffset?> FindRemovalTime(MattersDb db, string id, CancellationToken ct) =>

@@ -37,7 +37,12 @@ internal sealed partial record ReplyDraft(string Opening, string General, IReadO
     {
         var one = facts.Complaint;
         var about = one.Kind == Nuisance.Other ? "" : one.Kind.InChinese();
-        Part[] parts = [new("核查情况", [.. DescribeFindings(facts.Seen, Sanitise)]), new("处理情况", [.. DescribeHandling(facts, Sanitise)]), new("下一步工作", [.. DescribeNextSteps(facts)])];
+        Part[] parts =
+        [
+            new("核查情况", [.. DescribeFindings(facts.Seen, Sanitise)]),
+            new("处理情况", [.. DescribeHandling(facts, Sanitise)]),
+            new("下一步工作", [.. DescribeNextSteps(facts)]),
+        ];
         return new(
             $"您好！我局{FormatDay(BeijingTime.DayOf(one.ReceivedAt))}收到您反映的{about}问题，现答复如下：",
             "您好！您反映的问题，现答复如下：",
@@ -87,7 +92,9 @@ internal sealed partial record ReplyDraft(string Opening, string General, IReadO
                 new($"{FormatDay(order.By)}前改正：{sanitise(order.Content)}", "责令改正决定书", paper),
             ]);
             if (order is { ReinspectedOn: { } again, Corrected: true })
-                sentences.Add([new($"{FormatDay(again)}复查，已经改正", "复查记录", facts.Case is { Order: not null } ordered ? $"/cases/{ordered.Id}" : paper)]);
+                sentences.Add([
+                    new($"{FormatDay(again)}复查，已经改正", "复查记录", facts.Case is { Order: not null } ordered ? $"/cases/{ordered.Id}" : paper),
+                ]);
         }
         // A problem that follows the order has nothing to add to it.
         foreach (var problem in facts.Problems.Where(each => facts.Order is null || each.Demand != facts.Order.Content))

@@ -65,7 +65,10 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
         var kinds = Enum.GetValues<Nuisance>().Select(kind => new Choice(JsonNamingPolicy.CamelCase.ConvertName($"{kind}"), kind.InChinese())).ToList();
         var counties = divisions.Counties(db.Caller.DivisionCode).Select(county => new Choice(county.Code, county.Name)).ToList();
         // Candidates are chosen from the masked text; otherwise the list would name the informant's employer.
-        var firms = await ListCandidates(string.Join('\n', new[] { place, text }.Select(each => InformantClauses.RedactComplaint(informant.Hide(each), []))), ct);
+        var firms = await ListCandidates(
+            string.Join('\n', new[] { place, text }.Select(each => InformantClauses.RedactComplaint(informant.Hide(each), []))),
+            ct
+        );
         Material[] materials =
         [
             new("可选类别", string.Join('、', kinds.Select(each => each.Word)), MaterialKind.Public),
@@ -122,7 +125,8 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
         ];
     }
 
-    private static IEnumerable<(char, char)> CharacterPairs(string text) => GenericNameParts().Split(UserInput.NameKey(text)).SelectMany(part => part.Zip(part.Skip(1)));
+    private static IEnumerable<(char, char)> CharacterPairs(string text) =>
+        GenericNameParts().Split(UserInput.NameKey(text)).SelectMany(part => part.Zip(part.Skip(1)));
 
     [GeneratedRegex(@"股份|有限|责任|公司|\W")]
     private static partial Regex GenericNameParts();

@@ -13,7 +13,8 @@ internal sealed class Timetable(Rulebook book)
         : lastDay;
 
     /// <summary>When the reply should leave: a working day before, unless the officers report later.</summary>
-    public DateTimeOffset ReplyBy(DateTimeOffset lastDay, DateTimeOffset after) => SubtractWorkdays(lastDay, 1) > after ? SubtractWorkdays(lastDay, 1) : lastDay;
+    public DateTimeOffset ReplyBy(DateTimeOffset lastDay, DateTimeOffset after) =>
+        SubtractWorkdays(lastDay, 1) > after ? SubtractWorkdays(lastDay, 1) : lastDay;
 
     public bool IsWorkday(DateOnly day) => book.Calendar.FindDay(day)?.IsWorkday ?? day.DayOfWeek is not (DayOfWeek.Saturday or DayOfWeek.Sunday);
 

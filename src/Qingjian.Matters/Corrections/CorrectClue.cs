@@ -98,7 +98,8 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
         {
             if (sighting.EnterpriseId != clue.EnterpriseId)
                 correction.Work.Publish(new SightingLinked(sighting.Id, Registered: false));
-            correction.With(sighting)
+            correction
+                .With(sighting)
                 .Set(each => each.EnterpriseId, clue.EnterpriseId)
                 .Set(each => each.Target, clue.Target)
                 .Set(each => each.Place, clue.Place)
@@ -142,7 +143,10 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
     // A caller who may not know of the visit gets the same refusal at every stage of it, and cannot delay it by a request.
     private async Task<Refusal?> CheckWithheldVisit(CorrectionContext<Clue> correction)
     {
-        var pendingTaskIds = (await ListTasks(correction.Entity, correction.Work.Cancellation)).Where(task => !CorrectTask.WasVisited(task)).Select(task => task.Id).ToList();
+        var pendingTaskIds = (await ListTasks(correction.Entity, correction.Work.Cancellation))
+            .Where(task => !CorrectTask.WasVisited(task))
+            .Select(task => task.Id)
+            .ToList();
         return !correction.IsApproved && await db.WithheldVisits().AnyAsync(visit => pendingTaskIds.Contains(visit.ObjectId), correction.Work.Cancellation)
             ? Refusal.Of("correction-barred", "线索已经在办理。有错的请告诉大队长，由他更正或撤回。")
             : null;
@@ -154,7 +158,9 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
     {
         var (clue, before) = (correction.Entity, correction.Entity.FilingDue);
         clue.FilingFrom = BeijingTime.DayOf(clue.FoundAt);
-        (clue.FilingWarn, clue.FilingDue) = clue.FilingExtendedOn is { } asked ? filing.CalculateExtended(clue.FilingFrom, asked) : filing.CalculateDays(clue.FilingFrom);
+        (clue.FilingWarn, clue.FilingDue) = clue.FilingExtendedOn is { } asked
+            ? filing.CalculateExtended(clue.FilingFrom, asked)
+            : filing.CalculateDays(clue.FilingFrom);
         if (before == clue.FilingDue)
             return;
         correction.NoteConsequence("立案期限", clue.FilingDue is { } last ? $"从新的发现时间起算，改为{BeijingTime.InChinese(last)}" : "从新的发现时间起算");
@@ -170,7 +176,11 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
             correction.Set(each => each.Target, UnknownTarget);
         var oldFirm = correction.Was(each => each.EnterpriseId) is { } was ? await sources.FindEnterprise(was, ct) : null;
         // A place copied from the wrong enterprise's file is replaced; a place that somebody typed stays.
-        if (oldFirm is not null && !correction.Changed(nameof(clue.Place)) && clue.Place.StartsWith(RaisedClues.DescribePlace(oldFirm, null), StringComparison.Ordinal))
+        if (
+            oldFirm is not null
+            && !correction.Changed(nameof(clue.Place))
+            && clue.Place.StartsWith(RaisedClues.DescribePlace(oldFirm, null), StringComparison.Ordinal)
+        )
             correction.Set(each => each.Place, RaisedClues.DescribePlace(firm, null), "地点");
         correction.Set(each => each.OutletId, null).Set(each => each.OutletName, null);
         clue.ThreadId = clue.Id;
@@ -178,7 +188,8 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
         foreach (var complaint in complaints.Where(each => each.EnterpriseId != clue.EnterpriseId))
         {
             correction.With(complaint).AddHistory("被反映方", complaint.EnterpriseName ?? UnknownTarget, clue.Target);
-            correction.With(complaint)
+            correction
+                .With(complaint)
                 .Set(each => each.EnterpriseId, clue.EnterpriseId)
                 .Set(each => each.EnterpriseName, clue.EnterpriseId is null ? null : clue.Target);
             correction.With(complaint).Set(each => each.Division, clue.Division);

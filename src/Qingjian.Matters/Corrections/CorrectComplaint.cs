@@ -120,7 +120,11 @@ internal sealed class CorrectComplaint(
         if (!correction.Changed(nameof(complaint.EnterpriseId)) || clue?.EnterpriseId == firm)
             return false;
         if (complaint.OpenAppeal is not { } open)
-            return correction.Decide("已经作出的答复", $"没有为这件举报登记过对{complaint.EnterpriseName}的核查；实际查的就是这家的，不要勾选", "重新办理，另行核查和答复");
+            return correction.Decide(
+                "已经作出的答复",
+                $"没有为这件举报登记过对{complaint.EnterpriseName}的核查；实际查的就是这家的，不要勾选",
+                "重新办理，另行核查和答复"
+            );
         correction.NoteUnchanged("已经作出的答复", $"正在{open.Stage.InChinese()}，不重新办理；需要重新办理的，请登记{open.Stage.InChinese()}意见后再更正");
         return false;
     }
@@ -173,7 +177,10 @@ internal sealed class CorrectComplaint(
         var elementChanged = alone && correction.Changed(nameof(complaint.Kind)) && clue.Element != complaint.Kind.Element();
         // The days to decide on filing run from the first of its complaints, also after the visit.
         var first = others.Select(each => each.ReceivedAt).Append(complaint.ReceivedAt).Min();
-        var foundAtChanged = correction.Changed(nameof(complaint.ReceivedAt)) && clue.FoundAt == correction.Was(each => each.ReceivedAt) && clue is { FilingDone: null, CaseId: null };
+        var foundAtChanged =
+            correction.Changed(nameof(complaint.ReceivedAt))
+            && clue.FoundAt == correction.Was(each => each.ReceivedAt)
+            && clue is { FilingDone: null, CaseId: null };
         if (await RedirectTransfer(correction, clue) is { } refused)
             return refused;
         if (correction.Changed(nameof(complaint.Text), nameof(complaint.Place)))
@@ -187,7 +194,9 @@ internal sealed class CorrectComplaint(
                 .Set(each => each.Target, complaint.EnterpriseName ?? CorrectClue.UnknownTarget, "被反映方")
                 .Set(each => each.Division, complaint.Division);
         if (elementChanged)
-            clueCorrection.Set(each => each.Element, complaint.Kind.Element()).AddHistory("问题类别", correction.Was(each => each.Kind).InChinese(), complaint.Kind.InChinese());
+            clueCorrection
+                .Set(each => each.Element, complaint.Kind.Element())
+                .AddHistory("问题类别", correction.Was(each => each.Kind).InChinese(), complaint.Kind.InChinese());
         if (foundAtChanged)
             clueCorrection.AddHistory("发现时间", FormatDay(clue.FoundAt), FormatDay(first)).Set(each => each.FoundAt, first);
         correction.NoteConsequence(name, targetChanged ? $"对象改为{clue.Target}" : "环境要素和发现时间与举报件一致");

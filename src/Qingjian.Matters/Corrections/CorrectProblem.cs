@@ -68,9 +68,14 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
             (problem.DelayUntil, problem.DelayReason, problem.DelayAskedBy, problem.DelayAskedAt) = (null, null, null, null);
             correction.NoteConsequence("是否逾期", $"按{BeijingTime.InChinese(problem.MendBy!.Value)}计算；还没有签发的督办建议和延期申请作罢");
         }
-        if (correction.Changed(nameof(problem.Matter)) && problem.Demand == ProblemPapers.DraftDemand(correction.Was(each => each.Matter), correction.Was(each => each.Target)))
+        if (
+            correction.Changed(nameof(problem.Matter))
+            && problem.Demand == ProblemPapers.DraftDemand(correction.Was(each => each.Matter), correction.Was(each => each.Target))
+        )
             correction.Set(each => each.Demand, ProblemPapers.DraftDemand(problem.Matter, problem.Target), "整改要求");
-        var escalationUnfounded = correction.Changed(nameof(problem.Owner), nameof(problem.EnterpriseId)) || (correction.Changed(nameof(problem.MendBy)) && problem.MendBy >= work.Today);
+        var escalationUnfounded =
+            correction.Changed(nameof(problem.Owner), nameof(problem.EnterpriseId))
+            || (correction.Changed(nameof(problem.MendBy)) && problem.MendBy >= work.Today);
         if (escalationUnfounded && problem.State is ProblemState.Urged or ProblemState.Summoned or ProblemState.HandedOver)
             if (correction.Decide($"已经{problem.State.InChinese().TrimStart('已')}", "这一步是按原来的单位或期限作出的", "恢复为整改中"))
             {
@@ -94,7 +99,14 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
     private async Task<Refusal?> ReissuePaper(CorrectionContext<Problem> correction)
     {
         var problem = correction.Entity;
-        var printedFieldChanged = correction.Changed(nameof(problem.Owner), nameof(problem.Demand), nameof(problem.MendBy), nameof(problem.Target), nameof(problem.Place), nameof(problem.Matter));
+        var printedFieldChanged = correction.Changed(
+            nameof(problem.Owner),
+            nameof(problem.Demand),
+            nameof(problem.MendBy),
+            nameof(problem.Target),
+            nameof(problem.Place),
+            nameof(problem.Matter)
+        );
         if (!printedFieldChanged || !ProblemStateMachine.Open.Contains(problem.State) || problem is not { Demand: { } demand, MendBy: { } last })
             return null;
         var papers = db.Set<Paper>().Where(paper => paper.OwnerId == problem.Id && paper.Code == "PROBLEM");

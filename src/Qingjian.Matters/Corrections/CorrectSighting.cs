@@ -58,7 +58,9 @@ internal sealed class CorrectSighting(MattersDb db)
         if (clue is null || !correction.Changed(nameof(sighting.Target)) || !CorrectClue.IsOpenToChange(clue))
             return null;
         correction.NoteConsequence($"线索 {clue.Number}", "对象一并改");
-        return await correction.Get<CorrectClue>().Correct(correction.With(clue).Set(each => each.Target, sighting.Target, "被反映的单位或个人", guarded: true));
+        return await correction
+            .Get<CorrectClue>()
+            .Correct(correction.With(clue).Set(each => each.Target, sighting.Target, "被反映的单位或个人", guarded: true));
     }
 
     private async Task<Refusal?> Withdraw(CorrectionContext<Sighting> correction)

@@ -39,7 +39,10 @@ internal sealed class CorrectTask(
         it.NotCorrected("随线索发起的任务，对象请在线索或举报件上更正。到场以后的内容以笔录为准，请补正笔录。");
         it.Withdraws(correction => correction.Get<CorrectTask>().Withdraw(correction));
         it.NotWithdrawnWhen(task => WasVisited(task) || task.MergedInto is not null, "已经检查过的任务不能撤回：入企检查是发生过的事实，要如实计数。");
-        it.NotWithdrawnWhen(task => HasExternalOrigin(task) && task.State == TaskState.Dismissed, "任务已经撤销；它属于抽查、行动、案件或回头看，仍要列在那里。");
+        it.NotWithdrawnWhen(
+            task => HasExternalOrigin(task) && task.State == TaskState.Dismissed,
+            "任务已经撤销；它属于抽查、行动、案件或回头看，仍要列在那里。"
+        );
     }
 
     public static Task<IEnumerable<CorrectionChoice>> ListElementChoices(IServiceProvider services) =>
@@ -196,7 +199,10 @@ internal sealed class CorrectTask(
         var oldFirmVisits = await VisitBudget
             .DispatchedInYear(db.Tasks.EvenWithheld(), day.Year)
             .CountAsync(each => each.EnterpriseId == was && each.ClueId == null && each.ProblemId == null, work.Cancellation);
-        correction.NoteConsequence("今年入企检查次数", $"含已排的：{correction.Was(each => each.Target)} {oldFirmVisits} → {oldFirmVisits - 1} 次；{firm.Name} {visits.Made} → {visits.Made + 1} 次");
+        correction.NoteConsequence(
+            "今年入企检查次数",
+            $"含已排的：{correction.Was(each => each.Target)} {oldFirmVisits} → {oldFirmVisits - 1} 次；{firm.Name} {visits.Made} → {visits.Made + 1} 次"
+        );
         return null;
     }
 }

@@ -23,7 +23,10 @@ internal sealed class HiddenInformants(MattersDb db, InformantMasks masks, SealI
             if (clue.EnterpriseId is null)
                 correction.Set(each => each.Target, db.Seal(clue.Id, "对象", clue.Target, mask));
             if (correction.Changed(nameof(clue.Reply), nameof(clue.Opinion)))
-                (clue.Reply, clue.Opinion) = (clue.Reply is { } reply ? mask.Hide(reply, true) : null, clue.Opinion is { } maskedText ? mask.Hide(maskedText) : null);
+                (clue.Reply, clue.Opinion) = (
+                    clue.Reply is { } reply ? mask.Hide(reply, true) : null,
+                    clue.Opinion is { } maskedText ? mask.Hide(maskedText) : null
+                );
         }
     }
 

@@ -15,7 +15,9 @@ internal static class MatterDoubles
         services
             .AddSingleton(new DoubleSource("complaint", Permission.ReadCases, (all, entered, ct) => ListComplaintCandidates(Db(all), entered, ct)))
             .AddSingleton(new DoubleSource("clue", Permission.ReadOwnReports, (all, entered, ct) => ListClueCandidates(Db(all), entered, ct)))
-            .AddSingleton(new DoubleSource("task", Permission.ReadClues, (all, entered, ct) => ListTaskCandidates(Db(all), entered, ct)) { FirmSuffices = true })
+            .AddSingleton(
+                new DoubleSource("task", Permission.ReadClues, (all, entered, ct) => ListTaskCandidates(Db(all), entered, ct)) { FirmSuffices = true }
+            )
             .AddSingleton(new DoubleSource("problem", Permission.CheckOrders, (all, entered, ct) => ListProblemCandidates(Db(all), entered, ct)));
 
     private static MattersDb Db(IServiceProvider services) => services.GetRequiredService<MattersDb>();

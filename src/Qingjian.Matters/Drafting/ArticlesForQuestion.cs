@@ -33,7 +33,9 @@ internal static partial class ArticlesForQuestion
     public static (List<ShownArticle> Articles, List<string> Absent) Find(string question, DateOnly day, Statutes statutes, CauseCatalogue causes)
     {
         var asked = new ScannedText(question, statutes);
-        var words = QuestionWords.Replace(ColloquialTerms.Aggregate(asked.Plain, (text, one) => Regex.Replace(text, one.Said, $" {one.Written} ")), " ").ToLowerInvariant();
+        var words = QuestionWords
+            .Replace(ColloquialTerms.Aggregate(asked.Plain, (text, one) => Regex.Replace(text, one.Said, $" {one.Written} ")), " ")
+            .ToLowerInvariant();
         var byWords = SearchStatutes
             .ScoreArticles(words, [.. statutes.All.Where(text => text.HoldsOn(day))], day, statutes, [])
             .Articles.Where(each => each.Words >= MinWordShare)

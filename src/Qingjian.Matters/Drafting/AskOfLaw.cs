@@ -17,14 +17,7 @@ internal static class AskOfLaw
     /// <param name="Articles">What the model was shown, in the program's own text.</param>
     internal sealed record Answered(DateOnly Day, IReadOnlyList<SearchStatutes.Hit> Articles, CheckedDraft Draft);
 
-    public static Outcome<Assisted<Answered>> Handle(
-        Request request,
-        MattersDb db,
-        Statutes statutes,
-        Rulebook book,
-        LanguageModel model,
-        Drafter drafter
-    )
+    public static Outcome<Assisted<Answered>> Handle(Request request, MattersDb db, Statutes statutes, Rulebook book, LanguageModel model, Drafter drafter)
     {
         var (question, day) = (UserInput.Text(request.Question), request.Day ?? db.Today);
         if (question.Length is 0 or > MaxQuestionLength)
@@ -32,11 +25,10 @@ internal static class AskOfLaw
         var (articles, absent) = ArticlesForQuestion.Find(question, day, statutes, book.Causes(db.Today).ForDivision(db.Caller.DivisionCode));
         string[] notes = absent.Count == 0 ? [] : [$"{string.Join('、', absent)}可能有关，但系统里没有当日有效的原文，没有提供给模型。"];
         if (articles.Count == 0)
-            return Refusal
-                .Of(
-                    "draft-no-article",
-                    $"没有找到{BeijingTime.InChinese(day)}有效的相关条文，所以没有去问模型。{string.Concat(notes)}请换个说法，或者请法制审核导入法规；查不到不等于没有规定。"
-                );
+            return Refusal.Of(
+                "draft-no-article",
+                $"没有找到{BeijingTime.InChinese(day)}有效的相关条文，所以没有去问模型。{string.Concat(notes)}请换个说法，或者请法制审核导入法规；查不到不等于没有规定。"
+            );
         var sources = new AnswerSources(day, articles, []) { Claimed = new("提问", question) };
         var articleHits = articles.ConvertAll(each => new SearchStatutes.Hit(each.Law.Id, each.Law.InForceFrom, each.Law.InForceUntil, true, each.Article, []));
         return model.Answer<Answered>(async ct =>

@@ -26,7 +26,10 @@ internal static class DraftReply
         if (await workflow.CheckActionOpen(one, "reply", ct) is { } closed)
             return closed;
         var taskIds = db.Clues.Where(clue => clue.Id == one.ClueId).Select(clue => clue.TaskId);
-        var inspectionIds = await db.Tasks.Where(task => taskIds.Contains(task.Id) && task.InspectionId != null).Select(task => task.InspectionId!).ToListAsync(ct);
+        var inspectionIds = await db
+            .Tasks.Where(task => taskIds.Contains(task.Id) && task.InspectionId != null)
+            .Select(task => task.InspectionId!)
+            .ToListAsync(ct);
         if (!(await RecordSources.Read(db, inspectionIds, one.ClueId, forOutsiders: true, ct)).Try(out var record, out var why))
             return why;
         var agency = (await officers.FindCovering(one.Division, OrganisationKind.Bureau, ct))?.Name ?? "";

@@ -25,7 +25,10 @@ internal sealed record RecordSources(List<SourceText> Texts, List<string> Person
         List<string> clues = [.. records.Select(each => each.ClueId).Append(clueId).OfType<string>().Distinct()];
         List<string> persons = [.. records.SelectMany(PersonsOf).Where(name => name.Length > 1).Distinct().OrderByDescending(name => name.Length)];
         // An amendment does not say which part it corrects, so it may quote an interview that is left out.
-        var partlyOmittedIds = records.Where(each => each.Content.Interviews.Any(talk => forOutsiders || MayBeInformant(talk))).Select(each => each.Id).ToList();
+        var partlyOmittedIds = records
+            .Where(each => each.Content.Interviews.Any(talk => forOutsiders || MayBeInformant(talk)))
+            .Select(each => each.Id)
+            .ToList();
         List<string> notes = ["提到举报、投诉的句子和询问不提供给模型，草稿可能因此不全。"];
         if (amendments.Count > 0)
             notes.Add(

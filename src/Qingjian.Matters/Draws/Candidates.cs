@@ -35,7 +35,9 @@ internal sealed class Candidates(
         /// <summary>The objects to which fewer inspectors may go than a crew needs.</summary>
         public List<DrawObject> FindUnstaffed(int team)
         {
-            var inspectorsByArea = Areas.SelectMany(each => each, (each, area) => (Area: area, each.Key.PersonId)).ToLookup(each => each.Area, each => each.PersonId);
+            var inspectorsByArea = Areas
+                .SelectMany(each => each, (each, area) => (Area: area, each.Key.PersonId))
+                .ToLookup(each => each.Area, each => each.PersonId);
             var excludedByObject = Avoidances.ToLookup(each => each.EnterpriseId, each => each.PersonId);
             return [.. Objects.Where(each => inspectorsByArea[each.Area].Except(excludedByObject[each.Id]).Take(team).Count() < team)];
         }

@@ -10,7 +10,11 @@ internal static class CorrectDraw
         correction.NoteUnchanged("抽取结果", "名单、随机种子和抽中的对象不变");
         if (!correction.Changed(nameof(Draw.PublishBy)))
             return null;
-        var (id, oldDue, newDue) = (correction.Entity.Id, BeijingTime.EndOf(correction.Was(draw => draw.PublishBy)), BeijingTime.EndOf(correction.Entity.PublishBy));
+        var (id, oldDue, newDue) = (
+            correction.Entity.Id,
+            BeijingTime.EndOf(correction.Was(draw => draw.PublishBy)),
+            BeijingTime.EndOf(correction.Entity.PublishBy)
+        );
         var open = correction.Get<MattersDb>().Tasks.Where(task => task.DrawId == id && task.DueAt == oldDue && !TaskStateMachine.Ended.Contains(task.State));
         var tasks = await open.ToListAsync(correction.Work.Cancellation);
         foreach (var task in tasks)

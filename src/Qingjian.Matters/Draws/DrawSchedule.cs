@@ -134,7 +134,9 @@ internal sealed class DrawSchedule
         // A partner who cannot go at all is replaced in his turn.
         var days = Days.Where(day => AreFree(staying, division, day)).ToList() is [_, ..] shared ? shared : Days;
         var crews =
-            staying.Count > 0 ? candidates.Select(one => new[] { one }) : candidates.SelectMany((one, at) => candidates.Skip(at + 1).Select(other => new[] { one, other }));
+            staying.Count > 0
+                ? candidates.Select(one => new[] { one })
+                : candidates.SelectMany((one, at) => candidates.Skip(at + 1).Select(other => new[] { one, other }));
         return crews.FirstOrDefault(crew => days.Any(day => AreFree(crew, division, day))) is { } found ? [.. reserve.Intersect(found)] : null;
     }
 

@@ -60,7 +60,10 @@ internal sealed class DrawSchedules(MattersDb db, ISources sources, IListings li
             .Where(task => firms.Contains(task.EnterpriseId!) && task.ClueId == null && task.ProblemId == null)
             .Select(task => new { task.EnterpriseId, task.VisitOn })
             .ToListAsync(ct);
-        var (counts, keyUnits) = (countedVisits.CountBy(each => (each.EnterpriseId!, each.VisitOn!.Value.Year)).ToDictionary(), await sources.ListKeyUnitIds(ct));
+        var (counts, keyUnits) = (
+            countedVisits.CountBy(each => (each.EnterpriseId!, each.VisitOn!.Value.Year)).ToDictionary(),
+            await sources.ListKeyUnitIds(ct)
+        );
         var caps = days.ToDictionary(day => day, day => (Key: budget.CapOf(true, day), Other: budget.CapOf(false, day)));
         var interests = await db.ListStandingRecusals(enterpriseId: null, ct);
         var planned = tasks.Select(task => task.VisitOn).OfType<DateOnly>().Where(day => day > today);
@@ -73,7 +76,10 @@ internal sealed class DrawSchedules(MattersDb db, ISources sources, IListings li
             Booked = booked,
             Listed = task => ListInspectors(pool.Value, lists.Inspectors, objectOf[task.Id]),
             Firms = await sources.LoadEnterprises(firms, ct),
-            Exempt = (await listings.ListCurrent(ct)).Where(firmEntries => firmEntries.Any(entry => entry.ExemptsFromVisit)).Select(firmEntries => firmEntries.Key).ToHashSet(),
+            Exempt = (await listings.ListCurrent(ct))
+                .Where(firmEntries => firmEntries.Any(entry => entry.ExemptsFromVisit))
+                .Select(firmEntries => firmEntries.Key)
+                .ToHashSet(),
             Recused = interests.ToLookup(r => (r.Row.EnterpriseId, r.PersonId), r => r.Row.PersonName),
             Hindered = await officers.LoadHindrances(people, [.. days.Union(planned).Append(today)], ct),
             IsCapped = (firm, day) => counts.GetValueOrDefault((firm, day.Year)) >= (keyUnits.Contains(firm) ? caps[day].Key : caps[day].Other),

@@ -15,7 +15,8 @@ internal sealed record DrawScope(IReadOnlyList<string> Labels, IReadOnlyList<str
     public async Task<Func<SourceEnterprise, bool>> BuildFilter(MattersDb db, CancellationToken ct)
     {
         List<string> labels = [.. Labels];
-        var labelledIds = labels.Count == 0 ? [] : await db.Segments.Where(each => labels.Contains(each.Name)).Select(each => each.EnterpriseId).ToListAsync(ct);
+        var labelledIds =
+            labels.Count == 0 ? [] : await db.Segments.Where(each => labels.Contains(each.Name)).Select(each => each.EnterpriseId).ToListAsync(ct);
         var labelled = labelledIds.ToHashSet();
         return firm =>
             (labels.Count == 0 || labelled.Contains(firm.Id) || firm.Tags.Any(labels.Contains))

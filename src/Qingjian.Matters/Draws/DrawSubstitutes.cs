@@ -53,14 +53,18 @@ internal sealed class DrawSubstitutes(MattersDb db, DrawSchedules schedules, ISo
         db.AddRange(round.Lines);
         if (!causes.Where(each => each.Key != cause.Key).SelectMany(each => each.Tasks).Any(DrawSchedule.IsSent))
             entity.BlockedSince = null;
-        work.AddHistory($"{cause.Words}：{cause.Remedy.InChinese()}{doneCount}家{(doneCount < ids.Count ? $"，另有{ids.Count - doneCount}家没有可递补的" : "")}");
+        work.AddHistory(
+            $"{cause.Words}：{cause.Remedy.InChinese()}{doneCount}家{(doneCount < ids.Count ? $"，另有{ids.Count - doneCount}家没有可递补的" : "")}"
+        );
         return null;
     }
 
     // Draws the next object of the same class. An object that has closed meanwhile is drawn too, and then replaced in its turn.
     private async Task<bool> DrawNextObject(Round round, DrawnSource droppedSource, string? partners, string cause, UnitOfWork work)
     {
-        var partnerInspectors = droppedSource.Crew.Where(person => round.Lists.Inspectors.Any(each => each.PersonId == person && each.Department is not null)).ToList();
+        var partnerInspectors = droppedSource
+            .Crew.Where(person => round.Lists.Inspectors.Any(each => each.PersonId == person && each.Department is not null))
+            .ToList();
         var leaving = droppedSource.ListedAs;
         while (round.Reserve.ObjectAfter(droppedSource.Class, round.Drawn.Count(each => each.Class == droppedSource.Class)) is { } next)
         {

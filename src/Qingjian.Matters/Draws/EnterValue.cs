@@ -5,8 +5,10 @@ internal sealed class EnterValue : EntityAction<Draw, EnterValue.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Value">The value as it was published.</param>
-    internal sealed record Request(long Version, [FormField("公开随机数", MaxLength = 200, Hint = "照公告录入，各数之间空一格，例如：04 11 17 22 28 31 09")] string Value)
-        : IRequest;
+    internal sealed record Request(
+        long Version,
+        [FormField("公开随机数", MaxLength = 200, Hint = "照公告录入，各数之间空一格，例如：04 11 17 22 28 31 09")] string Value
+    ) : IRequest;
 
     public override Task<Refusal?> Guard(Draw entity, UnitOfWork work) =>
         Task.FromResult(

@@ -13,7 +13,11 @@ internal sealed partial record JointLists(Candidates.Lists Lists, IReadOnlyList<
     public IReadOnlyList<string> Departments => [.. Inspectors.Select(each => each.Department!).Distinct()];
 
     public IReadOnlyList<DrawPartner> Partners =>
-        [.. Inspectors.GroupBy(each => each.Department).Select((departmentPeople, at) => new DrawPartner($"{at + 1:00}", ClassCode, [.. departmentPeople.Select(each => each.Number)]))];
+        [
+            .. Inspectors
+                .GroupBy(each => each.Department)
+                .Select((departmentPeople, at) => new DrawPartner($"{at + 1:00}", ClassCode, [.. departmentPeople.Select(each => each.Number)])),
+        ];
 
     /// <summary>A pure function that turns the pasted text into the lists, or into a refusal. With nothing pasted the lists stay as they are.</summary>
     /// <param name="lists">The bureau's own lists.</param>

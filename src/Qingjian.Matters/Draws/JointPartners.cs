@@ -40,7 +40,10 @@ internal sealed class JointPartners(MattersDb db, IUnits units)
         {
             if (book.Find(partner?.Department, db.Caller.DivisionCode) is not { Own: false } unit)
                 return Refusal.OfField("unit-unknown", "jointInspectors", "请从部门名录中选择本局以外的部门；名录里没有的，先把它加入名录。");
-            List<string> names = [.. (partner!.Inspectors ?? []).Select(name => UserInput.Line(name)).Where(name => name.Length > 0).DistinctBy(UserInput.NameKey)];
+            List<string> names =
+            [
+                .. (partner!.Inspectors ?? []).Select(name => UserInput.Line(name)).Where(name => name.Length > 0).DistinctBy(UserInput.NameKey),
+            ];
             if (names.Count is 0 or > MaxPeople || names.Exists(name => name.Length > MaxNameLength))
                 return Refusal.OfField("joint-inspectors", "jointInspectors", $"请逐个选择{unit.Name}的检查人员，每个姓名不超过{MaxNameLength}个字。");
             read.Add(new(unit.Name, names));

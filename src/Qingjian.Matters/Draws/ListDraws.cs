@@ -80,21 +80,21 @@ internal static class ListDraws
         var classes = draw.Quotas.ToDictionary(quota => quota.Code, quota => quota.Name);
         var picks = await QueryVisits(db, draw.Id).ToListAsync(ct);
         return new Inside(
-                picks.ConvertAll(each => new Pick(
-                    each.Source.Place,
-                    each.Source.EnterpriseId,
-                    each.Source.Name,
-                    classes[each.Source.Class],
-                    [.. each.Task.DrawnCrew.Union(each.Source.Crew.Where(partners.Contains)).Select(person => names[person])],
-                    each.Task.Id,
-                    each.Task.State,
-                    DescribeResult(each.Task),
-                    each.Source.Class == Candidates.ThirdPartyClass,
-                    each.Task.VisitOn
-                )),
-                lists.LeftOut,
-                book.Calendar.WorkdaysAfter(db.Today, 1).Day
-            );
+            picks.ConvertAll(each => new Pick(
+                each.Source.Place,
+                each.Source.EnterpriseId,
+                each.Source.Name,
+                classes[each.Source.Class],
+                [.. each.Task.DrawnCrew.Union(each.Source.Crew.Where(partners.Contains)).Select(person => names[person])],
+                each.Task.Id,
+                each.Task.State,
+                DescribeResult(each.Task),
+                each.Source.Class == Candidates.ThirdPartyClass,
+                each.Task.VisitOn
+            )),
+            lists.LeftOut,
+            book.Calendar.WorkdaysAfter(db.Today, 1).Day
+        );
     }
 
     internal sealed record Visit(DrawnSource Source, FieldTask Task)

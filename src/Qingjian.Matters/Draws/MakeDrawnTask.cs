@@ -21,7 +21,13 @@ internal sealed class MakeDrawnTask(MattersDb db, MakeTask maker, InquiryLaw law
             return await maker.ForSource(firm, "other", $"{draw.Number}抽中，按检查表全面检查。", ct, drawn);
         var chosen = law.Matters(db.Today).Body.ListByCodes([.. draw.Matters.Select(matter => matter.Code)]).ToList();
         var matters = chosen.FindAll(matter => matter.Kinds.Count == 0 || matter.Concerns(firm)) is [_, ..] applicable ? applicable : chosen;
-        var task = await maker.ForSource(firm, "other", $"{draw.Number}抽中。抽查事项：{string.Join("、", matters.Select(matter => matter.Name))}。", ct, drawn);
+        var task = await maker.ForSource(
+            firm,
+            "other",
+            $"{draw.Number}抽中。抽查事项：{string.Join("、", matters.Select(matter => matter.Name))}。",
+            ct,
+            drawn
+        );
         task.Matters = matters.ConvertAll(matter => matter.Code);
         return task;
     }

@@ -144,13 +144,25 @@ internal static class PrepareDraw
         );
     }
 
-    private static async Task<Outcome<Prepared>> Handle([Validated] Request request, MattersDb db, Candidates candidates, ISources sources, IOfficers officers, DrawLaw law, InquiryLaw inquiry, IDivisions divisions, JointPartners partners, SecretBox secrets, Workflow<Draw> workflow, CancellationToken ct)
+    private static async Task<Outcome<Prepared>> Handle(
+        [Validated] Request request,
+        MattersDb db,
+        Candidates candidates,
+        ISources sources,
+        IOfficers officers,
+        DrawLaw law,
+        InquiryLaw inquiry,
+        IDivisions divisions,
+        JointPartners partners,
+        SecretBox secrets,
+        Workflow<Draw> workflow,
+        CancellationToken ct
+    )
     {
         var today = db.Today;
         DateTimeOffset? valueAt = request.ValueTime is { } time ? BeijingTime.InstantOf(request.ValueOn.ToDateTime(time)) : null;
         if ((valueAt ?? BeijingTime.StartOf(request.ValueOn)) <= db.Now)
-            return Refusal
-                .OfField("draw-value-known", "valueOn", "这个数现在已经能知道了，请选一个以后才公布的数；今天晚些时候公布的，请写明时刻。");
+            return Refusal.OfField("draw-value-known", "valueOn", "这个数现在已经能知道了，请选一个以后才公布的数；今天晚些时候公布的，请写明时刻。");
         if (request.PublishBy < request.ValueOn)
             return Refusal.OfField("draw-publish-by", "publishBy", "期限不能早于抽取的日期。");
         if (request.VisitBy < request.ValueOn || request.VisitBy > request.PublishBy)

@@ -65,17 +65,17 @@ internal static class PublicDraws
         var pending = draw.State == DrawState.Published ? 0 : visits.RemoveAll(each => !TaskStateMachine.Ended.Contains(each.Task.State));
         var drawnCount = draw.Quotas.Sum(quota => quota.Count);
         return new File(
-                ToRow(draw),
-                visits.ConvertAll(each => new Pick(
-                    each.Source.EnterpriseId,
-                    each.Source.Name,
-                    ListDraws.DescribeResult(each.Task),
-                    each.Source.Class == Candidates.ThirdPartyClass,
-                    each.Source.Place > drawnCount
-                )),
-                pending,
-                visits.Count(each => each.Reassigned)
-            );
+            ToRow(draw),
+            visits.ConvertAll(each => new Pick(
+                each.Source.EnterpriseId,
+                each.Source.Name,
+                ListDraws.DescribeResult(each.Task),
+                each.Source.Class == Candidates.ThirdPartyClass,
+                each.Source.Place > drawnCount
+            )),
+            pending,
+            visits.Count(each => each.Reassigned)
+        );
     }
 
     private static async Task<Outcome<FileContentHttpResult>> Download(string id, MattersDb db, SecretBox secrets, CancellationToken ct)

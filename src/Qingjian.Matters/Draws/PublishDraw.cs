@@ -45,7 +45,10 @@ internal sealed class PublishDraw(MattersDb db) : EntityAction<Draw, EmptyReques
 
     private static string DescribeForPartner(ListDraws.Visit visit, DrawLists lists, string department)
     {
-        var (task, partnerInspectors) = (visit.Task, lists.Inspectors.Where(each => each.Department == department && visit.Source.Crew.Contains(each.PersonId)));
+        var (task, partnerInspectors) = (
+            visit.Task,
+            lists.Inspectors.Where(each => each.Department == department && visit.Source.Crew.Contains(each.PersonId))
+        );
         var visitText = task is { Crew.Count: > 0, ArrivedAt: { } at }
             ? $"{BeijingTime.InChinese(BeijingTime.DayOf(at))}检查，本机关检查人员{string.Join('、', task.Crew.Select(each => each.Name))}，你单位抽中{string.Join('、', partnerInspectors.Select(each => each.Name))}。"
             : "";

@@ -81,13 +81,7 @@ internal static class ReadDrawProgress
             ? new Recomputed((await PublicDraws.BuildFile(draw, db, secrets, ct)).Check().Right)
             : Refusal.NotFound;
 
-    private static async Task<Outcome<Progress>> Handle(
-        string id,
-        MattersDb db,
-        DrawSchedules schedules,
-        IDivisions divisions,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Progress>> Handle(string id, MattersDb db, DrawSchedules schedules, IDivisions divisions, CancellationToken ct)
     {
         if (await db.Set<Draw>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id && each.DrawnAt != null, ct) is not { } draw)
             return Refusal.NotFound;
@@ -110,27 +104,27 @@ internal static class ReadDrawProgress
         var days = schedules.Workdays(first, end > draw.PublishBy ? end : draw.PublishBy).Union([last, draw.PublishBy, end]).Order();
         var counties = lines.GroupBy(line => line.Division[..Math.Min(6, line.Division.Length)]).OrderBy(same => same.Key, StringComparer.Ordinal);
         return new Progress(
-                Count(lines),
-                calledOff,
-                headsVisits ? CountReachable(last) : null,
-                await db.Set<DrawSubstitution>().CountAsync(each => each.DrawId == id && each.Leaving != "", ct),
-                today,
-                last,
-                schedules.NextWorkday,
-                today > last ? [] : schedules.Workdays(today, last),
-                [
-                    .. days.Select(day => new Day(
-                        day,
-                        headsVisits || day < today ? CountPlanned(lines, day) : null,
-                        day <= today ? lines.Count(line => line.FeedbackAt <= BeijingTime.EndOf(day)) : null,
-                        day <= today ? lines.Count(line => line.ClosedAt <= BeijingTime.EndOf(day)) : null,
-                        headsVisits && day > today && day <= last ? CountReachable(day) : null
-                    )),
-                ],
-                [.. counties.Select(same => new County(same.Key, CountyName(divisions, same.Key), Count([.. same])))],
-                causes.ConvertAll(cause => new Cause(cause.Key, cause.Remedy, cause.Words, [.. cause.Tasks.Select(task => task.Id)])),
-                headsVisits ? await ListOpenVisits(db, id, unstaffed, divisions, ct) : []
-            );
+            Count(lines),
+            calledOff,
+            headsVisits ? CountReachable(last) : null,
+            await db.Set<DrawSubstitution>().CountAsync(each => each.DrawId == id && each.Leaving != "", ct),
+            today,
+            last,
+            schedules.NextWorkday,
+            today > last ? [] : schedules.Workdays(today, last),
+            [
+                .. days.Select(day => new Day(
+                    day,
+                    headsVisits || day < today ? CountPlanned(lines, day) : null,
+                    day <= today ? lines.Count(line => line.FeedbackAt <= BeijingTime.EndOf(day)) : null,
+                    day <= today ? lines.Count(line => line.ClosedAt <= BeijingTime.EndOf(day)) : null,
+                    headsVisits && day > today && day <= last ? CountReachable(day) : null
+                )),
+            ],
+            [.. counties.Select(same => new County(same.Key, CountyName(divisions, same.Key), Count([.. same])))],
+            causes.ConvertAll(cause => new Cause(cause.Key, cause.Remedy, cause.Words, [.. cause.Tasks.Select(task => task.Id)])),
+            headsVisits ? await ListOpenVisits(db, id, unstaffed, divisions, ct) : []
+        );
 
         // Counts visits by their approved days; visits without a day are spread evenly.
         int CountPlanned(List<Line> some, DateOnly day) =>

@@ -25,7 +25,8 @@ internal static class SendDrawn
     /// <param name="PerDay">The number for a day by which they were spread.</param>
     internal sealed record Sent(int Count, IReadOnlyList<LeftOut> Left, int Remote = 0, int Rest = 0, int? PerDay = null);
 
-    public static void Map(RouteGroupBuilder draws) => draws.MapPost("/{id}/send", Handle).Requires(Permission.DispatchTasks).WithSummary("把抽中的检查派为任务");
+    public static void Map(RouteGroupBuilder draws) =>
+        draws.MapPost("/{id}/send", Handle).Requires(Permission.DispatchTasks).WithSummary("把抽中的检查派为任务");
 
     private static async Task<Outcome<Sent>> Handle(
         string id,
@@ -53,7 +54,11 @@ internal static class SendDrawn
             .Values.ExceptBy(placed.Select(each => each.Id), task => task.Id)
             .Select(task => new LeftOut(task.Target, $"{schedule.FindUnplacedCause(task).Words}。"))
             .ToList();
-        var remote = await workflow.RunOnEach<CheckRemotely, EmptyRequest>(waiting.Where(schedule.IsOffSite).Select(task => task.Id), task => new(task.Version), ct);
+        var remote = await workflow.RunOnEach<CheckRemotely, EmptyRequest>(
+            waiting.Where(schedule.IsOffSite).Select(task => task.Id),
+            task => new(task.Version),
+            ct
+        );
         var (sent, tried) = (0, 0);
         foreach (var (each, day) in placed.TakeWhile(_ => !(sent >= request.Most)))
         {

@@ -11,9 +11,13 @@ internal sealed class VoidDraw(MattersDb db) : EntityAction<Draw, ReasonRequest>
     public override async Task<Refusal?> Execute(Draw entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.VoidedFor, entity.BlockedSince) = (request.Reason.Trim(), null);
-        var coming = await db.Tasks.Where(task => task.DrawId == entity.Id && CallOffDrawnTask.BeforeVisitStates.Contains(task.State)).ToListAsync(work.Cancellation);
+        var coming = await db
+            .Tasks.Where(task => task.DrawId == entity.Id && CallOffDrawnTask.BeforeVisitStates.Contains(task.State))
+            .ToListAsync(work.Cancellation);
         foreach (var task in coming)
-            if (await work.RunAction<FieldTask, CallOffDrawnTask, ReasonRequest>(task, new(task.Version, $"{entity.Number}作废：{entity.VoidedFor}")) is { } why)
+            if (
+                await work.RunAction<FieldTask, CallOffDrawnTask, ReasonRequest>(task, new(task.Version, $"{entity.Number}作废：{entity.VoidedFor}")) is { } why
+            )
                 return why;
         if (coming.Count > 0)
             work.AddHistory($"作废，撤销{coming.Count}项还没有检查的任务");

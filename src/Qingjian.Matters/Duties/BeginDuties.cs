@@ -34,7 +34,14 @@ internal static class BeginDuties
                 cell is "牵头" or "牵头人" or ['牵', '头', .., '单', '位'] or "牵头部门" or "牵头科室" or "牵头处室" or "牵头领导" && cell.Length <= 8
             );
 
-    private static async Task<Outcome<Begun>> Handle([Validated] Request request, MattersDb db, DutyLists lists, IOfficers officers, Workflow<DutyItem> workflow, CancellationToken ct)
+    private static async Task<Outcome<Begun>> Handle(
+        [Validated] Request request,
+        MattersDb db,
+        DutyLists lists,
+        IOfficers officers,
+        Workflow<DutyItem> workflow,
+        CancellationToken ct
+    )
     {
         var today = db.Today;
         var name = UserInput.Text(request.Name);
@@ -46,8 +53,7 @@ internal static class BeginDuties
             if (rows is [var head, ..] && IsHeading(head))
                 rows.RemoveAt(0);
             if (name.Length == 0 || rows.Count == 0)
-                return Refusal
-                    .OfField("duty-lines", name.Length == 0 ? "name" : "lines", name.Length == 0 ? "请填写清单名称。" : "请粘贴任务，每行一项。");
+                return Refusal.OfField("duty-lines", name.Length == 0 ? "name" : "lines", name.Length == 0 ? "请填写清单名称。" : "请粘贴任务，每行一项。");
             var cells = rows.ConvertAll(line => line.Split(['\t', '，', ',', ';', '；']).Select(UserInput.Text).ToList());
             if (cells.FindIndex(line => line.Count < 2 || line[0].Length == 0 || line[1].Length == 0) is >= 0 and var badRow)
                 return Refusal.OfField("duty-lines", "lines", $"第{badRow + 1}行要有任务和牵头单位两项。");

@@ -49,7 +49,9 @@ internal sealed class ReportProgress(FileStore files) : EntityAction<DutyItem, R
 /// <summary>调整期限, with its reason in the history.</summary>
 internal sealed class Postpone : EntityAction<DutyItem, Postpone.Request>
 {
-    internal sealed record Request(long Version, [FormField("新的期限")] DateOnly DueOn, [FormField("理由", MaxLength = 500)] string Reason) : IRequest, IHasReason;
+    internal sealed record Request(long Version, [FormField("新的期限")] DateOnly DueOn, [FormField("理由", MaxLength = 500)] string Reason)
+        : IRequest,
+            IHasReason;
 
     public override Task<Refusal?> Execute(DutyItem entity, Request request, UnitOfWork work)
     {

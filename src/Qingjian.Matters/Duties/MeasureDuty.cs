@@ -22,8 +22,10 @@ internal enum DutyMeasure
 /// <summary>按系统数据计算: from now on the program calculates the task's progress. Without a measure people report the progress again.</summary>
 internal sealed class MeasureDuty(CountDuty count) : EntityAction<DutyItem, MeasureDuty.Request>
 {
-    internal sealed record Request(long Version, [FormField("计算方式", Optional = true, Hint = "每小时重新计算；不选则改回人工报进展")] DutyMeasure? Measure = null)
-        : IRequest;
+    internal sealed record Request(
+        long Version,
+        [FormField("计算方式", Optional = true, Hint = "每小时重新计算；不选则改回人工报进展")] DutyMeasure? Measure = null
+    ) : IRequest;
 
     public override async Task<Refusal?> Execute(DutyItem entity, Request request, UnitOfWork work)
     {

@@ -6,7 +6,11 @@ internal sealed record Milestone(string Name, DateOnly DueOn, DateOnly? DoneOn =
 /// <summary>添加节点.</summary>
 internal sealed class AddMilestone : EntityAction<DutyItem, AddMilestone.Request>
 {
-    internal sealed record Request(long Version, [FormField("节点", MaxLength = 100, Example = "例如：完成招标")] string Name, [FormField("期限")] DateOnly DueOn) : IRequest;
+    internal sealed record Request(
+        long Version,
+        [FormField("节点", MaxLength = 100, Example = "例如：完成招标")] string Name,
+        [FormField("期限")] DateOnly DueOn
+    ) : IRequest;
 
     public override Task<Refusal?> Execute(DutyItem entity, Request request, UnitOfWork work)
     {

@@ -21,7 +21,15 @@ internal static class BeginEmergency
 
     public static void Map(RouteGroupBuilder emergencies) => emergencies.MapPost("/", Handle).Requires(Permission.StandDuty).WithSummary("登记突发环境事件");
 
-    private static async Task<Outcome<Begun>> Handle([Validated] Request request, MattersDb db, ISources sources, IDivisions divisions, EmergencyLaw law, Workflow<Emergency> workflow, CancellationToken ct)
+    private static async Task<Outcome<Begun>> Handle(
+        [Validated] Request request,
+        MattersDb db,
+        ISources sources,
+        IDivisions divisions,
+        EmergencyLaw law,
+        Workflow<Emergency> workflow,
+        CancellationToken ct
+    )
     {
         if (request.HappenedAt > db.Now)
             return Refusal.OfField("emergency-time", "happenedAt", "发生时间不能晚于现在。");

@@ -83,7 +83,10 @@ internal sealed class EmergencyLimits(IOptions<StorageOptions> storage)
             return unjudged with { Number = read.Bound == Bound.Exact ? read.Value : null, Open = point.Standard is null ? "点位没有选评价标准" : "没有限值" };
         // Water is reported in the unit of the standard. Air comes in two units a thousand times apart, so its unit is never guessed.
         var (writtenUnit, limitUnit) = (UnitText.Normalise(value.Unit.Length > 0 ? value.Unit : read.Unit), UnitText.Normalise(limit.Unit));
-        var ratio = limitUnit.Length == 0 || (writtenUnit.Length == 0 && limitUnit.EndsWith("/L", StringComparison.Ordinal)) ? 1 : Units.FindRatio(writtenUnit, limitUnit);
+        var ratio =
+            limitUnit.Length == 0 || (writtenUnit.Length == 0 && limitUnit.EndsWith("/L", StringComparison.Ordinal))
+                ? 1
+                : Units.FindRatio(writtenUnit, limitUnit);
         if (ratio is null)
             return unjudged with { Open = writtenUnit.Length == 0 ? "没有写单位" : $"单位不能换算为{limit.Unit}" };
         var converted = read with { Value = read.Value * ratio };
@@ -109,7 +112,9 @@ internal sealed class EmergencyLimits(IOptions<StorageOptions> storage)
         var eventLimit = entity.Limits.FirstOrDefault(each => KeyOf(each.Factor, day) == key);
         return point.Standard switch
         {
-            >= WatchStandard.Water1 and <= WatchStandard.Water5 => FindClassLimit(water.On(day), (int)point.Standard.Value) ?? eventLimit ?? FindDrinkingLimit(),
+            >= WatchStandard.Water1 and <= WatchStandard.Water5 => FindClassLimit(water.On(day), (int)point.Standard.Value)
+                ?? eventLimit
+                ?? FindDrinkingLimit(),
             WatchStandard.Groundwater3 => FindClassLimit(groundwater.On(day), 2) ?? eventLimit,
             WatchStandard.Air1 or WatchStandard.Air2 => FindAirLimit(air.On(day)) ?? eventLimit,
             _ => eventLimit,

@@ -67,34 +67,41 @@ internal static class ListEmergencies
         return lines.ToList();
     }
 
-    private static async Task<Outcome<Nearby>> ShowNearby([ById<MattersDb>] Emergency at, MattersDb db, IEntries entries, ISources sources, IOfficers officers, CancellationToken ct)
+    private static async Task<Outcome<Nearby>> ShowNearby(
+        [ById<MattersDb>] Emergency at,
+        MattersDb db,
+        IEntries entries,
+        ISources sources,
+        IOfficers officers,
+        CancellationToken ct
+    )
     {
         var firms = (await sources.AllEnterprises(ct)).ToDictionary(each => each.Id);
         var supplies = await entries.ListValid("supplies", null, null, db.Today, ct);
         return new Nearby(
-                [.. (await officers.ListQualified(at.Division, db.Now, ct)).Take(30).Select(each => new Responder(each.Name, each.OrganisationName))],
-                [
-                    .. supplies
-                        .Where(each => firms.ContainsKey(each.EnterpriseId))
-                        .Select(each => new Supply(
-                            each.Answers.GetValueOrDefault("name") ?? "",
-                            $"{each.Answers.GetValueOrDefault("amount")}{each.Answers.GetValueOrDefault("unit")}",
-                            each.Answers.GetValueOrDefault("place") ?? "",
-                            each.EnterpriseId,
-                            firms[each.EnterpriseId].Name,
-                            DistanceInKm(at, firms[each.EnterpriseId])
-                        ))
-                        .OrderBy(each => each.Kilometres ?? double.MaxValue)
-                        .Take(30),
-                ],
-                [
-                    .. from firm in firms.Values
-                    let distance = DistanceInKm(at, firm)
-                    where distance <= 5 && firm.Id != at.EnterpriseId
-                    orderby distance
-                    select new Neighbour(firm.Id, firm.Name, distance.Value),
-                ]
-            );
+            [.. (await officers.ListQualified(at.Division, db.Now, ct)).Take(30).Select(each => new Responder(each.Name, each.OrganisationName))],
+            [
+                .. supplies
+                    .Where(each => firms.ContainsKey(each.EnterpriseId))
+                    .Select(each => new Supply(
+                        each.Answers.GetValueOrDefault("name") ?? "",
+                        $"{each.Answers.GetValueOrDefault("amount")}{each.Answers.GetValueOrDefault("unit")}",
+                        each.Answers.GetValueOrDefault("place") ?? "",
+                        each.EnterpriseId,
+                        firms[each.EnterpriseId].Name,
+                        DistanceInKm(at, firms[each.EnterpriseId])
+                    ))
+                    .OrderBy(each => each.Kilometres ?? double.MaxValue)
+                    .Take(30),
+            ],
+            [
+                .. from firm in firms.Values
+                let distance = DistanceInKm(at, firm)
+                where distance <= 5 && firm.Id != at.EnterpriseId
+                orderby distance
+                select new Neighbour(firm.Id, firm.Name, distance.Value),
+            ]
+        );
     }
 
     private static double? DistanceInKm(Emergency emergency, SourceEnterprise firm) =>

@@ -27,7 +27,17 @@ internal sealed class DraftWatchPlan : EntityAction<Emergency, DraftWatchPlan.Re
         };
         entity.Points =
         [
-            .. names.Select(name => new WatchPoint(name, null, null, request.Factors.Trim(), request.Standard, request.Lake, request.EveryHours, request.Who.Trim(), work.Now)),
+            .. names.Select(name => new WatchPoint(
+                name,
+                null,
+                null,
+                request.Factors.Trim(),
+                request.Standard,
+                request.Lake,
+                request.EveryHours,
+                request.Who.Trim(),
+                work.Now
+            )),
         ];
         work.AddHistory($"制定监测方案：{string.Join('、', names)}；{AdjustWatchPoint.DescribePoint(entity.Points[0])}");
         return Task.FromResult<Refusal?>(null);
@@ -118,7 +128,9 @@ internal sealed class SetWatchLimit(EmergencyLimits limits) : EntityAction<Emerg
         entity.Limits = [.. entity.Limits.Where(each => each != old), .. newLimits];
         limits.JudgeAllValues(entity);
         var was = old is null ? "" : $"（原{EmergencyLimits.FormatLimit(old)}）";
-        work.AddHistory(newLimits is [var updated] ? $"设定{factor}的限值{EmergencyLimits.FormatLimit(updated)}{was}，{updated.Basis}" : $"取消{factor}的参照限值{was}");
+        work.AddHistory(
+            newLimits is [var updated] ? $"设定{factor}的限值{EmergencyLimits.FormatLimit(updated)}{was}，{updated.Basis}" : $"取消{factor}的参照限值{was}"
+        );
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -126,7 +138,9 @@ internal sealed class SetWatchLimit(EmergencyLimits limits) : EntityAction<Emerg
 /// <summary>撤销监测结果: removes a value that was entered for the wrong point, factor or round. The value remains in the history.</summary>
 internal sealed class StrikeValue : EntityAction<Emergency, StrikeValue.Request>
 {
-    internal sealed record Request(long Version, int Round, string Point, string Factor, [FormField("理由", MaxLength = 500)] string Reason) : IRequest, IHasReason;
+    internal sealed record Request(long Version, int Round, string Point, string Factor, [FormField("理由", MaxLength = 500)] string Reason)
+        : IRequest,
+            IHasReason;
 
     public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {

@@ -3,7 +3,8 @@ namespace Qingjian.Matters.Emergencies;
 /// <summary>完成步骤: the request names the step, so that two people who complete the same step do not complete two different steps.</summary>
 internal sealed class DoStep : EntityAction<Emergency, DoStep.Request>
 {
-    internal sealed record Request(long Version, [FormField("步骤", MaxLength = 40)] string Name, [FormField("完成情况", MaxLength = 500)] string Note) : IRequest;
+    internal sealed record Request(long Version, [FormField("步骤", MaxLength = 40)] string Name, [FormField("完成情况", MaxLength = 500)] string Note)
+        : IRequest;
 
     public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {
@@ -50,7 +51,17 @@ internal sealed class AddWatchPoint(IDivisions divisions) : EntityAction<Emergen
     public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {
         var (name, factors) = (request.Name.Trim(), request.Factors.Trim());
-        var point = new WatchPoint(name, request.Longitude, request.Latitude, factors, request.Standard, request.Lake, request.EveryHours, request.Who?.Trim(), work.Now);
+        var point = new WatchPoint(
+            name,
+            request.Longitude,
+            request.Latitude,
+            factors,
+            request.Standard,
+            request.Lake,
+            request.EveryHours,
+            request.Who?.Trim(),
+            work.Now
+        );
         if (CheckPoint(entity, point, null, divisions) is { } why)
             return Task.FromResult<Refusal?>(why);
         entity.Points = [.. entity.Points, point];
@@ -73,7 +84,8 @@ internal sealed class EnterRound(EmergencyLimits limits) : EntityAction<Emergenc
     internal sealed record Request(
         long Version,
         [FormField("采样时间")] DateTimeOffset At,
-        [FormField("结果", MaxLength = 5000, Hint = "每行一个：点位、项目、数值、单位，可从表格复制；水样不写单位的按mg/L。是否超标按点位的标准判定")] string Lines,
+        [FormField("结果", MaxLength = 5000, Hint = "每行一个：点位、项目、数值、单位，可从表格复制；水样不写单位的按mg/L。是否超标按点位的标准判定")]
+            string Lines,
         [FormField("第几轮", Optional = true, Hint = "不填就是新的一轮")] int? Round = null
     ) : IRequest;
 
@@ -112,12 +124,18 @@ internal sealed class EnterRound(EmergencyLimits limits) : EntityAction<Emergenc
         if (values.Count == 0)
             return Task.FromResult<Refusal?>(Refusal.OfField("watch-line", "lines", "请在点位和项目后面填上数值。"));
         // A value entered again for the same round replaces the earlier value.
-        var replacedValues = entity.Values.Where(each => values.Exists(now => now.Round == each.Round && now.Point == each.Point && now.Factor == each.Factor)).ToList();
+        var replacedValues = entity
+            .Values.Where(each => values.Exists(now => now.Round == each.Round && now.Point == each.Point && now.Factor == each.Factor))
+            .ToList();
         entity.Values = [.. entity.Values.Except(replacedValues), .. values];
         entity.CompleteStep("布点监测", work, $"第{round}轮监测");
         work.AddHistory(
             $"第{round}轮监测：{EmergencyLimits.SummariseValues(values)}"
-                + (replacedValues.Count == 0 ? "" : $"；更正{string.Join("、", replacedValues.Select(each => $"{each.Point}{each.Factor}（原{each.Value}{each.Unit}）"))}")
+                + (
+                    replacedValues.Count == 0
+                        ? ""
+                        : $"；更正{string.Join("、", replacedValues.Select(each => $"{each.Point}{each.Factor}（原{each.Value}{each.Unit}）"))}"
+                )
         );
         return Task.FromResult<Refusal?>(null);
     }
@@ -133,7 +151,9 @@ internal sealed class EnterRound(EmergencyLimits limits) : EntityAction<Emergenc
 /// <summary>调整级别: open steps get the deadlines of the new level, still counted from the time of the report.</summary>
 internal sealed class ChangeLevel(EmergencyLaw law) : EntityAction<Emergency, ChangeLevel.Request>
 {
-    internal sealed record Request(long Version, [FormField("级别")] EmergencyLevel Level, [FormField("依据", MaxLength = 500)] string Reason) : IRequest, IHasReason;
+    internal sealed record Request(long Version, [FormField("级别")] EmergencyLevel Level, [FormField("依据", MaxLength = 500)] string Reason)
+        : IRequest,
+            IHasReason;
 
     public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {

@@ -14,7 +14,9 @@ internal static partial class WatchPlan
 
     public static IEnumerable<Line> BuildLines(Emergency entity, DateTimeOffset now) =>
         from point in entity.Points
-        from factor in FactorsOf(point).Concat(entity.Values.Where(value => value.Point == point.Name).Select(value => value.Factor)).DistinctBy(UserInput.NameKey)
+        from factor in FactorsOf(point)
+            .Concat(entity.Values.Where(value => value.Point == point.Name).Select(value => value.Factor))
+            .DistinctBy(UserInput.NameKey)
         select BuildLine(entity, point, factor, now);
 
     /// <summary>Counts all the samples that a point has missed. The count is stored when the point's line of the plan ends.</summary>
@@ -29,9 +31,18 @@ internal static partial class WatchPlan
             return new(point.Name, factor, null, 0, compliantRun);
         var interval = TimeSpan.FromHours(hours);
         // Times of samples are entered to the minute.
-        var sampledIntervals = values.Where(each => each.At > since.AddMinutes(-1)).Select(each => Math.Max(0, (int)((each.At - since) / interval))).ToHashSet();
+        var sampledIntervals = values
+            .Where(each => each.At > since.AddMinutes(-1))
+            .Select(each => Math.Max(0, (int)((each.At - since) / interval)))
+            .ToHashSet();
         var endedIntervals = Math.Max(0, (int)((now - since) / interval));
-        return new(point.Name, factor, since + (interval * (sampledIntervals.DefaultIfEmpty(-1).Max() + 2)), endedIntervals - sampledIntervals.Count(stretch => stretch < endedIntervals), compliantRun);
+        return new(
+            point.Name,
+            factor,
+            since + (interval * (sampledIntervals.DefaultIfEmpty(-1).Max() + 2)),
+            endedIntervals - sampledIntervals.Count(stretch => stretch < endedIntervals),
+            compliantRun
+        );
     }
 
     // The comma in 1,2-二氯乙烷 is not a separator.

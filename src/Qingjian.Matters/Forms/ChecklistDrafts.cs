@@ -52,10 +52,7 @@ internal sealed class ChecklistDrafts(MattersDb db, Rulebook book, IDivisions di
         return book.ChecklistsOn(db.Today)
                 .Any(each => each.Form.Id == checklist.Code && each.Form.Version == version && DigestOf(each.Form) != checklist.Sha256)
             || await db.EditionsOf(checklist.Division, checklist.Code)
-                .AnyAsync(
-                    each => each.Id != id && each.Edition == version && each.State != ChecklistState.Dropped && each.State != ChecklistState.Editing,
-                    ct
-                );
+                .AnyAsync(each => each.Id != id && each.Edition == version && each.State != ChecklistState.Dropped && each.State != ChecklistState.Editing, ct);
     }
 
     public static string DigestOf(FormDefinition form) =>

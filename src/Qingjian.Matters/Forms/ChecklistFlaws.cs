@@ -95,7 +95,10 @@ internal static class ChecklistFlaws
         ];
         foreach (var (name, condition, visibleQuestions) in conditions)
         foreach (var test in condition?.Tests() ?? [])
-            if (visibleQuestions.Find(each => each.Id == test.Item) is not { } testedQuestion || (test.Other is not null && !visibleQuestions.Exists(each => each.Id == test.Other)))
+            if (
+                visibleQuestions.Find(each => each.Id == test.Item) is not { } testedQuestion
+                || (test.Other is not null && !visibleQuestions.Exists(each => each.Id == test.Other))
+            )
                 yield return $"“{name}”所看的题已经删除、排在后面，或者在别的逐项填写的分组里，请重新选择";
             else if (test.Validate(testedQuestion) is { } flaw)
                 yield return $"“{name}”里，{flaw}，请改正";

@@ -12,7 +12,9 @@ internal sealed class EnactChecklist(MattersDb db, IDivisions divisions) : Entit
     {
         if (work.Caller.Is(entity.ImportedBy))
             return Refusal.Of("checklist-own", "起草或者导入清单的人不能自己启用，请由另一人启用。");
-        return await db.EditionsOf(entity.Division, entity.Code).FirstOrDefaultAsync(each => each.State == ChecklistState.Scheduled, work.Cancellation) is { } waiting
+        return
+            await db.EditionsOf(entity.Division, entity.Code).FirstOrDefaultAsync(each => each.State == ChecklistState.Scheduled, work.Cancellation)
+                is { } waiting
             ? Refusal.Of("checklist-scheduled", $"第{waiting.Edition}版还在等待生效。请先停用那一版，或者等它生效后再启用。")
             : null;
     }

@@ -16,7 +16,8 @@ internal static class FormsModule
 
     public static void MapForms(this IEndpointRouteBuilder app)
     {
-        app.MapGroup("/api").MapGet("/question-banks", (QuestionBanks banks, TimeProvider clock) => TypedResults.Ok(banks.ListInForce(BeijingTime.DayOf(clock.GetUtcNow()))))
+        app.MapGroup("/api")
+            .MapGet("/question-banks", (QuestionBanks banks, TimeProvider clock) => TypedResults.Ok(banks.ListInForce(BeijingTime.DayOf(clock.GetUtcNow()))))
             .WithTags("checklists")
             .Requires(Permission.ReadClues)
             .WithSummary("询问笔录的问题库");

@@ -31,7 +31,10 @@ internal static class ImportChecklist
             return Refusal.Of("checklist-edition", $"{checklist.Code}已经有第{checklist.Edition}版。请在settings表的version列填写新的版本号。");
         if (request.Edit != true && await drafts.ListFlaws(checklist, ct) is [])
             checklist.State = ChecklistState.Drafted;
-        await workflow.Commit(checklist, workflow.BeginCreate(checklist, "import", $"导入{file.Name}，共{checklist.Questions}项", ct).AttachDigest(file.Sha256));
+        await workflow.Commit(
+            checklist,
+            workflow.BeginCreate(checklist, "import", $"导入{file.Name}，共{checklist.Questions}项", ct).AttachDigest(file.Sha256)
+        );
         return new Imported(checklist.Id);
     }
 }

@@ -7,7 +7,8 @@ namespace Qingjian.Matters.Forms;
 internal sealed class KnownCodes(Rulebook book, IDivisions divisions, DateOnly day)
 {
     /// <summary>The name of a cause, in the wording currently in force if there is one; null for an unknown code.</summary>
-    public string? FindCauseName(string code) => book.Causes(day).All.Where(cause => cause.Code == code).OrderBy(cause => cause.HoldsOn(day)).LastOrDefault()?.Name;
+    public string? FindCauseName(string code) =>
+        book.Causes(day).All.Where(cause => cause.Code == code).OrderBy(cause => cause.HoldsOn(day)).LastOrDefault()?.Name;
 
     public Factor? FindFactor(string code) => book.FactorOn(code, day);
 

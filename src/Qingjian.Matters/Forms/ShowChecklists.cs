@@ -62,12 +62,19 @@ internal static class ShowChecklists
 
     public static void Map(RouteGroupBuilder own, RouteGroupBuilder shipped)
     {
-        own.MapGet("/causes", ([AsParameters] ChecklistCatalogue shelf) => TypedResults.Ok(shelf.ListCauses())).Requires(Permission.ReadClues).WithSummary("检查清单可以指向的案由");
+        own.MapGet("/causes", ([AsParameters] ChecklistCatalogue shelf) => TypedResults.Ok(shelf.ListCauses()))
+            .Requires(Permission.ReadClues)
+            .WithSummary("检查清单可以指向的案由");
         own.MapGet("/{id}/questions", ShowOwn).Requires(Permission.ReadClues).WithSummary("检查清单的问题");
-        own.MapGet("/{id}/xlsform", async (string id, [AsParameters] ChecklistCatalogue shelf, CancellationToken ct) => Download((await shelf.FindOwn(id, ct))?.Form))
+        own.MapGet("/{id}/xlsform", async (string id, [AsParameters] ChecklistCatalogue shelf, CancellationToken ct) =>
+                Download((await shelf.FindOwn(id, ct))?.Form)
+            )
             .Requires(Permission.ReadClues)
             .WithSummary("下载检查清单（XLSForm）");
-        shipped.MapGet("/", ([AsParameters] ChecklistCatalogue shelf) => TypedResults.Ok(shelf.ListShipped())).Requires(Permission.ReadClues).WithSummary("列出内置的检查清单");
+        shipped
+            .MapGet("/", ([AsParameters] ChecklistCatalogue shelf) => TypedResults.Ok(shelf.ListShipped()))
+            .Requires(Permission.ReadClues)
+            .WithSummary("列出内置的检查清单");
         shipped
             .MapGet("/{id}/questions", (string id, [AsParameters] ChecklistCatalogue shelf) => BuildContent(shelf.FindShipped(id), shelf.Codes))
             .Requires(Permission.ReadClues)
@@ -78,12 +85,7 @@ internal static class ShowChecklists
             .WithSummary("下载内置的检查清单（XLSForm）");
     }
 
-    private static async Task<Outcome<Content>> ShowOwn(
-        string id,
-        [AsParameters] ChecklistCatalogue shelf,
-        ChecklistDrafts drafts,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Content>> ShowOwn(string id, [AsParameters] ChecklistCatalogue shelf, ChecklistDrafts drafts, CancellationToken ct)
     {
         var own = await shelf.FindOwn(id, ct);
         return BuildContent(own?.Form, shelf.Codes, own?.State == ChecklistState.Editing ? await drafts.ListFlaws(own, ct) : null);

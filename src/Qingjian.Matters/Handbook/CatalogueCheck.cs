@@ -48,7 +48,9 @@ internal sealed partial record CatalogueCheck(
             else
             {
                 notLoaded++;
-                missing.AddRange(places.Where(place => statutes.FindVersion(place.Law, day)?.FindArticle(place.Article) is null).Select(place => (place.Law, cause)));
+                missing.AddRange(
+                    places.Where(place => statutes.FindVersion(place.Law, day)?.FindArticle(place.Article) is null).Select(place => (place.Law, cause))
+                );
             }
         }
         var covered = fineCitations.Concat(catalogue.LeftOut.SelectMany(each => ParseCitations(each.Article))).ToLookup(place => (place.Law, place.Article));
@@ -69,7 +71,11 @@ internal sealed partial record CatalogueCheck(
                     .OrderBy(law => law.Repealed)
                     .ThenByDescending(law => law.Causes),
             ],
-            [.. lawsWithFines.SelectMany(text => text.Articles.SelectMany(article => ListUncovered(text.Id, article, [.. covered[(text.Id, article.Number ?? 0)]])))]
+            [
+                .. lawsWithFines.SelectMany(text =>
+                    text.Articles.SelectMany(article => ListUncovered(text.Id, article, [.. covered[(text.Id, article.Number ?? 0)]]))
+                ),
+            ]
         );
 
         List<Citation> ParseCitations(string cited) => [.. (Citation.Parse(cited) ?? []).Select(place => place with { Law = statutes.NameOf(place.Law) })];
@@ -84,7 +90,9 @@ internal sealed partial record CatalogueCheck(
         var paragraphs = StatuteParagraph.SplitArticle(article);
         foreach (var (at, paragraph) in paragraphs.Index())
         {
-            var paragraphCitations = cited.FindAll(each => each is { Paragraph: null, Item: null } || ReferenceEquals(Passage.FindParagraph(each, paragraphs), paragraph));
+            var paragraphCitations = cited.FindAll(each =>
+                each is { Paragraph: null, Item: null } || ReferenceEquals(Passage.FindParagraph(each, paragraphs), paragraph)
+            );
             var place = new Citation(law, article.Number ?? 0, paragraphs.Count > 1 ? at + 1 : null, null);
             if (paragraphCitations.Count == 0 && (Fine.IsMatch(paragraph.Lead) || paragraph.Items.Count > 0))
                 yield return $"{place}";

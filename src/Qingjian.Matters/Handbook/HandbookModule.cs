@@ -85,7 +85,11 @@ internal static class HandbookModule
 
     public static void MapHandbook(this IEndpointRouteBuilder app)
     {
-        app.MapGroup("/api").MapGet("/handbook", ShowHandbook).WithTags("handbook").Requires(Permission.SignedIn).WithSummary("执法手册：手机上查阅的法规和表格");
+        app.MapGroup("/api")
+            .MapGet("/handbook", ShowHandbook)
+            .WithTags("handbook")
+            .Requires(Permission.SignedIn)
+            .WithSummary("执法手册：手机上查阅的法规和表格");
         var statutes = app.MapGroup("/api/statutes").WithTags("法规全文");
         statutes.MapGet("/words", ReadCited.Handle).Requires(Permission.ReadSettings).WithSummary("所引条、款、项在某一天的原文");
         statutes.MapGet("/search", SearchStatutes.Handle).Requires(Permission.ReadSettings).WithSummary("按关键词、俗称或条号检索法规");
@@ -109,7 +113,9 @@ internal static class HandbookModule
         texts
             .MapGroup("")
             .AddEndpointFilter(ReloadAfterChange)
-            .MapWorkflow(StatuteTextStateMachine.Table, (text, work) => Task.FromResult(new ActedText((work.Created.OfType<StatuteText>().FirstOrDefault() ?? text).Id)));
+            .MapWorkflow(StatuteTextStateMachine.Table, (text, work) =>
+                Task.FromResult(new ActedText((work.Created.OfType<StatuteText>().FirstOrDefault() ?? text).Id))
+            );
     }
 
     // What an action confirmed or withdrew takes effect before the response is sent.

@@ -39,9 +39,13 @@ internal static class ReadCited
         var lines = new List<Line>();
         foreach (var (at, paragraph) in paragraphs.Index())
         {
-            var paragraphCitations = places.FindAll(place => place is { Paragraph: null, Item: null } || ReferenceEquals(Passage.FindParagraph(place, paragraphs), paragraph));
+            var paragraphCitations = places.FindAll(place =>
+                place is { Paragraph: null, Item: null } || ReferenceEquals(Passage.FindParagraph(place, paragraphs), paragraph)
+            );
             lines.Add(new(at + 1, null, paragraph.Lead, paragraphCitations.Count > 0));
-            lines.AddRange(paragraph.Items.Select((words, item) => new Line(at + 1, item + 1, words, paragraphCitations.Exists(one => (one.Item ?? item + 1) == item + 1))));
+            lines.AddRange(
+                paragraph.Items.Select((words, item) => new Line(at + 1, item + 1, words, paragraphCitations.Exists(one => (one.Item ?? item + 1) == item + 1)))
+            );
         }
         var (result, says) = new CauseCheck(statutes, day).CheckCitation(string.Join('；', places), null, day);
         var note =

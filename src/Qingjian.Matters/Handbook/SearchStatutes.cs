@@ -170,7 +170,10 @@ internal static partial class SearchStatutes
                 continue;
             foreach (var (_, field, cited, _) in CauseCheck.ListCitations(cause.Basis).Where(claim => claim.Field is not ("detention" or "further")))
             foreach (var place in Citation.Parse(cited) ?? [])
-                if (statutes.FindVersion(place.Law, Statutes.DayFor(day, cause.ValidFrom, cause.ValidTo)) is { } text && text.FindArticle(place.Article) is { } article)
+                if (
+                    statutes.FindVersion(place.Law, Statutes.DayFor(day, cause.ValidFrom, cause.ValidTo)) is { } text
+                    && text.FindArticle(place.Article) is { } article
+                )
                     causeMatches.Add(((text.Id, text.InForceFrom, article.Label), (cause.Name, share * (field == "duty" ? 1.5 : 2))));
                 else if (cause.HoldsOn(day) && field != "duty")
                     absent.Add($"{place.Law}第{place.Article}条");

@@ -59,11 +59,23 @@ internal sealed class StatutesOpening(MattersDb db, LastCatalogueCheck cachedChe
             );
         if (waiting > 0)
             lacks.Add(
-                new($"{waiting}份法规文本在等第二人核对", "另一人核对并启用之后才能引用。", "核对并启用", "/statute-texts?state=drafted", Permission.ConfirmRules)
+                new(
+                    $"{waiting}份法规文本在等第二人核对",
+                    "另一人核对并启用之后才能引用。",
+                    "核对并启用",
+                    "/statute-texts?state=drafted",
+                    Permission.ConfirmRules
+                )
             );
         if (check.Differences.Count > 0)
             lacks.Add(
-                new($"案由库有{check.Differences.Count}处与原文不一致", "请改正案由，或者更正导入的文本。", "查看不一致之处", "/statutes", Permission.ConfirmRules)
+                new(
+                    $"案由库有{check.Differences.Count}处与原文不一致",
+                    "请改正案由，或者更正导入的文本。",
+                    "查看不一致之处",
+                    "/statutes",
+                    Permission.ConfirmRules
+                )
             );
         return [new(OpeningStep.Law, lacks.Count == 0 ? 1 : 0, 1, "项", "", "/local-rules", Permission.ConfirmRules, lacks)];
     }

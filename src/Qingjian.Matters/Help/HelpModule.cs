@@ -44,7 +44,11 @@ internal static class HelpModule
         var requests = app.MapGroup("/api/help-requests").WithTags("help");
         AskForHelp.Map(requests);
         requests.MapWorkflow(HelpStateMachine.Table, ListHelp.Definition);
-        app.MapGroup("/api").MapGet("/positive-list", ListedFigures.Handle).Requires(Permission.ReadCases).WithTags("help").WithSummary("正面清单今年的执行情况");
+        app.MapGroup("/api")
+            .MapGet("/positive-list", ListedFigures.Handle)
+            .Requires(Permission.ReadCases)
+            .WithTags("help")
+            .WithSummary("正面清单今年的执行情况");
         var audits = app.MapGroup("/api/self-audits").WithTags("help");
         MakeAudit.Map(audits);
         audits.MapWorkflow(AuditStateMachine.Table, ListAudits.Definition);

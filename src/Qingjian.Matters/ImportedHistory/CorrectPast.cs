@@ -38,13 +38,7 @@ internal static class CorrectPast
         return new View(ListPast.View(row, kinds), row.Version, [.. cells], db.Caller.May(kind.Duty), (await kind.CheckNotWorkedOn(row.Id, ct))?.Message);
     }
 
-    private static Task<Refusal?> Correct(
-        string id,
-        Correction correction,
-        MattersDb db,
-        IEnumerable<IPastImport> kinds,
-        CancellationToken ct
-    ) =>
+    private static Task<Refusal?> Correct(string id, Correction correction, MattersDb db, IEnumerable<IPastImport> kinds, CancellationToken ct) =>
         ApplyChange(
             id,
             FormFields.Validate(correction),
@@ -59,13 +53,8 @@ internal static class CorrectPast
             ct
         );
 
-    private static Task<Refusal?> Remove(
-        string id,
-        Removal removal,
-        MattersDb db,
-        IEnumerable<IPastImport> kinds,
-        CancellationToken ct
-    ) => ApplyChange(id, FormFields.Validate(removal), (kind, row) => kind.Remove(row, removal.Reason.Trim(), ct), db, kinds, ct);
+    private static Task<Refusal?> Remove(string id, Removal removal, MattersDb db, IEnumerable<IPastImport> kinds, CancellationToken ct) =>
+        ApplyChange(id, FormFields.Validate(removal), (kind, row) => kind.Remove(row, removal.Reason.Trim(), ct), db, kinds, ct);
 
     private static async Task<Refusal?> ApplyChange(
         string id,

@@ -40,7 +40,9 @@ internal sealed class FindKnownDays(MattersDb db) : IKnownDays
             .Distinct()
             .ToListAsync(ct);
         var days = await rows.Where(row => imports.Contains(row.ImportId)).Select(row => new { row.ImportId, row.Day }).Distinct().ToListAsync(ct);
-        return periodCache[(kind, area)] = [.. days.GroupBy(each => each.ImportId, each => each.Day).SelectMany(table => BuildPeriods(table, MonthsApartInTable))];
+        return periodCache[(kind, area)] = [
+            .. days.GroupBy(each => each.ImportId, each => each.Day).SelectMany(table => BuildPeriods(table, MonthsApartInTable)),
+        ];
     }
 
     // Returns a period for each day, and for each gap to the next day if that day is at most the given number of calendar months later.

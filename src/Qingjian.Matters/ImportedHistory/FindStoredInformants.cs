@@ -30,7 +30,8 @@ internal sealed class FindStoredInformants(MattersDb db, MainDatabase database, 
                 await StoredQuotes.ReadUnmasked(async () =>
                 {
                     var screenedIds = await screenBatch(await QueryRows(ids).AsNoTracking().ToListAsync(ct), ct);
-                    await QueryRows([.. screenedIds]).ExecuteUpdateAsync(set => set.SetProperty(row => EF.Property<bool>(row, nameof(Clue.Screened)), true), ct);
+                    await QueryRows([.. screenedIds])
+                        .ExecuteUpdateAsync(set => set.SetProperty(row => EF.Property<bool>(row, nameof(Clue.Screened)), true), ct);
                 });
             }
             // The program starts even without its keys, and logs the failure.
@@ -121,7 +122,11 @@ internal sealed class FindStoredInformants(MattersDb db, MainDatabase database, 
             return;
         texts.ForEach(each => db.StoreSealed(each.Id, each.Label, each.Text));
         await db.CommitAll(
-            [.. texts.DistinctBy(each => each.Id).Select(each => new AuditRecord($"{each.Type}.seal", each.Type, each.Id, $"{each.Number} 封存原文中的个人信息"))],
+            [
+                .. texts
+                    .DistinctBy(each => each.Id)
+                    .Select(each => new AuditRecord($"{each.Type}.seal", each.Type, each.Id, $"{each.Number} 封存原文中的个人信息")),
+            ],
             ct
         );
 

@@ -120,7 +120,8 @@ internal sealed class ImportPastComplaints(PastImportServices office, Workflow<C
                 each.ReceivedAt,
             })
             .ToListAsync(ct);
-        var nativeKeys = nativeComplaints.SelectMany(
+        var nativeKeys = nativeComplaints
+            .SelectMany(
                 each => new[] { each.Number, each.OuterNumber }.OfType<string>(),
                 (each, number) => PastNumbers.KeyOf(number, BeijingTime.DayOf(each.ReceivedAt))
             )
@@ -145,7 +146,10 @@ internal sealed class ImportPastComplaints(PastImportServices office, Workflow<C
         if (cells.Optional(From) is null && dayFromNumber is null)
             cells.AddFault(From, "请填写渠道。");
         var (channel, kind) = (cells.Choice(From, Channels, Channel.Superior), ImportComplaints.ReadKind(cells, Nuisance));
-        var reply = string.Join('\n', new[] { Findings, Result }.Select(title => ReadOptionalText(nameof(Complaint.Reply), title)).Where(said => said.Length > 0));
+        var reply = string.Join(
+            '\n',
+            new[] { Findings, Result }.Select(title => ReadOptionalText(nameof(Complaint.Reply), title)).Where(said => said.Length > 0)
+        );
         if (reply.Length == 0)
             cells.AddFault(Result, "请填写处理结果或者调查情况。还没有办结的举报，请用“热线工单”导入。");
         var (closed, due) = (Reader.ReadDay(cells, Closed, after: (Received, day)), cells.Deadline(Due, day));

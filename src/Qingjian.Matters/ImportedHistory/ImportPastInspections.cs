@@ -7,7 +7,8 @@ namespace Qingjian.Matters.ImportedHistory;
 
 /// <summary>检查台账: one row for each visit. Each row becomes a closed task, because caps, plans and statistics count tasks; the inspection record stays on
 /// paper.</summary>
-internal sealed partial class ImportPastInspections(PastImportServices office, Workflow<FieldTask> workflow, InquiryLaw law) : PastImport<FieldTask>(office, workflow)
+internal sealed partial class ImportPastInspections(PastImportServices office, Workflow<FieldTask> workflow, InquiryLaw law)
+    : PastImport<FieldTask>(office, workflow)
 {
     private const string Number = "检查编号",
         Target = "检查对象",
@@ -104,7 +105,8 @@ internal sealed partial class ImportPastInspections(PastImportServices office, W
             var (reason, crew) = (ReadReason(cells), await Reader.ReadOfficers(cells, Crew, party.Division, ct));
             var element =
                 UserInput.MatchChoice(cells.Text(Element), [.. elements.Select(each => each.Name)]) is >= 0 and var at ? elements[at].Code
-                : elements.Where(each => each.Name.Length > 1 && UserInput.FindMention(cells.Text(Element), each.Name) >= 0).ToList() is [var named] ? named.Code
+                : elements.Where(each => each.Name.Length > 1 && UserInput.FindMention(cells.Text(Element), each.Name) >= 0).ToList() is [var named]
+                    ? named.Code
                 : "other";
             bool? found = cells.AsTyped(Found).Length == 0 || cells.AsTyped(Found) is "/" or "-" or "—" ? null : cells.Flag(Found);
             var (findings, measures) = (

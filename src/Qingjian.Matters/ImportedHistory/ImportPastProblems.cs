@@ -76,7 +76,13 @@ internal sealed class ImportPastProblems(PastImportServices office, Workflow<Pro
             cells.AddFault(Source, "请填写来源。");
         var (source, closed) = (cells.Choice(Source, ImportProblems.Sources, default), Reader.ReadDay(cells, Closed, after: (Found, day)));
         var state = cells.Choice(State, States, closed is null ? null : ProblemState.Closed);
-        var (place, owner, demand, mending, closedBy) = (ReadOptionalText(Place), ReadOptionalText(Owner), ReadOptionalText(Demand), ReadOptionalText(Mending), ReadOptionalText(ClosedBy));
+        var (place, owner, demand, mending, closedBy) = (
+            ReadOptionalText(Place),
+            ReadOptionalText(Owner),
+            ReadOptionalText(Demand),
+            ReadOptionalText(Mending),
+            ReadOptionalText(ClosedBy)
+        );
         var due = cells.Deadline(MendBy, day, allowsWords: state is null or ProblemState.Closed or ProblemState.Listed);
         if (due is null && cells.Optional(MendBy) is { } term)
         {

@@ -95,7 +95,9 @@ internal abstract class PastImport<T>(PastImportServices office, Workflow<T> wor
             known.ClaimPaperNumbers(cells, past.Papers, existing?.Id ?? row.DescribePlace());
             return cells.ToCheckedRow(NoFields, async () =>
             {
-                var importRecord = existing is null ? CreateRecord(NewId.Make(), Db.Caller.Name, Db.Now) : await Db.Set<BroughtIn>().SingleAsync(each => each.Id == existing.Id, ct);
+                var importRecord = existing is null
+                    ? CreateRecord(NewId.Make(), Db.Caller.Name, Db.Now)
+                    : await Db.Set<BroughtIn>().SingleAsync(each => each.Id == existing.Id, ct);
                 if (existing is not null)
                     (importRecord.CorrectedBy, importRecord.FormerCells) = (ImportId, existing.Cells);
                 await StoreRow(importRecord, past, GetFilledCells(columns, row), CorrectedPrefix, null, ct);
@@ -265,7 +267,8 @@ internal abstract class PastImport<T>(PastImportServices office, Workflow<T> wor
         static bool TitleStartsWith(Step step, string words) => step.Title.StartsWith(words, StringComparison.Ordinal);
     }
 
-    private IQueryable<BroughtIn> QueryByImport(string importId) => Db.Set<BroughtIn>().Where(each => each.ImportId == importId || each.CorrectedBy == importId);
+    private IQueryable<BroughtIn> QueryByImport(string importId) =>
+        Db.Set<BroughtIn>().Where(each => each.ImportId == importId || each.CorrectedBy == importId);
 
     private async Task StoreRow(BroughtIn importRecord, PastRow<T> past, Dictionary<string, string> cells, string change, string? reason, CancellationToken ct)
     {
@@ -288,8 +291,17 @@ internal abstract class PastImport<T>(PastImportServices office, Workflow<T> wor
             workflow.AddNew(existing ?? entity, ImportAction, line, reason: reason);
             return number;
         });
-        (importRecord.RowKey, importRecord.Division, importRecord.EnterpriseId, importRecord.Day) = (past.Key!, past.Party.Division, past.Party.Source?.Id, past.Day);
-        (importRecord.Name, importRecord.PartyKey, importRecord.PartyCode) = (past.Name ?? past.Party.Name, UserInput.NameKey(past.Party.Name), past.Party.Code);
+        (importRecord.RowKey, importRecord.Division, importRecord.EnterpriseId, importRecord.Day) = (
+            past.Key!,
+            past.Party.Division,
+            past.Party.Source?.Id,
+            past.Day
+        );
+        (importRecord.Name, importRecord.PartyKey, importRecord.PartyCode) = (
+            past.Name ?? past.Party.Name,
+            UserInput.NameKey(past.Party.Name),
+            past.Party.Code
+        );
         (importRecord.PaperNumbers, importRecord.Cells) = (string.Join('\n', past.Papers.Select(paper => paper.Number)), cells);
     }
 

@@ -21,7 +21,13 @@ internal sealed class PastOpening(MattersDb db, IEnumerable<IPastImport> kinds) 
         var all = kinds.OrderBy(kind => kind.Kind).ToList();
         var summary = string.Join('，', counts.OrderBy(each => each.Key).Select(each => $"{each.Key.InChinese()} {each.Value} 条"));
         var lacks = all.Where(kind => RequiredKinds.ContainsKey(kind.Kind) && !counts.ContainsKey(kind.Kind))
-            .Select(kind => new OpeningLack($"还没有导入{kind.Name}", RequiredKinds[kind.Kind], $"导入{kind.Name}", $"/past/import?kind={kind.Key}", kind.Duty));
+            .Select(kind => new OpeningLack(
+                $"还没有导入{kind.Name}",
+                RequiredKinds[kind.Kind],
+                $"导入{kind.Name}",
+                $"/past/import?kind={kind.Key}",
+                kind.Duty
+            ));
         return [new(OpeningStep.Past, counts.Count, all.Count, "类", summary, "/past", Permission.DispatchTasks, [.. lacks])];
     }
 }

@@ -40,7 +40,9 @@ internal static class InquiryModule
             .Corrects<Inspection>(it => it.CorrectedBy("amend").NotCorrected("封存前直接修改；封存的笔录不改写，另附补正。").WithdrawnBy("discard"))
             .AddEnteredFiles("clue", Permission.ReadClues)
             .AddEnteredFiles("inspection", Permission.ReadClues)
-            .AddAttachments<MattersDb>(Permission.ReadClues, (db, file) => db.Set<InspectionPhoto>().Where(row => row.FileId == file || row.ShownFileId == file))
+            .AddAttachments<MattersDb>(Permission.ReadClues, (db, file) =>
+                db.Set<InspectionPhoto>().Where(row => row.FileId == file || row.ShownFileId == file)
+            )
             .AddAttachments<MattersDb, Inspection>(nameof(Inspection.Signatures), Permission.ReadClues, "fileId")
             .AddAttachments<MattersDb, Clue>(nameof(Clue.FileIds), Permission.ReadOwnReports);
         services
@@ -67,7 +69,10 @@ internal static class InquiryModule
             .AddScoped<ClueRegister>();
         services.AddHandler<ExceedanceUpheld, RaiseClueFromExceedance>().AddHandler<OrderUnanswered, RaiseClueFromUnanswered>();
         services.AddScoped<ImportedEvidence>().AddHandler<ExceedanceEnded, FollowWithdrawnVerdict>();
-        services.AddHandler<AnomalySuspected, RaiseClueFromAnomaly>().AddHandler<ElectricityBreach, RaiseClueFromElectricity>().AddHandler<MatterEnded, CloseOrderOfMatter>();
+        services
+            .AddHandler<AnomalySuspected, RaiseClueFromAnomaly>()
+            .AddHandler<ElectricityBreach, RaiseClueFromElectricity>()
+            .AddHandler<MatterEnded, CloseOrderOfMatter>();
         services.AddHandler<PartnerRow, CluesFromPartner>().AddScoped<IPartnerRows, CluesFromPartner>();
         services.AddHandler<TransferAnswered, AnswerTransfer>().AddScoped<IQuickResponse, QuickResponse>();
         services

@@ -5,7 +5,12 @@ namespace Qingjian.Matters.Measures;
 internal static class MeasureStateMachine
 {
     public static readonly StateMachine<LinkedMeasure, MeasureState> Table = new StateMachine<LinkedMeasure, MeasureState>("linked-measure", "联动措施")
-        .UserAction<EnforceMeasure, EnforceMeasure.Request>("enforce", "登记执行", Permission.ExecuteDecisions, From(MeasureState.Asked).To(MeasureState.InForce))
+        .UserAction<EnforceMeasure, EnforceMeasure.Request>(
+            "enforce",
+            "登记执行",
+            Permission.ExecuteDecisions,
+            From(MeasureState.Asked).To(MeasureState.InForce)
+        )
         .UserAction<ReasonRequest>("decline", "对方未同意", Permission.ExecuteDecisions, From(MeasureState.Asked).To(MeasureState.Declined))
         .UserAction<ReasonRequest>("lift", "解除", Permission.ExecuteDecisions, From(MeasureState.InForce).To(MeasureState.Lifted));
 }
@@ -25,7 +30,14 @@ internal static class AskForMeasure
 
     public static void Map(RouteGroupBuilder measures) => measures.MapPost("/", Handle).Requires(Permission.ExecuteDecisions).WithSummary("提请联动措施");
 
-    private static async Task<Outcome<Asked>> Handle([Validated] Request request, MattersDb db, ISources sources, Workflow<LinkedMeasure> workflow, FileStore files, CancellationToken ct)
+    private static async Task<Outcome<Asked>> Handle(
+        [Validated] Request request,
+        MattersDb db,
+        ISources sources,
+        Workflow<LinkedMeasure> workflow,
+        FileStore files,
+        CancellationToken ct
+    )
     {
         if (await files.CheckFileIds(request.FileIds, ct) is { } lacking)
             return lacking;

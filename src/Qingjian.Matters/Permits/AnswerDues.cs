@@ -21,7 +21,10 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
         [FormField("核对情况", MaxLength = 500, Hint = "企业也能看到", Example = "例如：今天在全国排污许可证管理信息平台上查看")] string Remark
     );
 
-    internal sealed record Claim(IReadOnlyList<string> Ids, [FormField("完成情况", MaxLength = 500, Hint = "哪一期的什么事项，哪天、在哪里完成的")] string Remark);
+    internal sealed record Claim(
+        IReadOnlyList<string> Ids,
+        [FormField("完成情况", MaxLength = 500, Hint = "哪一期的什么事项，哪天、在哪里完成的")] string Remark
+    );
 
     internal sealed record SelectedDues(IReadOnlyList<string> Ids);
 
@@ -86,7 +89,15 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
         {
             foreach (var due in firmDues)
                 notes.Add(due, kind, remark);
-            var audit = new AuditRecord("permit.due", "permit", firmDues.Key, $"{firmDues.First().Firm.Name}：{RemindOfPermits.DescribeDues([.. firmDues])}，{title}") { Reason = remark };
+            var audit = new AuditRecord(
+                "permit.due",
+                "permit",
+                firmDues.Key,
+                $"{firmDues.First().Firm.Name}：{RemindOfPermits.DescribeDues([.. firmDues])}，{title}"
+            )
+            {
+                Reason = remark,
+            };
             audits.Add(kind is PermitNoteKind.Reminded or PermitNoteKind.Missed ? audit.Publish(RemindOfPermits.BuildNotice([.. firmDues])) : audit);
         }
         await db.CommitAll(audits, ct);

@@ -74,7 +74,14 @@ internal sealed class AnswerPermitQuestions(
             {
                 var materialRequest = AskForMaterial.Make(question.Firm, question.Facts + question.Request + note.Remark, request.DueOn, db);
                 note.RequestId = materialRequest.Id;
-                var notice = new OutsideNotice(MessageKind, "", $"{BeijingTime.InChinese(materialRequest.DueOn)}到期", materialRequest.Division, materialRequest.EnterpriseId, ["enterprise"])
+                var notice = new OutsideNotice(
+                    MessageKind,
+                    "",
+                    $"{BeijingTime.InChinese(materialRequest.DueOn)}到期",
+                    materialRequest.Division,
+                    materialRequest.EnterpriseId,
+                    ["enterprise"]
+                )
                 {
                     Path = $"/material-requests/{materialRequest.Id}",
                     InPerson = true,

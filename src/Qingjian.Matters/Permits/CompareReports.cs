@@ -18,7 +18,14 @@ internal sealed class CompareReports(MattersDb db, ISources sources, IEmittedAmo
         var firms = await sources.LoadEnterprises([.. reported.Select(line => line.EnterpriseId).Distinct()], ct);
         List<ReportGap> gaps = [];
         foreach (var periodLines in reported.Where(line => firms.ContainsKey(line.EnterpriseId)).GroupBy(line => line.Period))
-        foreach (var (firm, lines) in await ComparePeriod(PermitPeriod.Read(periodLines.Key)!.Value, [.. periodLines.Select(line => line.EnterpriseId).Distinct()], periodLines, ct))
+        foreach (
+            var (firm, lines) in await ComparePeriod(
+                PermitPeriod.Read(periodLines.Key)!.Value,
+                [.. periodLines.Select(line => line.EnterpriseId).Distinct()],
+                periodLines,
+                ct
+            )
+        )
             if (lines.FindAll(line => line.Match == AmountMatch.Understated) is [_, ..] understated)
                 gaps.Add(new(firms[firm], periodLines.Key, understated));
         return
@@ -46,7 +53,8 @@ internal sealed class CompareReports(MattersDb db, ISources sources, IEmittedAmo
             .OrderByDescending(line => line.EnteredAt)
             .DistinctBy(line => (line.EnterpriseId, line.Place, line.Factor))
             .ToLookup(line => line.EnterpriseId);
-        var duties = reportedByFirm.Count > 0 && period.First.AddYears(1) == period.Last.AddDays(1) ? await sources.DutiesOf([.. outlets.Keys], last, ct) : null;
+        var duties =
+            reportedByFirm.Count > 0 && period.First.AddYears(1) == period.Last.AddDays(1) ? await sources.DutiesOf([.. outlets.Keys], last, ct) : null;
         var rule = law.Checks.On(period.Last).Body;
         return firms.ToDictionary(
             firm => firm,
@@ -60,7 +68,8 @@ internal sealed class CompareReports(MattersDb db, ISources sources, IEmittedAmo
 
         IEnumerable<ComparedAmount> CompareLines(string firm)
         {
-            var reportedLines = reportedByFirm[firm].ToLookup(line => (Place: PartsOfPlant.Contains(line.Place) ? ReportedAmount.Plant : line.Place, line.Factor));
+            var reportedLines = reportedByFirm[firm]
+                .ToLookup(line => (Place: PartsOfPlant.Contains(line.Place) ? ReportedAmount.Plant : line.Place, line.Factor));
             foreach (var (place, factor) in reportedLines.Select(same => same.Key).Union(measured[firm].Select(each => (each.Code, each.Sum.Factor))))
             {
                 var matchingLines = reportedLines[(place, factor)].ToList();

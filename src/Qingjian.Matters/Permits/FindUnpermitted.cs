@@ -45,7 +45,10 @@ internal sealed class FindUnpermitted(MattersDb db, PermitFiles files, ISources 
         ];
         if (lacks.Count == 0)
             return [];
-        var (listedPermits, producing) = (await elsewhere.FindListedPermits(lacks.ConvertAll(each => each.Firm), ct), await elsewhere.FindProducing(sourceFilter, ct));
+        var (listedPermits, producing) = (
+            await elsewhere.FindListedPermits(lacks.ConvertAll(each => each.Firm), ct),
+            await elsewhere.FindProducing(sourceFilter, ct)
+        );
         // If the imported tables show production, the missing permit is a cross-check hit and is decided there. A later expiry is a new question.
         return
         [

@@ -89,7 +89,12 @@ internal sealed class ImportPermitReports(MattersDb db, ISources sources, Report
                     db.Add(line);
                 else
                 {
-                    (existingLine.Tonnes, existingLine.SubmittedOn, existingLine.EnteredBy, existingLine.EnteredAt) = (line.Tonnes, line.SubmittedOn, line.EnteredBy, line.EnteredAt);
+                    (existingLine.Tonnes, existingLine.SubmittedOn, existingLine.EnteredBy, existingLine.EnteredAt) = (
+                        line.Tonnes,
+                        line.SubmittedOn,
+                        line.EnteredBy,
+                        line.EnteredAt
+                    );
                     db.Entry(existingLine).State = EntityState.Modified;
                 }
                 return Task.FromResult<AuditRecord?>(null);

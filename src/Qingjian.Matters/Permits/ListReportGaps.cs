@@ -27,7 +27,12 @@ internal static class ListReportGaps
 
     internal sealed record Filter(string? EnterpriseId = null);
 
-    public static readonly ListDefinition<Row, Row> Definition = new("执行报告低于实测", Permission.ReadClues, ("permit.gaps-export", "list", "permit-gaps"), LoadRows)
+    public static readonly ListDefinition<Row, Row> Definition = new(
+        "执行报告低于实测",
+        Permission.ReadClues,
+        ("permit.gaps-export", "list", "permit-gaps"),
+        LoadRows
+    )
     {
         Topic = "permits",
         IsSelectable = true,

@@ -17,7 +17,12 @@ internal static class ListReportedAmounts
         DateTimeOffset EnteredAt
     );
 
-    public static readonly ListDefinition<ReportedAmount, Row> Definition = new("执行报告", Permission.ReadClues, ("permit.reports-export", "list", "permit-reports"), QueryLines)
+    public static readonly ListDefinition<ReportedAmount, Row> Definition = new(
+        "执行报告",
+        Permission.ReadClues,
+        ("permit.reports-export", "list", "permit-reports"),
+        QueryLines
+    )
     {
         Topic = "permits",
         County = line => line.Division,

@@ -26,7 +26,12 @@ internal static class ListUnpermitted
 
     internal sealed record Filter(string? EnterpriseId = null);
 
-    public static readonly ListDefinition<Row, Row> Definition = new("是否应当持证", Permission.ReadClues, ("permit.missing-export", "list", "permit-missing"), LoadRows)
+    public static readonly ListDefinition<Row, Row> Definition = new(
+        "是否应当持证",
+        Permission.ReadClues,
+        ("permit.missing-export", "list", "permit-missing"),
+        LoadRows
+    )
     {
         Topic = "permits",
         IsSelectable = true,

@@ -62,7 +62,8 @@ internal sealed record PermitDue(SourceEnterprise Firm, PermitDuty Duty, PermitP
 /// <summary>Calculates the state of each due day from reports, results and notes.</summary>
 internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSamples samples, ReportLines names, PermitLaw law)
 {
-    public async Task<List<PermitDue>> ListDues(SomeSources sourceFilter, CancellationToken ct) => [.. (await ListByDuty(sourceFilter, ct)).SelectMany(each => each.Dues)];
+    public async Task<List<PermitDue>> ListDues(SomeSources sourceFilter, CancellationToken ct) =>
+        [.. (await ListByDuty(sourceFilter, ct)).SelectMany(each => each.Dues)];
 
     /// <summary>Only those that are <see cref="PermitDue.Current"/>, which spares judging most of the others.</summary>
     public async Task<List<PermitDue>> ListCurrentDues(SomeSources sourceFilter, CancellationToken ct) =>
@@ -149,7 +150,13 @@ internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSample
                 var sampledCount = requiredLines.Count(line => line.Days.Exists(sample => sample >= period.First && sample <= period.Last));
                 if (sampledCount > 0)
                     due = due with { Remark = $"{requiredLines.Count}项中{sampledCount}项已有监测结果" };
-                return sampledCount > 0 && sampledCount == requiredLines.Count ? due with { State = PermitDueState.Done, OnFile = true } : ApplyNotes(due, notes, today, rules);
+                return sampledCount > 0 && sampledCount == requiredLines.Count
+                    ? due with
+                    {
+                        State = PermitDueState.Done,
+                        OnFile = true,
+                    }
+                    : ApplyNotes(due, notes, today, rules);
             }
         }
 

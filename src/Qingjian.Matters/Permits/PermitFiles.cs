@@ -38,5 +38,7 @@ internal sealed class PermitFiles(MattersDb db, ISources sources, IEntries entri
 
     /// <summary>Today's entries of a kind, by source.</summary>
     public async Task<ILookup<string, HeldEntry>> Entries(string kind, SomeSources sourceFilter, CancellationToken ct) =>
-        (await entries.ListValid(kind, null, sourceFilter, db.Today, ct)).OrderBy(entry => entry.Id, StringComparer.Ordinal).ToLookup(entry => entry.EnterpriseId);
+        (await entries.ListValid(kind, null, sourceFilter, db.Today, ct))
+            .OrderBy(entry => entry.Id, StringComparer.Ordinal)
+            .ToLookup(entry => entry.EnterpriseId);
 }

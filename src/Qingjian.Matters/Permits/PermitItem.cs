@@ -36,5 +36,6 @@ internal sealed record PermitTally(int Done, int Skipped)
             "所选事项已经办过，或者时间未到（未开始的不提醒，报告期未结束的不能记为完成，期限未过的不能记为逾期），请刷新后查看它们的状态。"
         );
 
-    public static Refusal? CheckSelection(IReadOnlyList<string> ids) => ids.Count is 0 or > MaxItems ? Refusal.Of("permit-choose", $"请选择1至{MaxItems}项。") : null;
+    public static Refusal? CheckSelection(IReadOnlyList<string> ids) =>
+        ids.Count is 0 or > MaxItems ? Refusal.Of("permit-choose", $"请选择1至{MaxItems}项。") : null;
 }

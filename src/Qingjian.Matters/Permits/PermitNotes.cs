@@ -56,7 +56,8 @@ internal sealed class PermitNotes(MattersDb db, ILookup<string, PermitNote> note
     }
 
     /// <summary>The last note of some kinds that was not taken back.</summary>
-    public PermitNote? FindLast(string id, params PermitNoteKind[] kinds) => notes[id].LastOrDefault(note => note.TakenBackAt is null && kinds.Contains(note.Kind));
+    public PermitNote? FindLast(string id, params PermitNoteKind[] kinds) =>
+        notes[id].LastOrDefault(note => note.TakenBackAt is null && kinds.Contains(note.Kind));
 
     /// <summary>Where a question stands, with the note that says so and the page of its request or clue.</summary>
     public (PermitQuestionState State, PermitNote? Note, string? Path) GetStatus(PermitQuestion question)

@@ -17,13 +17,7 @@ internal static class PermitVisits
 
     internal sealed record Request(string TaskId, long Version, bool Included);
 
-    public static async Task<Outcome<Checklist>> Show(
-        string id,
-        MattersDb db,
-        ISources sources,
-        IPermitChecklist checklist,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Checklist>> Show(string id, MattersDb db, ISources sources, IPermitChecklist checklist, CancellationToken ct)
     {
         if (await sources.FindEnterprise(id, ct) is not { } firm)
             return Refusal.NotFound;
@@ -34,25 +28,25 @@ internal static class PermitVisits
             .OrderBy(task => task.InitiatedAt)
             .ToListAsync(ct);
         return new Checklist(
-                [
-                    .. items.Select(item => new Question(
-                        item.Id,
-                        item.Group[PermitChecklist.GroupPrefix.Length..],
-                        item.Question,
-                        item.How,
-                        item.Article,
-                        item.Group == PermitChecklist.FirstGroup
-                    )),
-                ],
-                tasks.ConvertAll(task => new PlannedVisit(
-                    task.Id,
-                    task.Number,
-                    task.VisitOn,
-                    task.Matters.Contains(IPermitChecklist.Matter),
-                    task.DrawId is not null,
-                    task.Version
-                ))
-            );
+            [
+                .. items.Select(item => new Question(
+                    item.Id,
+                    item.Group[PermitChecklist.GroupPrefix.Length..],
+                    item.Question,
+                    item.How,
+                    item.Article,
+                    item.Group == PermitChecklist.FirstGroup
+                )),
+            ],
+            tasks.ConvertAll(task => new PlannedVisit(
+                task.Id,
+                task.Number,
+                task.VisitOn,
+                task.Matters.Contains(IPermitChecklist.Matter),
+                task.DrawId is not null,
+                task.Version
+            ))
+        );
     }
 
     public static async Task<Refusal?> SetIncluded(

@@ -49,7 +49,8 @@ internal sealed class RemindOfPermits(MattersDb db, PermitCalendar calendar) : Q
         List<AuditRecord> audits = [];
         foreach (var firmDues in unremindedDues.GroupBy(due => due.Firm.Id))
         {
-            var reminders = firmDues.Select(due => new PermitReminder
+            var reminders = firmDues
+                .Select(due => new PermitReminder
                 {
                     Id = KeyOf(due),
                     Division = due.Firm.Division,
@@ -57,7 +58,12 @@ internal sealed class RemindOfPermits(MattersDb db, PermitCalendar calendar) : Q
                 })
                 .ToList();
             db.AddRange(reminders);
-            audits.Add(new AuditRecord("permit.remind", "permit", firmDues.Key, $"提醒{firmDues.First().Firm.Name}：{DescribeDues([.. firmDues])}") { Rows = reminders }.Publish(BuildNotice([.. firmDues])));
+            audits.Add(
+                new AuditRecord("permit.remind", "permit", firmDues.Key, $"提醒{firmDues.First().Firm.Name}：{DescribeDues([.. firmDues])}")
+                {
+                    Rows = reminders,
+                }.Publish(BuildNotice([.. firmDues]))
+            );
         }
         await db.CommitAll(audits, ct);
     }

@@ -31,7 +31,9 @@ internal sealed class SeedPermitReports(MattersDb db, ISources sources, PermitFi
             // mg/m3 × m3/s over the days of the period, in tonnes.
             var tonnes = levels[factor] * levels["a00000"] * 0.0000864m * (period.Last.DayNumber - period.First.DayNumber + 1);
             var isMistyped = at == 0 && period == month && factor == Nitrogen;
-            if (lines.Read(firm, [], period, outlet, factor, Math.Round(isMistyped ? tonnes / 100 : tonnes, 2), period.Last.AddDays(1)).Try(out var line, out _))
+            if (
+                lines.Read(firm, [], period, outlet, factor, Math.Round(isMistyped ? tonnes / 100 : tonnes, 2), period.Last.AddDays(1)).Try(out var line, out _)
+            )
                 db.Add(line);
         }
         await db.Commit(new AuditRecord("demo.permit-reports", "permit", "demo", "录入演示企业的执行报告"), ct);

@@ -24,8 +24,12 @@ internal static class TakeBackPermitNotes
             db.Attach(note).Entity.TakenBackAt = db.Now;
         await db.CommitAll(
             [
-                .. lastNotes.CountBy(note => note.EnterpriseId)
-                    .Select(firm => new AuditRecord("permit.take-back", "permit", firm.Key, $"撤回{firm.Value}项排污许可核对结论") { Reason = request.Reason.Trim() }),
+                .. lastNotes
+                    .CountBy(note => note.EnterpriseId)
+                    .Select(firm => new AuditRecord("permit.take-back", "permit", firm.Key, $"撤回{firm.Value}项排污许可核对结论")
+                    {
+                        Reason = request.Reason.Trim(),
+                    }),
             ],
             ct
         );

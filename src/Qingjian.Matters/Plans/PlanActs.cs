@@ -82,7 +82,10 @@ internal static class DraftPlan
             .Select((county, at) => new PlanLine(county.Key, divisions.NameOf(county.Key), county.Count(), [.. Enumerable.Repeat(shares.Sum(s => s[at]), 4)]))
             .ToList();
         var catalogue = inquiry.Matters(today).Body;
-        var visitableFirms = operatingByCounty.SelectMany(county => county).Where(firm => !listingsByFirm[firm.Id].Any(entry => entry.ExemptsFromVisit)).ToList();
+        var visitableFirms = operatingByCounty
+            .SelectMany(county => county)
+            .Where(firm => !listingsByFirm[firm.Id].Any(entry => entry.ExemptsFromVisit))
+            .ToList();
         var plan = new YearPlan
         {
             Id = NewId.Make(),
@@ -119,29 +122,26 @@ internal static class DraftPlan
 
     private static async Task<Outcome<List<Progress>>> Count(string id, MattersDb db, CancellationToken ct) =>
         await PlannedVisits.Load(db, id, ct) is { } visits
-            ? visits.Plan.Lines.Select(line => new Progress(
-                        line.Division,
-                        visits.DoneByQuarter(visit => visit.Division.StartsWith(line.Division, StringComparison.Ordinal)),
-                        visits.SentByQuarter(visit => visit.Division.StartsWith(line.Division, StringComparison.Ordinal))
-                    ))
-                    .ToList()
+            ? visits
+                .Plan.Lines.Select(line => new Progress(
+                    line.Division,
+                    visits.DoneByQuarter(visit => visit.Division.StartsWith(line.Division, StringComparison.Ordinal)),
+                    visits.SentByQuarter(visit => visit.Division.StartsWith(line.Division, StringComparison.Ordinal))
+                ))
+                .ToList()
             : Refusal.NotFound;
 
-    private static async Task<Outcome<List<MatterProgress>>> CountIndustries(
-        string id,
-        MattersDb db,
-        ISources sources,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<List<MatterProgress>>> CountIndustries(string id, MattersDb db, ISources sources, CancellationToken ct)
     {
         if (await PlannedVisits.Load(db, id, ct) is not { } visits)
             return Refusal.NotFound;
         var firms = visits.Visits.Concat(visits.Sent).Select(visit => visit.EnterpriseId).OfType<string>().ToList();
         var industries = (await sources.LoadEnterprises(firms, ct)).ToDictionary(firm => firm.Key, firm => firm.Value.Industry);
-        return visits.Plan.Industries.Select(line =>
-                    BuildProgress(visits, line, visit => industries.GetValueOrDefault(visit.EnterpriseId ?? "", "").StartsWith(line.Code, StringComparison.Ordinal))
-                )
-                .ToList();
+        return visits
+            .Plan.Industries.Select(line =>
+                BuildProgress(visits, line, visit => industries.GetValueOrDefault(visit.EnterpriseId ?? "", "").StartsWith(line.Code, StringComparison.Ordinal))
+            )
+            .ToList();
     }
 
     private static async Task<Outcome<List<MatterProgress>>> CountMatters(string id, MattersDb db, CancellationToken ct) =>

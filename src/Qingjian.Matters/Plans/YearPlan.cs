@@ -62,6 +62,12 @@ internal sealed record PlannedMatter(string Code, string Name, string Body, int 
     {
         var yearlyVisits = (sources * matter.Percent + 99) / 100;
         int VisitsUpTo(int quarter) => (yearlyVisits * percents.Take(quarter).Sum() + percents.Sum() - 1) / percents.Sum();
-        return new(matter.Code, matter.Name, matter.Body, sources, [.. Enumerable.Range(1, 4).Select(quarter => VisitsUpTo(quarter) - VisitsUpTo(quarter - 1))]);
+        return new(
+            matter.Code,
+            matter.Name,
+            matter.Body,
+            sources,
+            [.. Enumerable.Range(1, 4).Select(quarter => VisitsUpTo(quarter) - VisitsUpTo(quarter - 1))]
+        );
     }
 }

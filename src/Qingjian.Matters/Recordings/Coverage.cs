@@ -64,7 +64,9 @@ internal sealed record Coverage(int? Percent, IReadOnlyList<Mismatch> Mismatches
             gaps.Add(BuildGap(MismatchKind.EarlyEnd, coveredUntil, record.EndedAt.Value));
 
         var missedTicks = gaps.Sum(gap => (gap.To!.Value - gap.From!.Value).Ticks);
-        int? percent = record.EndedAt - record.StartedAt is { Ticks: > 0 and var visitTicks } ? (int)(100 * (decimal)(visitTicks - missedTicks) / visitTicks) : null;
+        int? percent = record.EndedAt - record.StartedAt is { Ticks: > 0 and var visitTicks }
+            ? (int)(100 * (decimal)(visitTicks - missedTicks) / visitTicks)
+            : null;
         return new(percent, [.. gaps.Where(gap => gap.To - gap.From > GetTolerance(gap.Kind, rule)), .. fileMismatches]);
     }
 

@@ -5,7 +5,8 @@ internal static class ExplainRecording
 {
     internal sealed record Request([FormField("原因", MaxLength = 500)] string Reason);
 
-    public static void Map(RouteGroupBuilder routes) => routes.MapPost("/notes", Handle).Requires(Permission.Inspect).WithSummary("说明未摄录或音像与笔录不符的原因");
+    public static void Map(RouteGroupBuilder routes) =>
+        routes.MapPost("/notes", Handle).Requires(Permission.Inspect).WithSummary("说明未摄录或音像与笔录不符的原因");
 
     private static async Task<Refusal?> Handle(string id, Request request, MattersDb db, CancellationToken ct)
     {

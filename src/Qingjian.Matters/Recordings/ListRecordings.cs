@@ -22,7 +22,12 @@ internal static class ListRecordings
         string? Reason
     );
 
-    private static readonly ListDefinition<Inspection, Row> Definition = new("音像记录", Permission.ReadClues, ("inspection.export", "inspection", "list"), WithTabs)
+    private static readonly ListDefinition<Inspection, Row> Definition = new(
+        "音像记录",
+        Permission.ReadClues,
+        ("inspection.export", "inspection", "list"),
+        WithTabs
+    )
     {
         Numbers = [record => record.Number],
         Texts = [record => record.Target],
@@ -75,7 +80,8 @@ internal static class ListRecordings
                 note.InspectionId
             );
             // An export is loaded without the records' contents. A record's position is needed only if one of its files has a position.
-            var needingContent = batch.Where(record => record.Content is null && files[record.Id].Any(file => file.Longitude is not null))
+            var needingContent = batch
+                .Where(record => record.Content is null && files[record.Id].Any(file => file.Longitude is not null))
                 .ToDictionary(record => record.Id);
             if (needingContent.Keys.ToList() is [_, ..] recordIds)
                 foreach (

@@ -92,18 +92,18 @@ internal static class ReadRecordings
         var notes = await db.Set<RecordingNote>().AsNoTracking().Where(note => note.InspectionId == id).OrderBy(note => note.At).ToListAsync(ct);
         var rule = law.GetVersionFor(record);
         return new View(
-                RecordsWithFiles.StateOf(record, files, notes),
-                record.StartedAt,
-                record.EndedAt,
-                law.CalculateDue(record),
-                record.Content.Longitude is not null,
-                db.Caller.May(Permission.Inspect) && record.CheckMayAttach(db.Caller) is null,
-                [.. files.OrderBy(file => file.WithdrawnFor is not null).ThenBy(file => file.StartedAt).ThenBy(file => file.AddedAt).Select(RecordingView.Of)],
-                notes.ConvertAll(note => new NoteView(note.Id, note.Reason, note.ByName, note.At)),
-                Coverage.Of(record, files, rule.Body),
-                rule.Body,
-                rule.Document,
-                rule.Trust
-            );
+            RecordsWithFiles.StateOf(record, files, notes),
+            record.StartedAt,
+            record.EndedAt,
+            law.CalculateDue(record),
+            record.Content.Longitude is not null,
+            db.Caller.May(Permission.Inspect) && record.CheckMayAttach(db.Caller) is null,
+            [.. files.OrderBy(file => file.WithdrawnFor is not null).ThenBy(file => file.StartedAt).ThenBy(file => file.AddedAt).Select(RecordingView.Of)],
+            notes.ConvertAll(note => new NoteView(note.Id, note.Reason, note.ByName, note.At)),
+            Coverage.Of(record, files, rule.Body),
+            rule.Body,
+            rule.Document,
+            rule.Trust
+        );
     }
 }

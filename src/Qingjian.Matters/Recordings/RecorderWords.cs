@@ -32,7 +32,10 @@ internal static partial class RecorderWords
         var asBeijingTime = madeAt - BeijingTime.Offset;
         if (timeInName is { } nameTime)
             // Other recorders store the time at which they close the file.
-            return IsSameMinute(asBeijingTime, nameTime) || IsSameMinute(asBeijingTime - length, nameTime) || (!IsSameMinute(madeAt, nameTime) && IsSameMinute(madeAt - length, nameTime))
+            return
+                IsSameMinute(asBeijingTime, nameTime)
+                || IsSameMinute(asBeijingTime - length, nameTime)
+                || (!IsSameMinute(madeAt, nameTime) && IsSameMinute(madeAt - length, nameTime))
                 ? (nameTime, RecordingSource.FileName)
                 : (madeAt, RecordingSource.Metadata);
         bool IsDuringVisit(DateTimeOffset start) => start <= visitTo + VisitTolerance && start + length >= visitFrom - VisitTolerance;

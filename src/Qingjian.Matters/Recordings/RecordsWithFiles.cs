@@ -43,7 +43,10 @@ internal static class RecordsWithFiles
             FilmingState.Explained => (record, isFilmed) => notes.Any(note => note.InspectionId == record.Id) && !isFilmed,
             _ => (record, isFilmed) => !isFilmed && !notes.Any(note => note.InspectionId == record.Id),
         };
-        return filmed.Update(new ReplacingExpressionVisitor(stateTest.Parameters, [filmed.Parameters[0], filmed.Body]).Visit(stateTest.Body), filmed.Parameters);
+        return filmed.Update(
+            new ReplacingExpressionVisitor(stateTest.Parameters, [filmed.Parameters[0], filmed.Body]).Visit(stateTest.Body),
+            filmed.Parameters
+        );
     }
 
     public static FilmingState StateOf(Inspection record, IEnumerable<Recording> files, IEnumerable<RecordingNote> notes) =>
@@ -55,7 +58,8 @@ internal static class RecordsWithFiles
         : notes.Any() ? FilmingState.Explained
         : FilmingState.Missing;
 
-    public static IQueryable<Inspection> SealedRecords(this MattersDb db) => db.Inspections.AsNoTracking().Where(record => record.State == InspectionState.Sealed);
+    public static IQueryable<Inspection> SealedRecords(this MattersDb db) =>
+        db.Inspections.AsNoTracking().Where(record => record.State == InspectionState.Sealed);
 
     public static Task<Inspection?> Record(this MattersDb db, string id, CancellationToken ct) =>
         db.Inspections.AsNoTracking().FirstOrDefaultAsync(record => record.Id == id, ct);

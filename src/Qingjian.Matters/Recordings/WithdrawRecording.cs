@@ -5,7 +5,8 @@ internal static class WithdrawRecording
 {
     internal sealed record Request(long Version, [FormField("理由")] string Reason);
 
-    public static void Map(RouteGroupBuilder routes) => routes.MapPost("/{recording}/withdraw", Handle).Requires(Permission.Inspect).WithSummary("撤回音像记录");
+    public static void Map(RouteGroupBuilder routes) =>
+        routes.MapPost("/{recording}/withdraw", Handle).Requires(Permission.Inspect).WithSummary("撤回音像记录");
 
     private static async Task<Refusal?> Handle(string id, string recording, Request request, MattersDb db, CancellationToken ct)
     {
@@ -16,7 +17,10 @@ internal static class WithdrawRecording
             return why;
         db.ExpectVersion(file, request.Version);
         file.WithdrawnFor = request.Reason.Trim();
-        var audit = new AuditRecord("inspection.recording-out", "inspection", id, $"笔录 {record.Number} 撤下音像文件 {file.Name}") { Reason = file.WithdrawnFor };
+        var audit = new AuditRecord("inspection.recording-out", "inspection", id, $"笔录 {record.Number} 撤下音像文件 {file.Name}")
+        {
+            Reason = file.WithdrawnFor,
+        };
         await db.Commit(audit.AddEvidence("evidence.add", file), ct);
         return null;
     }

@@ -11,11 +11,15 @@ internal sealed partial class AfterVisit(MattersDb db, ListProblem list) : IAfte
 
     public async Task<Refusal?> ApplyVisit(FieldTask task, Visit visit, UnitOfWork work)
     {
-        var recheckedProblem = task.ProblemId is { } problemId ? await db.Set<Problem>().FirstOrDefaultAsync(each => each.Id == problemId, work.Cancellation) : null;
+        var recheckedProblem = task.ProblemId is { } problemId
+            ? await db.Set<Problem>().FirstOrDefaultAsync(each => each.Id == problemId, work.Cancellation)
+            : null;
         // A problem that is rechecked while it is open is already on the list.
         if (visit.Found && task.MergedInto is null && recheckedProblem?.State is null or ProblemState.Closed or ProblemState.Withdrawn)
             await ListProblems(task, visit, work);
-        return recheckedProblem is { State: ProblemState.Closed } ? await work.RunAction<Problem, EndLookBack, EndLookBack.Result>(recheckedProblem, new(visit.Found)) : null;
+        return recheckedProblem is { State: ProblemState.Closed }
+            ? await work.RunAction<Problem, EndLookBack, EndLookBack.Result>(recheckedProblem, new(visit.Found))
+            : null;
     }
 
     private async Task ListProblems(FieldTask task, Visit visit, UnitOfWork work)

@@ -30,7 +30,12 @@ internal class AskDelay : EntityAction<Problem, AskDelay.Request>
     {
         if (work.CheckNow(RequestRules, (entity.MendBy, request.Until)) is { } why)
             return Task.FromResult<Refusal?>(why);
-        (entity.DelayUntil, entity.DelayReason, entity.DelayAskedBy, entity.DelayAskedAt) = (request.Until, request.Reason.Trim(), work.Caller.PersonId, work.Now);
+        (entity.DelayUntil, entity.DelayReason, entity.DelayAskedBy, entity.DelayAskedAt) = (
+            request.Until,
+            request.Reason.Trim(),
+            work.Caller.PersonId,
+            work.Now
+        );
         work.AddHistory($"申请延期至{PaperWords.Of(request.Until)}");
         return Task.FromResult<Refusal?>(null);
     }

@@ -3,7 +3,8 @@ using Qingjian.Registry.Contract.Imports;
 namespace Qingjian.Matters.Rectification;
 
 /// <summary>问题清单 as inspectorates, media offices and towns send it: a row for each problem.</summary>
-internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions divisions, IUnits units, ListProblem list, Workflow<Problem> workflow) : IImportKind
+internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions divisions, IUnits units, ListProblem list, Workflow<Problem> workflow)
+    : IImportKind
 {
     private const string Matter = "问题",
         Source = "来源",

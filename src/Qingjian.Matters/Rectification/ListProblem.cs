@@ -52,7 +52,16 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
         };
     }
 
-    private static async Task<Outcome<Listed>> Handle([Validated] Request request, MattersDb db, ISources sources, IDivisions divisions, ListProblem list, ProblemRules rules, Workflow<Problem> workflow, CancellationToken ct)
+    private static async Task<Outcome<Listed>> Handle(
+        [Validated] Request request,
+        MattersDb db,
+        ISources sources,
+        IDivisions divisions,
+        ListProblem list,
+        ProblemRules rules,
+        Workflow<Problem> workflow,
+        CancellationToken ct
+    )
     {
         var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.FindEnterprise(request.EnterpriseId, ct);
         if (!string.IsNullOrEmpty(request.EnterpriseId) && firm is null)

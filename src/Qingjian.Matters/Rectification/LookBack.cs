@@ -15,7 +15,11 @@ internal sealed class LookBack(ISources sources, MakeTask maker) : EntityAction<
             work.AddHistory("企业已不在生产，不再回头看");
             return null;
         }
-        var task = await maker.ForPurpose(source, new("回头看", $"{entity.Number}已销号，核实是否反弹：{entity.Matter}") { ProblemId = entity.Id }, work.Cancellation);
+        var task = await maker.ForPurpose(
+            source,
+            new("回头看", $"{entity.Number}已销号，核实是否反弹：{entity.Matter}") { ProblemId = entity.Id },
+            work.Cancellation
+        );
         work.Create(task, "plan", $"发起回头看，来自问题 {entity.Number}");
         work.LinkTo($"/tasks/{task.Id}");
         entity.RecheckTaskId = task.Id;

@@ -32,7 +32,9 @@ internal static class MendingModule
         ProblemPhotos.Map(problems);
         OwnPapers.Map(problems);
         problems.MapList(ProblemStateMachine.Table, ListProblems.Definition);
-        problems.MapDetails<Problem, ListProblems.Row>(Permission.ReadOrders, ListProblems.ToDetailRow, problem => ProblemStateMachine.Open.Contains(problem.State));
+        problems.MapDetails<Problem, ListProblems.Row>(Permission.ReadOrders, ListProblems.ToDetailRow, problem =>
+            ProblemStateMachine.Open.Contains(problem.State)
+        );
         problems.MapWorkflow(ProblemStateMachine.Table);
     }
 

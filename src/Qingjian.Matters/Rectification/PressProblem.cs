@@ -19,7 +19,12 @@ internal sealed class UrgeProblem : EntityAction<Problem, UrgeProblem.Request>
             .WithReason(entity.DescribeLateness(work))
             .Issue(
                 "PROBURGE",
-                ProblemPapers.BuildFields(entity, ("原定期限", PaperWords.Of(entity.MendBy!.Value)), ("督办要求", request.Demand.Trim()), ("签发人", work.Caller.Name))
+                ProblemPapers.BuildFields(
+                    entity,
+                    ("原定期限", PaperWords.Of(entity.MendBy!.Value)),
+                    ("督办要求", request.Demand.Trim()),
+                    ("签发人", work.Caller.Name)
+                )
             );
     }
 }

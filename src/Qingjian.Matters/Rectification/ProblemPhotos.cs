@@ -4,7 +4,8 @@ namespace Qingjian.Matters.Rectification;
 /// must see what was wrong.</summary>
 internal static class ProblemPhotos
 {
-    public static void Map(RouteGroupBuilder problems) => problems.MapGet("/{id}/photos/{file}", ShowPhoto).Requires(Permission.ReadOrders).WithSummary("下载问题的照片");
+    public static void Map(RouteGroupBuilder problems) =>
+        problems.MapGet("/{id}/photos/{file}", ShowPhoto).Requires(Permission.ReadOrders).WithSummary("下载问题的照片");
 
     private static async Task<Outcome<FileStreamHttpResult>> ShowPhoto(
         string id,

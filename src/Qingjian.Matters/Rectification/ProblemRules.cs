@@ -40,7 +40,13 @@ internal sealed class ProblemRules(MattersDb db, IDivisions divisions)
                 Field = "division",
             },
             new("problem-found", "发现日期不晚于今天", "", it => it.FoundOn > db.Today, "发现日期不能晚于今天，请改正。") { Field = "foundOn" },
-            new("problem-found", "发现日期的年份有四位", "", it => it.FoundOn is { Year: > 1 and < FormFields.FirstYear }, FormFields.DescribeWrongYear("发现日期"))
+            new(
+                "problem-found",
+                "发现日期的年份有四位",
+                "",
+                it => it.FoundOn is { Year: > 1 and < FormFields.FirstYear },
+                FormFields.DescribeWrongYear("发现日期")
+            )
             {
                 Field = "foundOn",
             },
@@ -55,7 +61,10 @@ internal sealed class ProblemRules(MattersDb db, IDivisions divisions)
     public IEnumerable<Rule<Problem>> Stored => All.Select(rule => rule.For<Problem>(ToEntry));
 
     private static Entry ToEntry(Problem problem) =>
-        new(problem.EnterpriseId is null ? problem.Target : null, problem.Division, problem.Matter, problem.Place, problem.FoundOn) { Order = (problem.Owner, problem.Demand, problem.MendBy) };
+        new(problem.EnterpriseId is null ? problem.Target : null, problem.Division, problem.Matter, problem.Place, problem.FoundOn)
+        {
+            Order = (problem.Owner, problem.Demand, problem.MendBy),
+        };
 
     private bool IsInCallerArea(string division) => divisions.Find(division) is not null && division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
 }

@@ -12,11 +12,18 @@ internal sealed class AfterVisit(MattersDb db) : IAfterVisit
             return null;
         // The record may be created in this same commit.
         var record = (await db.Inspections.FindAsync([id], work.Cancellation))!;
-        if (record.Content.Samples is not { Count: > 0 } takenSamples || await db.Set<FieldSample>().AnyAsync(each => each.InspectionId == id, work.Cancellation))
+        if (
+            record.Content.Samples is not { Count: > 0 } takenSamples
+            || await db.Set<FieldSample>().AnyAsync(each => each.InspectionId == id, work.Cancellation)
+        )
             return null;
         var codes = takenSamples.Select(each => BottleCode.Normalise(each.Bottle)).ToList();
         // Counties share laboratories, so a code counts as used in whichever area it was used.
-        var usedCodes = await db.Set<FieldSample>().IgnoreQueryFilters().Select(each => each.Bottle).Where(code => codes.Contains(code)).ToListAsync(work.Cancellation);
+        var usedCodes = await db.Set<FieldSample>()
+            .IgnoreQueryFilters()
+            .Select(each => each.Bottle)
+            .Where(code => codes.Contains(code))
+            .ToListAsync(work.Cancellation);
         var officers = string.Join("、", record.Crew.Select(member => member.Name));
         foreach (var (each, code) in takenSamples.Zip(codes))
         {

@@ -14,7 +14,14 @@ internal static class FieldSampleStateMachine
         .UserAction<TellSampleResult, TellSampleResult.Request>("tell", "告知当事人", Permission.HandleTasks, From(Reported).To(Told))
         .UserAction<ReportSample, ReportSample.Request>("report", "登记结果", Permission.HandleTasks, From(Received).To(Reported))
         .UserAction<ReportSample, ReportSample.Request>("correct", "更正结果", Permission.HandleTasks, From(Reported, Told).To(Reported))
-        .UserAction<ReasonRequest>("void", "作废", Permission.HandleTasks, From(Taken, HandedOver, Received).To(FieldSampleState.Void), guard: (sample, caller) =>
-            caller.IsAmong(sample.OfficerIds) || caller.May(Permission.DispatchTasks) ? null : Refusal.Of("sample-officers", "样品由采样的执法人员或执法负责人作废。")
+        .UserAction<ReasonRequest>(
+            "void",
+            "作废",
+            Permission.HandleTasks,
+            From(Taken, HandedOver, Received).To(FieldSampleState.Void),
+            guard: (sample, caller) =>
+                caller.IsAmong(sample.OfficerIds) || caller.May(Permission.DispatchTasks)
+                    ? null
+                    : Refusal.Of("sample-officers", "样品由采样的执法人员或执法负责人作废。")
         );
 }

@@ -15,7 +15,8 @@ internal sealed class HandOverFromPhone : EntityAction<FieldSample, SampleHandov
 
     public static void Map(RouteGroupBuilder samples) => samples.MapPost("/handovers", Handle).Requires(Permission.HandleTasks).WithSummary("手机登记样品交接");
 
-    public override Task<Refusal?> Execute(FieldSample entity, SampleHandover request, UnitOfWork work) => Task.FromResult(HandOverSample.AddHandover(entity, request, work));
+    public override Task<Refusal?> Execute(FieldSample entity, SampleHandover request, UnitOfWork work) =>
+        Task.FromResult(HandOverSample.AddHandover(entity, request, work));
 
     private static async Task<Refusal?> Handle([Validated] Request request, MattersDb db, Workflow<FieldSample> workflow, CancellationToken ct)
     {

@@ -22,7 +22,9 @@ internal sealed class HandOverSample : EntityAction<FieldSample, HandOverSample.
             return Refusal.OfField("sample-time", "at", $"交接时间不能早于采样时间 {sample.TakenAt.FormatTime()}，请核对时间。");
         sample.Handovers = [.. sample.Handovers.Append(handover).OrderBy(each => each.At)];
         sample.Holder = sample.Receipt?.Laboratory ?? sample.Handovers[^1].To;
-        work.AddHistory($"{handover.At.FormatTime()} 交给{handover.To}{(sample.Receipt is null ? "" : "（实验室接收后补记）")}").WithReason(handover.Note).AddEvidenceDetail(handover);
+        work.AddHistory($"{handover.At.FormatTime()} 交给{handover.To}{(sample.Receipt is null ? "" : "（实验室接收后补记）")}")
+            .WithReason(handover.Note)
+            .AddEvidenceDetail(handover);
         return null;
     }
 }

@@ -20,11 +20,19 @@ internal sealed class ReceiveSample : EntityAction<FieldSample, ReceiveSample.Re
             return Refusal.OfField("sample-time", "at", "接收时间不能晚于现在，请核对时间。");
         if (request.At.Precedes(sample.GetLastMovedAt()))
             return Refusal.OfField("sample-time", "at", $"接收时间不能早于采样或上一次交接的时间 {sample.GetLastMovedAt().FormatTime()}，请核对时间。");
-        var receipt = new LaboratoryReceipt(UserInput.Line(request.Laboratory), UserInput.Line(request.By), request.At, request.Seal, UserInput.Text(request.Note));
+        var receipt = new LaboratoryReceipt(
+            UserInput.Line(request.Laboratory),
+            UserInput.Line(request.By),
+            request.At,
+            request.Seal,
+            UserInput.Text(request.Note)
+        );
         if (receipt is { Seal: SealFound.Broken, Note: "" })
             return Refusal.OfField("sample-seal", "note", "封条破损或不符，请写明看到的情况。");
         (sample.Receipt, sample.Holder) = (receipt, receipt.Laboratory);
-        work.AddHistory($"{receipt.At.FormatTime()} {receipt.Laboratory} {receipt.By}接收，封条{receipt.Seal.InChinese()}").WithReason(receipt.Note).AddEvidenceDetail(receipt);
+        work.AddHistory($"{receipt.At.FormatTime()} {receipt.Laboratory} {receipt.By}接收，封条{receipt.Seal.InChinese()}")
+            .WithReason(receipt.Note)
+            .AddEvidenceDetail(receipt);
         return null;
     }
 }

@@ -38,7 +38,13 @@ internal sealed class RecordSheets(MattersDb db, IAgencies agencies, PublicSite 
         var agency = (await agencies.FindForDivision(record.Division, ct))?.Name ?? "生态环境局";
         var day = BeijingTime.DayOf(record.StartedAt);
         var sheets = record
-            .Content.Interviews.Select(interview => new RecordSheet($"调查询问笔录（{interview.Person}）", InterviewPaper.Of(record, interview, agency), agency, day, []))
+            .Content.Interviews.Select(interview => new RecordSheet(
+                $"调查询问笔录（{interview.Person}）",
+                InterviewPaper.Of(record, interview, agency),
+                agency,
+                day,
+                []
+            ))
             .ToList();
         var samples = db.Set<FieldSample>().AsNoTracking().Where(each => each.InspectionId == record.Id && each.State != FieldSampleState.Void);
         foreach (var sample in await samples.OrderBy(each => each.TakenAt).ThenBy(each => each.Id).ToListAsync(ct))

@@ -19,7 +19,10 @@ internal sealed class ReportSample(FileStore files) : EntityAction<FieldSample, 
         if (!(await SampleFile.FindByIds(request.FileIds, files, work.Cancellation)).Try(out var found, out var why))
             return why;
         var report = new SampleReport(UserInput.Line(request.Number), request.Day, UserInput.Text(request.Result), found, work.Now);
-        work.AddHistory($"{(entity.Reports.Count == 0 ? "登记" : "更正")}结果，报告 {report.Number}").WithReason(report.Result).AttachDigest(found[0].Sha256).AddEvidenceDetail(report);
+        work.AddHistory($"{(entity.Reports.Count == 0 ? "登记" : "更正")}结果，报告 {report.Number}")
+            .WithReason(report.Result)
+            .AttachDigest(found[0].Sha256)
+            .AddEvidenceDetail(report);
         entity.Reports = [.. entity.Reports, report];
         return null;
     }

@@ -62,7 +62,9 @@ internal static class SamplePapers
     private static IEnumerable<string> DescribeCustody(FieldSample sample) =>
         [
             .. sample.Handovers.Select(each => $"{PaperWords.Of(each.At)}交{each.To}"),
-            .. sample.Receipt is { } receipt ? [$"{PaperWords.Of(receipt.At)}{receipt.Laboratory}{receipt.By}接收，封条{receipt.Seal.InChinese()}"] : Array.Empty<string>(),
+            .. sample.Receipt is { } receipt
+                ? [$"{PaperWords.Of(receipt.At)}{receipt.Laboratory}{receipt.By}接收，封条{receipt.Seal.InChinese()}"]
+                : Array.Empty<string>(),
         ];
 
     private static string DescribeNotice(FieldSample sample, SampleReport report) =>

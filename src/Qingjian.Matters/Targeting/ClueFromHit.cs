@@ -61,10 +61,13 @@ internal static class ClueFromHit
     }
 
     private static async Task<List<ModelClue>> ListClues(HitDetails hit, MattersDb db, ModelClues clues, CancellationToken ct) =>
-        (await clues.LoadModelClues(db.Clues.Where(clue => clue.OutletId == hit.OutletId), ct)).FindAll(clue => clue.Hits.Any(each => each.HitId == hit.Hit.Id));
+        (await clues.LoadModelClues(db.Clues.Where(clue => clue.OutletId == hit.OutletId), ct)).FindAll(clue =>
+            clue.Hits.Any(each => each.HitId == hit.Hit.Id)
+        );
 
     private static Refusal? Guard(HitDetails hit, List<ModelClue> existingClues) =>
-        existingClues.Find(clue => clue.Verdict is ModelVerdict.Pending) is { } open ? Refusal.Of("hit-in-clue", $"这项发现已在{open.Number}中，请在该线索中办理。")
+        existingClues.Find(clue => clue.Verdict is ModelVerdict.Pending) is { } open
+            ? Refusal.Of("hit-in-clue", $"这项发现已在{open.Number}中，请在该线索中办理。")
         // A second clue would count the same visit's find twice. A hit that has continued since then may become a clue again.
         : existingClues.Find(clue => clue.Found is not null && clue.RegisteredAt >= hit.Hit.To) is { } answeredClue
             ? Refusal.Of("hit-answered", $"这项发现已在{answeredClue.Number}中到现场核查过。有新的情况，请另行登记线索。")

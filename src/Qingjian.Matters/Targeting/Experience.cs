@@ -58,7 +58,10 @@ internal sealed class Experience
     public (FindChance Chance, List<TargetReason> Reasons) EstimateChance(string firm, string industry, IEnumerable<HitBehind> openHits, DateOnly since)
     {
         var (firmVisits, industryCounts) = (visitsByFirm[firm].ToList(), countsByIndustry.GetValueOrDefault(industry));
-        var (othersFound, otherVisits) = (industryCounts.Found - firmVisits.Count(visit => visit is { Routine: true, Found: true }), industryCounts.Visits - firmVisits.Count(visit => visit.Routine));
+        var (othersFound, otherVisits) = (
+            industryCounts.Found - firmVisits.Count(visit => visit is { Routine: true, Found: true }),
+            industryCounts.Visits - firmVisits.Count(visit => visit.Routine)
+        );
         var industryBelief = (areaBelief with { Visits = rule.BaseVisits }).UpdateWith(othersFound, otherVisits);
         var belief = (industryBelief with { Visits = rule.OwnVisits }).UpdateWith(firmVisits.Count(visit => visit.Found), firmVisits.Count);
         var (reasons, visitsPath) = (new List<TargetReason>(), $"/datasets/inspections/rows?measure=find-rate&from={since:O}&where=");
@@ -66,9 +69,14 @@ internal sealed class Experience
         foreach (var (hit, hitBelief) in informativeHits.OrderByDescending(each => each.Behind.Mean).Take(rule.MostModels))
         {
             belief = belief.CombineWithHit(hitBelief, areaBelief.Mean);
-            var basisText = countsByModel.TryGetValue(hit.Code, out var modelCounts) ? $"参考了折合{modelCounts.Visits:0.#}次的核查结论" : "还没有核查结论，按权重推算";
+            var basisText = countsByModel.TryGetValue(hit.Code, out var modelCounts)
+                ? $"参考了折合{modelCounts.Visits:0.#}次的核查结论"
+                : "还没有核查结论，按权重推算";
             reasons.Add(
-                new($"命中“{hit.Name}”，估计查实率{hitBelief.Mean * 100:0}%（{basisText}）", hit.HitId is { } id ? $"/findings/{id}" : $"/clues?enterpriseId={firm}")
+                new(
+                    $"命中“{hit.Name}”，估计查实率{hitBelief.Mean * 100:0}%（{basisText}）",
+                    hit.HitId is { } id ? $"/findings/{id}" : $"/clues?enterpriseId={firm}"
+                )
             );
         }
         if (firmVisits.Count > 0)
@@ -81,6 +89,9 @@ internal sealed class Experience
     private Belief EstimateHitRate(HitBehind hit)
     {
         var modelCounts = countsByModel.GetValueOrDefault(hit.Code);
-        return new Belief(areaBelief.Mean + (1 - areaBelief.Mean) * (double)hit.Part * rule.HitPercent / 100, rule.HitVisits).UpdateWith(modelCounts.Found, modelCounts.Visits);
+        return new Belief(areaBelief.Mean + (1 - areaBelief.Mean) * (double)hit.Part * rule.HitPercent / 100, rule.HitVisits).UpdateWith(
+            modelCounts.Found,
+            modelCounts.Visits
+        );
     }
 }

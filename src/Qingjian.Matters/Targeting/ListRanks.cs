@@ -17,7 +17,12 @@ internal static class ListRanks
         TargetHold? Hold
     );
 
-    private static readonly ListDefinition<RankedTarget, Row> Definition = new("检查排序", Permission.ReadReports, ("target-rank.export", "list", "target-ranks"), LoadTargets)
+    private static readonly ListDefinition<RankedTarget, Row> Definition = new(
+        "检查排序",
+        Permission.ReadReports,
+        ("target-rank.export", "list", "target-ranks"),
+        LoadTargets
+    )
     {
         ToRows = View,
         OnlyOwnOrders = true,

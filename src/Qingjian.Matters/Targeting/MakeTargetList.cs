@@ -58,7 +58,8 @@ internal static class MakeTargetList
         var drawn = list.DrawLot(pool.Members).ToHashSet();
         db.Add(pool);
         db.AddRange(
-            eligible.OrderByDescending(target => drawn.Contains(target.Firm.Id))
+            eligible
+                .OrderByDescending(target => drawn.Contains(target.Firm.Id))
                 .Take(size)
                 .Select(target => new TargetPick
                 {

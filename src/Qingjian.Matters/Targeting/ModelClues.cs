@@ -47,10 +47,15 @@ internal sealed class ModelClues(MattersDb db, IModelHits hits, TargetingLaw law
         var suspicions = (ends.Count == 0 ? [] : await hits.ListSuspicions([.. scoredRows.Select(row => row.OutletId!).Distinct()], ends.Min(), ends.Max(), ct))
             .OrderBy(each => each.At)
             .ToLookup(each => ((string?)each.OutletId, (DateTimeOffset?)each.From, (DateTimeOffset?)each.To));
-        var hitsById = await hits.LoadHits(suspicions.SelectMany(same => same).SelectMany(each => each.HitIds).Concat(rows.Select(row => row.HitId).OfType<string>()), ct);
+        var hitsById = await hits.LoadHits(
+            suspicions.SelectMany(same => same).SelectMany(each => each.HitIds).Concat(rows.Select(row => row.HitId).OfType<string>()),
+            ct
+        );
         return rows.ConvertAll(row =>
         {
-            var suspicion = row.HitId is null ? suspicions[(row.OutletId, row.FactFrom, row.FactTo)].MinBy(each => (row.RegisteredAt - each.At).Duration()) : null;
+            var suspicion = row.HitId is null
+                ? suspicions[(row.OutletId, row.FactFrom, row.FactTo)].MinBy(each => (row.RegisteredAt - each.At).Duration())
+                : null;
             var hitsBehind = row.BreachKind is { } kind
                 ? [new(kind, ElectricityNames.GetValueOrDefault(kind, "用电监控"), 1, null)]
                 : ListHitsBehind(row.HitId is { } one ? [one] : suspicion?.HitIds ?? [], hitsById);

@@ -18,12 +18,21 @@ internal sealed class ModelDoubts(MattersDb db, IModelHits hits, ModelClues mode
             .ToListAsync(ct);
         var since = db.Now.AddDays(-models.Rule.OpenHitDays);
         var lastVisitAt = await db.Tasks.Where(task => task.EnterpriseId == enterpriseId && task.InspectionId != null).MaxAsync(task => task.FeedbackAt, ct);
-        var unvisitedHits = (await hits.ListUnvisited(since, _ => lastVisitAt, ct, enterpriseId)).Where(matter => matter.Score >= DailyList.MinPriority).ToList();
-        var hitsInClues = unvisitedHits.Count == 0 ? [] : (await models.LoadModelClues(clues.Where(clue => clue.RegisteredAt > since), ct)).SelectMany(clue => clue.Hits).ToList();
+        var unvisitedHits = (await hits.ListUnvisited(since, _ => lastVisitAt, ct, enterpriseId))
+            .Where(matter => matter.Score >= DailyList.MinPriority)
+            .ToList();
+        var hitsInClues =
+            unvisitedHits.Count == 0
+                ? []
+                : (await models.LoadModelClues(clues.Where(clue => clue.RegisteredAt > since), ct)).SelectMany(clue => clue.Hits).ToList();
         foreach (var matter in unvisitedHits.Where(matter => !hitsInClues.Exists(hit => hit.HitId == matter.HitId)).OrderByDescending(matter => matter.Score))
             if (await hits.Find(matter.HitId, ct) is { } hit)
                 doubts.Add(
-                    new(FindingTitle.Format(hit.FactorName, matter.Name), $"{BeijingTime.ClockOf(hit.From):M月d日H时}起，{hit.Say}", $"/findings/{matter.HitId}")
+                    new(
+                        FindingTitle.Format(hit.FactorName, matter.Name),
+                        $"{BeijingTime.ClockOf(hit.From):M月d日H时}起，{hit.Say}",
+                        $"/findings/{matter.HitId}"
+                    )
                 );
         return doubts;
     }

@@ -49,7 +49,10 @@ internal sealed class RankTargets(MattersDb db, ISources sources, IModelHits hit
         var experience = new Experience(
             rule,
             await LoadPastVisits(industries, BeijingTime.StartOf(since), ct),
-            [.. modelClues.Where(clue => clue.Found is not null).Select(clue => (clue.Hits, clue.Found!.Value)), .. await LoadListResults(BeijingTime.StartOf(since), ct)]
+            [
+                .. modelClues.Where(clue => clue.Found is not null).Select(clue => (clue.Hits, clue.Found!.Value)),
+                .. await LoadListResults(BeijingTime.StartOf(since), ct),
+            ]
         );
         var unvisitedHits = (await hits.ListUnvisited(db.Now.AddDays(-rule.OpenHitDays), experience.LastVisit, ct)).ToLookup(matter => matter.EnterpriseId);
         var pendingClues = modelClues.Where(clue => clue.Verdict is ModelVerdict.Pending).ToLookup(clue => clue.EnterpriseId);
@@ -60,7 +63,12 @@ internal sealed class RankTargets(MattersDb db, ISources sources, IModelHits hit
         bool IsKnown(string id) => experience.LastVisit(id) is not null || unvisitedHits.Contains(id) || pendingClues.Contains(id);
 
         RankedTarget EstimateByIndustry(WorkingSource firm) =>
-            typicalByIndustry.TryGetValue(firm.Industry, out var typical) ? typical with { Firm = firm } : typicalByIndustry[firm.Industry] = EstimateFirm(firm);
+            typicalByIndustry.TryGetValue(firm.Industry, out var typical)
+                ? typical with
+                {
+                    Firm = firm,
+                }
+                : typicalByIndustry[firm.Industry] = EstimateFirm(firm);
 
         RankedTarget EstimateFirm(WorkingSource firm)
         {

@@ -8,7 +8,10 @@ internal sealed class StartTargetList(MattersDb db, ISources sources, TargetHold
     public override async Task<Refusal?> Execute(TargetList entity, EmptyRequest request, UnitOfWork work)
     {
         var picks = await db.Set<TargetPick>().Where(pick => pick.ListId == entity.Id).OrderBy(pick => pick.Place).ToListAsync(work.Cancellation);
-        var (firms, holdOf) = (await sources.LoadEnterprises([.. picks.Select(pick => pick.EnterpriseId)], work.Cancellation), await holds.LoadToday(work.Cancellation));
+        var (firms, holdOf) = (
+            await sources.LoadEnterprises([.. picks.Select(pick => pick.EnterpriseId)], work.Cancellation),
+            await holds.LoadToday(work.Cancellation)
+        );
         foreach (var pick in picks)
         {
             var firm = firms.GetValueOrDefault(pick.EnterpriseId);

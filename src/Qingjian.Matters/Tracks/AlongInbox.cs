@@ -33,7 +33,8 @@ internal sealed class AlongInbox(MattersDb db) : IInboxSource
         ).ToListAsync(ct);
         return new(
             [
-                .. offers.Take(max)
+                .. offers
+                    .Take(max)
                     .Select(each => new InboxItem(
                         Kinds[0],
                         each.Id,

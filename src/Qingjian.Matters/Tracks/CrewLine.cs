@@ -12,7 +12,14 @@ internal sealed class CrewLine(MattersDb db, Workflow<FieldTask> workflow, Track
     /// <param name="otherTaskId">The further task it is about.</param>
     /// <param name="ct">Cancels.</param>
     /// <returns>A refusal, or null when the message has been stored, now or earlier.</returns>
-    public async Task<Refusal?> StoreMessage(FieldTask task, IPhoneMessage written, CrewMessageKind kind, string text, string? otherTaskId, CancellationToken ct)
+    public async Task<Refusal?> StoreMessage(
+        FieldTask task,
+        IPhoneMessage written,
+        CrewMessageKind kind,
+        string text,
+        string? otherTaskId,
+        CancellationToken ct
+    )
     {
         if (Outing.ValidatePhoneId(written.Id) is { } refusal)
             return refusal;
@@ -53,7 +60,10 @@ internal sealed class CrewLine(MattersDb db, Workflow<FieldTask> workflow, Track
         {
             await workflow.Commit(
                 task,
-                workflow.BeginChange(task, name, line + lateNote, ct).WithReason(kind == CrewMessageKind.Text ? text : null).AddEvidenceDetail(new { writtenAt = at })
+                workflow
+                    .BeginChange(task, name, line + lateNote, ct)
+                    .WithReason(kind == CrewMessageKind.Text ? text : null)
+                    .AddEvidenceDetail(new { writtenAt = at })
             );
         }
         catch (DbUpdateException)

@@ -46,7 +46,9 @@ internal sealed class KeepPresence(MattersDb db, TrackLaw law, Fences fences, Se
         var stretches = (await db.Set<TrackStretch>().AsNoTracking().Where(each => taskIds.Contains(each.TaskId)).ToListAsync(ct)).ToLookup(each =>
             each.TaskId
         );
-        var storedPresences = await db.Set<Presence>().Where(presence => ids.Contains(presence.InspectionId)).ToDictionaryAsync(presence => (presence.InspectionId, presence.PersonId), ct);
+        var storedPresences = await db.Set<Presence>()
+            .Where(presence => ids.Contains(presence.InspectionId))
+            .ToDictionaryAsync(presence => (presence.InspectionId, presence.PersonId), ct);
         foreach (var record in records)
         foreach (var member in record.Crew)
         {

@@ -110,7 +110,8 @@ internal static class ListOutings
     {
         var from = rules.RetentionStart(db.Now);
         var retainedStretches = db.Set<TrackStretch>().AsNoTracking().Where(stretch => tasks.Contains(stretch.TaskId) && stretch.FirstAt >= from);
-        var heads = await retainedStretches.OrderByDescending(stretch => stretch.LastAt)
+        var heads = await retainedStretches
+            .OrderByDescending(stretch => stretch.LastAt)
             .Select(stretch => new
             {
                 stretch.TaskId,

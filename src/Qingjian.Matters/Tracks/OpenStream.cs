@@ -10,13 +10,7 @@ internal static class OpenStream
     public static void Map(RouteGroupBuilder tasks) =>
         tasks.MapPost("/{id}/stream/open", Handle).Requires(Permission.ReadCases).WithSummary("取得任务的视频地址，留下记录");
 
-    private static async Task<Outcome<Answer>> Handle(
-        string id,
-        MattersDb db,
-        Outing outing,
-        Workflow<FieldTask> workflow,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Answer>> Handle(string id, MattersDb db, Outing outing, Workflow<FieldTask> workflow, CancellationToken ct)
     {
         var (task, problem) = await outing.CheckAccess(id, "open-stream", null, ct);
         if (problem is not null)

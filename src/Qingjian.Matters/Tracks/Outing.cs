@@ -28,7 +28,8 @@ internal sealed class Outing(MattersDb db, AuditTrail auditTrail, IShifts shifts
 
     /// <summary>A task that the caller may know of, or whose crew is out while he is on shift; null for any other.</summary>
     public async Task<FieldTask?> Find(string id, CancellationToken ct) =>
-        await db.Tasks.FirstOrDefaultAsync(task => task.Id == id, ct) ?? (await ListWithheldOnShift(db.Tasks.Where(task => task.Id == id), ct)).FirstOrDefault();
+        await db.Tasks.FirstOrDefaultAsync(task => task.Id == id, ct)
+        ?? (await ListWithheldOnShift(db.Tasks.Where(task => task.Id == id), ct)).FirstOrDefault();
 
     /// <summary>Selects the tasks that are withheld from the caller as planned visits but whose crew is out in the area of his shift: the visit is set for
     /// today or earlier, or the crew has sent points. The access is logged.</summary>

@@ -75,17 +75,17 @@ internal static class ReadOuting
         var leftAt = await all.Where(message => message.Kind == CrewMessageKind.Leaving).MaxAsync(message => (DateTimeOffset?)message.WrittenAt, ct);
         var stream = await db.Set<TaskStream>().AsNoTracking().FirstOrDefaultAsync(each => isOut && each.TaskId == id, ct);
         return new Answer(
-                new(
-                    side,
-                    (await TaskTime.Load(db, task, rules, ct)).Contains(db.Now),
-                    task.Crew,
-                    [.. messages.Select(Message.Of).Reverse()],
-                    stream?.View(),
-                    watches && isOut,
-                    new(task.ArrivedAt, record?.StartedAt, record?.EndedAt, leftAt),
-                    await ReadTrack.QueryVisibleStretches(db, id, watches, rules).SumAsync(stretch => stretch.Taken, ct),
-                    rules.TrackDays
-                )
-            );
+            new(
+                side,
+                (await TaskTime.Load(db, task, rules, ct)).Contains(db.Now),
+                task.Crew,
+                [.. messages.Select(Message.Of).Reverse()],
+                stream?.View(),
+                watches && isOut,
+                new(task.ArrivedAt, record?.StartedAt, record?.EndedAt, leftAt),
+                await ReadTrack.QueryVisibleStretches(db, id, watches, rules).SumAsync(stretch => stretch.Taken, ct),
+                rules.TrackDays
+            )
+        );
     }
 }

@@ -49,7 +49,10 @@ internal static class ReadTrack
             select new OfPerson(his.Key, his.First().PersonName, track, (int)track.Metres(), fence is null ? null : Stay.Of(track, fence, rules)),
         ];
         if (tracks.Count > 0)
-            await auditTrail.Record(new AuditRecord("task.look-at-track", "task", id, $"{task.Number} 查看轨迹：{string.Join('、', tracks.Select(each => each.Name))}"), ct);
+            await auditTrail.Record(
+                new AuditRecord("task.look-at-track", "task", id, $"{task.Number} 查看轨迹：{string.Join('、', tracks.Select(each => each.Name))}"),
+                ct
+            );
         return new Answer(fence, tracks);
     }
 }

@@ -59,7 +59,9 @@ internal static class ReadTrips
         foreach (var task in myTasks)
         {
             var fence = fenceByTask.GetValueOrDefault(task.Id);
-            var near = fence is null ? [] : ListNearSources(await sources.EnterprisesAround(new(fence.Longitude, fence.Latitude), rules.NearbyMetres, ct), fence, rules);
+            var near = fence is null
+                ? []
+                : ListNearSources(await sources.EnterprisesAround(new(fence.Longitude, fence.Latitude), rules.NearbyMetres, ct), fence, rules);
             var isOut = TaskTime.OutStates.Contains(task.State);
             trips.Add(
                 new(

@@ -16,15 +16,19 @@ internal sealed class WatchStreams(MattersDb db, Workflow<FieldTask> workflow, I
             .Where(stream => db.Tasks.Any(task => task.Id == stream.TaskId && TaskTime.OutStates.Contains(task.State)))
             .ToListAsync(ct);
         var changed = new ConcurrentBag<TaskStream>();
-        await Parallel.ForEachAsync(watched, new ParallelOptions { MaxDegreeOfParallelism = MaxParallelProbes, CancellationToken = ct }, async (stream, limit) =>
-        {
-            var fault = await streams.CheckReachable(stream.Address, limit);
-            // One failed probe does not prove that the stream is down, so probe again.
-            if (fault is { Length: > 0 } && stream.State == StreamState.Answering)
-                fault = await streams.CheckReachable(stream.Address, limit);
-            if (stream.ApplyProbe(fault, db.Now))
-                changed.Add(stream);
-        });
+        await Parallel.ForEachAsync(
+            watched,
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelProbes, CancellationToken = ct },
+            async (stream, limit) =>
+            {
+                var fault = await streams.CheckReachable(stream.Address, limit);
+                // One failed probe does not prove that the stream is down, so probe again.
+                if (fault is { Length: > 0 } && stream.State == StreamState.Answering)
+                    fault = await streams.CheckReachable(stream.Address, limit);
+                if (stream.ApplyProbe(fault, db.Now))
+                    changed.Add(stream);
+            }
+        );
         foreach (var stream in changed)
             await Note(stream, ct);
     }

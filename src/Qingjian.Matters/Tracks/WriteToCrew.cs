@@ -6,7 +6,8 @@ internal static class WriteToCrew
     internal sealed record Request(string Id, [FormField("消息", MaxLength = 500)] string Text, DateTimeOffset? WrittenAt = null, DateTimeOffset? SentAt = null)
         : IPhoneMessage;
 
-    public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/messages", Handle).Requires(Permission.ReadCases).WithSummary("指挥中心与现场互发消息");
+    public static void Map(RouteGroupBuilder tasks) =>
+        tasks.MapPost("/{id}/messages", Handle).Requires(Permission.ReadCases).WithSummary("指挥中心与现场互发消息");
 
     private static async Task<Refusal?> Handle(string id, Request request, Outing outing, CrewLine line, CancellationToken ct)
     {

@@ -6,7 +6,10 @@ public interface IElectricity
     /// <summary>The power use of enterprises, each during its own period; those without meters are left out.</summary>
     /// <param name="hours">By id of the enterprise.</param>
     /// <param name="ct">Cancels.</param>
-    Task<IReadOnlyDictionary<string, PowerUse>> LoadPowerUse(IReadOnlyDictionary<string, (DateTimeOffset From, DateTimeOffset Until)> hours, CancellationToken ct);
+    Task<IReadOnlyDictionary<string, PowerUse>> LoadPowerUse(
+        IReadOnlyDictionary<string, (DateTimeOffset From, DateTimeOffset Until)> hours,
+        CancellationToken ct
+    );
 
     /// <summary>Treatment out of step with production, and days on which an ordered stop or limit was not carried out; in no order.</summary>
     /// <param name="query">Area, days and a part of the enterprise's name.</param>

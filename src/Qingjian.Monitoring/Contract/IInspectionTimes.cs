@@ -5,5 +5,10 @@ namespace Qingjian.Monitoring.Contract;
 public interface IInspectionTimes
 {
     /// <summary>Inspections that began in a stretch of time and were not discarded, oldest first; no end while the record is open.</summary>
-    Task<IReadOnlyList<(DateTimeOffset From, DateTimeOffset? To)>> ListPeriods(string enterpriseId, DateTimeOffset from, DateTimeOffset until, CancellationToken ct);
+    Task<IReadOnlyList<(DateTimeOffset From, DateTimeOffset? To)>> ListPeriods(
+        string enterpriseId,
+        DateTimeOffset from,
+        DateTimeOffset until,
+        CancellationToken ct
+    );
 }

@@ -22,7 +22,12 @@ public interface IModelHits
     Task<IReadOnlyDictionary<string, ModelHit>> LoadHits(IEnumerable<string> ids, CancellationToken ct);
 
     /// <summary>The suspicions reported to enforcement for some outlets whose last window ended between two instants, both included.</summary>
-    Task<IReadOnlyList<ReportedSuspicion>> ListSuspicions(IReadOnlyCollection<string> outletIds, DateTimeOffset first, DateTimeOffset last, CancellationToken ct);
+    Task<IReadOnlyList<ReportedSuspicion>> ListSuspicions(
+        IReadOnlyCollection<string> outletIds,
+        DateTimeOffset first,
+        DateTimeOffset last,
+        CancellationToken ct
+    );
 
     /// <summary>The hits of an area and some days by outlet, ready to be weighed again; refused where they are too many.</summary>
     Task<Outcome<IReadOnlyList<OutletPast>>> LoadPast(string division, DateOnly from, DateOnly to, PatternRule rule, CancellationToken ct);

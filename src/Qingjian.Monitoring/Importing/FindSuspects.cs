@@ -31,7 +31,9 @@ internal sealed class FindSuspects(GatewayDb db, ISources sources, ISourceRules 
         var notReimported = db
             .PastReadings.AsNoTracking()
             .Where(row => !db.ImportedRows.Any(later => later.OutletId == row.OutletId && later.Kind == row.Kind && later.Time == row.Time));
-        await foreach (var row in (misreadColumns.Count > 0 ? notReimported : notReimported.Where(row => row.Flag != 'N')).AsAsyncEnumerable().WithCancellation(ct))
+        await foreach (
+            var row in (misreadColumns.Count > 0 ? notReimported : notReimported.Where(row => row.Flag != 'N')).AsAsyncEnumerable().WithCancellation(ct)
+        )
         {
             var reasons = misreadColumns.Where(each => row.Figures.ContainsKey(each.Code)).Select(each => each.Why);
             foreach (var why in row is { Flag: not 'N', Figures.Count: > 1 } ? reasons.Append(OneFlagReason) : reasons)

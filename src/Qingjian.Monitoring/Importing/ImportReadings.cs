@@ -133,8 +133,13 @@ internal sealed class ImportReadings(
                     cells.Note(value.Title, $"此前导入的“{ImportFlags.NameOf(keptFlag)}”标记保留；要改为正常，请在标记列写明。");
             // Values imported by an earlier version have no file and cannot be judged, so they are imported again.
             var isNew = before is null || (differences.Count == 0 && values.Exists(value => before.Find(value.Code)?.From is null));
-            var checkedRow = cells.ToCheckedRow(Titles, () => keep.Add(outlet, kind, time, sent.DescribePlace(), values, ct)) with { Changes = isNew ? null : differences };
-            if (checkedRow.IsGood || (values.Exists(value => value.OpenFlag is not null) && checkedRow.Faults.All(fault => fault.Column == columnIndexes[Flag])))
+            var checkedRow = cells.ToCheckedRow(Titles, () => keep.Add(outlet, kind, time, sent.DescribePlace(), values, ct)) with
+            {
+                Changes = isNew ? null : differences,
+            };
+            if (
+                checkedRow.IsGood || (values.Exists(value => value.OpenFlag is not null) && checkedRow.Faults.All(fault => fault.Column == columnIndexes[Flag]))
+            )
                 preview.Add(outlet, kind, time, sent, values);
             return checkedRow;
         }

@@ -80,7 +80,10 @@ internal sealed class JudgeImports(
         await Judge(days, spans.Exists(span => span.Undone) ? await imported.LoadJudged(outlets, from, to, ct) : null, ct);
         foreach (var span in spans)
             await AdvanceSpan(span, until, now, judgedOutlets.Contains(span.OutletId), ct);
-        await gateway.Commit(new AuditRecord("import.judge", "import", spans[0].ImportId, $"判定导入的监测数据：{first:yyyy-MM-dd}起，{outlets.Count}个排放口"), ct);
+        await gateway.Commit(
+            new AuditRecord("import.judge", "import", spans[0].ImportId, $"判定导入的监测数据：{first:yyyy-MM-dd}起，{outlets.Count}个排放口"),
+            ct
+        );
         gateway.ChangeTracker.Clear();
         return true;
     }
@@ -101,7 +104,8 @@ internal sealed class JudgeImports(
         var places = gone.Select(row => (row.OutletId, row.Period, row.Slot)).ToHashSet();
         var emptyDays = remainingReadings is null ? [] : days.Where(day => IsEmpty(day, remainingReadings)).Select(day => (day.OutletId, day.Day)).ToHashSet();
         newVerdicts.RemoveAll(each =>
-            places.Contains((each.Row.OutletId, each.Row.Period, each.Row.Slot)) || emptyDays.Contains((each.Row.OutletId, DateOnly.FromDateTime(each.Row.Start)))
+            places.Contains((each.Row.OutletId, each.Row.Period, each.Row.Slot))
+            || emptyDays.Contains((each.Row.OutletId, DateOnly.FromDateTime(each.Row.Start)))
         );
         await write.Write(newVerdicts, remainingReadings is null ? "导入数据后判定" : "撤销导入后重新判定", [], ct);
         await write.Withdraw(gone, "导入已撤销", ct);
@@ -109,7 +113,11 @@ internal sealed class JudgeImports(
     }
 
     // Stored verdicts of which no factor has a value any more, from a file or from a logger.
-    private async Task<List<JudgedRow>> FindWithoutValues(List<JudgeDays.DayToJudge> days, ILookup<string, Contract.Reading> remainingReadings, CancellationToken ct)
+    private async Task<List<JudgedRow>> FindWithoutValues(
+        List<JudgeDays.DayToJudge> days,
+        ILookup<string, Contract.Reading> remainingReadings,
+        CancellationToken ct
+    )
     {
         var (rows, gone) = (new JudgedRows(db), new List<JudgedRow>());
         foreach (var day in days)

@@ -22,7 +22,14 @@ internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals l
     }
 
     /// <summary>Adds a row to the pending changes.</summary>
-    public async Task<AuditRecord?> Add(SourceOutlet outlet, PeriodKind kind, DateTime time, string place, IReadOnlyList<ReadValue> values, CancellationToken ct)
+    public async Task<AuditRecord?> Add(
+        SourceOutlet outlet,
+        PeriodKind kind,
+        DateTime time,
+        string place,
+        IReadOnlyList<ReadValue> values,
+        CancellationToken ct
+    )
     {
         var day = DateOnly.FromDateTime(time);
         // The commit that began the span may have failed, and another import may have taken its rank.
@@ -69,7 +76,9 @@ internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals l
 
     /// <summary>Whether a file belongs to the import that is being checked or taken.</summary>
     public async Task<bool> IsOwn(string fileId, CancellationToken ct) =>
-        isOwnByFile.TryGetValue(fileId, out var known) ? known : isOwnByFile[fileId] = await QueryActiveSpans(import.Id).AnyAsync(span => span.FileId == fileId, ct);
+        isOwnByFile.TryGetValue(fileId, out var known)
+            ? known
+            : isOwnByFile[fileId] = await QueryActiveSpans(import.Id).AnyAsync(span => span.FileId == fileId, ct);
 
     public async Task MarkForJudging(string importId, CancellationToken ct)
     {

@@ -52,7 +52,14 @@ internal sealed class PreviewVerdicts(
                 Codes: same.SelectMany(row => row.Values).Select(value => value.Code).ToHashSet()
             );
             var earlier = coveredByFiles.TryGetValue(same.Key, out var known) ? known : coveredByFiles[same.Key] = [];
-            if (earlier.Find(other => other.File != file && other.From <= fileCoverage.To && other.To >= fileCoverage.From && other.Codes.Overlaps(fileCoverage.Codes)).File is { } overlappingFile)
+            if (
+                earlier
+                    .Find(other =>
+                        other.File != file && other.From <= fileCoverage.To && other.To >= fileCoverage.From && other.Codes.Overlaps(fileCoverage.Codes)
+                    )
+                    .File is
+                { } overlappingFile
+            )
                 tally.Remark($"“{file}”与“{overlappingFile}”有同一个排放口的同一段时间，上面重复计数了。数值不同的行只收先导入的，另一个文件的会退回。");
             earlier.Add(fileCoverage);
         }
@@ -79,7 +86,9 @@ internal sealed class PreviewVerdicts(
         var all = gather.GatherByFactor(law, 0, 24, MergeRows(decisions, dayRows, day));
         var hours = all.Values.SelectMany(list => list).ToDictionary(hour => (hour.Pollutant, hour.Start, hour.IsDayMean));
         // Rows that wait for an answer about a flag are not imported, so the day is judged without them.
-        var settledHours = dayRows.Exists(row => row.Waits) ? gather.GatherByFactor(law, 0, 24, MergeRows(decisions, dayRows.FindAll(row => !row.Waits), day)) : all;
+        var settledHours = dayRows.Exists(row => row.Waits)
+            ? gather.GatherByFactor(law, 0, 24, MergeRows(decisions, dayRows.FindAll(row => !row.Waits), day))
+            : all;
         var means = new Dictionary<string, Verdict?>();
         foreach (var factor in day < db.Today ? JudgeOutlet.ListDayFactors(law) : [])
             if (JudgeOutlet.BuildDayValue(law, settledHours, factor) is var value && value.Hours.Any(hour => hour.File == ThisFile.FileId))

@@ -129,7 +129,8 @@ internal sealed class ReadValues
         {
             (true, "") => Amounts.ExtractUnit(cells.Text(SeriesColumns.Factor)),
             (true, var unitText) => unitText,
-            (_, var unitText) => factorUnit.Contains("g/", StringComparison.Ordinal) && (unitText.Contains('/', StringComparison.Ordinal) || unitText is "ppm" or "ppb")
+            (_, var unitText) => factorUnit.Contains("g/", StringComparison.Ordinal)
+            && (unitText.Contains('/', StringComparison.Ordinal) || unitText is "ppm" or "ppb")
                 ? unitText
                 : "",
         };

@@ -63,7 +63,19 @@ internal static class SeriesColumns
             },
             new(Owners.OutletTitle, "已登记的排放口，编号或者名称。", Required: true, Example: "DA001", Width: 16)
             {
-                Also = [.. Owners.OutletHeadings, "监控点", "监控点名称", "监测点", "监测点名称", "排口名称", "排放源编号", "固定污染源编号", "站点", "站点名称"],
+                Also =
+                [
+                    .. Owners.OutletHeadings,
+                    "监控点",
+                    "监控点名称",
+                    "监测点",
+                    "监测点名称",
+                    "排口名称",
+                    "排放源编号",
+                    "固定污染源编号",
+                    "站点",
+                    "站点名称",
+                ],
                 Asked = true,
             },
             new(At, "时段开始的时刻；日值只写日期。", Required: true, Example: "2025-03-01 13:00", Width: 18),

@@ -15,11 +15,19 @@ internal static partial class SeriesFacts
     public static void Add(Dictionary<string, string> facts, SheetHints hints)
     {
         if (hints.HeadingOf(Owners.OutletTitle) is null && hints.Texts.Select(FindOutletCode).FirstOrDefault(code => code is not null) is { } outlet)
-            facts[Owners.OutletTitle] = facts.GetValueOrDefault(Owners.OutletTitle) is { } named && FindOutletCode(named) is null ? $"{outlet} {named}" : outlet;
+            facts[Owners.OutletTitle] =
+                facts.GetValueOrDefault(Owners.OutletTitle) is { } named && FindOutletCode(named) is null ? $"{outlet} {named}" : outlet;
         // An outlet number in a heading above all factors. If the title names another outlet, the question to the user shows both.
         if (hints.HeadingOf(Owners.OutletTitle) is null && FindOutletCode(string.Join(' ', hints.Headings.Select(heading => heading.Title))) is { } headingCode)
-            facts[Owners.OutletTitle] = facts.GetValueOrDefault(Owners.OutletTitle) is { } statedOutlet && FindOutletCode(statedOutlet) != headingCode ? $"{headingCode} {statedOutlet}" : headingCode;
-        var units = hints.Texts.SelectMany(text => StatedUnitRegex().Matches(UserInput.ToHalfWidth(text))).Select(found => found.Groups["unit"].Value).Distinct().ToList();
+            facts[Owners.OutletTitle] =
+                facts.GetValueOrDefault(Owners.OutletTitle) is { } statedOutlet && FindOutletCode(statedOutlet) != headingCode
+                    ? $"{headingCode} {statedOutlet}"
+                    : headingCode;
+        var units = hints
+            .Texts.SelectMany(text => StatedUnitRegex().Matches(UserInput.ToHalfWidth(text)))
+            .Select(found => found.Groups["unit"].Value)
+            .Distinct()
+            .ToList();
         if (hints.HeadingOf(Unit) is null && units.Count > 0)
             facts[Unit] = string.Join('、', units);
         if (

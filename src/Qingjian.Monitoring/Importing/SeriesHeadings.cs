@@ -74,10 +74,14 @@ internal sealed partial class SeriesHeadings(IReadOnlyList<TemplateColumn> colum
         // The title of a rare factor may hold words that say something else here.
         for (var at = 0; at < columnTitles.Count; at++)
             if (columnTitles[at] is null && parsed[at] is null && headings[at] is [var only])
-                columnTitles[at] = columns.FirstOrDefault(column => column.Title.Replace(" ", "", StringComparison.Ordinal) == only && column.Title != Flag)?.Title;
+                columnTitles[at] = columns
+                    .FirstOrDefault(column => column.Title.Replace(" ", "", StringComparison.Ordinal) == only && column.Title != Flag)
+                    ?.Title;
         if (headings.Select(levels => levels is [.., var last] ? last : null).ToList().IndexOf("备注") is >= 0 and var remark && !columnTitles.Contains(State))
             columnTitles[remark] = State;
-        return ResolveDuplicates(columnTitles.ConvertAll(title => title is null or IExportKind.NotNeeded || columns.Any(column => column.Title == title) ? title : null));
+        return ResolveDuplicates(
+            columnTitles.ConvertAll(title => title is null or IExportKind.NotNeeded || columns.Any(column => column.Title == title) ? title : null)
+        );
     }
 
     // Recognises columns that belong to no factor. 单位 below a factor is that factor's unit, not a column of the row.
@@ -167,7 +171,11 @@ internal sealed partial class SeriesHeadings(IReadOnlyList<TemplateColumn> colum
         return FlagWord().IsMatch(headingText) ? (ManualWordRegex().IsMatch(headingText) ? FactorPart.ManualFlag : FactorPart.Flag)
             : headingText.Contains("有效小时", StringComparison.Ordinal) ? FactorPart.Hours
             : flows
-                ? (measure.Contains('/', StringComparison.Ordinal) || (measure.Length == 0 && !AmountWordRegex().IsMatch(headingText)) ? FactorPart.Value : FactorPart.Total)
+                ? (
+                    measure.Contains('/', StringComparison.Ordinal) || (measure.Length == 0 && !AmountWordRegex().IsMatch(headingText))
+                        ? FactorPart.Value
+                        : FactorPart.Total
+                )
             : AmountWordRegex().IsMatch(headingText) || Amounts.Ratio(measure.Replace("/h", "", StringComparison.Ordinal), "kg") is not null ? FactorPart.Total
             : headingText.Contains("折算", StringComparison.Ordinal) || headingText.Contains("ZS", StringComparison.Ordinal) ? FactorPart.Converted
             : FactorPart.Value;
@@ -181,8 +189,16 @@ internal sealed partial class SeriesHeadings(IReadOnlyList<TemplateColumn> colum
         {
             var flags = parsed.Index().Where(each => each.Item?.Part == part).Select(each => each.Index).ToList();
             var leading = factorIndexes.Count > 0 && flags.Contains(factorIndexes[0] - 1) && flags[^1] < factorIndexes[^1];
-            var alike = flags.Where(at => parsed[at]!.Value.Code is null).GroupBy(at => leading ? "" : headings[at][^1]).Where(same => same.Count() > 1).ToList();
-            foreach (var at in flags.Where(at => parsed[at]!.Value.Code is null && factorIndexes.Count > 0 && at > factorIndexes[0] && (flags.Count > 1 || at < factorIndexes[^1])))
+            var alike = flags
+                .Where(at => parsed[at]!.Value.Code is null)
+                .GroupBy(at => leading ? "" : headings[at][^1])
+                .Where(same => same.Count() > 1)
+                .ToList();
+            foreach (
+                var at in flags.Where(at =>
+                    parsed[at]!.Value.Code is null && factorIndexes.Count > 0 && at > factorIndexes[0] && (flags.Count > 1 || at < factorIndexes[^1])
+                )
+            )
                 if (parsed[at - 1]?.Code is { } code && !parsed.Contains((code, part)))
                     parsed[at] = (code, part);
                 else if (at < factorIndexes[^1])

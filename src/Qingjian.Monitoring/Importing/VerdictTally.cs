@@ -43,7 +43,13 @@ internal sealed class VerdictTally
         else if (brief.Reason == "no-limit")
             return new(value.Title, verdict, "计入日均值");
         counts = counts.Plus(
-            new(OneIf(ValueVerdict.Compliant), OneIf(ValueVerdict.Exceeded), OneIf(ValueVerdict.Warned), OneIf(ValueVerdict.Invalid), OneIf(ValueVerdict.Waiting))
+            new(
+                OneIf(ValueVerdict.Compliant),
+                OneIf(ValueVerdict.Exceeded),
+                OneIf(ValueVerdict.Warned),
+                OneIf(ValueVerdict.Invalid),
+                OneIf(ValueVerdict.Waiting)
+            )
         );
         var text = verdict switch
         {
@@ -77,14 +83,21 @@ internal sealed class VerdictTally
         value.OpenFlag is not null ? new(value.Title, ValueVerdict.Waiting, $"{name}的标记待定")
         : !judged ? new(value.Title, ValueVerdict.Invalid, $"{name}不按日均值判定")
         : verdict is null ? new(value.Title, ValueVerdict.Compliant, "达标")
-        : new(value.Title, ToValueVerdict(verdict.Outcome), verdict.Outcome == VerdictOutcome.Exceeded ? DescribeExceedance(name, verdict) : name + JudgedReason.WordOf(verdict.Reason));
+        : new(
+            value.Title,
+            ToValueVerdict(verdict.Outcome),
+            verdict.Outcome == VerdictOutcome.Exceeded ? DescribeExceedance(name, verdict) : name + JudgedReason.WordOf(verdict.Reason)
+        );
 
     public void Row(int number, string? sheet, List<ValueSaid> valueVerdicts)
     {
         if (valueVerdicts.Count == 0 || rows.Count >= MaxRows)
             return;
         var nonCompliant = valueVerdicts.FindAll(each => each.Verdict != ValueVerdict.Compliant);
-        var text = string.Join('，', (nonCompliant.Count > 0 ? nonCompliant.OrderByDescending(each => each.Verdict) : valueVerdicts.AsEnumerable()).Select(each => each.Text).Distinct());
+        var text = string.Join(
+            '，',
+            (nonCompliant.Count > 0 ? nonCompliant.OrderByDescending(each => each.Verdict) : valueVerdicts.AsEnumerable()).Select(each => each.Text).Distinct()
+        );
         rows.Add(new(number, sheet, text, valueVerdicts.Max(each => each.Verdict), nonCompliant.ToDictionary(each => each.Title, each => each.Verdict)));
     }
 

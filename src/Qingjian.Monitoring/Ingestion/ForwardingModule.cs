@@ -16,7 +16,10 @@ public static class ForwardingModule
             .Validate(options => options.IsValid, "Forwarding:Networks 只能写 IP 地址和网段，用逗号分开，如 10.20.0.0/16,10.5.0.7")
             .ValidateOnStart();
         services.AddSingleton<Destinations>().AddSingleton<PacketScan>().AddSingleton<AwaitedPackets>();
-        services.AddScoped<CheckTerms>().AddWorkflow<MonitoringDb, Relay>(RelayStateMachine.Table).Corrects<Relay>(it => it.CorrectedBy("change").WithdrawnBy("end"));
+        services
+            .AddScoped<CheckTerms>()
+            .AddWorkflow<MonitoringDb, Relay>(RelayStateMachine.Table)
+            .Corrects<Relay>(it => it.CorrectedBy("change").WithdrawnBy("end"));
         services.AddScoped<IHealthSource, RelayHealth>();
         return Background.Wanted ? services.AddHostedService<RunRelays>() : services;
     }

@@ -54,7 +54,9 @@ public static class JudgingModule
         services.AddScoped<NoteUnjudged>().AddScoped<FindUnjudged>().AddScoped<TakeFactors>().AddRecurring<JudgeWaiting>(JudgeWaiting.Every);
         services.AddScoped<IInboxSource, UnjudgedInbox>().AddScoped<IOpeningSource, OutletsOpening>();
         services.AddScoped<NoticeFlags>().AddScoped<ReportedStates>().AddScoped<MarkReportedStates>().AddRecurring<FollowStates>(FollowStates.Every);
-        services.AddWorkflow<MonitoringDb, DeviceFlag>(DeviceFlagStateMachine.Table).Corrects<DeviceFlag>(it => it.CorrectedBy("explain").WithdrawnBy("set-aside"));
+        services
+            .AddWorkflow<MonitoringDb, DeviceFlag>(DeviceFlagStateMachine.Table)
+            .Corrects<DeviceFlag>(it => it.CorrectedBy("explain").WithdrawnBy("set-aside"));
         services.AddRecurring<CloseDays>(TimeSpan.FromMinutes(5));
         services.AddScoped<TotalSpans>().AddScoped<StopSpans>().AddScoped<SpanVerdicts>().AddScoped<SpansDue>().AddScoped<SpanReplay>();
         services.AddRecurring<JudgeSpans>(JudgeSpans.Every);

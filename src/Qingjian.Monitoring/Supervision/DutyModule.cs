@@ -11,7 +11,11 @@ public static class DutyModule
     public static IServiceCollection AddDuty(this IServiceCollection services)
     {
         services.AddOptions<DutyOptions>().BindChecked("Duty").ValidateOnStart();
-        services.AddHandler<VerdictReached, RaiseAlarm>().AddHandler<LinkSilent, RaiseAlarm>().AddHandler<SupervisionEvent, RaiseAlarm>().AddHandler<OrderUnanswered, RaiseAlarm>();
+        services
+            .AddHandler<VerdictReached, RaiseAlarm>()
+            .AddHandler<LinkSilent, RaiseAlarm>()
+            .AddHandler<SupervisionEvent, RaiseAlarm>()
+            .AddHandler<OrderUnanswered, RaiseAlarm>();
         services.AddHandler<OrderDecided, EndAlarms>();
         services.AddMessageKind("duty.unattended", "警情无人处置");
         services.AddScoped<DemoRoster>().AddScoped<IOpenAlarms, OpenAlarms>().AddScoped<IShifts, Shifts>();

@@ -16,7 +16,12 @@ internal static class FileEndpoints
     {
         var files = app.MapGroup("/api/files").WithTags("files");
         // Besides the file, a multipart form contains its boundaries.
-        files.MapPost("/", Save).Requires(Permission.SignedIn).DisableAntiforgery().WithMetadata(new FileSizeLimit(FileKinds.MaxBytes)).WithSummary("上传文件");
+        files
+            .MapPost("/", Save)
+            .Requires(Permission.SignedIn)
+            .DisableAntiforgery()
+            .WithMetadata(new FileSizeLimit(FileKinds.MaxBytes))
+            .WithSummary("上传文件");
         files.MapGet("/{id}", Open).Requires(Permission.SignedIn).WithSummary("下载文件");
         files.MapGet("/{id}/about", About).Requires(Permission.SignedIn).WithSummary("文件的名称、大小和摘要");
     }
@@ -32,13 +37,8 @@ internal static class FileEndpoints
         return saved.Try(out var storedFile, out var why) ? FileView.Of(storedFile) : why;
     }
 
-    private static async Task<Outcome<FileStreamHttpResult>> Open(
-        string id,
-        FileStore store,
-        FileReaders readers,
-        HttpContext http,
-        CancellationToken ct
-    ) => await readers.Find(id, ct) is { } file ? store.Show(file, http) : Refusal.NotFound;
+    private static async Task<Outcome<FileStreamHttpResult>> Open(string id, FileStore store, FileReaders readers, HttpContext http, CancellationToken ct) =>
+        await readers.Find(id, ct) is { } file ? store.Show(file, http) : Refusal.NotFound;
 
     private static async Task<Outcome<FileView>> About(string id, FileReaders readers, CancellationToken ct) =>
         await readers.Find(id, ct) is { } file ? FileView.Of(file) : Refusal.NotFound;

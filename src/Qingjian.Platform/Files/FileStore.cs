@@ -94,8 +94,8 @@ public sealed class FileStore
             ct
         );
 
-    /// <summary>Stores what an officer brings, for the office only, up to <see cref="FileKinds.MaxBytesInParts"/> bytes. No kind is refused: an unknown one is kept
-    /// as <see cref="FileKinds.Unknown"/>. Bytes with another digest are refused as <c>file-digest</c>, and nothing is recorded.</summary>
+    /// <summary>Stores what an officer brings, for the office only, up to <see cref="FileKinds.MaxBytesInParts"/> bytes. No kind is refused: an unknown one is
+    /// kept as <see cref="FileKinds.Unknown"/>. Bytes with another digest are refused as <c>file-digest</c>, and nothing is recorded.</summary>
     /// <param name="content">The bytes, read once.</param>
     /// <param name="name">Name as sent.</param>
     /// <param name="division">Division of the object it belongs to.</param>
@@ -142,9 +142,7 @@ public sealed class FileStore
 
     /// <summary>Refuses the field <c>fileIds</c> unless the caller may see every file that it names.</summary>
     public async Task<Refusal?> CheckFileIds(IReadOnlyList<string>? ids, CancellationToken ct) =>
-        ids is null || (await Find(ids, ct)).Count == ids.Distinct().Count()
-            ? null
-            : Refusal.OfField("no-file", "fileIds", "没有找到上传的文件，请重新上传。");
+        ids is null || (await Find(ids, ct)).Count == ids.Distinct().Count() ? null : Refusal.OfField("no-file", "fileIds", "没有找到上传的文件，请重新上传。");
 
     /// <summary>Files that the caller may see through an entity that refers to them, wherever they were uploaded; oldest first.</summary>
     public async Task<IReadOnlyList<StoredFile>> FindNamed(IReadOnlyCollection<string> ids, CancellationToken ct) =>
@@ -253,7 +251,15 @@ public sealed class FileStore
                 return why;
             await Put(part, stored.Sha256, ct);
             db.Files.Add(stored);
-            await db.Commit(new AuditRecord(StoreAction, "file", stored.Id, StoreLinePrefix + stored.Name).AddEvidence("evidence.add", stored.Sha256, stored.Size, stored.Sm3), ct);
+            await db.Commit(
+                new AuditRecord(StoreAction, "file", stored.Id, StoreLinePrefix + stored.Name).AddEvidence(
+                    "evidence.add",
+                    stored.Sha256,
+                    stored.Size,
+                    stored.Sm3
+                ),
+                ct
+            );
             // The same content may just have been removed with the last file that had it.
             if (File.Exists(part))
                 await Put(part, stored.Sha256, CancellationToken.None);

@@ -9,7 +9,9 @@ public static class SentName
     {
         ArgumentNullException.ThrowIfNull(sent);
         var cleanName = new StringBuilder();
-        foreach (var rune in sent[(sent.LastIndexOfAny(['/', '\\']) + 1)..].EnumerateRunes().TakeWhile(rune => cleanName.Length + rune.Utf16SequenceLength <= max))
+        foreach (
+            var rune in sent[(sent.LastIndexOfAny(['/', '\\']) + 1)..].EnumerateRunes().TakeWhile(rune => cleanName.Length + rune.Utf16SequenceLength <= max)
+        )
             cleanName.Append(Rune.IsControl(rune) || rune.Value is (>= 0x202A and <= 0x202E) or (>= 0x2066 and <= 0x2069) ? "_" : rune.ToString());
         return cleanName.ToString() is var name && name.Trim('.', ' ').Length > 0 ? name : "未命名";
     }

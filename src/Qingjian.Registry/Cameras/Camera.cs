@@ -26,7 +26,9 @@ internal sealed record Camera(HeldEntry Entry, CameraSetup? Setup, IReadOnlyList
     /// <summary>Changes with its addresses, its password and its trusted certificates.</summary>
     public string Stamp =>
         Convert.ToHexStringLower(
-            SHA256.HashData(Encoding.UTF8.GetBytes($"{Address}\n{Snapshot}\n{Setup?.LoginId}{FindTrustedFingerprint(Address)}{FindTrustedFingerprint(Snapshot)}")),
+            SHA256.HashData(
+                Encoding.UTF8.GetBytes($"{Address}\n{Snapshot}\n{Setup?.LoginId}{FindTrustedFingerprint(Address)}{FindTrustedFingerprint(Snapshot)}")
+            ),
             0,
             16
         );

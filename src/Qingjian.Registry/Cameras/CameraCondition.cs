@@ -39,7 +39,11 @@ internal static class CameraConditions
         if (state is null)
             return IPAddress.TryParse(new Uri(address).IdnHost, out var host) && options.Allows(host)
                 ? (CameraCondition.Unchecked, "5 分钟内自动检查", null)
-                : (CameraCondition.Unconnected, CameraLine.ForeignAddressMessage + (host is null && options.Networks.Length > 0 ? "，或者还没有检查" : ""), null);
+                : (
+                    CameraCondition.Unconnected,
+                    CameraLine.ForeignAddressMessage + (host is null && options.Networks.Length > 0 ? "，或者还没有检查" : ""),
+                    null
+                );
         if (health is not null && health.Stamp != camera.Stamp)
             return (CameraCondition.Unchecked, "地址、账号或者证书改过，5 分钟内自动检查", null);
         if (CameraLine.WantsAccount(state.Fault))

@@ -14,7 +14,10 @@ internal sealed class CameraInbox(RegistryDb db) : IInboxSource
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.EditSources))
             return InboxSlice.Empty;
-        var notifiedTimes = await db.CameraHealths.Where(health => health.ToldAt != null && health.Note == null).Select(health => health.ToldAt).ToListAsync(ct);
+        var notifiedTimes = await db
+            .CameraHealths.Where(health => health.ToldAt != null && health.Note == null)
+            .Select(health => health.ToldAt)
+            .ToListAsync(ct);
         return notifiedTimes.Min() is { } first
             ? new([new(Kind, "cameras", $"{notifiedTimes.Count} 台摄像机看不到正常画面", "查明原因", "摄像机检查", first, null, "待处理", Page)], 1)
             : InboxSlice.Empty;

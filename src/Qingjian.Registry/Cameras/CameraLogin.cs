@@ -13,7 +13,9 @@ internal sealed partial class CameraLogin(string id, string account, string pass
 
     /// <summary>The value of the Authorization header; null when no challenge is both understood and safe.</summary>
     public string? Answer(IReadOnlyList<string> challenges, string method, string target, bool encrypted) =>
-        challenges.Select(challenge => AnswerDigest(challenge, method, target, RandomNumberGenerator.GetHexString(16, true))).FirstOrDefault(each => each is not null)
+        challenges
+            .Select(challenge => AnswerDigest(challenge, method, target, RandomNumberGenerator.GetHexString(16, true)))
+            .FirstOrDefault(each => each is not null)
         ?? ((encrypted || allowsPlain) && challenges.Any(IsBasic) ? "Basic " + Convert.ToBase64String(Encoding.UTF8.GetBytes($"{account}:{password}")) : null);
 
     internal string? AnswerDigest(string challenge, string method, string target, string ownNonce)

@@ -43,11 +43,21 @@ internal static class CameraSettings
     {
         var parts = choice.Networks.Split([',', '，', '、', ';', '；', ' ', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         if (Array.Find(parts, part => Networks.ParseNetwork(part) is not { } network || Networks.IsInner(network.BaseAddress)) is { } invalidPart)
-            return Refusal
-                .OfField("camera-networks", "networks", $"“{invalidPart}”不能用。请填写地址（10.5.0.7）或者网段（10.20.0.0/16），不写域名和本机地址。");
+            return Refusal.OfField(
+                "camera-networks",
+                "networks",
+                $"“{invalidPart}”不能用。请填写地址（10.5.0.7）或者网段（10.20.0.0/16），不写域名和本机地址。"
+            );
         // Enterprises type the addresses of their cameras, and must not have the server call the computers of the office.
-        if (http.Connection.RemoteIpAddress is { } callerAddress && Array.Find(parts, part => Networks.ParseNetwork(part)!.Value.Contains(callerAddress)) is { } officeNetwork)
-            return Refusal.OfField("camera-networks", "networks", $"“{officeNetwork}”包含您这台办公电脑（{callerAddress}）。请缩小网段，或者逐个填写摄像机的地址。");
+        if (
+            http.Connection.RemoteIpAddress is { } callerAddress
+            && Array.Find(parts, part => Networks.ParseNetwork(part)!.Value.Contains(callerAddress)) is { } officeNetwork
+        )
+            return Refusal.OfField(
+                "camera-networks",
+                "networks",
+                $"“{officeNetwork}”包含您这台办公电脑（{callerAddress}）。请缩小网段，或者逐个填写摄像机的地址。"
+            );
         var networks = string.Join(',', parts);
         var summary =
             $"网段 {(parts.Length == 0 ? "无" : networks)}；循环录像 {choice.BufferHours} 小时、{choice.BufferGigabytes} GB；自动留存 {choice.ClipGigabytes} GB";

@@ -27,23 +27,33 @@ internal static class ClipEndpoints
     );
 
     /// <param name="From">Beginning; the end may still lie ahead.</param>
-    internal sealed record Request(DateTimeOffset From, [FormField("时长（分钟）", Min = 1, Max = 10)] int Minutes, [FormField("留存理由", MaxLength = 200)] string Reason);
+    internal sealed record Request(
+        DateTimeOffset From,
+        [FormField("时长（分钟）", Min = 1, Max = 10)] int Minutes,
+        [FormField("留存理由", MaxLength = 200)] string Reason
+    );
 
-    private static readonly ListDefinition<ListedClip, Row> Definition = new("留存录像", Permission.ReadDuty, ("camera.export", "list", "camera-clips"), Rows, each => new Row(
-        each.Id,
-        each.Clip.Division,
-        each.EnterpriseName,
-        each.Clip.Camera,
-        each.Clip.Cause,
-        each.Clip.Reason,
-        each.FromAt,
-        each.Clip.ToAt,
-        each.Clip.AskedBy,
-        each.Clip.FileId,
-        each.Clip.Sha256,
-        each.Clip.Size,
-        each.Clip.Remark
-    ))
+    private static readonly ListDefinition<ListedClip, Row> Definition = new(
+        "留存录像",
+        Permission.ReadDuty,
+        ("camera.export", "list", "camera-clips"),
+        Rows,
+        each => new Row(
+            each.Id,
+            each.Clip.Division,
+            each.EnterpriseName,
+            each.Clip.Camera,
+            each.Clip.Cause,
+            each.Clip.Reason,
+            each.FromAt,
+            each.Clip.ToAt,
+            each.Clip.AskedBy,
+            each.Clip.FileId,
+            each.Clip.Sha256,
+            each.Clip.Size,
+            each.Clip.Remark
+        )
+    )
     {
         Topic = "pictures",
         At = each => each.FromAt,

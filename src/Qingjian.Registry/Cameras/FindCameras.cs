@@ -54,7 +54,8 @@ internal sealed class FindCameras(RegistryDb db, IEntries entries, SecretBox box
         [
             .. from camera in cameras
             let entry = camera.Entry
-            let codes = outletsByFacility[(entry.EnterpriseId, entry.Answers.GetValueOrDefault("treatment", ""))].Append(entry.Answers.GetValueOrDefault("outlet"))
+            let codes = outletsByFacility[(entry.EnterpriseId, entry.Answers.GetValueOrDefault("treatment", ""))]
+                .Append(entry.Answers.GetValueOrDefault("outlet"))
             from outlet in outlets[entry.EnterpriseId]
             where codes.Contains(outlet.Code, StringComparer.OrdinalIgnoreCase)
             select (camera, outlet.Id, outlet.Code),

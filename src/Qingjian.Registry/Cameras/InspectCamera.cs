@@ -12,12 +12,17 @@ internal sealed class InspectCamera(FindCameras cameraFinder, CameraLine line, C
     /// <summary>Null for a camera that has no address that may be called.</summary>
     public async Task<CameraFinding?> Run(Camera camera, bool withPicture, CancellationToken ct)
     {
-        if ((camera.Address ?? camera.Snapshot) is not { } address || await line.CheckReachable(address, ct, camera.FindTrustedFingerprint(address)) is not { } reachFault)
+        if (
+            (camera.Address ?? camera.Snapshot) is not { } address
+            || await line.CheckReachable(address, ct, camera.FindTrustedFingerprint(address)) is not { } reachFault
+        )
             return null;
         // Asking a platform for a stream makes it call the camera, perhaps over a paid mobile line. A recorded stream flows anyway.
         if (reachFault.Length > 0 || !(withPicture || camera.Records))
             return new(reachFault);
-        var probe = camera.Address is null ? null : await line.Probe(address, cameraFinder.FindLogin(camera, address), ct, camera.FindTrustedFingerprint(address));
+        var probe = camera.Address is null
+            ? null
+            : await line.Probe(address, cameraFinder.FindLogin(camera, address), ct, camera.FindTrustedFingerprint(address));
         if (probe is { Fault.Length: > 0 } || !withPicture)
             return new(probe?.Fault ?? "", probe);
         if (camera.PictureAddress is not { } source)

@@ -74,7 +74,9 @@ internal static class ListCameras
         CancellationToken ct
     )
     {
-        var cameras = string.IsNullOrEmpty(filter.OutletId) ? await find.ListByEnterprise(filter.EnterpriseId, ct) : await find.ListAtOutlet(filter.OutletId, ct);
+        var cameras = string.IsNullOrEmpty(filter.OutletId)
+            ? await find.ListByEnterprise(filter.EnterpriseId, ct)
+            : await find.ListAtOutlet(filter.OutletId, ct);
         if (cameras.Count == 0)
             return [];
         var (ids, firms) = (cameras.ConvertAll(camera => camera.Id), cameras.ConvertAll(camera => camera.Entry.EnterpriseId));

@@ -73,7 +73,10 @@ internal static class PlayCamera
         if (still.Fault.Length > 0)
             return Refuse(still.Fault);
         await auditTrail.Record(new AuditRecord("camera.look", "camera", id, $"查看摄像机“{camera.Name}”的当前图片"), ct);
-        return new CurrentPicture($"data:image/{(still.Picture[0] == 0xFF ? "jpeg" : "png")};base64,{Convert.ToBase64String(still.Picture)}", clock.GetUtcNow());
+        return new CurrentPicture(
+            $"data:image/{(still.Picture[0] == 0xFF ? "jpeg" : "png")};base64,{Convert.ToBase64String(still.Picture)}",
+            clock.GetUtcNow()
+        );
     }
 
     private static Refusal Refuse(string fault) =>

@@ -28,7 +28,9 @@ internal sealed class RecordCameras(
                 health.Codec,
             })
             .ToDictionaryAsync(health => health.Id, ct);
-        var wanted = (await find.ListByEnterprise(null, ct)).FindAll(camera => camera.Stream is not null && (camera.Records || pulledPaths.Contains(camera.Path)));
+        var wanted = (await find.ListByEnterprise(null, ct)).FindAll(camera =>
+            camera.Stream is not null && (camera.Records || pulledPaths.Contains(camera.Path))
+        );
         MediaServerException? refusal = null;
         foreach (var batch in wanted.Chunk(16))
         foreach (var (camera, grantsAccess) in batch.Zip(await Task.WhenAll(batch.Select(GrantsAccess))))

@@ -74,16 +74,13 @@ internal static class SetUpCameras
         : camera.Address is { } address ? (await line.Probe(address, login, ct, camera.FindTrustedFingerprint(address))).Fault
         : "";
 
-    private static async Task<Outcome<List<UntrustedCertificate>>> ListUntrusted(
-        string id,
-        FindCameras find,
-        CameraLine line,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<List<UntrustedCertificate>>> ListUntrusted(string id, FindCameras find, CameraLine line, CancellationToken ct)
     {
         if (await find.FindById(id, ct) is not { } camera)
             return Refusal.NotFound;
-        var shown = await Task.WhenAll(camera.SecureAddresses.Select(address => line.FindUntrusted(address, camera.FindTrustedFingerprint(address.AbsoluteUri), ct)));
+        var shown = await Task.WhenAll(
+            camera.SecureAddresses.Select(address => line.FindUntrusted(address, camera.FindTrustedFingerprint(address.AbsoluteUri), ct))
+        );
         return shown.OfType<UntrustedCertificate>().ToList();
     }
 
@@ -163,7 +160,10 @@ internal static class SetUpCameras
             if (await faulty.SingleOrDefaultAsync(h => h.Id == camera.Id, ct) is not { } health)
                 continue;
             (health.Note, health.ToldAt) = ($"{db.Caller.Name}：{request.Note.Trim()}", health.ToldAt ?? db.Now);
-            await db.Commit(new AuditRecord("camera.note", "camera", camera.Id, $"登记摄像机“{camera.Name}”异常的处理情况") { Reason = request.Note.Trim() }, ct);
+            await db.Commit(
+                new AuditRecord("camera.note", "camera", camera.Id, $"登记摄像机“{camera.Name}”异常的处理情况") { Reason = request.Note.Trim() },
+                ct
+            );
             count++;
         }
         live.Raise("sources");
@@ -182,7 +182,9 @@ internal static class SetUpCameras
     private static async Task<List<Camera>?> FindSelected(IReadOnlyList<string> ids, FindCameras find, CancellationToken ct)
     {
         var known = (await find.ListByEnterprise(null, ct)).ToDictionary(camera => camera.Id);
-        return ids.Count is > 0 and <= MaxCameras && ids.All(id => id is not null && known.ContainsKey(id)) ? [.. ids.Distinct().Select(id => known[id])] : null;
+        return ids.Count is > 0 and <= MaxCameras && ids.All(id => id is not null && known.ContainsKey(id))
+            ? [.. ids.Distinct().Select(id => known[id])]
+            : null;
     }
 
     private static async Task<CameraSetup> GetOrAddSetup(Camera camera, RegistryDb db, CancellationToken ct) =>

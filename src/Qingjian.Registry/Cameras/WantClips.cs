@@ -30,7 +30,15 @@ internal sealed class WantClips(RegistryDb db, FindCameras find, IOptions<Camera
     }
 
     public async Task RequestClips(string outletId, ClipCause cause, string eventKey, DateTimeOffset at, string reason, CancellationToken ct) =>
-        await Add((await find.ListAtOutlet(outletId, ct)).FindAll(camera => camera.Records), outletId, cause, eventKey, (at - ClipMargin, at + ClipMargin), reason, ct);
+        await Add(
+            (await find.ListAtOutlet(outletId, ct)).FindAll(camera => camera.Records),
+            outletId,
+            cause,
+            eventKey,
+            (at - ClipMargin, at + ClipMargin),
+            reason,
+            ct
+        );
 
     /// <summary>False when all these cameras have a clip of that event already. A chosen clip that ended without a file is tried again.</summary>
     public async Task<bool> Add(
@@ -80,10 +88,7 @@ internal sealed class WantClips(RegistryDb db, FindCameras find, IOptions<Camera
 
     public async Task<IReadOnlyList<KeptClip>> ListForCase(string outletId, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
-        var clips = await db
-            .CameraClips.AsNoTracking()
-            .Where(c => c.OutletId == outletId && c.At >= from && c.At < until && c.FileId != null)
-            .ToListAsync(ct);
+        var clips = await db.CameraClips.AsNoTracking().Where(c => c.OutletId == outletId && c.At >= from && c.At < until && c.FileId != null).ToListAsync(ct);
         return
         [
             .. clips

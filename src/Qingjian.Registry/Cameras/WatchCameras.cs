@@ -23,7 +23,10 @@ internal sealed class WatchCameras(RegistryDb db, FindCameras find, InspectCamer
         {
             var answered = faults.GetValueOrDefault(camera.Id) == "";
             var pictureDue =
-                !answered || !earlierHealths.TryGetValue(camera.Id, out var health) || health.Stamp != camera.Stamp || now - health.InspectedAt >= PictureInterval;
+                !answered
+                || !earlierHealths.TryGetValue(camera.Id, out var health)
+                || health.Stamp != camera.Stamp
+                || now - health.InspectedAt >= PictureInterval;
             var found = await inspect.Run(camera, pictureDue, limit);
             // A camera that answered until now is tried twice, because one lost call does not mean a lost camera.
             if (found is { Fault.Length: > 0 } && answered)
@@ -34,7 +37,12 @@ internal sealed class WatchCameras(RegistryDb db, FindCameras find, InspectCamer
         // The password and the certificates of a deleted camera are not kept.
         db.RemoveRange(await db.CameraSetups.Where(setup => !db.Entries.Any(entry => entry.Id == setup.Id)).ToListAsync(ct));
         db.RemoveRange(await db.CameraCertificates.Where(trusted => !db.Entries.Any(entry => entry.Id == trusted.CameraId)).ToListAsync(ct));
-        var audit = new AuditRecord("camera.watch", "list", "cameras", $"查看摄像机{findings.Count}台，无应答{findings.Values.Count(found => found.Fault.Length > 0)}台");
+        var audit = new AuditRecord(
+            "camera.watch",
+            "list",
+            "cameras",
+            $"查看摄像机{findings.Count}台，无应答{findings.Values.Count(found => found.Fault.Length > 0)}台"
+        );
         await Note(cameras, [.. faults.Keys.Union(findings.Keys)], findings, audit, ct);
         if (!db.ChangeTracker.HasChanges())
             return;
@@ -63,7 +71,13 @@ internal sealed class WatchCameras(RegistryDb db, FindCameras find, InspectCamer
     }
 
     // The rows are read after the cameras have answered, which can take minutes, so that what an officer wrote meanwhile is no conflict.
-    private async Task Note(List<Camera> cameras, List<string> ids, IReadOnlyDictionary<string, CameraFinding> findings, AuditRecord audit, CancellationToken ct)
+    private async Task Note(
+        List<Camera> cameras,
+        List<string> ids,
+        IReadOnlyDictionary<string, CameraFinding> findings,
+        AuditRecord audit,
+        CancellationToken ct
+    )
     {
         var states = await db.CameraStates.Where(state => ids.Contains(state.Id)).ToDictionaryAsync(state => state.Id, ct);
         var healths = await db.CameraHealths.Where(health => ids.Contains(health.Id)).ToDictionaryAsync(health => health.Id, ct);

@@ -2,8 +2,8 @@ namespace Qingjian.Registry.Contract;
 
 /// <summary>Service bodies that are barred today. A body is matched by every name it has had, with any legal form, and by the names of its branches.</summary>
 /// <param name="barred">Names of barred bodies, since when each is barred, and the sentence that refuses it.</param>
-/// <param name="unbarred">Names of registered bodies that are not barred. A body with one of these names is never taken for a barred one, however similar the names
-/// are.</param>
+/// <param name="unbarred">Names of registered bodies that are not barred. A body with one of these names is never taken for a barred one, however similar the
+/// names are.</param>
 public sealed class Bars(IEnumerable<(string Name, DateOnly Since, string Refusal)> barred, IEnumerable<string> unbarred)
 {
     private readonly ILookup<string, (string Name, DateOnly Since, string Refusal)> byName = barred.ToLookup(one => FirmName.ToParentCoreName(one.Name));

@@ -27,7 +27,8 @@ public static class DivisionPaths
 
     /// <summary>The counties of a division. A county, or a city without counties such as 东莞市, returns itself.</summary>
     public static IEnumerable<Division> Counties(this IDivisions divisions, string code) =>
-        divisions.ListParts(code).Where(part => part.Code.Length == 6).ToList() is { Count: > 0 } parts ? parts.SelectMany(part => divisions.Counties(part.Code))
+        divisions.ListParts(code).Where(part => part.Code.Length == 6).ToList() is { Count: > 0 } parts
+            ? parts.SelectMany(part => divisions.Counties(part.Code))
         : divisions.Find(code) is { Code.Length: 6 } own ? [own]
         : [];
 

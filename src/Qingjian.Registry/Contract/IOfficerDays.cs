@@ -5,7 +5,11 @@ public interface IOfficerDays
 {
     /// <summary>Reads what is known of these people on these Beijing days.</summary>
     /// <returns>A function of person id, division and one of the days. It says what keeps him from going there then, or null.</returns>
-    Task<Func<string, string, DateOnly, Hindrance?>> LoadHindrances(IReadOnlyCollection<string> personIds, IReadOnlyCollection<DateOnly> days, CancellationToken ct);
+    Task<Func<string, string, DateOnly, Hindrance?>> LoadHindrances(
+        IReadOnlyCollection<string> personIds,
+        IReadOnlyCollection<DateOnly> days,
+        CancellationToken ct
+    );
 }
 
 /// <summary>Why an officer cannot be sent on a day.</summary>

@@ -104,7 +104,15 @@ internal sealed class CreditRating : IStateful<RatingState>, IOfEnterprise
         day < BeijingTime.DayOf(RatedAt) ? Refusal.OfField("rating-day", "on", $"不能早于初评的{BeijingTime.DayOf(RatedAt):yyyy年M月d日}，请核对日期。") : null;
 
     public InboxSummary DescribeForInbox() =>
-        new("credit-rating", "信用评价", $"{EnterpriseName} {Year}年度", $"{Points}分，{Level.InChinese()}", State.InChinese(), $"/credit/{Id}", [.. InboxEntries()]);
+        new(
+            "credit-rating",
+            "信用评价",
+            $"{EnterpriseName} {Year}年度",
+            $"{Points}分，{Level.InChinese()}",
+            State.InChinese(),
+            $"/credit/{Id}",
+            [.. InboxEntries()]
+        );
 
     // The party learns its result in its inbox; the bureau publishes once nobody may object any more.
     private IEnumerable<InboxEntry> InboxEntries()
@@ -129,7 +137,11 @@ internal sealed class CreditRating : IStateful<RatingState>, IOfEnterprise
                 yield return new InboxEntry("公布", AskedAt ?? RatedAt) { Permission = Permission.Publish };
                 break;
             case RatingState.Disputed or RatingState.Repairing:
-                yield return new InboxEntry(State == RatingState.Disputed ? "复核" : "同意修复", AskedAt ?? RatedAt) { Permission = Permission.TriageClues, Except = [RatedBy] };
+                yield return new InboxEntry(State == RatingState.Disputed ? "复核" : "同意修复", AskedAt ?? RatedAt)
+                {
+                    Permission = Permission.TriageClues,
+                    Except = [RatedBy],
+                };
                 break;
         }
     }

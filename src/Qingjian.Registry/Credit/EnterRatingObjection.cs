@@ -13,6 +13,8 @@ internal sealed class EnterRatingObjection(FileStore files) : EntityAction<Credi
     public override async Task<Refusal?> Execute(CreditRating entity, Request request, UnitOfWork work)
     {
         work.AddHistory($"登记企业{request.On:yyyy年M月d日}提出的书面异议");
-        return entity.CheckNotEarly(request.On) ?? entity.CheckNotLate(request.On) ?? await new Plea(request.Version, request.Reason, request.FileIds).ApplyTo(entity, files, work);
+        return entity.CheckNotEarly(request.On)
+            ?? entity.CheckNotLate(request.On)
+            ?? await new Plea(request.Version, request.Reason, request.FileIds).ApplyTo(entity, files, work);
     }
 }

@@ -41,13 +41,10 @@ internal static class RateEnterprises
             .Where(e => !ratedIds.Contains(e.Id));
         var unratedCount = await unrated.CountAsync(ct);
         if (unratedCount == 0)
-            return Refusal
-                .Of(
-                    "rating-none",
-                    request.EnterpriseId is null
-                        ? $"{request.Year}年度没有尚未评价的重点排污单位。"
-                        : $"这家企业{request.Year}年度已经评价过，或者不在管辖范围内。"
-                );
+            return Refusal.Of(
+                "rating-none",
+                request.EnterpriseId is null ? $"{request.Year}年度没有尚未评价的重点排污单位。" : $"这家企业{request.Year}年度已经评价过，或者不在管辖范围内。"
+            );
         var firms = await unrated.OrderBy(e => e.Id).Take(MaxPerRequest).ToListAsync(ct);
         var lastDay = Rate.LastDay(request.Year);
         var deductions = await rate.LoadDeductions([.. firms.Select(e => e.Id)], new(request.Year, 1, 1), lastDay, ct);

@@ -29,5 +29,6 @@ internal sealed class SendMeasures(CreditLaw law) : EntityAction<CreditRating, E
         );
     }
 
-    private IEnumerable<CreditMeasure> ListMeasures(CreditRating entity) => law.GetTable(Rate.LastDay(entity.Year)).Measures.Where(each => each.Level == entity.Level);
+    private IEnumerable<CreditMeasure> ListMeasures(CreditRating entity) =>
+        law.GetTable(Rate.LastDay(entity.Year)).Measures.Where(each => each.Level == entity.Level);
 }

@@ -27,15 +27,7 @@ internal static class ShowCredit
 
     /// <param name="id">Source.</param>
     /// <param name="on">A past Beijing day; today when null.</param>
-    public static async Task<Outcome<View>> Handle(
-        string id,
-        DateOnly? on,
-        RegistryDb db,
-        CreditLaw law,
-        RiskLaw riskLaw,
-        Rate rate,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<View>> Handle(string id, DateOnly? on, RegistryDb db, CreditLaw law, RiskLaw riskLaw, Rate rate, CancellationToken ct)
     {
         if (!await db.Enterprises.AnyAsync(e => e.Id == id, ct))
             return Refusal.NotFound;
@@ -49,7 +41,10 @@ internal static class ShowCredit
         var (points, level) = law.GetTable(day).Score(deductions);
         var risk = on is null ? await db.Risks.AsNoTracking().SingleOrDefaultAsync(r => r.Id == id, ct) : null;
         // The number of a case that is still open is for those who read cases.
-        var withheldRules = riskLaw.Now.Rules.Where(rule => rule.Conduct == "open-case" && !db.Caller.May(Permission.ReadCases)).Select(rule => rule.Name).ToList();
+        var withheldRules = riskLaw
+            .Now.Rules.Where(rule => rule.Conduct == "open-case" && !db.Caller.May(Permission.ReadCases))
+            .Select(rule => rule.Name)
+            .ToList();
         List<RiskPart> parts = [.. risk?.Parts.Select(part => withheldRules.Contains(part.Name) ? part with { Why = "" } : part) ?? []];
         return new View(published?.Id, published?.Year, published?.Level, points, level, deductions, risk is null ? null : new(risk.Level, risk.Points, parts));
     }

@@ -3,7 +3,8 @@ namespace Qingjian.Registry.Credit;
 /// <summary>登记书面告知: the time for objections runs from this day. Entered again, it corrects the day.</summary>
 internal sealed class TellRating : EntityAction<CreditRating, TellRating.Request>
 {
-    internal sealed record Request(long Version, [FormField("告知日期", NotFuture = true, Hint = "企业收到书面告知的那一天。填错的，再登记一次。")] DateOnly On) : IRequest;
+    internal sealed record Request(long Version, [FormField("告知日期", NotFuture = true, Hint = "企业收到书面告知的那一天。填错的，再登记一次。")] DateOnly On)
+        : IRequest;
 
     public override Task<Refusal?> Execute(CreditRating entity, Request request, UnitOfWork work)
     {

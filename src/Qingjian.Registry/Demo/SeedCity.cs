@@ -132,7 +132,12 @@ internal sealed class SeedCity(
         foreach (var entryData in city.Entries[""].Concat(city.Entries.GetValueOrDefault(firm.Industry, [])))
         {
             var kind = law.Now.Find(entryData.Kind)!;
-            var form = new EntryForm(entryData.Kind, entryData.Answers.ToDictionary(answer => answer.Key, answer => (string?)FillPlaceholders(answer.Value)), entryData.Origin, SeedStart);
+            var form = new EntryForm(
+                entryData.Kind,
+                entryData.Answers.ToDictionary(answer => answer.Key, answer => (string?)FillPlaceholders(answer.Value)),
+                entryData.Origin,
+                SeedStart
+            );
             List<Refusal> faults = [];
             var entry = EntryActions.CreateEntry(firm.Id, firm.Division, kind, form, form.Read(kind, faults), Caller.System);
             if (faults.Join() is { } refusal)

@@ -47,7 +47,10 @@ internal sealed class Department : IStateful<DepartmentState>, IInstallationWide
 
     /// <summary>Adds other names, each once.</summary>
     public void AddOtherNames(IEnumerable<string> names) =>
-        OtherNames = string.Join('、', SplitNames(OtherNames).Concat(names).Where(name => UserInput.NameKey(name) != UserInput.NameKey(Name)).DistinctBy(UserInput.NameKey));
+        OtherNames = string.Join(
+            '、',
+            SplitNames(OtherNames).Concat(names).Where(name => UserInput.NameKey(name) != UserInput.NameKey(Name)).DistinctBy(UserInput.NameKey)
+        );
 
     /// <summary>Refuses a change by a caller from another city.</summary>
     public Refusal? CheckOwnCity(Caller caller) =>
@@ -63,8 +66,19 @@ internal static class DepartmentStateMachine
     public static readonly StateMachine<Department, DepartmentState> Table = new StateMachine<Department, DepartmentState>("department", "部门")
         .UserAction<EditDepartment, EditDepartment.Request>("edit", "修改", Permission.CheckOrders, Transition.From(DepartmentState.InUse))
         .OneAtATime("每个部门有自己的名称，请逐个修改。")
-        .UserAction<MergeDepartment, MergeDepartment.Request>("merge", "合并", Permission.CheckOrders, Transition.From(DepartmentState.InUse).To(DepartmentState.Merged))
-        .UserAction<ReasonRequest>("retire", "停用", Permission.CheckOrders, Transition.From(DepartmentState.InUse).To(DepartmentState.Retired), (one, caller) => one.CheckOwnCity(caller))
+        .UserAction<MergeDepartment, MergeDepartment.Request>(
+            "merge",
+            "合并",
+            Permission.CheckOrders,
+            Transition.From(DepartmentState.InUse).To(DepartmentState.Merged)
+        )
+        .UserAction<ReasonRequest>(
+            "retire",
+            "停用",
+            Permission.CheckOrders,
+            Transition.From(DepartmentState.InUse).To(DepartmentState.Retired),
+            (one, caller) => one.CheckOwnCity(caller)
+        )
         .UserAction<RestoreDepartment, EmptyRequest>(
             "restore",
             "恢复使用",

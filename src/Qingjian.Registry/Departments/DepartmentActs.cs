@@ -27,7 +27,13 @@ internal sealed class EditDepartment(IUnits units, IDivisions divisions) : Entit
             return Refusal.OfField("department-division", "division", "请选择本市的区县。");
         if (RegisterDepartment.CheckNameFree(await units.LoadBook(work.Cancellation), name, entity.Area, entity.OrganisationId ?? entity.Id) is { } nameRefusal)
             return nameRefusal;
-        (entity.Name, entity.Kind, entity.OtherNames, entity.Address, entity.Phone) = (name, request.Kind, "", UserInput.Line(request.Address), UserInput.Line(request.Phone));
+        (entity.Name, entity.Kind, entity.OtherNames, entity.Address, entity.Phone) = (
+            name,
+            request.Kind,
+            "",
+            UserInput.Line(request.Address),
+            UserInput.Line(request.Phone)
+        );
         entity.AreaName = place.Name;
         entity.AddOtherNames([.. Department.SplitNames(request.OtherNames), formerName]);
         var changes = before.Zip(ListFields(entity)).Where(pair => pair.First != pair.Second);
@@ -49,10 +55,13 @@ internal sealed class EditDepartment(IUnits units, IDivisions divisions) : Entit
 /// <summary>合并 of a duplicate: all its names mean the other unit from now on.</summary>
 internal sealed class MergeDepartment(IUnits units, OtherNames others) : EntityAction<Department, MergeDepartment.Request>
 {
-    internal sealed record Request(long Version, [FormField("合并到", Picker = Picker.Unit, Hint = "以前交给它的事项，此后都算在所选的单位名下")] string Into) : IRequest;
+    internal sealed record Request(long Version, [FormField("合并到", Picker = Picker.Unit, Hint = "以前交给它的事项，此后都算在所选的单位名下")] string Into)
+        : IRequest;
 
     public override Task<Refusal?> Guard(Department entity, UnitOfWork work) =>
-        Task.FromResult(entity.CheckOwnCity(work.Caller) ?? (entity.OrganisationId is null ? null : Refusal.Of("department-own", "本局的机构不能合并到别的单位。")));
+        Task.FromResult(
+            entity.CheckOwnCity(work.Caller) ?? (entity.OrganisationId is null ? null : Refusal.Of("department-own", "本局的机构不能合并到别的单位。"))
+        );
 
     public override async Task<Refusal?> Execute(Department entity, Request request, UnitOfWork work)
     {

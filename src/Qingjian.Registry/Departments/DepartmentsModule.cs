@@ -66,7 +66,11 @@ internal static class DepartmentsModule
         return TypedResults.Ok(
             new Offers(
                 [.. book.All.OrderByDescending(unit => unit.Division == callerDivision)],
-                [.. UsualDepartments.ListFor(callerDivision, divisions).Where(each => book.Find(each.Name, each.Division) is null && !retired.Contains(each.Name))]
+                [
+                    .. UsualDepartments
+                        .ListFor(callerDivision, divisions)
+                        .Where(each => book.Find(each.Name, each.Division) is null && !retired.Contains(each.Name)),
+                ]
             )
         );
     }

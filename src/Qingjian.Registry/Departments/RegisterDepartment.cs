@@ -18,7 +18,14 @@ internal static class RegisterDepartment
 
     public const string OtherNamesHint = "简称、旧称和常见的写法，用顿号隔开；这样写的都算这个部门";
 
-    public static async Task<Outcome<Registered>> Handle([Validated] Request request, RegistryDb db, IUnits units, IDivisions divisions, Workflow<Department> workflow, CancellationToken ct)
+    public static async Task<Outcome<Registered>> Handle(
+        [Validated] Request request,
+        RegistryDb db,
+        IUnits units,
+        IDivisions divisions,
+        Workflow<Department> workflow,
+        CancellationToken ct
+    )
     {
         var name = UserInput.Line(request.Name);
         var usual = UsualDepartments.ListFor(db.Caller.DivisionCode, divisions).FirstOrDefault(each => each.Name == name);

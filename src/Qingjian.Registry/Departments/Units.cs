@@ -12,7 +12,8 @@ internal sealed class Units(RegistryDb db, IDivisions divisions) : IUnits
         var rows = await db.Set<Department>().AsNoTracking().Where(each => each.State == DepartmentState.InUse).OrderBy(each => each.Id).ToListAsync(ct);
         var rowsByOrganisation = rows.ToLookup(each => each.OrganisationId);
         return new([
-            .. organisations.OrderBy(each => each.Division, StringComparer.Ordinal)
+            .. organisations
+                .OrderBy(each => each.Division, StringComparer.Ordinal)
                 .ThenBy(each => each.Kind)
                 .Select(each => new NamedUnit(
                     each.Id,

@@ -35,7 +35,9 @@ internal static class UsualDepartments
         var below = divisions.ListChildren(ownCode);
         if (ownCode == city)
             return ListForPlace(divisions.Find(ownCode)).Concat(below.SelectMany(ListForPlace));
-        return ListForPlace(divisions.Find(ownCode)).Concat(below.SelectMany(town => ListForTown(town, ownCode, divisions.Find(ownCode)?.Name))).Concat(ListForPlace(divisions.Find(city)));
+        return ListForPlace(divisions.Find(ownCode))
+            .Concat(below.SelectMany(town => ListForTown(town, ownCode, divisions.Find(ownCode)?.Name)))
+            .Concat(ListForPlace(divisions.Find(city)));
     }
 
     public static DepartmentKind GuessKind(string name)

@@ -35,7 +35,9 @@ internal static class KeepDisclosures
             || request.Address.Length > 500
         )
             return Refusal.OfField("disclosure-address", "address", "请填写公众可以打开的完整网址，以http://或者https://开头。");
-        var existingRows = await db.Disclosures.Where(d => d.EnterpriseId == source.Id && d.Year == request.Year && request.Items.Contains(d.Item)).ToListAsync(ct);
+        var existingRows = await db
+            .Disclosures.Where(d => d.EnterpriseId == source.Id && d.Year == request.Year && request.Items.Contains(d.Item))
+            .ToListAsync(ct);
         foreach (var item in request.Items.Distinct())
         {
             var row = existingRows.Find(d => d.Item == item);

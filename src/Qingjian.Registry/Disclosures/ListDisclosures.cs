@@ -62,7 +62,10 @@ internal static class ListDisclosures
     {
         Definition.Map<Filter>(disclosures);
         disclosures.MapGet("/rates", ListRates).Requires(Permission.ReadSources).WithSummary("各地区的披露率");
-        disclosures.MapGet("/items", (int year, DisclosureLaw law) => TypedResults.Ok(law.GetTable(year))).Requires(Permission.ReadSources).WithSummary("应当披露的事项");
+        disclosures
+            .MapGet("/items", (int year, DisclosureLaw law) => TypedResults.Ok(law.GetTable(year)))
+            .Requires(Permission.ReadSources)
+            .WithSummary("应当披露的事项");
         disclosures.MapPost("/", KeepDisclosures.Handle).Requires(Permission.EditSources).WithSummary("登记企业的信息披露");
         disclosures.MapPost("/own", KeepDisclosures.Handle).Requires(Permission.AnswerOrders).WithSummary("企业报送本企业的信息披露");
     }
@@ -96,7 +99,13 @@ internal static class ListDisclosures
                 .Select(county =>
                 {
                     var (count, completeCount) = (county.Count(), county.Count(unit => unit.Whole));
-                    return new County(county.Key, divisions.NameOf(county.Key), count, completeCount, count == 0 ? null : Math.Round(100m * completeCount / count, 1));
+                    return new County(
+                        county.Key,
+                        divisions.NameOf(county.Key),
+                        count,
+                        completeCount,
+                        count == 0 ? null : Math.Round(100m * completeCount / count, 1)
+                    );
                 })
                 .ToList()
         );

@@ -22,7 +22,15 @@ internal static class EntryActions
     }
 
     [Signals("sources")]
-    private static async Task<Outcome<Saved>> Register(string id, EntryForm request, RegistryDb db, EntryLaw law, FileStore files, IThirdParties bodies, CancellationToken ct)
+    private static async Task<Outcome<Saved>> Register(
+        string id,
+        EntryForm request,
+        RegistryDb db,
+        EntryLaw law,
+        FileStore files,
+        IThirdParties bodies,
+        CancellationToken ct
+    )
     {
         if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) is not { } owner)
             return Refusal.NotFound;
@@ -49,7 +57,15 @@ internal static class EntryActions
     }
 
     [Signals("sources")]
-    private static async Task<Outcome<Saved>> Edit(string id, EntryForm request, RegistryDb db, EntryLaw law, FileStore files, IThirdParties bodies, CancellationToken ct)
+    private static async Task<Outcome<Saved>> Edit(
+        string id,
+        EntryForm request,
+        RegistryDb db,
+        EntryLaw law,
+        FileStore files,
+        IThirdParties bodies,
+        CancellationToken ct
+    )
     {
         if (await db.Entries.SingleOrDefaultAsync(e => e.Id == id, ct) is not { } row || law.Now.Find(row.Kind) is not { } kind)
             return Refusal.NotFound;
@@ -88,7 +104,14 @@ internal static class EntryActions
     }
 
     /// <summary>Creates an entry from a checked form. An enterprise's entry has the enterprise as its origin; an office chooses the origin.</summary>
-    internal static Entry CreateEntry(string sourceId, string division, EntryKind kind, EntryForm form, IReadOnlyDictionary<string, string> answers, Caller caller)
+    internal static Entry CreateEntry(
+        string sourceId,
+        string division,
+        EntryKind kind,
+        EntryForm form,
+        IReadOnlyDictionary<string, string> answers,
+        Caller caller
+    )
     {
         var entry = new Entry
         {

@@ -61,6 +61,7 @@ internal sealed record EntryForm(
         kind.Code == "permit"
         && answers.GetValueOrDefault("level") == "登记管理"
             ? null
-        : kind.Renew is { } renew && answers.TryGetValue(renew.Field, out var last) && UserInput.ReadDay(last).Try(out var day, out _) ? day.AddDays(-renew.Days)
+        : kind.Renew is { } renew && answers.TryGetValue(renew.Field, out var last) && UserInput.ReadDay(last).Try(out var day, out _)
+            ? day.AddDays(-renew.Days)
         : null;
 }

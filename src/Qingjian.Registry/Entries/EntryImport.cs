@@ -13,7 +13,17 @@ internal sealed class EntryImport(string code, int place, RegistryDb db, ISource
         Note = "备注",
         ValidTo = "valid_to";
 
-    private static readonly string[] ValidityHeadings = ["有效期止", "有效期限", "有效期", "有效日期", "有效期起止", "许可证有效期", "许可证有效期限", "证书有效期"];
+    private static readonly string[] ValidityHeadings =
+    [
+        "有效期止",
+        "有效期限",
+        "有效期",
+        "有效日期",
+        "有效期起止",
+        "许可证有效期",
+        "许可证有效期限",
+        "证书有效期",
+    ];
 
     private EntryKind Kind => law.Now.Find(code)!;
 

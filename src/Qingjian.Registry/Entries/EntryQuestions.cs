@@ -41,5 +41,6 @@ internal sealed class EntryQuestions(RegistryDb db, EntryLaw law) : IEntries
     public static IQueryable<Entry> QueryValidOn(RegistryDb db, string? division, DateOnly day) =>
         db.Entries.InDivision(division).Where(e => (e.From == null || e.From <= day) && (e.Until == null || day <= e.Until));
 
-    private static Dictionary<string, string> ParseAnswers(string answers) => JsonSerializer.Deserialize<Dictionary<string, string>>(answers, StoredJson.Options)!;
+    private static Dictionary<string, string> ParseAnswers(string answers) =>
+        JsonSerializer.Deserialize<Dictionary<string, string>>(answers, StoredJson.Options)!;
 }

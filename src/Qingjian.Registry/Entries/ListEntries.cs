@@ -138,7 +138,9 @@ internal static class ListEntries
         var ids = entries.Select(e => e.EnterpriseId!).Distinct().ToList();
         var names = await db.Enterprises.Where(e => ids.Contains(e.Id)).ToDictionaryAsync(e => e.Id, e => e.Name, ct);
         var table = law.Now;
-        var silentCameras = entries.All(e => e.Kind != "camera") ? [] : await db.CameraStates.Where(camera => camera.Fault != "").ToDictionaryAsync(c => c.Id, ct);
+        var silentCameras = entries.All(e => e.Kind != "camera")
+            ? []
+            : await db.CameraStates.Where(camera => camera.Fault != "").ToDictionaryAsync(c => c.Id, ct);
         return
         [
             .. entries.Select(e =>
@@ -154,8 +156,11 @@ internal static class ListEntries
                     e.Kind,
                     kind?.Name ?? e.Kind,
                     e.Name,
-                    (silentCameras.TryGetValue(e.Id, out var camera) ? $"自{BeijingTime.ClockOf(camera.Since):yyyy年M月d日HH:mm}起{camera.DescribeFault()}。" : "")
-                        + kind?.FormatAnswers(answers),
+                    (
+                        silentCameras.TryGetValue(e.Id, out var camera)
+                            ? $"自{BeijingTime.ClockOf(camera.Since):yyyy年M月d日HH:mm}起{camera.DescribeFault()}。"
+                            : ""
+                    ) + kind?.FormatAnswers(answers),
                     answers,
                     table.OriginName(e.Origin),
                     e.From,

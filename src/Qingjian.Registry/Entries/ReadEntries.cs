@@ -89,7 +89,11 @@ internal static class ReadEntries
                 table.OriginName(row.Origin),
                 row.Origin,
                 row == countingEntry,
-                [.. row.Answers.Where(answer => countingEntry.Answers.TryGetValue(answer.Key, out var other) && other != answer.Value).Select(answer => answer.Key)],
+                [
+                    .. row
+                        .Answers.Where(answer => countingEntry.Answers.TryGetValue(answer.Key, out var other) && other != answer.Value)
+                        .Select(answer => answer.Key),
+                ],
                 row.From,
                 row.Until,
                 row == countingEntry ? row.RenewBy : null,
@@ -103,13 +107,7 @@ internal static class ReadEntries
     }
 
     // Whoever views an unmasked number gives a reason, and the audit log stores it.
-    private static async Task<Outcome<Dictionary<string, string>>> Unmask(
-        string id,
-        Asking request,
-        RegistryDb db,
-        EntryLaw law,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Dictionary<string, string>>> Unmask(string id, Asking request, RegistryDb db, EntryLaw law, CancellationToken ct)
     {
         if (await db.Entries.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) is not { } row || law.Now.Find(row.Kind) is not { } kind)
             return Refusal.NotFound;
@@ -129,6 +127,7 @@ internal static class ReadEntries
             ? answers
             : answers.ToDictionary(
                 answer => answer.Key,
-                answer => kind.Fields.First(field => field.Code == answer.Key).Type == EntryFieldType.Phone ? PersonalText.MaskPhone(answer.Value) : answer.Value
+                answer =>
+                    kind.Fields.First(field => field.Code == answer.Key).Type == EntryFieldType.Phone ? PersonalText.MaskPhone(answer.Value) : answer.Value
             );
 }

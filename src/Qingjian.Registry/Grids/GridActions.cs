@@ -61,8 +61,11 @@ internal static class GridActions
     /// <summary>Most days between two rounds.</summary>
     private const int MaxIntervalDays = 365;
 
-    private static readonly ListDefinition<Grid, Row> Definition = new("网格巡查", Permission.ReadOwnReports, ("grid.export", "list", "grids"), (RegistryDb db) =>
-        db.Grids.AsNoTracking()
+    private static readonly ListDefinition<Grid, Row> Definition = new(
+        "网格巡查",
+        Permission.ReadOwnReports,
+        ("grid.export", "list", "grids"),
+        (RegistryDb db) => db.Grids.AsNoTracking()
     )
     {
         ToRows = Dress,
@@ -108,10 +111,7 @@ internal static class GridActions
         );
         // Two clicks at once may have started two rounds.
         var underWay = (
-            await db
-                .Patrols.Where(p => ids.Contains(p.GridId) && p.Minutes == 0 && p.By == db.Caller.Name)
-                .Select(p => new { p.GridId, p.Id })
-                .ToListAsync(ct)
+            await db.Patrols.Where(p => ids.Contains(p.GridId) && p.Minutes == 0 && p.By == db.Caller.Name).Select(p => new { p.GridId, p.Id }).ToListAsync(ct)
         ).ToLookup(p => p.GridId, p => p.Id);
         var reported = await findings.CountSince(since, ids, ct);
         var names = await db.Grids.AsNoTracking().ToDictionaryAsync(g => g.Id, g => g.Name, ct);
@@ -160,7 +160,13 @@ internal static class GridActions
     }
 
     [Signals("grids")]
-    private static async Task<Outcome<Saved>> Change([ById<RegistryDb>(ChecksVersion = true)] Grid grid, Form form, RegistryDb db, Divisions divisions, CancellationToken ct)
+    private static async Task<Outcome<Saved>> Change(
+        [ById<RegistryDb>(ChecksVersion = true)] Grid grid,
+        Form form,
+        RegistryDb db,
+        Divisions divisions,
+        CancellationToken ct
+    )
     {
         if (await Validate(form, grid.Id, db, divisions, ct) is { } fault)
             return fault;

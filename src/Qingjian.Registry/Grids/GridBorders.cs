@@ -46,10 +46,10 @@ internal static class GridBorders
             return Refusal.OfField("grid-place", "place", "请给出经度和纬度，中间用逗号隔开。");
         var found = (await LoadAll(db, ct)).Select(border => (Border: border, Area: new Area(border.Rings)));
         return found
-                .Where(each => each.Area.Contains(new Coordinates(longitude, latitude)))
-                .OrderBy(each => (each.Area.East - each.Area.West) * (each.Area.North - each.Area.South))
-                .Select(each => each.Border)
-                .ToList();
+            .Where(each => each.Area.Contains(new Coordinates(longitude, latitude)))
+            .OrderBy(each => (each.Area.East - each.Area.West) * (each.Area.North - each.Area.South))
+            .Select(each => each.Border)
+            .ToList();
     }
 
     private static async Task<List<Border>> LoadAll(RegistryDb db, CancellationToken ct) =>

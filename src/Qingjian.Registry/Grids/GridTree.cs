@@ -66,7 +66,12 @@ internal static class GridTree
     }
 
     [Signals("grids")]
-    private static async Task<Refusal?> Remove([ById<RegistryDb>(ChecksVersion = true)] Grid grid, [Validated] Removal request, RegistryDb db, CancellationToken ct)
+    private static async Task<Refusal?> Remove(
+        [ById<RegistryDb>(ChecksVersion = true)] Grid grid,
+        [Validated] Removal request,
+        RegistryDb db,
+        CancellationToken ct
+    )
     {
         if (await db.Grids.AnyAsync(g => g.ParentId == grid.Id, ct))
             return Refusal.Of("grid-parts", "这个网格还有下级网格，请先修改它们的上级网格。");

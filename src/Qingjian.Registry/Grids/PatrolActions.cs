@@ -36,12 +36,12 @@ internal static class PatrolActions
     private static async Task<Outcome<List<PatrolRow>>> ListPatrols(string id, RegistryDb db, CancellationToken ct) =>
         await db.Grids.AnyAsync(g => g.Id == id, ct)
             ? await db
-                    .Patrols.AsNoTracking()
-                    .Where(p => p.GridId == id)
-                    .OrderByDescending(p => p.At)
-                    .Take(100)
-                    .Select(p => new PatrolRow(p.Id, p.By, p.At, p.Minutes, p.Seen, p.Problems, p.Files))
-                    .ToListAsync(ct)
+                .Patrols.AsNoTracking()
+                .Where(p => p.GridId == id)
+                .OrderByDescending(p => p.At)
+                .Take(100)
+                .Select(p => new PatrolRow(p.Id, p.By, p.At, p.Minutes, p.Seen, p.Problems, p.Files))
+                .ToListAsync(ct)
             : Refusal.NotFound;
 
     [Signals("grids")]

@@ -27,11 +27,10 @@ internal static class ReadGridFile
             return why;
         List<ImportRow> rows = [.. tables.SelectMany(ReadShapeRows)];
         if (rows.Count is 0 or > MaxAreas)
-            return Refusal
-                .Of(
-                    "grid-border",
-                    rows.Count == 0 ? "文件里没有面，也没有“经度”“纬度”或者“X”“Y”两列拐点，请核对文件。" : $"文件里超过{MaxAreas}个图形，请只导出要用的网格。"
-                );
+            return Refusal.Of(
+                "grid-border",
+                rows.Count == 0 ? "文件里没有面，也没有“经度”“纬度”或者“X”“Y”两列拐点，请核对文件。" : $"文件里超过{MaxAreas}个图形，请只导出要用的网格。"
+            );
         return rows.ConvertAll(row => Read(row, divisions, db.Caller.Division));
     }
 

@@ -25,7 +25,9 @@ internal static class ChooseHome
         return TypedResults.Ok(
             divisions
                 .ListChildren(null)
-                .SelectMany(province => divisions.ListChildren(province.Code).SelectMany(city => divisions.ListChildren(city.Code).Prepend(city)).Prepend(province))
+                .SelectMany(province =>
+                    divisions.ListChildren(province.Code).SelectMany(city => divisions.ListChildren(city.Code).Prepend(city)).Prepend(province)
+                )
                 .Where(one => one.CanBeHome())
                 .Select(one => (Own: one.Name, Offer: new Offer(one.Code, FormatFullName(divisions, one.Code))))
                 .Where(one =>
@@ -43,22 +45,14 @@ internal static class ChooseHome
     public static string FormatFullName(IDivisions divisions, string code) =>
         string.Concat(divisions.WalkUp(code).Where(one => !one.IsHeading()).Reverse().Select(one => one.Name));
 
-    public static async Task<Refusal?> Handle(
-        Request request,
-        RegistryDb db,
-        IHome home,
-        Divisions divisions,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    public static async Task<Refusal?> Handle(Request request, RegistryDb db, IHome home, Divisions divisions, LiveSignals live, CancellationToken ct)
     {
         if (divisions.Find(request.Division) is not { } division || !division.CanBeHome())
             return Refusal.OfField("home-unknown", "division", "请输入省、市或者县区的名称，再从列出的区划中选一个。");
         // Whoever administers one county does not decide for the whole city.
         foreach (var code in new[] { await home.Division(ct), division.Code })
             if (code is not null && !DivisionPaths.Contains(db.Caller.DivisionCode, code))
-                return Refusal
-                    .OfField("home-beyond", "division", $"{divisions.NameOf(code)}超出了您的管辖范围，请由管辖范围更大的安全管理员来改。");
+                return Refusal.OfField("home-beyond", "division", $"{divisions.NameOf(code)}超出了您的管辖范围，请由管辖范围更大的安全管理员来改。");
         var choice = await db.Set<HomeChoice>().SingleOrDefaultAsync(ct);
         if (choice is null)
             db.Add(choice = new HomeChoice { Code = division.Code });

@@ -28,7 +28,8 @@ internal static class HomeModule
     public static void MapHome(this IEndpointRouteBuilder app)
     {
         app.MapGroup("/api").MapGet("/public/place", ShowHome.ShowPublic).Open().WithTags("public").WithSummary("本系统所属的行政区划和机关");
-        app.MapGroup("/api").MapGet("/regions/{code}/ground", MapGround.Handle)
+        app.MapGroup("/api")
+            .MapGet("/regions/{code}/ground", MapGround.Handle)
             .Open()
             .Produces<JsonObject>(StatusCodes.Status200OK, "application/geo+json")
             .WithTags("places")

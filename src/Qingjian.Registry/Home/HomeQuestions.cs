@@ -12,7 +12,10 @@ internal sealed class HomeQuestions(RegistryDb db, IDivisions divisions) : IHome
         var bureauDivisions = await OpenOrganisations.Where(o => o.Kind == OrganisationKind.Bureau).Select(o => o.Division).Distinct().ToListAsync(ct);
         return bureauDivisions.Count == 0
             ? null
-            : divisions.WalkUp(bureauDivisions[0]).FirstOrDefault(one => one.CanBeHome() && bureauDivisions.TrueForAll(seat => DivisionPaths.Contains(one.Code, seat)))?.Code;
+            : divisions
+                .WalkUp(bureauDivisions[0])
+                .FirstOrDefault(one => one.CanBeHome() && bureauDivisions.TrueForAll(seat => DivisionPaths.Contains(one.Code, seat)))
+                ?.Code;
     }
 
     public async Task<string?> FindBureauName(CancellationToken ct)
@@ -20,9 +23,8 @@ internal sealed class HomeQuestions(RegistryDb db, IDivisions divisions) : IHome
         if (await Division(ct) is not { } home)
             return null;
         var ancestorCodes = divisions.WalkUp(home).Select(one => one.Code).ToList();
-        var found = await OpenOrganisations.Where(o =>
-                ancestorCodes.Contains(o.Division) && (o.Kind == OrganisationKind.Bureau || (o.Kind == OrganisationKind.Branch && o.Division == home))
-            )
+        var found = await OpenOrganisations
+            .Where(o => ancestorCodes.Contains(o.Division) && (o.Kind == OrganisationKind.Bureau || (o.Kind == OrganisationKind.Branch && o.Division == home)))
             .ToListAsync(ct);
         return found.OrderBy(o => ancestorCodes.IndexOf(o.Division)).ThenBy(o => o.Kind).ThenBy(o => o.Id, StringComparer.Ordinal).FirstOrDefault()?.Name;
     }

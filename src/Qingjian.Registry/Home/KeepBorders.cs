@@ -17,14 +17,24 @@ internal static class KeepBorders
 
     internal sealed record Removal(IReadOnlyList<string> Divisions);
 
-    public static async Task<Refusal?> Store([Validated] Request request, RegistryDb db, IHome home, IDivisions divisions, OwnPlaces ownPlaces, CancellationToken ct)
+    public static async Task<Refusal?> Store(
+        [Validated] Request request,
+        RegistryDb db,
+        IHome home,
+        IDivisions divisions,
+        OwnPlaces ownPlaces,
+        CancellationToken ct
+    )
     {
         if (await home.Division(ct) is not { } homeCode)
             return ChooseHome.NotChosen;
         if (request.Pieces.Count is 0 or > PreviewBorders.MaxShapes)
             return Refuse($"请给1至{PreviewBorders.MaxShapes}个图形选定对应的区域。");
         await ownPlaces.Refresh(ct);
-        var allowedDivisions = divisions.ListSubtree(homeCode).Where(one => DivisionPaths.Contains(db.Caller.DivisionCode, one.Code)).ToDictionary(one => one.Code);
+        var allowedDivisions = divisions
+            .ListSubtree(homeCode)
+            .Where(one => DivisionPaths.Contains(db.Caller.DivisionCode, one.Code))
+            .ToDictionary(one => one.Code);
         List<DivisionBorder> newBorders = [];
         foreach (var pieces in request.Pieces.GroupBy(piece => piece?.Division ?? ""))
         {
@@ -58,13 +68,7 @@ internal static class KeepBorders
         return null;
     }
 
-    public static async Task<Refusal?> Remove(
-        Removal request,
-        RegistryDb db,
-        IDivisions divisions,
-        OwnPlaces ownPlaces,
-        CancellationToken ct
-    )
+    public static async Task<Refusal?> Remove(Removal request, RegistryDb db, IDivisions divisions, OwnPlaces ownPlaces, CancellationToken ct)
     {
         var found = (await db.Set<DivisionBorder>().OrderBy(border => border.Code).ToListAsync(ct)).FindAll(border =>
             request.Divisions.Contains(border.Code) && DivisionPaths.Contains(db.Caller.DivisionCode, border.Code)
@@ -72,12 +76,16 @@ internal static class KeepBorders
         if (found.Count == 0)
             return Refusal.NotFound;
         db.RemoveRange(found);
-        await db.Commit(new AuditRecord("border.remove", "division", found[0].Code, $"删除{DescribeDivisions(found.ConvertAll(border => border.Code), divisions)}的边界"), ct);
+        await db.Commit(
+            new AuditRecord("border.remove", "division", found[0].Code, $"删除{DescribeDivisions(found.ConvertAll(border => border.Code), divisions)}的边界"),
+            ct
+        );
         await ownPlaces.NotifyChanged();
         return null;
     }
 
     private static Refusal Refuse(string words) => Refusal.OfField("border-unfit", "pieces", words);
 
-    private static string DescribeDivisions(List<string> codes, IDivisions divisions) => divisions.NameOf(codes[0]) + (codes.Count > 1 ? $"等{codes.Count}个区域" : "");
+    private static string DescribeDivisions(List<string> codes, IDivisions divisions) =>
+        divisions.NameOf(codes[0]) + (codes.Count > 1 ? $"等{codes.Count}个区域" : "");
 }

@@ -14,7 +14,14 @@ internal static class KeepZones
 
     internal sealed record Added(string Code);
 
-    public static async Task<Outcome<Added>> Add([Validated] Request request, RegistryDb db, IHome home, IDivisions divisions, OwnPlaces ownPlaces, CancellationToken ct)
+    public static async Task<Outcome<Added>> Add(
+        [Validated] Request request,
+        RegistryDb db,
+        IHome home,
+        IDivisions divisions,
+        OwnPlaces ownPlaces,
+        CancellationToken ct
+    )
     {
         if (await home.Division(ct) is not { } homeCode)
             return ChooseHome.NotChosen;
@@ -24,7 +31,11 @@ internal static class KeepZones
         // The districts of a municipality stand under a heading.
         if (parent is { Level: "province" } && divisions.ListChildren(parent.Code) is [var first, ..] && first.IsHeading())
             parent = first;
-        if (parent is not { Level: "city" or "county" } || !DivisionPaths.Contains(homeCode, parent.Code) || !DivisionPaths.Contains(db.Caller.DivisionCode, parent.Code))
+        if (
+            parent is not { Level: "city" or "county" }
+            || !DivisionPaths.Contains(homeCode, parent.Code)
+            || !DivisionPaths.Contains(db.Caller.DivisionCode, parent.Code)
+        )
             return Refusal.OfField("zone-parent", "parent", "请选择开发区所在的市或者县区，它应在您的管辖范围内。");
         var name = UserInput.Line(request.Name);
         if (CheckNameFree(name, parent.Code, null, divisions) is { } nameRefusal)
@@ -53,14 +64,7 @@ internal static class KeepZones
         return new Added(zone.Id);
     }
 
-    public static async Task<Refusal?> Rename(
-        string code,
-        Renaming request,
-        RegistryDb db,
-        IDivisions divisions,
-        OwnPlaces ownPlaces,
-        CancellationToken ct
-    )
+    public static async Task<Refusal?> Rename(string code, Renaming request, RegistryDb db, IDivisions divisions, OwnPlaces ownPlaces, CancellationToken ct)
     {
         if (await Find(code, db, ct) is not { } zone)
             return Refusal.NotFound;

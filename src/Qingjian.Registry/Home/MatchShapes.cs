@@ -55,9 +55,14 @@ internal sealed partial class MatchShapes
         var values = shape.Properties.Values.Where(value => value.Length <= 40).Select(UserInput.NameKey).ToList();
         var matchedByCode = values.Select(value => byCode.GetValueOrDefault(ExtractCode(value))).OfType<Division>().ToList();
         // A county elsewhere may have the same name as one of ours.
-        if (matchedByCode.Count == 0 && shape.Properties.Any(one => CodeColumn().IsMatch(one.Key) && ExtractCode(one.Value) is { Length: >= 6 } code && IsForeign(code)))
+        if (
+            matchedByCode.Count == 0
+            && shape.Properties.Any(one => CodeColumn().IsMatch(one.Key) && ExtractCode(one.Value) is { Length: >= 6 } code && IsForeign(code))
+        )
             return null;
-        var certainMatches = matchedByCode.Concat(values.Select(value => byName[value].ToList()).Where(same => same.Count == 1).Select(same => same[0])).ToList();
+        var certainMatches = matchedByCode
+            .Concat(values.Select(value => byName[value].ToList()).Where(same => same.Count == 1).Select(same => same[0]))
+            .ToList();
         // Many counties have a 城关镇: the other columns say which is meant.
         var matchedByParent = values
             .Select(value => byName[value].Where(one => certainMatches.Exists(above => above.Code == one.Parent)).ToList())

@@ -13,7 +13,15 @@ internal sealed class PlaceOpening(IHome home, Divisions divisions) : IOpeningSo
     public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
         if (await home.Division(ct) is not { } code)
-            return [BuildPart(0, 0, "", [new("还没有选定行政区划", "选定后，各处只列出本地的县区，地图也以本地为中心。", "选择行政区划", Page, Permission.ManagePeople)])];
+            return
+            [
+                BuildPart(
+                    0,
+                    0,
+                    "",
+                    [new("还没有选定行政区划", "选定后，各处只列出本地的县区，地图也以本地为中心。", "选择行政区划", Page, Permission.ManagePeople)]
+                ),
+            ];
         var areas = divisions.ListNeedingBorders(code).ToList();
         var (name, lacking) = (divisions.NameOf(code), areas.FindAll(area => !divisions.HasBorder(area.Code)));
         if (lacking.Count == 0)

@@ -23,14 +23,7 @@ internal static class PreviewBorders
     /// <param name="Notes">What was left out, and what looks wrong.</param>
     internal sealed record Preview(IReadOnlyList<Found> Shapes, string System, bool AsksDatum, IReadOnlyList<string> Notes);
 
-    public static async Task<Outcome<Preview>> FromFile(
-        IFormFile file,
-        string? datum,
-        RegistryDb db,
-        IHome home,
-        IDivisions divisions,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Preview>> FromFile(IFormFile file, string? datum, RegistryDb db, IHome home, IDivisions divisions, CancellationToken ct)
     {
         if (await home.Division(ct) is not { } homeCode)
             return ChooseHome.NotChosen;
@@ -42,13 +35,7 @@ internal static class PreviewBorders
         return ShapeReader.Read(bytes).Try(out var layer, out var why) ? await BuildPreview(layer, chosenDatum, [], homeCode, db, divisions, ct) : why;
     }
 
-    public static async Task<Outcome<Preview>> FromTianditu(
-        TiandituBorders tianditu,
-        RegistryDb db,
-        IHome home,
-        Divisions divisions,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Preview>> FromTianditu(TiandituBorders tianditu, RegistryDb db, IHome home, Divisions divisions, CancellationToken ct)
     {
         if (await home.Division(ct) is not { } homeCode)
             return ChooseHome.NotChosen;
@@ -59,7 +46,15 @@ internal static class PreviewBorders
         var layer = new ShapeLayer(shapes.FindAll(shape => shape.Geometry is not null), "CGCS2000经纬度", DatumIsKnown: true);
         return layer.Shapes.Count == 0
             ? Refusal.Of("tianditu-empty", $"天地图没有给出{missingNames}的边界，请改用边界文件。")
-            : await BuildPreview(layer, Datum.Cgcs2000, missingNames.Length > 0 ? [$"天地图没有给出{missingNames}的边界，可以另用文件导入。"] : [], homeCode, db, divisions, ct);
+            : await BuildPreview(
+                layer,
+                Datum.Cgcs2000,
+                missingNames.Length > 0 ? [$"天地图没有给出{missingNames}的边界，可以另用文件导入。"] : [],
+                homeCode,
+                db,
+                divisions,
+                ct
+            );
     }
 
     private static async Task<Outcome<Preview>> BuildPreview(
@@ -77,13 +72,14 @@ internal static class PreviewBorders
             return Refusal.Of("border-no-area", "文件里没有面，只有点或者线，或者图形已损坏。请导出行政区的面图层。");
         if (layer.Shapes.Count - shapes.Count is > 0 and var others)
             notes.Add($"另有{others}个图形不是面或者已损坏，没有列出。");
-        var all = shapes.Zip(new MatchShapes(divisions.ListSubtree(homeCode)).MatchAll(shapes), (shape, division) => (Shape: shape, Division: division)).ToList();
+        var all = shapes
+            .Zip(new MatchShapes(divisions.ListSubtree(homeCode)).MatchAll(shapes), (shape, division) => (Shape: shape, Division: division))
+            .ToList();
         if (all.Count > MaxShapes)
         {
             var unmatchedCount = all.RemoveAll(one => one.Division is null);
             if (all.Count is 0 or > MaxShapes)
-                return Refusal
-                    .Of("border-too-many", $"文件里有{shapes.Count}个面，一次最多{MaxShapes}个。请只导出{divisions.NameOf(homeCode)}的县区这一级。");
+                return Refusal.Of("border-too-many", $"文件里有{shapes.Count}个面，一次最多{MaxShapes}个。请只导出{divisions.NameOf(homeCode)}的县区这一级。");
             notes.Add($"另有{unmatchedCount}个面对不上{divisions.NameOf(homeCode)}的区划，没有列出。");
         }
 

@@ -37,7 +37,8 @@ internal sealed class CheckImport(RegistryDb db)
     }
 
     /// <inheritdoc cref="ImportFile.PrepareKind"/>
-    public Task<IReadOnlyList<TemplateColumn>> LoadColumns(ImportBatch batch, IImportKind kind, CancellationToken ct) => ImportFile.PrepareKind(batch, kind, db, ct);
+    public Task<IReadOnlyList<TemplateColumn>> LoadColumns(ImportBatch batch, IImportKind kind, CancellationToken ct) =>
+        ImportFile.PrepareKind(batch, kind, db, ct);
 
     /// <summary>Checks all rows and yields them one after the other.</summary>
     public async IAsyncEnumerable<CheckedRow> CheckRows(

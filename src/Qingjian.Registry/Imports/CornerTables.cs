@@ -56,7 +56,9 @@ internal static partial class CornerTables
             if (titles.Exists(title => title == shape.Title || shape.Also.Contains(title, StringComparer.OrdinalIgnoreCase)))
                 return null;
             var words = table.Rows.Take(upper.Number > 0 ? line - 1 : line).SelectMany(row => row.Cells);
-            var system = ShapeText.ExtractSystemWords(HeadingText(pair.East)) is { Length: > 0 } own ? own : ShapeText.ExtractSystemWords(string.Join(' ', words));
+            var system = ShapeText.ExtractSystemWords(HeadingText(pair.East)) is { Length: > 0 } own
+                ? own
+                : ShapeText.ExtractSystemWords(string.Join(' ', words));
             List<SheetRow> below = [.. table.Rows.Skip(line + 1)];
             var folded = new Folding(titles, pair.East, pair.North, system).FoldRows(below.FindAll(row => !row.Hidden), columns, out var keyColumns);
             SheetRow heads = new(head.Number, [.. keyColumns.Select(at => titles[at]), shape.Title]);

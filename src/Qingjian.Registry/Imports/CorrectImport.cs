@@ -48,7 +48,10 @@ internal static class CorrectImport
             if (await Replace(batch, rows, db, ct) is { } refused)
                 return refused;
         }
-        await db.Commit(new AuditRecord("import.correct", "import", batch.Id, rows.Count == 0 ? $"放弃{importKind.Name}" : $"修改{importKind.Name}，{rows.Count}行"), ct);
+        await db.Commit(
+            new AuditRecord("import.correct", "import", batch.Id, rows.Count == 0 ? $"放弃{importKind.Name}" : $"修改{importKind.Name}，{rows.Count}行"),
+            ct
+        );
         return ImportEndpoints.View.Of(batch, importKind, await check.Run(batch, importKind, ct), [], []);
     }
 

@@ -183,12 +183,17 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             {
                 cells.AddFault(
                     column,
-                    form.CreditCode is null ? $"与{duplicatePlace}的企业名称重复。" : $"与{duplicatePlace}的信用代码重复，排污许可证和地点也看不出不同。{SisterPlants.AnotherPlantHint}"
+                    form.CreditCode is null
+                        ? $"与{duplicatePlace}的企业名称重复。"
+                        : $"与{duplicatePlace}的信用代码重复，排污许可证和地点也看不出不同。{SisterPlants.AnotherPlantHint}"
                 );
                 return form;
             }
             if (registered is null && same?.CreditCode is not null && form.CreditCode is not null)
-                cells.MarkKnown(column, $"{key}已经登记为“{same.Name}”，导入不会覆盖已有企业；要按文件更改，请勾选“更改已登记的内容”。{SisterPlants.AnotherPlantHint}");
+                cells.MarkKnown(
+                    column,
+                    $"{key}已经登记为“{same.Name}”，导入不会覆盖已有企业；要按文件更改，请勾选“更改已登记的内容”。{SisterPlants.AnotherPlantHint}"
+                );
             else if (registered is null && form.CreditCode is null && known.HasName(form.Name))
                 cells.MarkKnown(column, $"“{form.Name}”已经登记。");
             else if (registered is not null && !changedRows.TryAdd(registered.Id, place))
@@ -200,7 +205,14 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
                 var joins = registered?.CreditCode != form.CreditCode;
                 if (joins && before.Count > 0)
                     cells.Note(column, $"与{before[0].Place}的信用代码相同，作为同一单位的另一个厂区登记。");
-                form = SisterPlants.Check(form, [.. known.ListPlants(form.CreditCode).Where(e => e.Id != registered?.Id)], scope, joins, cells.Faults, cells.Notes);
+                form = SisterPlants.Check(
+                    form,
+                    [.. known.ListPlants(form.CreditCode).Where(e => e.Id != registered?.Id)],
+                    scope,
+                    joins,
+                    cells.Faults,
+                    cells.Notes
+                );
             }
             before.Add((form, place));
             return form;
@@ -309,7 +321,9 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
     {
         var enterprise = EnterpriseActions.CreateEnterprise(form, db.Now);
         db.Enterprises.Add(enterprise);
-        return Task.FromResult<AuditRecord?>(new AuditRecord("source.import", "source", enterprise.Id, $"导入登记企业{enterprise.Name}").Publish(new SourceChanged(enterprise.Id, null, null)));
+        return Task.FromResult<AuditRecord?>(
+            new AuditRecord("source.import", "source", enterprise.Id, $"导入登记企业{enterprise.Name}").Publish(new SourceChanged(enterprise.Id, null, null))
+        );
     }
 
     private async Task<AuditRecord?> Change(string id, EnterpriseForm form, CancellationToken ct)

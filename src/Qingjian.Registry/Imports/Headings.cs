@@ -139,7 +139,8 @@ internal static class Headings
             .ToDictionary(at => at, at => Normalise(lower.Cell(at)).Trim('（', '）', '[', ']'))
             .Where(cell => cell.Value != "单位" && UnitText.Normalise(cell.Value).Length > 0)
             .ToDictionary();
-        var units = lowerCells.Where(cell => upper.Cell(cell.Key) is { Length: > 0 } heading && !heading.Contains("单位", StringComparison.Ordinal))
+        var units = lowerCells
+            .Where(cell => upper.Cell(cell.Key) is { Length: > 0 } heading && !heading.Contains("单位", StringComparison.Ordinal))
             .Where(cell => IsUnit(cell.Value) || cell.Value.Contains('/', StringComparison.Ordinal))
             .ToDictionary();
         var known = units.Values.Count(IsUnit);

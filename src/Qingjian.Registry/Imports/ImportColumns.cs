@@ -107,20 +107,20 @@ internal static class ImportColumns
         fits &= headings.All(h => HasUnit(h) || !columns.Any(c => c.Title == h.Column && c.Title != h.Title && c.Units.Count > 1));
         var below = first.Below.Take(200).ToList();
         return new View(
-                importKind.Name,
-                first.Head.Number,
-                [.. first.Table.Rows.Take(FirstRows).Select(r => new FirstRow(r.Number, string.Join(" | ", r.Cells.Where(c => c.Length > 0).Take(6))))],
-                [.. (export || first.IsConfirmed ? headings : Headings.ProposeColumns(headings, columns)).Select(ToHeadingView)],
-                [.. columns.Select(c => new ColumnView(c.Title, c.Required, c.Hint, c.Choices ?? [], c.Offers, c.Units) { Asked = c.Asked, Rare = c.Rare })],
-                fits,
-                sheets.Unread
-            )
-            {
-                Sheet = ShownSheet.Of(first, columns),
-                Sheets = [.. tables.Select(table => table.Name)],
-                Facts = first.Facts,
-                Remembered = first.IsConfirmed,
-            };
+            importKind.Name,
+            first.Head.Number,
+            [.. first.Table.Rows.Take(FirstRows).Select(r => new FirstRow(r.Number, string.Join(" | ", r.Cells.Where(c => c.Length > 0).Take(6))))],
+            [.. (export || first.IsConfirmed ? headings : Headings.ProposeColumns(headings, columns)).Select(ToHeadingView)],
+            [.. columns.Select(c => new ColumnView(c.Title, c.Required, c.Hint, c.Choices ?? [], c.Offers, c.Units) { Asked = c.Asked, Rare = c.Rare })],
+            fits,
+            sheets.Unread
+        )
+        {
+            Sheet = ShownSheet.Of(first, columns),
+            Sheets = [.. tables.Select(table => table.Name)],
+            Facts = first.Facts,
+            Remembered = first.IsConfirmed,
+        };
 
         HeadingView ToHeadingView(Heading h)
         {

@@ -262,9 +262,9 @@ internal static class ImportEndpoints
         if (kind is IWholeImport whole)
             return (await take.ImportAsWhole(id, whole, ct)).Try(out var path, out refusal)
                 ? View.Of((await ImportBatch.FindOwn(id, db, ct))!, kind, new(await kind.Columns(ct), [], 0, 0), [], []) with
-                    {
-                        MadePath = path,
-                    }
+                {
+                    MadePath = path,
+                }
                 : refusal;
         if (await CountWaitingRows(id, db, ct) > MaxForegroundRows || (kind is not IAccountImport && await take.IsAnotherRunning(kind, ct)))
         {

@@ -191,6 +191,7 @@ internal sealed class ImportSheets(
 
         Heading? FindHeading(string title) => sheet.Headings.FirstOrDefault(heading => heading.Column == title);
 
-        IEnumerable<string> CellsOf(string title) => FindHeading(title) is { At: var at } ? rows.Select(row => row.Cell(at)).Where(cell => cell.Length > 0) : [];
+        IEnumerable<string> CellsOf(string title) =>
+            FindHeading(title) is { At: var at } ? rows.Select(row => row.Cell(at)).Where(cell => cell.Length > 0) : [];
     }
 }

@@ -139,7 +139,10 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
                 else if (heading.IsTicked)
                     cells[column] = string.Join('、', new[] { cells[column], ReadTick(heading, cell) }.Where(word => word.Length > 0));
                 else
-                    cells[column] = unit.Length > 0 && BareFigure().IsMatch(UserInput.ToHalfWidth(cell)) ? $"{cell} {unit}" : TranslateYesNo(heading, columns[column], cell);
+                    cells[column] =
+                        unit.Length > 0 && BareFigure().IsMatch(UserInput.ToHalfWidth(cell))
+                            ? $"{cell} {unit}"
+                            : TranslateYesNo(heading, columns[column], cell);
             List<string> filled = exported ? [] : [.. unread.Where(h => UserInput.TextOrEmpty(row.Cell(h.At)).Length > 0).Select(h => h.Title).Distinct()];
             if (places.Exists(p => row.Cell(p.Heading.At).Length > 0))
                 rows.Add(new(row.Number, cells, name) { Exported = exported, Unread = filled.Count > 0 ? filled : null });
@@ -166,7 +169,10 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
             unit = Quotient().Match(heading.Title).Value;
         if (unit.Length == 0 && heading.Unit is { } chosen)
             unit = chosen;
-        if (unit.Length == 0 && Amounts.Ratio(UnitText.Normalise(unitAbove), columnUnit.Length == 0 && column.Measured ? "元" : UnitText.Normalise(columnUnit)) is not null)
+        if (
+            unit.Length == 0
+            && Amounts.Ratio(UnitText.Normalise(unitAbove), columnUnit.Length == 0 && column.Measured ? "元" : UnitText.Normalise(columnUnit)) is not null
+        )
             unit = unitAbove;
         return (column.Measured || columnUnit.Length > 0) && UnitText.Normalise(unit) != UnitText.Normalise(columnUnit) ? unit : "";
     }

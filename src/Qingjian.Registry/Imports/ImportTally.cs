@@ -83,7 +83,10 @@ internal sealed class ImportTally
 
     public CheckedImport BuildResult(IReadOnlyList<TemplateColumn> columns)
     {
-        var rows = shownRows.UnorderedItems.Select(item => item.Element).OrderBy(one => rowCount > CheckImport.MaxShown && one.Row.IsGood).ThenBy(one => one.At);
+        var rows = shownRows
+            .UnorderedItems.Select(item => item.Element)
+            .OrderBy(one => rowCount > CheckImport.MaxShown && one.Row.IsGood)
+            .ThenBy(one => one.At);
         return new(columns, [.. rows.Select(one => one.Row)], goodCount, rowCount - goodCount)
         {
             Counts = new(

@@ -17,13 +17,7 @@ internal static class ImportTemplates
         return TypedResults.File(file, XlsxBook.MediaType, $"{importKind.Name}导入模板.xlsx");
     }
 
-    public static async Task<Outcome<FileStreamHttpResult>> DownloadFaulty(
-        string id,
-        ImportKinds kinds,
-        RegistryDb db,
-        CheckImport check,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<FileStreamHttpResult>> DownloadFaulty(string id, ImportKinds kinds, RegistryDb db, CheckImport check, CancellationToken ct)
     {
         if (await ImportBatch.FindOwn(id, db, ct) is not { } batch || kinds.FindByKey(batch.Kind) is not { } kind)
             return Refusal.NotFound;

@@ -27,12 +27,7 @@ internal static class JudgeImport
         return await kind.GetJudgingProgress(id, ct);
     }
 
-    private static async Task<Outcome<IReadOnlyList<SuspectRows>>> ListSuspects(
-        string kind,
-        RegistryDb db,
-        ImportKinds kinds,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<IReadOnlyList<SuspectRows>>> ListSuspects(string kind, RegistryDb db, ImportKinds kinds, CancellationToken ct)
     {
         if (kinds.FindByKey(kind) is not IExportKind export)
             return Refusal.NotFound;

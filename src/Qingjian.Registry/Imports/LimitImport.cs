@@ -103,7 +103,8 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
                 var otherLimits = limits[outlet.Id]
                     .Select(l => (l.Code, l.Period, l.Basis, l.From, l.Until, Where: "已登记的限值"))
                     .Concat(
-                        earlierLimits.Where(s => s.Outlet == outlet.Id)
+                        earlierLimits
+                            .Where(s => s.Outlet == outlet.Id)
                             .Select(s => (s.Limit.Code, s.Limit.Period, s.Limit.Basis, s.Limit.From, s.Limit.Until, Where: s.Row))
                     );
                 if (

@@ -34,6 +34,18 @@ internal sealed class MissingStandards(RegistryDb db, ISourceRules rules) : IOpe
                 Permission.EditSources
             ),
         ];
-        return [new(OpeningStep.Law, namedStandards.Count - missing.Count, namedStandards.Count, "项", "", "/local-rules", Permission.ConfirmRules, missing.Count > 0 ? lacks : [])];
+        return
+        [
+            new(
+                OpeningStep.Law,
+                namedStandards.Count - missing.Count,
+                namedStandards.Count,
+                "项",
+                "",
+                "/local-rules",
+                Permission.ConfirmRules,
+                missing.Count > 0 ? lacks : []
+            ),
+        ];
     }
 }

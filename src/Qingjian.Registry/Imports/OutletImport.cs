@@ -120,7 +120,9 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
                     db.Standards.Add(OutletActions.CreateStandard(standard, made.Id));
                 db.Factors.AddRange(factors.Select((factor, at) => OutletActions.CreateFactor(factor, made.Id, at)));
                 return Task.FromResult<AuditRecord?>(
-                    new AuditRecord("outlet.import", "outlet", made.Id, $"导入登记排放口{made.Code} {made.Name}").Publish(new SourceChanged(owner.Id, made.Id, null))
+                    new AuditRecord("outlet.import", "outlet", made.Id, $"导入登记排放口{made.Code} {made.Name}").Publish(
+                        new SourceChanged(owner.Id, made.Id, null)
+                    )
                 );
             });
         }
@@ -168,7 +170,8 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
             : (known.StandardNo, wanted, null);
 
         static UnitAge? AgeOf(KnownCategory of) =>
-            of.Units ?? (SourceWords.Ages.Where(word => of.Name.Contains(word.Item1, StringComparison.Ordinal)).ToList() is [var ageWord] ? ageWord.Item2 : null);
+            of.Units
+            ?? (SourceWords.Ages.Where(word => of.Name.Contains(word.Item1, StringComparison.Ordinal)).ToList() is [var ageWord] ? ageWord.Item2 : null);
 
         static string Normalise(string typed) => string.Concat(CodeText.Normalise(typed, out _).Where(sign => sign is not ('(' or ')')));
     }
@@ -195,7 +198,11 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
             SourceWords.Ages.First(word => word.Item2 == (age ?? units ?? UnitAge.New)).Item1,
             units is null ? "没有填写，按新建。" : "按标准类别。"
         );
-        cells.ReportFilled("标准起始日期", form.BuiltOn ?? today, form.BuiltOn is null ? "没有填写，从今天起执行；此前的数据不判定。" : "没有填写，取建成日期。");
+        cells.ReportFilled(
+            "标准起始日期",
+            form.BuiltOn ?? today,
+            form.BuiltOn is null ? "没有填写，从今天起执行；此前的数据不判定。" : "没有填写，取建成日期。"
+        );
         return standard;
     }
 }

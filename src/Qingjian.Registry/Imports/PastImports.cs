@@ -69,7 +69,18 @@ internal static class PastImports
                 var judging = kind is IExportKind export ? await export.GetJudgingProgress(batch.Id, ct) : null;
                 var by = (batchActs.Find(act => act.Kind == "import.take") ?? batchActs.Find(act => act.Kind == "import.upload"))?.PersonName;
                 past.Add(
-                    new(batch.Id, kind.Name, batch.FileName, batch.Taken, batch.TakenAt ?? batch.At, canBeUndone, batch.Kind, by, undone?.At, undone?.PersonName)
+                    new(
+                        batch.Id,
+                        kind.Name,
+                        batch.FileName,
+                        batch.Taken,
+                        batch.TakenAt ?? batch.At,
+                        canBeUndone,
+                        batch.Kind,
+                        by,
+                        undone?.At,
+                        undone?.PersonName
+                    )
                     {
                         Judging = judging,
                         ImportUnfinished = batch.TakenAt is null,

@@ -23,11 +23,7 @@ internal sealed class RegisteredSources
     public static async Task<RegisteredSources> Read(RegistryDb db, CancellationToken ct)
     {
         var (visibleSources, area) = (await db.Enterprises.AsNoTracking().ToListAsync(ct), db.Caller.Division);
-        var foreign = await db
-            .Enterprises.IgnoreQueryFilters()
-            .AsNoTracking()
-            .Where(e => e.CreditCode != null && !e.Division.StartsWith(area))
-            .ToListAsync(ct);
+        var foreign = await db.Enterprises.IgnoreQueryFilters().AsNoTracking().Where(e => e.CreditCode != null && !e.Division.StartsWith(area)).ToListAsync(ct);
         return new(visibleSources, [.. visibleSources.Where(e => e.CreditCode is not null), .. foreign]);
     }
 

@@ -36,6 +36,8 @@ internal sealed class ReportableSources(ISources sources, EntryLaw law) : IRepor
     public async IAsyncEnumerable<MatterFields> Read(DateOnly? since, IReadOnlyList<string>? only, [EnumeratorCancellation] CancellationToken ct)
     {
         foreach (var source in await sources.LoadSomeOrAll(only, ct))
-            yield return new(new(source.Id, source.Division, source.Name, $"/sources/{source.Id}", Permission.EditSources, []), "", name => fields[name](source));
+            yield return new(new(source.Id, source.Division, source.Name, $"/sources/{source.Id}", Permission.EditSources, []), "", name =>
+                fields[name](source)
+            );
     }
 }

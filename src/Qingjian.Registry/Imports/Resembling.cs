@@ -34,8 +34,10 @@ internal static class Resembling
                 .FirstOrDefault(column =>
                     bare.Length > 1
                     && (
-                        (bare.Contains(StripUnit(column.Title), StringComparison.Ordinal) && !NamesOtherParty(bare.Replace(StripUnit(column.Title), "", IgnoreCase)))
-                        || StripUnit(column.Title).Contains(bare, StringComparison.Ordinal)
+                        (
+                            bare.Contains(StripUnit(column.Title), StringComparison.Ordinal)
+                            && !NamesOtherParty(bare.Replace(StripUnit(column.Title), "", IgnoreCase))
+                        ) || StripUnit(column.Title).Contains(bare, StringComparison.Ordinal)
                     )
                 )
                 ?.Title;

@@ -12,7 +12,9 @@ internal static partial class RowClashes
 
     /// <summary>Returns the row as it is stored for correction, with its clashes.</summary>
     public static ImportRow KeepClashes(this CheckedRow row) =>
-        row.Faults.Where(fault => RowReference.IsMatch(fault.Message) && !row.Doubts.Any(doubt => doubt.Chosen is null && doubt.Column == fault.Column)).ToList()
+        row
+            .Faults.Where(fault => RowReference.IsMatch(fault.Message) && !row.Doubts.Any(doubt => doubt.Chosen is null && doubt.Column == fault.Column))
+            .ToList()
             is [_, ..] clashes
             ? row.Row with
             {

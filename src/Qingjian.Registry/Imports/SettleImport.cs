@@ -95,7 +95,10 @@ internal static class SettleImport
         await foreach (var row in check.CheckRows(batch, kind, await check.LoadColumns(batch, kind, ct), ct))
         {
             foreach (var doubt in row.Doubts)
-                if (byWord[(doubt.Column, doubt.Typed)].LastOrDefault(answer => IsFor(answer, doubt, row.Row)) is { } matchingAnswer && matchingAnswer.Chosen != doubt.Chosen)
+                if (
+                    byWord[(doubt.Column, doubt.Typed)].LastOrDefault(answer => IsFor(answer, doubt, row.Row)) is { } matchingAnswer
+                    && matchingAnswer.Chosen != doubt.Chosen
+                )
                     changedDoubts[at] = [.. changedDoubts.GetValueOrDefault(at, []), doubt with { Chosen = matchingAnswer.Chosen }];
             at++;
         }
@@ -147,7 +150,10 @@ internal static class SettleImport
         foreach (var doubt in found.Doubts.Where(doubt => remember is not null || doubt.Column < 0))
             memory.Remember(doubt, ShouldRemember(doubt) ? doubt.Chosen : null);
         if (db.ChangeTracker.HasChanges())
-            await db.Commit(new AuditRecord("import.remember", "import", batch.Id, $"{(remember != false ? "记住" : "不再记住")}导入{kind.Name}时选定的写法"), ct);
+            await db.Commit(
+                new AuditRecord("import.remember", "import", batch.Id, $"{(remember != false ? "记住" : "不再记住")}导入{kind.Name}时选定的写法"),
+                ct
+            );
         return found with { Doubts = [.. found.Doubts.Select(doubt => doubt with { Remembered = ShouldRemember(doubt) && doubt.Chosen is not null })] };
 
         bool ShouldRemember(ImportDoubt doubt) => doubt.Column < 0 || (remember ?? doubt.Remembered);

@@ -21,13 +21,7 @@ internal static class ShowImportShapes
     /// <param name="Looked">Rows that were looked at: the first 5,000.</param>
     internal sealed record View(string Region, IReadOnlyList<Drawn> Shapes, int Lacking, int Looked);
 
-    public static async Task<Outcome<View>> Handle(
-        string id,
-        ImportKinds kinds,
-        RegistryDb db,
-        CheckImport check,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<View>> Handle(string id, ImportKinds kinds, RegistryDb db, CheckImport check, CancellationToken ct)
     {
         if (await ImportBatch.FindOwn(id, db, ct) is not { } batch || kinds.FindByKey(batch.Kind) is not { } kind)
             return Refusal.NotFound;
@@ -37,7 +31,9 @@ internal static class ShowImportShapes
         var rows = await check.CheckRows(batch, kind, columns, ct).Take(CheckImport.MaxShown).ToListAsync(ct);
         var placed = rows.FindAll(row => row.Drawn is not null);
         var max = Math.Max(50, MaxTotalCorners / Math.Max(1, placed.Count));
-        var shapes = placed.ConvertAll(row => AddGeometry(new(row.Row.DescribePlace(), row.Drawn!.Name, row.IsGood, null, null, null), row.Drawn.Geometry, max));
+        var shapes = placed.ConvertAll(row =>
+            AddGeometry(new(row.Row.DescribePlace(), row.Drawn!.Name, row.IsGood, null, null, null), row.Drawn.Geometry, max)
+        );
         return new View(batch.Division, shapes, rows.Count - placed.Count, rows.Count);
     }
 

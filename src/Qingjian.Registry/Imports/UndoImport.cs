@@ -36,13 +36,7 @@ internal static class UndoImport
     internal sealed record Lines(int Count, IReadOnlyList<UndoLine> Named);
 
     /// <summary>Reports what undoing the import would do. If it has more rows than a check shows, only its last rows are covered.</summary>
-    public static async Task<Outcome<Undone>> Preview(
-        string id,
-        RegistryDb db,
-        ImportKinds kinds,
-        IEnumerable<UndoRule> rules,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Undone>> Preview(string id, RegistryDb db, ImportKinds kinds, IEnumerable<UndoRule> rules, CancellationToken ct)
     {
         if (await Find(id, db, kinds, ct) is not var (_, kind))
             return Refusal.NotFound;
@@ -116,7 +110,12 @@ internal static class UndoImport
                 if (kind.Db is RegistryDb)
                     await stations.Reload(CancellationToken.None);
                 await kind.OnCompleted(CancellationToken.None);
-                foreach (var topic in stateMachines.Where(stateMachine => undo.Moved.Contains(stateMachine.Type)).Select(stateMachine => stateMachine.Topic).Union(["sources", "inbox"]))
+                foreach (
+                    var topic in stateMachines
+                        .Where(stateMachine => undo.Moved.Contains(stateMachine.Type))
+                        .Select(stateMachine => stateMachine.Topic)
+                        .Union(["sources", "inbox"])
+                )
                     live.Raise(topic);
             }
             live.Raise("imports");
@@ -132,11 +131,10 @@ internal static class UndoImport
         kind is IExportKind export && !await export.HasRowsToUndo(id, ct) && await db.Set<ChangeTrace>().AnyAsync(trace => trace.ImportId == id, ct);
 
     private static Refusal RefuseNothingToUndo(UndoReport report) =>
-        Refusal
-            .Of(
-                "import-untraced",
-                report.KeptRows.Count is > 0 and var kept ? $"这次导入已经撤销过，保留的{kept}行仍然不能撤销。" : "这次导入没有可以撤销的内容，或者已经撤销。"
-            );
+        Refusal.Of(
+            "import-untraced",
+            report.KeptRows.Count is > 0 and var kept ? $"这次导入已经撤销过，保留的{kept}行仍然不能撤销。" : "这次导入没有可以撤销的内容，或者已经撤销。"
+        );
 
     private static async Task<(ImportBatch Batch, IImportKind Kind)?> Find(string id, RegistryDb db, ImportKinds kinds, CancellationToken ct) =>
         await PastImports.QueryVisible(db, kinds).SingleOrDefaultAsync(b => b.Id == id, ct) is { } batch && kinds.FindByKey(batch.Kind) is { } kind

@@ -26,7 +26,8 @@ internal static class UnreadColumns
     private static bool IsInOtherUnit(SheetLayout sheet, Heading heading, TemplateColumn column) =>
         column.Most is { } max
         && Amounts.ExtractUnit(heading.Title).Length == 0
-        && sheet.Below.Select(row => UserInput.ReadNumber(row.Cell(heading.At)).Try(out var number, out _) ? number : 0).Where(number => number > 0).ToList() is var numbers
+        && sheet.Below.Select(row => UserInput.ReadNumber(row.Cell(heading.At)).Try(out var number, out _) ? number : 0).Where(number => number > 0).ToList()
+            is var numbers
         && numbers.FindAll(number => number > max) is var tooLarge
         && tooLarge.Count < numbers.Count
         && 2 * tooLarge.Count > numbers.Count
@@ -56,6 +57,11 @@ internal static class UnreadColumns
                     .Where(doubt => doubt.Chosen is null)
                     .Select(doubt => new CellRemark(-1, $"“{doubt.Typed}”这一列没有读，请选定它的读法，或者确认它不影响各行的意思。")),
             ];
-            return checkedRow with { Doubts = [.. checkedRow.Doubts, .. doubts], Faults = [.. checkedRow.Faults, .. faults], Take = faults.Count == 0 ? checkedRow.Take : null };
+            return checkedRow with
+            {
+                Doubts = [.. checkedRow.Doubts, .. doubts],
+                Faults = [.. checkedRow.Faults, .. faults],
+                Take = faults.Count == 0 ? checkedRow.Take : null,
+            };
         };
 }

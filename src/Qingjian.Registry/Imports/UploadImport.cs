@@ -65,7 +65,14 @@ internal static class UploadImport
             if (importKind is not IExportKind)
                 await HeadingMemory.Remember(db, kind, sheets.First.Headings, ct);
         }
-        var batch = await AddBatch(importKind, SentName.Sanitise(file.FileName) + (sentFiles.Count > 1 ? $"等{sentFiles.Count}个文件" : ""), changes ?? false, table.Rows, db, ct);
+        var batch = await AddBatch(
+            importKind,
+            SentName.Sanitise(file.FileName) + (sentFiles.Count > 1 ? $"等{sentFiles.Count}个文件" : ""),
+            changes ?? false,
+            table.Rows,
+            db,
+            ct
+        );
         if (storedFile is not null)
             db.Add(ImportFile.CreateSingle(batch, storedFile.Id, columns));
         await db.Commit(new AuditRecord("import.upload", "import", batch.Id, $"上传{importKind.Name}导入表，{table.Rows.Count}行"), ct);

@@ -12,7 +12,12 @@ internal static class LabelActions
     /// <param name="Sources">Number of sources visible to the caller that carry the label now.</param>
     internal sealed record Row(string Id, string Name, string Note, LabelRule Rule, int Sources, string MadeBy, DateTimeOffset MadeAt, long Version);
 
-    internal sealed record Form([FormField("标签名称", MaxLength = 20)] string Name, [FormField("说明", Optional = true)] string? Note, LabelRule Rule, long Version = 0) : IRequest;
+    internal sealed record Form(
+        [FormField("标签名称", MaxLength = 20)] string Name,
+        [FormField("说明", Optional = true)] string? Note,
+        LabelRule Rule,
+        long Version = 0
+    ) : IRequest;
 
     public static void Map(RouteGroupBuilder labels)
     {
@@ -71,7 +76,13 @@ internal static class LabelActions
     }
 
     [Signals("labels")]
-    private static async Task<Outcome<Saved>> Change([ById<RegistryDb>(ChecksVersion = true)] Label label, Form form, RegistryDb db, PutLabels putLabels, CancellationToken ct)
+    private static async Task<Outcome<Saved>> Change(
+        [ById<RegistryDb>(ChecksVersion = true)] Label label,
+        Form form,
+        RegistryDb db,
+        PutLabels putLabels,
+        CancellationToken ct
+    )
     {
         if (await ValidateForm(form, label.Id, db, ct) is { } fault)
             return fault;

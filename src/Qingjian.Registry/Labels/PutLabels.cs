@@ -39,7 +39,10 @@ internal sealed class PutLabels(RegistryDb db, Divisions divisions, LiveSignals 
             );
         if (audit is null && !db.ChangeTracker.HasChanges())
             return;
-        await db.Commit(audit ?? new AuditRecord("label.put", "label", label.Id, $"标签“{label.Name}”：新增{matchingIds.Count}家，移除{endedRows.Count}家"), ct);
+        await db.Commit(
+            audit ?? new AuditRecord("label.put", "label", label.Id, $"标签“{label.Name}”：新增{matchingIds.Count}家，移除{endedRows.Count}家"),
+            ct
+        );
         live.Raise("sources");
     }
 }

@@ -42,7 +42,9 @@ internal record SourceFilter(
                     || db.Monitors.Where(m => EF.Functions.Like(m.Mn, mn, "\\")).Select(m => m.EnterpriseId).Contains(e.Id)
                 )
                 : rows.BySearchIndex(text.ToLowerInvariant())
-                    .Where(e => EF.Functions.Like(e.SearchText, pattern, "\\") || (patternAsTyped != pattern && EF.Functions.Like(e.SearchText, patternAsTyped, "\\")));
+                    .Where(e =>
+                        EF.Functions.Like(e.SearchText, pattern, "\\") || (patternAsTyped != pattern && EF.Functions.Like(e.SearchText, patternAsTyped, "\\"))
+                    );
         }
         if (Industry is { Length: > 0 } industry)
         {

@@ -5,9 +5,10 @@ namespace Qingjian.Registry.Listings;
 /// <summary>列入: lists the source for the list's term, unless a ground against it has arisen since the proposal.</summary>
 internal sealed class AdmitListing(ListLaw law, Grounds grounds) : EntityAction<Listing, AdmitListing.Request>
 {
-    internal sealed record Request(long Version, [FormField("审核意见", MaxLength = 500, Hint = "列入的依据；与提出的理由一起留存，企业可以看到")] string Reason)
-        : IRequest,
-            IHasReason;
+    internal sealed record Request(
+        long Version,
+        [FormField("审核意见", MaxLength = 500, Hint = "列入的依据；与提出的理由一起留存，企业可以看到")] string Reason
+    ) : IRequest, IHasReason;
 
     public override async Task<Refusal?> Guard(Listing entity, UnitOfWork work)
     {

@@ -130,7 +130,14 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
             return cells.ToCheckedRow(NoFieldMap, () => AddListings(owner, list, newCategories, term, document));
         }
 
-        async Task<CheckedRow> CheckProposal(Cells cells, ImportRow row, SourceEnterprise owner, SourceList list, IReadOnlyList<string> categories, string reason)
+        async Task<CheckedRow> CheckProposal(
+            Cells cells,
+            ImportRow row,
+            SourceEnterprise owner,
+            SourceList list,
+            IReadOnlyList<string> categories,
+            string reason
+        )
         {
             var activeListings = stored[(owner.Id, list.Code)].Where(each => each.State is ListingState.Proposed or ListingState.Listed);
             var newCategories = categories.Except(activeListings.Select(each => each.Category)).ToList();

@@ -16,7 +16,9 @@ internal static class FindDoubles
     public static async Task<Ok<List<One>>> FindSimilar(string name, string? division, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
         var core = FirmName.ToCoreName(name);
-        var similarIds = (await db.Enterprises.AsNoTracking().Where(e => e.MergedInto == null).InDivision(division).Select(e => new { e.Id, e.Name }).ToListAsync(ct))
+        var similarIds = (
+            await db.Enterprises.AsNoTracking().Where(e => e.MergedInto == null).InDivision(division).Select(e => new { e.Id, e.Name }).ToListAsync(ct)
+        )
             .Where(e => core.Length > 1 && FirmName.ToCoreName(e.Name) == core)
             .Select(e => e.Id)
             .Take(5)
@@ -52,7 +54,9 @@ internal static class FindDoubles
             .Select(same => ("名称只差组织形式", same.ToList()));
         // Four decimal places of a degree are about eleven metres.
         var byLocation = all.Where(e => e is { Longitude: not null, Latitude: not null })
-            .GroupBy(e => (e.Longitude!.Value.RoundTo(4), e.Latitude!.Value.RoundTo(4), FirmName.ToCoreName(e.Name)[..Math.Min(4, FirmName.ToCoreName(e.Name).Length)]))
+            .GroupBy(e =>
+                (e.Longitude!.Value.RoundTo(4), e.Latitude!.Value.RoundTo(4), FirmName.ToCoreName(e.Name)[..Math.Min(4, FirmName.ToCoreName(e.Name).Length)])
+            )
             .Where(same => same.Count() > 1)
             .Select(same => ("位置相同，名称相近", same.ToList()));
         var byPermit = all.Where(e => e.PermitNo is not null)

@@ -15,7 +15,15 @@ internal static class MergeSources
     internal sealed record Request(string IntoId, [FormField("合并理由", MaxLength = 500)] string Reason, bool SamePlant = false);
 
     [Signals("sources")]
-    public static async Task<Refusal?> Handle(string id, [Validated] Request request, RegistryDb db, StationSnapshot stations, MoveSource move, WatchListings lists, CancellationToken ct)
+    public static async Task<Refusal?> Handle(
+        string id,
+        [Validated] Request request,
+        RegistryDb db,
+        StationSnapshot stations,
+        MoveSource move,
+        WatchListings lists,
+        CancellationToken ct
+    )
     {
         if (await db.Enterprises.SingleOrDefaultAsync(e => e.Id == id, ct) is not { } duplicate)
             return Refusal.NotFound;
@@ -23,9 +31,13 @@ internal static class MergeSources
             return Refusal.OfField("merge-into", "intoId", "请选择管辖范围内的另一家企业。");
         if (duplicate.MergedInto is not null || survivor.MergedInto is not null)
             return Refusal.OfField("merge-merged", "intoId", "已经合并过的档案不能再合并。");
-        if (!request.SamePlant && survivor is { CreditCode: not null, PermitNo: not null } && duplicate.CreditCode == survivor.CreditCode && duplicate.PermitNo is not null)
-            return Refusal
-                .OfField("merge-plants", "samePlant", "两份档案各有排污许可证，是同一单位的两个厂区，一般不应合并；确实是同一个厂区的，请勾选确认。");
+        if (
+            !request.SamePlant
+            && survivor is { CreditCode: not null, PermitNo: not null }
+            && duplicate.CreditCode == survivor.CreditCode
+            && duplicate.PermitNo is not null
+        )
+            return Refusal.OfField("merge-plants", "samePlant", "两份档案各有排污许可证，是同一单位的两个厂区，一般不应合并；确实是同一个厂区的，请勾选确认。");
         var codes = await db.Outlets.Where(o => o.EnterpriseId == id).Select(o => o.Code).ToListAsync(ct);
         if (await db.Outlets.Where(o => o.EnterpriseId == survivor.Id && codes.Contains(o.Code)).Select(o => o.Code).FirstOrDefaultAsync(ct) is { } code)
             return Refusal.OfField("merge-outlet", "intoId", $"两份档案都有排放口{code}，请先改为不同的编号，再合并。");
@@ -99,7 +111,11 @@ internal static class MergeSources
         );
         foreach (var entry in await db.Entries.Where(e => e.EnterpriseId == duplicate.Id).ToListAsync(ct))
         {
-            if (answersByKey.TryGetValue((entry.Kind, entry.Name, entry.Origin), out var storedAnswers) && storedAnswers.Count == entry.Answers.Count && !storedAnswers.Except(entry.Answers).Any())
+            if (
+                answersByKey.TryGetValue((entry.Kind, entry.Name, entry.Origin), out var storedAnswers)
+                && storedAnswers.Count == entry.Answers.Count
+                && !storedAnswers.Except(entry.Answers).Any()
+            )
             {
                 db.Remove(entry);
                 continue;

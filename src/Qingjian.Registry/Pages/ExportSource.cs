@@ -10,7 +10,11 @@ internal static class ExportSource
 
     public static void Map(RouteGroupBuilder sources)
     {
-        sources.MapGet("/{id}/dossier", ExportDocx).Requires(Permission.ReadSources).Produces<string>(StatusCodes.Status200OK, DocxMediaType).WithSummary("下载一企一档");
+        sources
+            .MapGet("/{id}/dossier", ExportDocx)
+            .Requires(Permission.ReadSources)
+            .Produces<string>(StatusCodes.Status200OK, DocxMediaType)
+            .WithSummary("下载一企一档");
         sources
             .MapGet("/{id}/dossier/pdf", ExportPdf)
             .Requires(Permission.ReadSources)

@@ -31,7 +31,12 @@ internal static class ListIncomplete
         public CompleteFromRecords.Offer? Recorded { get; init; }
     }
 
-    private static readonly ListDefinition<Lacking, Row> Definition = new("信息待补全的企业", Permission.ReadSources, ("source.incomplete-export", "list", "sources"), QueryIncomplete)
+    private static readonly ListDefinition<Lacking, Row> Definition = new(
+        "信息待补全的企业",
+        Permission.ReadSources,
+        ("source.incomplete-export", "list", "sources"),
+        QueryIncomplete
+    )
     {
         Numbers = [l => l.Source.CreditCode, l => l.Source.PermitNo],
         County = l => l.Source.Division,
@@ -63,7 +68,10 @@ internal static class ListIncomplete
         CancellationToken ct
     )
     {
-        var offers = !query.Whole && db.Caller.May(Permission.KeepSources) ? await CompleteFromRecords.FindOffers(found.Select(lacking => lacking.Source), records, ct) : [];
+        var offers =
+            !query.Whole && db.Caller.May(Permission.KeepSources)
+                ? await CompleteFromRecords.FindOffers(found.Select(lacking => lacking.Source), records, ct)
+                : [];
         return found.ConvertAll(lacking => ToRow(lacking, divisions) with { Recorded = offers.GetValueOrDefault(lacking.Id) });
     }
 

@@ -44,7 +44,12 @@ internal static class ListSources
         public DateOnly? On { get; init; }
     }
 
-    private static readonly ListDefinition<Enterprise, Row> Definition = new("污染源清单", Permission.FindSources, ("source.export", "list", "sources"), LoadSources)
+    private static readonly ListDefinition<Enterprise, Row> Definition = new(
+        "污染源清单",
+        Permission.FindSources,
+        ("source.export", "list", "sources"),
+        LoadSources
+    )
     {
         Numbers = [e => e.CreditCode, e => e.PermitNo],
         County = e => e.Division,

@@ -10,15 +10,10 @@ internal static class MapLayers
     /// <param name="WithoutPlace">Open entities with no coordinate, neither their own nor that of a source.</param>
     internal sealed record Layer(IReadOnlyList<Mark> Marks, int WithoutPlace);
 
-    public static void Map(RouteGroupBuilder sources) => sources.MapGet("/map/layers/{key}", Handle).Requires(Permission.FindSources).WithSummary("地图的一个图层");
+    public static void Map(RouteGroupBuilder sources) =>
+        sources.MapGet("/map/layers/{key}", Handle).Requires(Permission.FindSources).WithSummary("地图的一个图层");
 
-    private static async Task<Outcome<Layer>> Handle(
-        string key,
-        string? division,
-        IEnumerable<IMapLayer> layers,
-        RegistryDb db,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Layer>> Handle(string key, string? division, IEnumerable<IMapLayer> layers, RegistryDb db, CancellationToken ct)
     {
         if (layers.FirstOrDefault(each => each.Key == key && db.Caller.May(each.Duty)) is not { } layer)
             return Refusal.NotFound;

@@ -248,7 +248,16 @@ internal static class ShowSource
                         .. bindings[m.Id]
                             .Where(b => outletsById.ContainsKey(b.OutletId))
                             .OrderByDescending(b => b.From)
-                            .Select(b => new BindingView(b.Id, b.OutletId, outletsById[b.OutletId].Code, outletsById[b.OutletId].Name, b.Codes, b.Record, b.From, b.Until)),
+                            .Select(b => new BindingView(
+                                b.Id,
+                                b.OutletId,
+                                outletsById[b.OutletId].Code,
+                                outletsById[b.OutletId].Name,
+                                b.Codes,
+                                b.Record,
+                                b.From,
+                                b.Until
+                            )),
                     ]
                 )),
             ],

@@ -104,7 +104,9 @@ internal sealed class SourceDossier(
                                         each.Kind.Name,
                                         [3, 8, 4],
                                         ["名称或编号", "内容", "来源和有效期"],
-                                        each.Held.Select(entry => new[] { entry.Name, each.Kind.FormatAnswers(entry.Answers), $"{entry.Origin}{FormatValidity(entry)}" })
+                                        each.Held.Select(entry =>
+                                            new[] { entry.Name, each.Kind.FormatAnswers(entry.Answers), $"{entry.Origin}{FormatValidity(entry)}" }
+                                        )
                                     )
                                 ),
                         ]
@@ -128,7 +130,13 @@ internal sealed class SourceDossier(
                     [3, 3, 4, 6],
                     ["因子", "限值种类", "限值", "依据"],
                     outlet.InForce.Select(limit =>
-                        new[] { rules.FindFactor(limit.Code)?.Name ?? limit.Code, DescribePeriod(limit.Period), $"{limit.Text} {UnitText.Format(limit.Unit)}", limit.Source }
+                        new[]
+                        {
+                            rules.FindFactor(limit.Code)?.Name ?? limit.Code,
+                            DescribePeriod(limit.Period),
+                            $"{limit.Text} {UnitText.Format(limit.Unit)}",
+                            limit.Source,
+                        }
                     )
                 )
             ),

@@ -11,7 +11,11 @@ internal static class SourceHistory
     private const int MaxPerModule = 100,
         MaxLines = 200;
 
-    private static readonly Dictionary<string, Permission> StepwiseTypes = new() { ["listing"] = Permission.ReadSources, ["credit-rating"] = Permission.ReadSources };
+    private static readonly Dictionary<string, Permission> StepwiseTypes = new()
+    {
+        ["listing"] = Permission.ReadSources,
+        ["credit-rating"] = Permission.ReadSources,
+    };
 
     public static void Map(RouteGroupBuilder sources)
     {
@@ -35,7 +39,10 @@ internal static class SourceHistory
         var lines = await LoadFileChanges(enterprise, until, db, ct);
         foreach (var provider in providers)
             lines.AddRange(await provider.ListHappenings(id, until, MaxPerModule, ct));
-        List<string> types = [.. providers.SelectMany(provider => provider.Stepwise).Concat(StepwiseTypes).Where(kind => db.Caller.May(kind.Value)).Select(kind => kind.Key)];
+        List<string> types =
+        [
+            .. providers.SelectMany(provider => provider.Stepwise).Concat(StepwiseTypes).Where(kind => db.Caller.May(kind.Value)).Select(kind => kind.Key),
+        ];
         foreach (var (step, kind, title, path) in await db.ListStepsAbout(id, types, until, MaxPerModule, ct))
         {
             var subject = title.Replace(enterprise.Name, "", StringComparison.Ordinal).Trim(' ', '：') is { Length: > 0 } shortTitle ? shortTitle : kind;

@@ -60,7 +60,11 @@ internal static class SourcesWithin
         ["upwindHours"] = new("上风向（小时）", r => r.UpwindHours, 14),
     };
 
-    private static readonly Refusal InvalidReach = Refusal.OfField("map-reach", "within", "请在地图上点选圆心（半径不超过100公里），或者画出至少三个点的区域。");
+    private static readonly Refusal InvalidReach = Refusal.OfField(
+        "map-reach",
+        "within",
+        "请在地图上点选圆心（半径不超过100公里），或者画出至少三个点的区域。"
+    );
 
     private static readonly Refusal InvalidWind = Refusal.OfField("map-wind", "wind", "风向请用0至360的度数，每小时一个，最多72小时。");
 
@@ -160,7 +164,8 @@ internal static class SourcesWithin
                 e.Latitude,
             })
             .ToListAsync(ct);
-        var inside = candidates.Select(e => (Source: e, At: e is { Longitude: { } lon, Latitude: { } lat } ? new Coordinates(lon, lat) : upstream![e.Id].At))
+        var inside = candidates
+            .Select(e => (Source: e, At: e is { Longitude: { } lon, Latitude: { } lat } ? new Coordinates(lon, lat) : upstream![e.Id].At))
             .Where(each => asked.River || reach.Contains(each.At))
             .ToList();
         var conditionOf = await conditions.LoadLookup([.. inside.Select(each => each.Source.Id)], ct);

@@ -20,7 +20,10 @@ internal static class EnforcementStanding
             return Refusal.Of("officer-left", $"{person.Name}已于{BeijingTime.InChinese(left)}离岗，不能承办，请另选人员。");
 
         if (!division.StartsWith(DivisionScope.Prefix(organisation.Division), StringComparison.Ordinal))
-            return Refusal.Of("officer-foreign", $"{person.Name}所在的{organisation.ShortName}不管辖{divisionNameOf(division)}，请选择当地或者上级机构的执法人员。");
+            return Refusal.Of(
+                "officer-foreign",
+                $"{person.Name}所在的{organisation.ShortName}不管辖{divisionNameOf(division)}，请选择当地或者上级机构的执法人员。"
+            );
 
         Refusal? why = null;
         foreach (var certificate in certificates.OrderByDescending(c => c.ValidTo))

@@ -40,7 +40,12 @@ internal sealed class HeadCountSet(RegistryDb db, IWorkplaces workplaces, IAssig
         return
         [
             .. from person in await people.ToListAsync(ct)
-            let days = CountDaysOnPost([.. certificates[person.Id]], [.. lapses[person.Id], .. secondments[person.Id]], first, person.LeftOn < last ? person.LeftOn!.Value : last)
+            let days = CountDaysOnPost(
+                [.. certificates[person.Id]],
+                [.. lapses[person.Id], .. secondments[person.Id]],
+                first,
+                person.LeftOn < last ? person.LeftOn!.Value : last
+            )
             where days > 0
             let unit = units.GetValueOrDefault(person.Id) is { } place ? new Member(place.Id, place.Name) : Member.None
             select new Row(person.Name, $"/people/{person.Id}", person.Division, unit, days, last.DayNumber - first.DayNumber + 1),

@@ -56,7 +56,11 @@ internal sealed class LeaversInbox(RegistryDb db, SignInDb signIn) : IInboxSourc
         unavailableIds.AddRange(awayUntil.Keys);
         if (unavailableIds.Count == 0 || await db.ListStepsWaitingFor(unavailableIds, ct) is not { Count: > 0 } turns)
             return [];
-        var people = await db.People.IgnoreQueryFilters().AsNoTracking().Where(person => unavailableIds.Contains(person.Id)).ToDictionaryAsync(person => person.Id, ct);
+        var people = await db
+            .People.IgnoreQueryFilters()
+            .AsNoTracking()
+            .Where(person => unavailableIds.Contains(person.Id))
+            .ToDictionaryAsync(person => person.Id, ct);
         return
         [
             .. from turn in turns

@@ -34,11 +34,18 @@ internal sealed class OfficerDays(RegistryDb db, SignInDb signIn, IDivisions div
                 return new(HindranceKind.Left, $"{person.Name}已于{BeijingTime.InChinese(left)}离岗");
             if ((disabled.Contains(id) && disabled[id].All(off => off)) || (postEnds.Contains(id) && postEnds[id].All(until => until < day)))
                 return new(HindranceKind.Left, $"{person.Name}的账号已停用或者岗位已结束");
-            if (!EnforcementStanding.Decide(person, units[person.OrganisationId], certificatesByPerson[id], day, division, divisions.NameOf, 0).Try(out _, out var why))
+            if (
+                !EnforcementStanding
+                    .Decide(person, units[person.OrganisationId], certificatesByPerson[id], day, division, divisions.NameOf, 0)
+                    .Try(out _, out var why)
+            )
                 return why.Code switch
                 {
                     "officer-foreign" => new(HindranceKind.Left, $"{person.Name}已调到{units[person.OrganisationId].ShortName}"),
-                    "certificate-expired" => new(HindranceKind.Certificate, $"{person.Name}的执法证{BeijingTime.InChinese(certificatesByPerson[id].Max(c => c.ValidTo))}到期"),
+                    "certificate-expired" => new(
+                        HindranceKind.Certificate,
+                        $"{person.Name}的执法证{BeijingTime.InChinese(certificatesByPerson[id].Max(c => c.ValidTo))}到期"
+                    ),
                     _ => new Hindrance(HindranceKind.Certificate, $"{person.Name}没有有效的执法证"),
                 };
             if (absencesByPerson[id].FirstOrDefault(a => a.From <= day && day <= a.Until) is { } absence)

@@ -15,7 +15,10 @@ internal sealed class OfficerRoll(RegistryDb db, IDivisions divisions, IAssignme
         people.RemoveAll(person => secondments[person.Id].Any(away => day <= away.To));
         return
         [
-            .. people.Where(person => organisations.ContainsKey(person.OrganisationId) && !untrained.Contains(person.Id)).Select(ToCertifiedOfficer).OfType<Officer>(),
+            .. people
+                .Where(person => organisations.ContainsKey(person.OrganisationId) && !untrained.Contains(person.Id))
+                .Select(ToCertifiedOfficer)
+                .OfType<Officer>(),
         ];
 
         Officer? ToCertifiedOfficer(Person person)

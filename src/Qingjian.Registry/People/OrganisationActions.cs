@@ -60,7 +60,12 @@ internal static class OrganisationActions
         public string? Bank { get; init; }
     }
 
-    private static readonly ListDefinition<Organisation, Row> Definition = new("机构", Permission.ReadPeople, ("organisation.export", "list", "organisations"), QueryOrganisations)
+    private static readonly ListDefinition<Organisation, Row> Definition = new(
+        "机构",
+        Permission.ReadPeople,
+        ("organisation.export", "list", "organisations"),
+        QueryOrganisations
+    )
     {
         Texts = [o => o.Name, o => o.ShortName],
         County = o => o.Division,

@@ -13,7 +13,8 @@ internal static class PersonActions
         [FormField("单位")] string OrganisationId,
         [FormField<Person>(Optional = true)] string? JobTitle,
         [FormField<Person>(Optional = true)] string? Phone,
-        [FormField("离岗日期", Optional = true, Hint = "在岗的不填。填最后一个工作日，此后不能登录和承办；手机里的记录请先传回。有误的可以改正。")] DateOnly? LeftOn,
+        [FormField("离岗日期", Optional = true, Hint = "在岗的不填。填最后一个工作日，此后不能登录和承办；手机里的记录请先传回。有误的可以改正。")]
+            DateOnly? LeftOn,
         long Version
     )
     {
@@ -67,7 +68,11 @@ internal static class PersonActions
         await ApplyForm(form, person, db, faults, ct);
         if (faults.Join() is { } refusal)
             return refusal;
-        if (oldName != person.Name && Accounts.IsNamesake(db.Caller, person.Id, person.Name) && await signIn.Accounts.AnyAsync(each => each.PersonId == person.Id, ct))
+        if (
+            oldName != person.Name
+            && Accounts.IsNamesake(db.Caller, person.Id, person.Name)
+            && await signIn.Accounts.AnyAsync(each => each.PersonId == person.Id, ct)
+        )
             return Accounts.RefuseOwnName("name");
         if (form.LeftOn is { } lastDay && lastDay != oldLeftOn)
         {
@@ -108,7 +113,10 @@ internal static class PersonActions
         };
         db.Absences.Add(absence);
         await db.Commit(
-            new AuditRecord("person.absence", "person", person.Id, $"登记{person.Name}{form.From:yyyy-MM-dd}至{form.Until:yyyy-MM-dd}不在岗") { Reason = reason },
+            new AuditRecord("person.absence", "person", person.Id, $"登记{person.Name}{form.From:yyyy-MM-dd}至{form.Until:yyyy-MM-dd}不在岗")
+            {
+                Reason = reason,
+            },
             ct
         );
         return new Saved(absence.Id, person.Version, []);

@@ -13,12 +13,14 @@ internal sealed class Personnel(RegistryDb db) : IPersonnel
         return await LoadEmployees(db.People.Where(p => p.LeftOn == null || p.LeftOn >= today), ct);
     }
 
-    public async Task<Employee?> Find(string personId, CancellationToken ct) => (await LoadEmployees(db.People.Where(p => p.Id == personId), ct)).SingleOrDefault();
+    public async Task<Employee?> Find(string personId, CancellationToken ct) =>
+        (await LoadEmployees(db.People.Where(p => p.Id == personId), ct)).SingleOrDefault();
 
     public async Task<IReadOnlyList<Employer>> ListEmployers(CancellationToken ct) =>
-        (await db.Organisations.AsNoTracking().Where(o => !o.Closed).OrderBy(o => o.Division).ThenBy(o => o.Name).ToListAsync(ct)).ConvertAll(
-            o => new Employer(OfficerQuestions.ToCard(o), o.ParentId)
-        );
+        (await db.Organisations.AsNoTracking().Where(o => !o.Closed).OrderBy(o => o.Division).ThenBy(o => o.Name).ToListAsync(ct)).ConvertAll(o => new Employer(
+            OfficerQuestions.ToCard(o),
+            o.ParentId
+        ));
 
     public async Task<IReadOnlyList<CertificateHolder>> ListHolders(IReadOnlyCollection<string> personIds, CancellationToken ct)
     {

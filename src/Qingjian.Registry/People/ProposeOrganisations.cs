@@ -19,7 +19,11 @@ internal static class ProposeOrganisations
     );
 
     public static void Map(IEndpointRouteBuilder app) =>
-        app.MapGroup("/api").MapGet("/organisations/proposals", Handle).Requires(Permission.ManagePeople).WithTags("people").WithSummary("一个区划通常设有、还没有登记的机构");
+        app.MapGroup("/api")
+            .MapGet("/organisations/proposals", Handle)
+            .Requires(Permission.ManagePeople)
+            .WithTags("people")
+            .WithSummary("一个区划通常设有、还没有登记的机构");
 
     private static async Task<Ok<List<Proposal>>> Handle(string? division, RegistryDb db, IDivisions divisions, CancellationToken ct)
     {

@@ -48,7 +48,14 @@ internal static class ShowPerson
 
     public static void Map(RouteGroupBuilder people) => people.MapGet("/{id}", Handle).Requires(Permission.ReadPeople).WithSummary("人员详情");
 
-    private static async Task<Outcome<View>> Handle([ById<RegistryDb>] Person person, RegistryDb db, Divisions divisions, IOptions<RegistryOptions> options, IAssignmentBars bars, CancellationToken ct)
+    private static async Task<Outcome<View>> Handle(
+        [ById<RegistryDb>] Person person,
+        RegistryDb db,
+        Divisions divisions,
+        IOptions<RegistryOptions> options,
+        IAssignmentBars bars,
+        CancellationToken ct
+    )
     {
         var day = db.Today;
         var organisation = await db.Organisations.AsNoTracking().SingleOrDefaultAsync(o => o.Id == person.OrganisationId, ct);
@@ -63,46 +70,46 @@ internal static class ShowPerson
             .Take(100)
             .ToListAsync(ct);
         return new View(
-                person.Id,
-                person.Name,
-                person.OrganisationId,
-                organisation?.Name ?? "其他单位",
-                person.JobTitle,
-                PersonalText.MaskPhone(person.Phone),
-                person.Division,
-                divisions.NameOf(person.Division),
-                person.LeftOn,
-                person.Version,
-                CertificateWords.ApplyTrainingLapse(ListPeople.PickCertificate(certificates, day, warningDays).State, untrained),
-                [
-                    .. certificates.Select(c => new CertificateView(
-                        c.Id,
-                        c.Number,
-                        c.Issuer,
-                        c.Area,
-                        divisions.NameOf(c.Area),
-                        c.ValidFrom,
-                        c.ValidTo,
-                        c.SuspendedFrom,
-                        c.SuspendedTo,
-                        c.RevokedOn,
-                        CertificateWords.ApplyTrainingLapse(CertificateWords.ToKey(c.StateOn(day, warningDays)), untrained),
-                        c.ValidTo.DayNumber - day.DayNumber,
-                        c.Version
-                    )),
-                ],
-                [.. absences.Select(a => new AbsenceView(a.Id, a.Reason, a.From, a.Until))],
-                [
-                    .. history.Select(r => new Happening(
-                        r.Position.ToString(CultureInfo.InvariantCulture),
-                        r.At,
-                        r.Title,
-                        r.PersonId == "system" ? "系统" : $"{r.PersonName}（{r.Post}）",
-                        r.Reason
-                    )),
-                ],
-                person.LegalStanding,
-                person.LegalProof
-            );
+            person.Id,
+            person.Name,
+            person.OrganisationId,
+            organisation?.Name ?? "其他单位",
+            person.JobTitle,
+            PersonalText.MaskPhone(person.Phone),
+            person.Division,
+            divisions.NameOf(person.Division),
+            person.LeftOn,
+            person.Version,
+            CertificateWords.ApplyTrainingLapse(ListPeople.PickCertificate(certificates, day, warningDays).State, untrained),
+            [
+                .. certificates.Select(c => new CertificateView(
+                    c.Id,
+                    c.Number,
+                    c.Issuer,
+                    c.Area,
+                    divisions.NameOf(c.Area),
+                    c.ValidFrom,
+                    c.ValidTo,
+                    c.SuspendedFrom,
+                    c.SuspendedTo,
+                    c.RevokedOn,
+                    CertificateWords.ApplyTrainingLapse(CertificateWords.ToKey(c.StateOn(day, warningDays)), untrained),
+                    c.ValidTo.DayNumber - day.DayNumber,
+                    c.Version
+                )),
+            ],
+            [.. absences.Select(a => new AbsenceView(a.Id, a.Reason, a.From, a.Until))],
+            [
+                .. history.Select(r => new Happening(
+                    r.Position.ToString(CultureInfo.InvariantCulture),
+                    r.At,
+                    r.Title,
+                    r.PersonId == "system" ? "系统" : $"{r.PersonName}（{r.Post}）",
+                    r.Reason
+                )),
+            ],
+            person.LegalStanding,
+            person.LegalProof
+        );
     }
 }

@@ -58,7 +58,9 @@ internal sealed class Divisions : IDivisions
 
     /// <summary>The counties and the bureau's zones within a division.</summary>
     public IEnumerable<Division> ListNeedingBorders(string code) =>
-        this.Counties(code).Where(county => !IsListedZone(county) || borders.HasBorder(county.Code)).Union(this.ListSubtree(code).Where(one => IsZone(one.Code)));
+        this.Counties(code)
+            .Where(county => !IsListedZone(county) || borders.HasBorder(county.Code))
+            .Union(this.ListSubtree(code).Where(one => IsZone(one.Code)));
 
     // The statistical codes 71 to 80 are development zones. They lie within counties, and maps of divisions leave them out.
     private bool IsListedZone(Division one) => one is { Level: "county", Code: [.., '7', > '0'] or [.., '8', '0'] } && !IsZone(one.Code);

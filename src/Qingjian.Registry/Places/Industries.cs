@@ -70,7 +70,10 @@ internal sealed class Industries
     {
         var word = ToNameKey(typed);
         var pairs = Enumerable.Range(0, Math.Max(0, word.Length - 1)).Select(at => word.Substring(at, 2)).Except(GenericWords).ToList();
-        var everydayMatches = EverydayWords.Where(each => each.Words.Split(' ').Any(word.Contains)).SelectMany(each => each.Codes.Split(' ')).Select(code => byCode[code]);
+        var everydayMatches = EverydayWords
+            .Where(each => each.Words.Split(' ').Any(word.Contains))
+            .SelectMany(each => each.Codes.Split(' '))
+            .Select(code => byCode[code]);
         var similarNames =
             from industry in All
             where industry.Level is "小类" or "大类"

@@ -122,7 +122,9 @@ internal static class MapSettings
         if (attribution.Length > 100)
             return Refusal.OfField("base-map-attribution", "attribution", "署名和审图号最多 100 个字。");
         List<BaseMapOptions> maps =
-            choice.Kind == BaseMapKind.Tianditu ? [BuildTiandituMap(current, "天地图", "vec", "cva"), BuildTiandituMap(current, "天地图影像", "img", "cia")] : [BuildOwnMap(choice.Service)];
+            choice.Kind == BaseMapKind.Tianditu
+                ? [BuildTiandituMap(current, "天地图", "vec", "cva"), BuildTiandituMap(current, "天地图影像", "img", "cia")]
+                : [BuildOwnMap(choice.Service)];
         if (key.Length == 0 && current.Base is [var old, ..] && (old.Address, old.Names) == (maps[0].Address, maps[0].Names))
             key = old.Key;
         foreach (var map in maps)

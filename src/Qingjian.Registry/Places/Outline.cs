@@ -66,7 +66,10 @@ internal static class Outline
     /// <summary>Says where an area leaves China; null when it does not.</summary>
     public static string? CheckInChina(Geometry area) =>
         area.Coordinates.FirstOrDefault(corner => !new Coordinates(corner.X, corner.Y).AreInChina) is { } outsideCorner
-            ? string.Create(CultureInfo.InvariantCulture, $"坐标（{outsideCorner.X:0.######}，{outsideCorner.Y:0.######}）不在中国范围内，请用先经度后纬度的十进制度。")
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"坐标（{outsideCorner.X:0.######}，{outsideCorner.Y:0.######}）不在中国范围内，请用先经度后纬度的十进制度。"
+            )
             : null;
 
     /// <summary>A valid area of no more corners than asked for, unless that would move its border by more than about a kilometre.</summary>

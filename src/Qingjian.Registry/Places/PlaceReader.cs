@@ -85,7 +85,9 @@ internal sealed partial class PlaceReader(Divisions divisions, IEnumerable<(stri
             return new(fitting, inScope[0].Form == Form.Former ? $"是{found.Name}的旧称或者别称。" : null);
         if (divisions.ListParts(found.Code).Any(part => part.Level != "township" && part.Code.Length == 6))
             return new([], $"{found.Name}没有“{rest}”，请核对县（市、区）的名称。");
-        var others = MatchNameChains(rest, 0, null, 0, 0).Where(match => IsInScope(match.Division, scope) && match.Form == Form.Full).Select(match => match.Division);
+        var others = MatchNameChains(rest, 0, null, 0, 0)
+            .Where(match => IsInScope(match.Division, scope) && match.Form == Form.Full)
+            .Select(match => match.Division);
         return others.Where(other => !AreNested(other, found)).Distinct().ToList() is { Count: > 0 } otherPlaces
             ? new([found, .. otherPlaces], "写了不止一个地方。")
             : new(fitting, $"后面的“{rest}”不在区划表里，只记到{found.Name}。");

@@ -22,7 +22,12 @@ internal static partial class TileAnswer
             return Tile.None;
         var reason = WithoutSecrets(UserInput.Line(ExtractReason(text)), requestUrl, key);
         var serviceMessage = reason.Length == 0 || reason.Contains('\uFFFD') ? "" : $"对方答复：{string.Concat(reason.EnumerateRunes().Take(MaxReasonLength))}";
-        return status == HttpStatusCode.BadRequest ? Tile.None with { Why = Tile.None.Why + serviceMessage } : Tile.Failure(DescribeStatus(status) + serviceMessage);
+        return status == HttpStatusCode.BadRequest
+            ? Tile.None with
+            {
+                Why = Tile.None.Why + serviceMessage,
+            }
+            : Tile.Failure(DescribeStatus(status) + serviceMessage);
     }
 
     private static string? DetectImageType(ReadOnlySpan<byte> body) =>

@@ -27,7 +27,10 @@ internal sealed class RiverLine
     {
         var best = (Off: place.MetresTo(First), Along: 0d);
         // Over a few kilometres the ground is flat enough.
-        var (metresPerDegreeEast, metresPerDegreeNorth) = (Coordinates.EarthRadius * Math.PI / 180 * Math.Cos(place.Latitude * Math.PI / 180), Coordinates.EarthRadius * Math.PI / 180);
+        var (metresPerDegreeEast, metresPerDegreeNorth) = (
+            Coordinates.EarthRadius * Math.PI / 180 * Math.Cos(place.Latitude * Math.PI / 180),
+            Coordinates.EarthRadius * Math.PI / 180
+        );
         for (var at = 1; at < corners.Length; at++)
         {
             var (x1, y1) = ToMetres(corners[at - 1]);
@@ -41,7 +44,8 @@ internal sealed class RiverLine
         }
         return best;
 
-        (double X, double Y) ToMetres(Coordinates corner) => ((corner.Longitude - place.Longitude) * metresPerDegreeEast, (corner.Latitude - place.Latitude) * metresPerDegreeNorth);
+        (double X, double Y) ToMetres(Coordinates corner) =>
+            ((corner.Longitude - place.Longitude) * metresPerDegreeEast, (corner.Latitude - place.Latitude) * metresPerDegreeNorth);
     }
 
     /// <summary>The part between two distances along the line.</summary>
@@ -51,7 +55,10 @@ internal sealed class RiverLine
     private Coordinates PointAt(double metres)
     {
         var at = Math.Max(1, Array.FindIndex(cornerDistances, each => each >= metres));
-        var fraction = cornerDistances[at] == cornerDistances[at - 1] ? 0 : Math.Clamp((metres - cornerDistances[at - 1]) / (cornerDistances[at] - cornerDistances[at - 1]), 0, 1);
+        var fraction =
+            cornerDistances[at] == cornerDistances[at - 1]
+                ? 0
+                : Math.Clamp((metres - cornerDistances[at - 1]) / (cornerDistances[at] - cornerDistances[at - 1]), 0, 1);
         var (a, b) = (corners[at - 1], corners[at]);
         return new(a.Longitude + fraction * (b.Longitude - a.Longitude), a.Latitude + fraction * (b.Latitude - a.Latitude));
     }

@@ -60,7 +60,11 @@ internal sealed class RiverNetwork
             .Select(each => new Spot(each.Code, each.At.Along))
             .FirstOrDefault();
         // A place at a confluence belongs to the reach into which the others flow.
-        return spot is not null && reaches[spot.Code] is { Row.Next: { } next } ownReach && reaches.ContainsKey(next) && ownReach.Line.Length - spot.Along < ConfluenceMetres
+        return
+            spot is not null
+            && reaches[spot.Code] is { Row.Next: { } next } ownReach
+            && reaches.ContainsKey(next)
+            && ownReach.Line.Length - spot.Along < ConfluenceMetres
             ? new(next, 0)
             : spot;
     }

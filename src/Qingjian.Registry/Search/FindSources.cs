@@ -89,7 +89,8 @@ internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISource
         var found = db
             .Enterprises.BySearchIndex(lowerText)
             .Where(e =>
-                e.MergedInto == null && (EF.Functions.Like(e.SearchText, pattern, "\\") || (patternAsTyped != pattern && EF.Functions.Like(e.SearchText, patternAsTyped, "\\")))
+                e.MergedInto == null
+                && (EF.Functions.Like(e.SearchText, pattern, "\\") || (patternAsTyped != pattern && EF.Functions.Like(e.SearchText, patternAsTyped, "\\")))
             );
         return LoadFirms(found.OrderByDescending(e => EF.Functions.Like(e.SearchText, prefixPattern, "\\")).ThenBy(e => e.Name), max, ct);
     }

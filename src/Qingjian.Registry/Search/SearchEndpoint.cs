@@ -9,7 +9,8 @@ internal static class SearchEndpoint
         MaxPerModule = 100,
         MaxTextLength = 60;
 
-    public static void Map(IEndpointRouteBuilder app) => app.MapGroup("/api").MapGet("/search", Handle).Requires(Permission.SignedIn).WithTags("search").WithSummary("全局搜索");
+    public static void Map(IEndpointRouteBuilder app) =>
+        app.MapGroup("/api").MapGet("/search", Handle).Requires(Permission.SignedIn).WithTags("search").WithSummary("全局搜索");
 
     private static async Task<Ok<List<SearchHit>>> Handle(string? q, bool? matters, int? most, IEnumerable<ISourceSearch> rooms, CancellationToken ct)
     {

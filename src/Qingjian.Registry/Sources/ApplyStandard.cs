@@ -39,12 +39,11 @@ internal static class ApplyStandard
             .Where(s => s.Until is null || s.Until >= standard.From)
             .ToLookup(s => s.OutletId);
         if (outlets.Find(o => existing[o.Id].Any(s => s.Category != standard.Category || s.Units != standard.Units || s.Until is not null)) is { } conflicting)
-            return Refusal
-                .OfField(
-                    "standard-overlaps",
-                    "category",
-                    $"排放口{conflicting.Code} {conflicting.Name}在这段时间已经登记了{standard.StandardNo}，类别、新建或现有、终止日期与这里不同；请在它的档案里修改。"
-                );
+            return Refusal.OfField(
+                "standard-overlaps",
+                "category",
+                $"排放口{conflicting.Code} {conflicting.Name}在这段时间已经登记了{standard.StandardNo}，类别、新建或现有、终止日期与这里不同；请在它的档案里修改。"
+            );
         List<AuditRecord> audits = [];
         foreach (var outlet in outlets.Where(o => !existing[o.Id].Any(s => s.From <= standard.From)))
         {

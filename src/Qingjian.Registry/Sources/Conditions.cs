@@ -26,6 +26,7 @@ internal sealed class Conditions(IEnumerable<ISourceConditions> providers, Entry
     {
         var worst = await providers.FindWorst(ids, ct);
         var (kinds, defaultCondition) = (law.Now, await office.HasNoLoggers(ct) ? Operating : Unknown);
-        return (id, state, kind) => state == EnterpriseState.Operating && kinds.HasOutlets(kind) ? worst.GetValueOrDefault(id, defaultCondition) : FromState(state, kind, kinds);
+        return (id, state, kind) =>
+            state == EnterpriseState.Operating && kinds.HasOutlets(kind) ? worst.GetValueOrDefault(id, defaultCondition) : FromState(state, kind, kinds);
     }
 }

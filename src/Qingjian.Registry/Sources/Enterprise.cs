@@ -4,7 +4,8 @@ using Qingjian.Registry.Search;
 
 namespace Qingjian.Registry.Sources;
 
-/// <summary>A source (源): mostly an 排污单位, else a place such as a river outfall or a building site. Its own id scopes it to its users (see <see cref="RegistryDb"/>).</summary>
+/// <summary>A source (源): mostly an 排污单位, else a place such as a river outfall or a building site. Its own id scopes it to its users (see
+/// <see cref="RegistryDb"/>).</summary>
 [StoredName("registry.enterprise")]
 [SearchIndex(nameof(SearchText), nameof(Name))]
 internal sealed class Enterprise : IDivisionScoped, IVersioned, IKeepsHistory, IPlant

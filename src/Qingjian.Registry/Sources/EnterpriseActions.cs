@@ -28,12 +28,23 @@ internal static class EnterpriseActions
             return refusal;
         var enterprise = CreateEnterprise(form, db.Now);
         db.Enterprises.Add(enterprise);
-        await db.Commit(new AuditRecord("source.register", "source", enterprise.Id, $"登记企业{enterprise.Name}").Publish(new SourceChanged(enterprise.Id, null, null)), ct);
+        await db.Commit(
+            new AuditRecord("source.register", "source", enterprise.Id, $"登记企业{enterprise.Name}").Publish(new SourceChanged(enterprise.Id, null, null)),
+            ct
+        );
         return new Saved(enterprise.Id, enterprise.Version, notes);
     }
 
     [Signals("sources")]
-    private static async Task<Outcome<Saved>> Edit([ById<RegistryDb>] Enterprise row, EnterpriseForm request, RegistryDb db, EnterpriseCheck checks, MoveSource move, StationSnapshot stations, CancellationToken ct)
+    private static async Task<Outcome<Saved>> Edit(
+        [ById<RegistryDb>] Enterprise row,
+        EnterpriseForm request,
+        RegistryDb db,
+        EnterpriseCheck checks,
+        MoveSource move,
+        StationSnapshot stations,
+        CancellationToken ct
+    )
     {
         if (row.CheckNotMerged() is { } merged)
             return merged;

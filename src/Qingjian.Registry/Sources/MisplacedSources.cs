@@ -76,7 +76,14 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
     private bool IsCity(string code) => divisions.Find(code) is { Level: "city" or "province" };
 
     [Signals("sources")]
-    private static async Task<Refusal?> Settle(Request request, MisplacedSources misplaced, RegistryDb db, MoveSource move, StationSnapshot stations, CancellationToken ct)
+    private static async Task<Refusal?> Settle(
+        Request request,
+        MisplacedSources misplaced,
+        RegistryDb db,
+        MoveSource move,
+        StationSnapshot stations,
+        CancellationToken ct
+    )
     {
         if (request.Ids.Count is 0 or > MaxSources)
             return Refusal.OfField("ids", "ids", $"一次请选 1 到 {MaxSources} 家企业。");

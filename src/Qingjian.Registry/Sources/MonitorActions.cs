@@ -25,7 +25,14 @@ internal static class MonitorActions
     }
 
     [Signals("sources")]
-    private static async Task<Outcome<Saved>> Register([ById<RegistryDb>] Enterprise owner, NewMonitor request, RegistryDb db, SecretBox secrets, StationSnapshot stations, CancellationToken ct)
+    private static async Task<Outcome<Saved>> Register(
+        [ById<RegistryDb>] Enterprise owner,
+        NewMonitor request,
+        RegistryDb db,
+        SecretBox secrets,
+        StationSnapshot stations,
+        CancellationToken ct
+    )
     {
         if (owner.CheckNotMerged() is { } merged)
             return merged;
@@ -63,7 +70,15 @@ internal static class MonitorActions
     }
 
     [Signals("sources")]
-    private static async Task<Outcome<Saved>> Edit([ById<RegistryDb>] Monitor row, MonitorForm request, MonitorKeys keys, RegistryDb db, SecretBox secrets, StationSnapshot stations, CancellationToken ct)
+    private static async Task<Outcome<Saved>> Edit(
+        [ById<RegistryDb>] Monitor row,
+        MonitorForm request,
+        MonitorKeys keys,
+        RegistryDb db,
+        SecretBox secrets,
+        StationSnapshot stations,
+        CancellationToken ct
+    )
     {
         List<Refusal> faults = [];
         List<FormNote> notes = [];
@@ -93,7 +108,9 @@ internal static class MonitorActions
         keys.EnterKey(row, form.Key);
         db.Entry(row).State = EntityState.Modified;
         var endedText = lastDay is null ? "" : $"，绑定至{lastDay:yyyy-MM-dd}";
-        var audit = new AuditRecord("monitor.edit", "monitor", row.Id, $"修改数采仪{row.Mn}{endedText}").Publish(new SourceChanged(row.EnterpriseId!, null, row.Id));
+        var audit = new AuditRecord("monitor.edit", "monitor", row.Id, $"修改数采仪{row.Mn}{endedText}").Publish(
+            new SourceChanged(row.EnterpriseId!, null, row.Id)
+        );
         if (mnChanged)
             audit.Publish(new MonitorRegistered(row.Id, row.Mn));
         await db.Commit(audit, ct);
@@ -102,7 +119,13 @@ internal static class MonitorActions
     }
 
     [Signals("sources")]
-    private static async Task<Outcome<Saved>> Bind([ById<RegistryDb>] Monitor monitor, BindingForm request, RegistryDb db, StationSnapshot stations, CancellationToken ct)
+    private static async Task<Outcome<Saved>> Bind(
+        [ById<RegistryDb>] Monitor monitor,
+        BindingForm request,
+        RegistryDb db,
+        StationSnapshot stations,
+        CancellationToken ct
+    )
     {
         List<Refusal> faults = [];
         var binding = new Binding
@@ -132,7 +155,14 @@ internal static class MonitorActions
     }
 
     [Signals("sources")]
-    private static async Task<Outcome<Saved>> EndBinding(string id, string bindingId, Ending request, RegistryDb db, StationSnapshot stations, CancellationToken ct)
+    private static async Task<Outcome<Saved>> EndBinding(
+        string id,
+        string bindingId,
+        Ending request,
+        RegistryDb db,
+        StationSnapshot stations,
+        CancellationToken ct
+    )
     {
         var monitor = await db.Monitors.SingleOrDefaultAsync(m => m.Id == id, ct);
         if (monitor is null || await db.Bindings.SingleOrDefaultAsync(b => b.Id == bindingId && b.MonitorId == id, ct) is not { } binding)

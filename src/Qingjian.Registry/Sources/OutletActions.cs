@@ -16,7 +16,13 @@ internal static class OutletActions
     }
 
     [Signals("sources")]
-    private static async Task<Outcome<Saved>> Register([ById<RegistryDb>] Enterprise owner, OutletForm request, RegistryDb db, OutletCheck checks, CancellationToken ct)
+    private static async Task<Outcome<Saved>> Register(
+        [ById<RegistryDb>] Enterprise owner,
+        OutletForm request,
+        RegistryDb db,
+        OutletCheck checks,
+        CancellationToken ct
+    )
     {
         if (owner.CheckNotMerged() is { } merged)
             return merged;
@@ -28,12 +34,24 @@ internal static class OutletActions
             return refusal;
         var newOutlet = CreateOutlet(form, owner.Id, owner.Division);
         db.Outlets.Add(newOutlet);
-        await db.Commit(new AuditRecord("outlet.register", "outlet", newOutlet.Id, $"登记排放口{newOutlet.Code} {newOutlet.Name}").Publish(new SourceChanged(owner.Id, newOutlet.Id, null)), ct);
+        await db.Commit(
+            new AuditRecord("outlet.register", "outlet", newOutlet.Id, $"登记排放口{newOutlet.Code} {newOutlet.Name}").Publish(
+                new SourceChanged(owner.Id, newOutlet.Id, null)
+            ),
+            ct
+        );
         return new Saved(newOutlet.Id, newOutlet.Version, notes);
     }
 
     [Signals("sources")]
-    private static async Task<Outcome<Saved>> Edit([ById<RegistryDb>] Outlet row, OutletForm request, RegistryDb db, OutletCheck checks, StationSnapshot stations, CancellationToken ct)
+    private static async Task<Outcome<Saved>> Edit(
+        [ById<RegistryDb>] Outlet row,
+        OutletForm request,
+        RegistryDb db,
+        OutletCheck checks,
+        StationSnapshot stations,
+        CancellationToken ct
+    )
     {
         List<Refusal> faults = [];
         List<FormNote> notes = [];
@@ -46,13 +64,23 @@ internal static class OutletActions
         db.Entry(row).Property(o => o.Version).OriginalValue = request.Version;
         ApplyForm(form, row);
         db.Entry(row).State = EntityState.Modified;
-        await db.Commit(new AuditRecord("outlet.edit", "outlet", row.Id, $"修改排放口{row.Code} {row.Name}").Publish(new SourceChanged(row.EnterpriseId!, row.Id, null)), ct);
+        await db.Commit(
+            new AuditRecord("outlet.edit", "outlet", row.Id, $"修改排放口{row.Code} {row.Name}").Publish(new SourceChanged(row.EnterpriseId!, row.Id, null)),
+            ct
+        );
         await stations.RefreshOf(row.EnterpriseId!, ct);
         return new Saved(row.Id, row.Version, notes);
     }
 
     [Signals("sources")]
-    private static async Task<Outcome<Saved>> SetDuties([ById<RegistryDb>] Outlet row, DutiesForm request, RegistryDb db, DutiesCheck checks, StationSnapshot stations, CancellationToken ct)
+    private static async Task<Outcome<Saved>> SetDuties(
+        [ById<RegistryDb>] Outlet row,
+        DutiesForm request,
+        RegistryDb db,
+        DutiesCheck checks,
+        StationSnapshot stations,
+        CancellationToken ct
+    )
     {
         List<Refusal> faults = [];
         List<FormNote> notes = [];
@@ -85,7 +113,12 @@ internal static class OutletActions
         db.Standards.AddRange(form.Standards.Select(s => CreateStandard(s, row.Id)));
         db.Limits.AddRange(form.Limits.Select(l => CreateLimit(l, row.Id)));
         await db.Commit(
-            new AuditRecord("outlet.duties", "outlet", row.Id, $"登记{row.Code}的因子{form.Factors.Count}项、标准{form.Standards.Count}项、限值{form.Limits.Count}条")
+            new AuditRecord(
+                "outlet.duties",
+                "outlet",
+                row.Id,
+                $"登记{row.Code}的因子{form.Factors.Count}项、标准{form.Standards.Count}项、限值{form.Limits.Count}条"
+            )
                 .AddEvidence("config", form)
                 .Publish(new SourceChanged(row.EnterpriseId!, row.Id, null)),
             ct

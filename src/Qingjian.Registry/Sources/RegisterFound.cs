@@ -28,7 +28,10 @@ internal sealed class RegisterFound(RegistryDb db, LiveSignals live) : IHandle<S
                 CreatedAt = db.Now,
             }
         );
-        await db.Commit(new AuditRecord("source.register", "source", message.Id, $"排查发现，登记{message.Name}").Publish(new SourceChanged(message.Id, null, null)), ct);
+        await db.Commit(
+            new AuditRecord("source.register", "source", message.Id, $"排查发现，登记{message.Name}").Publish(new SourceChanged(message.Id, null, null)),
+            ct
+        );
         live.Raise("sources");
     }
 }

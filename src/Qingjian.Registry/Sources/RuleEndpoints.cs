@@ -7,11 +7,13 @@ internal static class RuleEndpoints
 {
     public static void Map(IEndpointRouteBuilder app)
     {
-        app.MapGroup("/api").MapGet("/factors", Ok<IReadOnlyList<KnownFactor>> (ISourceRules rules) => TypedResults.Ok(rules.Factors))
+        app.MapGroup("/api")
+            .MapGet("/factors", Ok<IReadOnlyList<KnownFactor>> (ISourceRules rules) => TypedResults.Ok(rules.Factors))
             .Requires(Permission.SignedIn)
             .WithTags("sources")
             .WithSummary("监测因子目录");
-        app.MapGroup("/api").MapGet("/standards", Ok<IReadOnlyList<KnownStandard>> (ISourceRules rules, TimeProvider clock, DateOnly? day) =>
+        app.MapGroup("/api")
+            .MapGet("/standards", Ok<IReadOnlyList<KnownStandard>> (ISourceRules rules, TimeProvider clock, DateOnly? day) =>
                 TypedResults.Ok(rules.StandardsOn(day ?? BeijingTime.DayOf(clock.GetUtcNow())))
             )
             .Requires(Permission.SignedIn)

@@ -41,7 +41,9 @@ internal static class SisterPlants
             return form;
         }
         if (isNewToCode && others.Count > 0)
-            notes.Add(new("creditCode", $"作为同一单位的又一个厂区登记；{(visible.Count > 0 ? $"已有{Plants.DescribePlants(visible)}" : "其他厂区在别的地区")}。"));
+            notes.Add(
+                new("creditCode", $"作为同一单位的又一个厂区登记；{(visible.Count > 0 ? $"已有{Plants.DescribePlants(visible)}" : "其他厂区在别的地区")}。")
+            );
         if (visible.Find(e => e.LegalName.Length > 0)?.LegalName is not { } company)
             return form;
         if (isNewToCode && string.IsNullOrEmpty(form.LegalName))

@@ -49,7 +49,13 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
         await db.Shared(
             "all sources",
             async () =>
-                await db.Enterprises.AsNoTracking().Where(e => e.MergedInto == null).OrderBy(e => e.Name).AsAsyncEnumerable().Select(ToSourceEnterprise).ToListAsync(ct),
+                await db
+                    .Enterprises.AsNoTracking()
+                    .Where(e => e.MergedInto == null)
+                    .OrderBy(e => e.Name)
+                    .AsAsyncEnumerable()
+                    .Select(ToSourceEnterprise)
+                    .ToListAsync(ct),
             ct
         );
 
@@ -141,7 +147,9 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
         return new(
             cards.Values,
             await ToSourceOutlets(db.Outlets).ToListAsync(ct),
-            all.Values.Where(e => e.MergedInto is not null).Select(e => (e.Name, Now: cards.GetValueOrDefault(FindSurvivorId(e)))).Where(e => e.Now is not null)!
+            all.Values.Where(e => e.MergedInto is not null)
+                .Select(e => (e.Name, Now: cards.GetValueOrDefault(FindSurvivorId(e))))
+                .Where(e => e.Now is not null)!
         );
 
         string FindSurvivorId(Enterprise e) => e.MergedInto is { } into ? (all.TryGetValue(into, out var next) ? FindSurvivorId(next) : into) : e.Id;

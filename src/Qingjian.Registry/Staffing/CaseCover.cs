@@ -77,7 +77,14 @@ internal sealed class CaseCover
     internal sealed record UnitView(string Name, string ShortName, string Division, int People, int Missing, DateOnly? LastDay, IReadOnlyList<PartView> Parts);
 
     // The parts that need different people. Where two parts compete for one person, the earlier part wins.
-    private static readonly CasePart[] SeparateParts = [CasePart.Investigation, CasePart.Investigation, CasePart.Decision, CasePart.Review, CasePart.LegalReview];
+    private static readonly CasePart[] SeparateParts =
+    [
+        CasePart.Investigation,
+        CasePart.Investigation,
+        CasePart.Decision,
+        CasePart.Review,
+        CasePart.LegalReview,
+    ];
 
     private static readonly Dictionary<CasePart, (Permission Duty, Role Role)> Needs = new()
     {
@@ -140,8 +147,17 @@ internal sealed class CaseCover
             let seat = FindSeat(member, part, today)
             let isChosen = chosen.Contains(member)
             where seat is not null && (isChosen || missing > 0 || !IsFromHigherUnit(member))
-            let busyReason = missing > 0 && !isChosen && Array.IndexOf(team, member) is >= 0 and var at ? $"不能兼任，已做{SeparateParts[at].InChinese()}" : null
-            select new Holder(member.Name, seat.Fresh, IsFromHigherUnit(member), isChosen, CheckEligibility(member, part, today) ?? busyReason, FindNearExpiry(member, part));
+            let busyReason = missing > 0 && !isChosen && Array.IndexOf(team, member) is >= 0 and var at
+                ? $"不能兼任，已做{SeparateParts[at].InChinese()}"
+                : null
+            select new Holder(
+                member.Name,
+                seat.Fresh,
+                IsFromHigherUnit(member),
+                isChosen,
+                CheckEligibility(member, part, today) ?? busyReason,
+                FindNearExpiry(member, part)
+            );
         var candidates =
             from member in members
             where
@@ -162,7 +178,9 @@ internal sealed class CaseCover
     // Finds a maximum matching of people to parts by augmenting paths: first with the unit's own people, then with those of higher units.
     private Member?[] MatchTeam(DateOnly day, (Member Member, CasePart Part)? trialPost = null)
     {
-        var eligible = Array.ConvertAll(SeparateParts, part => ListEligible(part, day).Concat(trialPost?.Part == part ? [trialPost.Value.Member] : []).ToList());
+        var eligible = Array.ConvertAll(SeparateParts, part =>
+            ListEligible(part, day).Concat(trialPost?.Part == part ? [trialPost.Value.Member] : []).ToList()
+        );
         var team = new Member?[SeparateParts.Length];
         foreach (var withAbove in new[] { false, true })
             for (var at = 0; at < team.Length; at++)

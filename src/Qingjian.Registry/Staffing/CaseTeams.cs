@@ -58,7 +58,9 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
         var certificates = roll.Certificates.ToLookup(certificate => certificate.PersonId);
         var plannedPersonIds = good.Select(row => row.Account?.PersonId).ToHashSet();
         var storedMembers =
-            from account in roll.Accounts.Where(account => !account.Disabled && !plannedPersonIds.Contains(account.PersonId)).DistinctBy(account => account.PersonId)
+            from account in roll
+                .Accounts.Where(account => !account.Disabled && !plannedPersonIds.Contains(account.PersonId))
+                .DistinctBy(account => account.PersonId)
             let person = roll.People.GetValueOrDefault(account.PersonId)
             select new CaseCover.Member(
                 person?.Name ?? account.Name,
@@ -115,12 +117,18 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
         var seats = members
             .SelectMany(member => member.Seats)
             .Where(seat =>
-                roll.AllUnitsLieIn(seat.Division) || (!Accounts.Administrators.Contains(seat.Role) && seat.Division.StartsWith(roll.Scope, StringComparison.Ordinal))
+                roll.AllUnitsLieIn(seat.Division)
+                || (!Accounts.Administrators.Contains(seat.Role) && seat.Division.StartsWith(roll.Scope, StringComparison.Ordinal))
             );
         var permissions = seats.Where(seat => !seat.Unapproved).SelectMany(seat => Permissions.Of(seat.Role)).ToHashSet();
         if (await office.HasNoLoggers(ct))
             permissions.Add(Permission.ManageMonitors);
-        return [.. NonCaseWork.Where(work => !permissions.Contains(work.Duty)).Select(work => new OpeningLack(work.Title, work.Why, ImportLabel, Page, Permission.ManagePeople))];
+        return
+        [
+            .. NonCaseWork
+                .Where(work => !permissions.Contains(work.Duty))
+                .Select(work => new OpeningLack(work.Title, work.Why, ImportLabel, Page, Permission.ManagePeople)),
+        ];
     }
 
     /// <summary>How many accounts of the caller's area hold a post that needs a registered person, but are not linked to one.</summary>
@@ -161,7 +169,13 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
             let unapprovedHolder = part?.Holders.FirstOrDefault(holder => holder.Why == CaseCover.Unapproved)
             let gap = part?.Holders.Any(holder => holder.Chosen) == true ? "还缺一人" : "没有人"
             let lack = unapprovedHolder is null
-                ? new OpeningLack($"{unitPrefix}{need.Part.InChinese()}{gap}", need.Why, part?.Holders.Count > 0 ? "补上缺的人" : ImportLabel, Page, Permission.ManagePeople)
+                ? new OpeningLack(
+                    $"{unitPrefix}{need.Part.InChinese()}{gap}",
+                    need.Why,
+                    part?.Holders.Count > 0 ? "补上缺的人" : ImportLabel,
+                    Page,
+                    Permission.ManagePeople
+                )
                 : new OpeningLack(
                     $"{unapprovedHolder.Name}担任{part.Post}，待局领导批准",
                     "局领导登录后在待办里批准，岗位才生效。",
@@ -186,10 +200,18 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
             lacks.Add(new($"{others.Count}个单位还不能独立办案", $"{FormatUnitNames(others)}的案件有环节没有人。", "查看缺谁", Page, Permission.ManagePeople));
         if (units.Where(unit => unit.LastDay is not null).MinBy(unit => unit.LastDay) is { LastDay: { } last } firstToLapse)
             lacks.Add(
-                new($"{firstToLapse.ShortName}只能办案到{BeijingTime.InChinese(last)}", "此后有执法证到期或者有人离岗，人数不够。", "查看是谁", Page, Permission.ManagePeople)
+                new(
+                    $"{firstToLapse.ShortName}只能办案到{BeijingTime.InChinese(last)}",
+                    "此后有执法证到期或者有人离岗，人数不够。",
+                    "查看是谁",
+                    Page,
+                    Permission.ManagePeople
+                )
             );
         if (CountUnlinkedAccounts(roll, []) is > 0 and var unlinkedCount)
-            lacks.Add(new($"{unlinkedCount}个账号没有连到人员档案", "派给本人的任务到不了这些账号。", "关联人员", "/accounts?state=loose", Permission.ManagePeople));
+            lacks.Add(
+                new($"{unlinkedCount}个账号没有连到人员档案", "派给本人的任务到不了这些账号。", "关联人员", "/accounts?state=loose", Permission.ManagePeople)
+            );
         lacks.AddRange(await ListUnstaffedWork(roll, members, ct));
         var readyCount = units.Count(unit => unit.Missing == 0);
         var summary =
@@ -198,7 +220,8 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
                 : "";
         return [new(OpeningStep.People, readyCount, units.Count, "个单位", summary, Page, Permission.ManagePeople, lacks)];
 
-        static string FormatUnitNames(List<CaseCover.UnitView> units) => string.Join('、', units.Take(3).Select(unit => unit.ShortName)) + (units.Count > 3 ? "等" : "");
+        static string FormatUnitNames(List<CaseCover.UnitView> units) =>
+            string.Join('、', units.Take(3).Select(unit => unit.ShortName)) + (units.Count > 3 ? "等" : "");
     }
 
     private static CaseCover.UnitView? PickBestUnit(List<CaseCover.UnitView> units) =>

@@ -268,7 +268,10 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
         List<Role> heldRoles = [.. heldPosts.Select(post => post.Role)];
         var isNamesake = Accounts.IsNamesake(roll.Reader, person.Id, person.Name);
         row.Waiting.AddRange(
-            row.Roles.Where((role, at) => Accounts.MixesAdministratorRole([.. heldRoles, .. row.Roles.Take(at + 1)]) || (isNamesake && Accounts.RolesNeedingPerson.Contains(role)))
+            row.Roles.Where(
+                (role, at) =>
+                    Accounts.MixesAdministratorRole([.. heldRoles, .. row.Roles.Take(at + 1)]) || (isNamesake && Accounts.RolesNeedingPerson.Contains(role))
+            )
         );
         if (Accounts.CheckRoleSeparation([.. heldRoles, .. roles], roll.SmallOffice) is { } why)
             row.AddFault(PeopleColumns.Posts, why.Message);

@@ -27,7 +27,12 @@ internal static class InviteEnterprises
 
     private sealed record Signer(string EnterpriseId, string AccountId, string UserName, bool MustChange);
 
-    private static readonly ListDefinition<Enterprise, Row> Definition = new("企业账号", Permission.ManagePeople, ("account.export", "list", "enterprise-accounts"), QueryEnterprises)
+    private static readonly ListDefinition<Enterprise, Row> Definition = new(
+        "企业账号",
+        Permission.ManagePeople,
+        ("account.export", "list", "enterprise-accounts"),
+        QueryEnterprises
+    )
     {
         Texts = [e => e.Name],
         County = e => e.Division,

@@ -13,14 +13,23 @@ internal static class JoinAccount
     {
         if (await AccountEndpoints.QueryManageable(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
             return Refusal.NotFound;
-        var result = request.PersonId is { } person ? await LinkAccount(account, person, db, registry, accounts, ct) : await UnlinkAccount(account, registry, accounts, ct);
+        var result = request.PersonId is { } person
+            ? await LinkAccount(account, person, db, registry, accounts, ct)
+            : await UnlinkAccount(account, registry, accounts, ct);
         if (!result.Try(out var audit, out var why))
             return why;
         await db.Commit(audit, ct);
         return null;
     }
 
-    private static async Task<Outcome<AuditRecord>> LinkAccount(Account account, string personId, SignInDb db, RegistryDb registry, Accounts accounts, CancellationToken ct)
+    private static async Task<Outcome<AuditRecord>> LinkAccount(
+        Account account,
+        string personId,
+        SignInDb db,
+        RegistryDb registry,
+        Accounts accounts,
+        CancellationToken ct
+    )
     {
         if (await registry.People.AsNoTracking().SingleOrDefaultAsync(p => p.Id == personId, ct) is not { } person)
             return Refusal.OfField("join-person", "personId", "请选择管辖范围内的人员。");

@@ -25,12 +25,12 @@ internal static class OpenAccount
             roll.IsUnlinked(account) && roll.IsOwn(account) && UserInput.NameKey(account.Name) == UserInput.NameKey(person.Name)
         );
         return new View(
-                ownAccount?.UserName,
-                ownAccount?.Disabled ?? false,
-                [.. roll.ListCurrentPosts(id).Select(post => post.DescribeForAudit()).Order(StringComparer.Ordinal)],
-                new UserNames(roll.Accounts.Select(account => account.UserName)).ForPerson(person.Name),
-                [.. namesakes.Select(account => new Namesake(account.Id, account.UserName))]
-            );
+            ownAccount?.UserName,
+            ownAccount?.Disabled ?? false,
+            [.. roll.ListCurrentPosts(id).Select(post => post.DescribeForAudit()).Order(StringComparer.Ordinal)],
+            new UserNames(roll.Accounts.Select(account => account.UserName)).ForPerson(person.Name),
+            [.. namesakes.Select(account => new Namesake(account.Id, account.UserName))]
+        );
     }
 
     public static async Task<Outcome<PasswordSlip>> Handle(

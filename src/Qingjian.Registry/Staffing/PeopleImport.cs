@@ -65,7 +65,11 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
         foreach (var row in good)
             if (await ApplyAccountChanges(row, slips, accountAudits, ct) is { } why)
                 return why with { Message = $"{row.Row.DescribePlace()}：{why.Message}" };
-        List<AuditRecord> personAudits = [new("import.begin", "import", ImportId, $"开始导入人员名单，{good.Count}人"), .. good.Select(Register).OfType<AuditRecord>()];
+        List<AuditRecord> personAudits =
+        [
+            new("import.begin", "import", ImportId, $"开始导入人员名单，{good.Count}人"),
+            .. good.Select(Register).OfType<AuditRecord>(),
+        ];
         undo.AddTrace(ImportId);
         await db.CommitAll(personAudits, ct);
         if (accountAudits.Count > 0)

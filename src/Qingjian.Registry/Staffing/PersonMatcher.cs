@@ -9,10 +9,15 @@ internal sealed class PersonMatcher(StaffRoll roll)
     private static readonly PeopleFix[] SameOrOther = [new("是同一人", PeopleColumns.Same), new("是另一人", PeopleColumns.OtherPerson)];
 
     private readonly ILookup<string, Person> peopleByName = roll.People.Values.Where(roll.IsOwn).ToLookup(person => UserInput.NameKey(person.Name));
-    private readonly ILookup<string, KnownAccount> unlinkedByName = roll.Accounts.Where(a => roll.IsUnlinked(a) && roll.IsOwn(a)).ToLookup(a => UserInput.NameKey(a.Name));
+    private readonly ILookup<string, KnownAccount> unlinkedByName = roll
+        .Accounts.Where(a => roll.IsUnlinked(a) && roll.IsOwn(a))
+        .ToLookup(a => UserInput.NameKey(a.Name));
     private readonly ILookup<string, KnownAccount> accountsByPerson = roll.Accounts.ToLookup(account => account.PersonId);
     private readonly ILookup<string, KnownAccount> accountsByUserName = roll.Accounts.ToLookup(account => account.UserName, StringComparer.OrdinalIgnoreCase);
-    private readonly ILookup<string, Certificate> certificatesByNumber = roll.Certificates.ToLookup(certificate => certificate.Number, StringComparer.OrdinalIgnoreCase);
+    private readonly ILookup<string, Certificate> certificatesByNumber = roll.Certificates.ToLookup(
+        certificate => certificate.Number,
+        StringComparer.OrdinalIgnoreCase
+    );
     private readonly ILookup<string, Certificate> certificatesByPerson = roll.Certificates.ToLookup(certificate => certificate.PersonId);
 
     /// <param name="row">The row, with its unit already set.</param>
@@ -106,7 +111,11 @@ internal sealed class PersonMatcher(StaffRoll roll)
         if (row.IsSame == false)
         {
             // The same sheet may be imported again, and must not add the person twice.
-            if (row.Number.Length == 0 && row.UserName.Length == 0 && inSameUnit.FindAll(person => isAlike(person) && !certificatesByPerson[person.Id].Any()) is [var earlierImport])
+            if (
+                row.Number.Length == 0
+                && row.UserName.Length == 0
+                && inSameUnit.FindAll(person => isAlike(person) && !certificatesByPerson[person.Id].Any()) is [var earlierImport]
+            )
                 row.Stored = earlierImport;
             return true;
         }
@@ -139,7 +148,9 @@ internal sealed class PersonMatcher(StaffRoll roll)
         var found = unlinkedByName[UserInput.NameKey(row.Name)].Where(account => !account.Disabled).ToList();
         if (found is [var only])
         {
-            var fits = row.UserName.Length == 0 && roll.ListCurrentPosts(only.PersonId).All(post => post.OrganisationId is null || post.OrganisationId == row.Unit!.Id);
+            var fits =
+                row.UserName.Length == 0
+                && roll.ListCurrentPosts(only.PersonId).All(post => post.OrganisationId is null || post.OrganisationId == row.Unit!.Id);
             if (fits || row.IsSame == true)
                 row.Account = only;
             else

@@ -69,7 +69,8 @@ internal sealed record StaffRoll(
     public bool IsOwn(KnownAccount account) => Posts[account.PersonId].All(post => post.Division.StartsWith(Scope, StringComparison.Ordinal));
 
     /// <summary>Whether an account of the bureau's own people has no person.</summary>
-    public bool IsUnlinked(KnownAccount account) => !People.ContainsKey(account.PersonId) && Posts[account.PersonId].All(post => PostWords.IsStaffRole(post.Role));
+    public bool IsUnlinked(KnownAccount account) =>
+        !People.ContainsKey(account.PersonId) && Posts[account.PersonId].All(post => PostWords.IsStaffRole(post.Role));
 
     /// <summary>The posts of somebody that have not ended.</summary>
     public IEnumerable<Post> ListCurrentPosts(string? personId) => Posts[personId ?? ""].Where(post => post.Until is null || post.Until >= Today);

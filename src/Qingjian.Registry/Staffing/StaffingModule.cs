@@ -20,7 +20,8 @@ internal static class StaffingModule
 
     public static void MapStaffing(this IEndpointRouteBuilder app)
     {
-        app.MapGroup("/api").MapGet("/people-sheet", PeopleSheet.Show)
+        app.MapGroup("/api")
+            .MapGet("/people-sheet", PeopleSheet.Show)
             .WithTags("people")
             .Requires(Permission.ManagePeople)
             .WithSummary("等待导入的人员名单，以及案件各环节有没有人");

@@ -137,7 +137,10 @@ internal sealed class UndoPeople(RegistryDb db, SignInDb signIn, Accounts accoun
         if (changes.Posts.Exists(post => usedPostTitles.Contains(post.Title)) || await signIn.Sessions.AnyAsync(session => posts.Contains(session.PostId), ct))
             return "已经用名单给的岗位登录或者办事；不用的请到“账号与岗位”停用。";
         var (isNew, openedAccount) = (changes.New.Contains(id), changes.Accounts.Find(account => changes.New.Contains(account.Id)));
-        if (openedAccount is not null && (!openedAccount.MustChange || await signIn.Posts.AnyAsync(post => post.PersonId == id && !posts.Contains(post.Id), ct)))
+        if (
+            openedAccount is not null
+            && (!openedAccount.MustChange || await signIn.Posts.AnyAsync(post => post.PersonId == id && !posts.Contains(post.Id), ct))
+        )
             return "账号已经启用，或者另外授予了岗位；不用的请到“账号与岗位”停用。";
         if ((isNew || changes.Accounts.Count > 0) && usedPostTitles.Count > 0)
             return "已经在本系统里办事。";

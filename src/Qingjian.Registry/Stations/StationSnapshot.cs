@@ -5,9 +5,13 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Registry.Stations;
 
 /// <summary>The registry's stations as one immutable table, replaced as a whole. Readers take no lock.</summary>
-internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase database, SecretBox secrets, ClusterNotifications notifications, ILogger<StationSnapshot> log)
-    : IStations,
-        IDisposable
+internal sealed class StationSnapshot(
+    IServiceScopeFactory scopes,
+    MainDatabase database,
+    SecretBox secrets,
+    ClusterNotifications notifications,
+    ILogger<StationSnapshot> log
+) : IStations, IDisposable
 {
     private sealed record Table(
         IReadOnlyCollection<Station> OfEnterprises,

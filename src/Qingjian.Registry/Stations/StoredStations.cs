@@ -25,7 +25,8 @@ internal sealed class StoredStations(MainDatabase database, SecretBox secrets, I
               (SELECT e.state FROM registry_enterprise e WHERE e.id = m.enterprise_id), key_shared
             FROM registry_monitor m WHERE {condition}
             """,
-            row => (Station: ReadStation(row), Password: row.GetString(17), Key: row.TextOrNull(18), KeyBefore: row.TextOrNull(19), KeyNext: row.TextOrNull(20)),
+            row =>
+                (Station: ReadStation(row), Password: row.GetString(17), Key: row.TextOrNull(18), KeyBefore: row.TextOrNull(19), KeyNext: row.TextOrNull(20)),
             ct,
             values
         );

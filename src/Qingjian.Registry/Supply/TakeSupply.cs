@@ -128,7 +128,13 @@ internal static class TakeSupply
             if (row.Answers.Count == mergedAnswers.Count && !row.Answers.Except(mergedAnswers).Any() && (row.From, row.Until) == (from, until))
                 return "same";
             audits.Add(EntryActions.BuildChangeAudit(kind, row, mergedAnswers, "更改"));
-            (row.Answers, row.From, row.Until, row.RenewBy, row.By) = (mergedAnswers, from, until, EntryForm.CalculateRenewBy(kind, mergedAnswers), incoming.By);
+            (row.Answers, row.From, row.Until, row.RenewBy, row.By) = (
+                mergedAnswers,
+                from,
+                until,
+                EntryForm.CalculateRenewBy(kind, mergedAnswers),
+                incoming.By
+            );
             return "changed";
         }
     }
@@ -154,22 +160,22 @@ internal static class TakeSupply
         var kinds = supplier.Kinds;
         var entries = await db.Entries.AsNoTracking().Where(e => e.EnterpriseId == source.Id && kinds.Contains(e.Kind)).OrderBy(e => e.Kind).ToListAsync(ct);
         return new Source(
-                source.Name,
-                code,
-                source.Division,
-                source.Address,
-                source.State.ToString().ToLowerInvariant(),
-                [
-                    .. entries.Select(e => new Held(
-                        e.Kind,
-                        e.Name,
-                        law.Now.Find(e.Kind) is { } kind ? ReadEntries.MaskPhones(e.Answers, kind) : e.Answers,
-                        e.Origin,
-                        e.From,
-                        e.Until
-                    )),
-                ]
-            );
+            source.Name,
+            code,
+            source.Division,
+            source.Address,
+            source.State.ToString().ToLowerInvariant(),
+            [
+                .. entries.Select(e => new Held(
+                    e.Kind,
+                    e.Name,
+                    law.Now.Find(e.Kind) is { } kind ? ReadEntries.MaskPhones(e.Answers, kind) : e.Answers,
+                    e.Origin,
+                    e.From,
+                    e.Until
+                )),
+            ]
+        );
     }
 
     // Authenticates the platform by its key and makes it the caller, limited to its own area.

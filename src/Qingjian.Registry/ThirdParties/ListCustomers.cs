@@ -23,7 +23,13 @@ internal static class ListCustomers
     /// <param name="Hits">Model hits of the last <see cref="HitDays"/> days; empty for a caller who may not read clues.</param>
     internal sealed record Customer(string Id, string Name, string Division, string Service, IReadOnlyList<Deed> Deeds, IReadOnlyList<ModelHits> Hits);
 
-    public static async Task<Outcome<List<Customer>>> Handle([ById<RegistryDb>] ThirdParties.ThirdParty body, RegistryDb db, EntryLaw law, IEnumerable<IConduct> conductProviders, CancellationToken ct)
+    public static async Task<Outcome<List<Customer>>> Handle(
+        [ById<RegistryDb>] ThirdParties.ThirdParty body,
+        RegistryDb db,
+        EntryLaw law,
+        IEnumerable<IConduct> conductProviders,
+        CancellationToken ct
+    )
     {
         var agencyFields = law
             .Now.Entries.SelectMany(kind => kind.Fields.Where(field => field.Type == EntryFieldType.Agency).Select(field => (Kind: kind, field.Code)))
@@ -70,17 +76,17 @@ internal static class ListCustomers
             .ToListAsync(ct);
         // Customers with deeds on record come first.
         return found
-                .Where(e => services.Contains(e.Id))
-                .Select(e => new Customer(
-                    e.Id,
-                    e.Name,
-                    e.Division,
-                    string.Join('、', services[e.Id].Distinct()),
-                    [.. deedsByCustomer[e.Id].DistinctBy(deed => deed.Path).OrderByDescending(deed => deed.On)],
-                    [.. models[e.Id]]
-                ))
-                .OrderByDescending(customer => customer.Deeds.Count)
-                .ThenByDescending(customer => customer.Hits.Count)
-                .ToList();
+            .Where(e => services.Contains(e.Id))
+            .Select(e => new Customer(
+                e.Id,
+                e.Name,
+                e.Division,
+                string.Join('、', services[e.Id].Distinct()),
+                [.. deedsByCustomer[e.Id].DistinctBy(deed => deed.Path).OrderByDescending(deed => deed.On)],
+                [.. models[e.Id]]
+            ))
+            .OrderByDescending(customer => customer.Deeds.Count)
+            .ThenByDescending(customer => customer.Hits.Count)
+            .ToList();
     }
 }

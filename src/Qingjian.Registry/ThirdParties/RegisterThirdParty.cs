@@ -72,7 +72,16 @@ internal sealed class EditThirdParty(RegistryDb db) : EntityAction<ThirdParty, E
     public override Task<Refusal?> Execute(ThirdParty entity, Request request, UnitOfWork work) =>
         RegisterThirdParty.ApplyForm(
             entity,
-            new(request.Name, request.Services, request.CreditCode, request.Person, request.Phone, request.Qualification, request.QualifiedUntil, request.Staff),
+            new(
+                request.Name,
+                request.Services,
+                request.CreditCode,
+                request.Person,
+                request.Phone,
+                request.Qualification,
+                request.QualifiedUntil,
+                request.Staff
+            ),
             db,
             work.Cancellation
         );
@@ -81,7 +90,9 @@ internal sealed class EditThirdParty(RegistryDb db) : EntityAction<ThirdParty, E
 /// <summary>列入禁入, until a day.</summary>
 internal sealed class BarThirdParty : EntityAction<ThirdParty, BarThirdParty.Request>
 {
-    internal sealed record Request(long Version, [FormField("事由", MaxLength = 500)] string Reason, [FormField("禁入至")] DateOnly Until) : IRequest, IHasReason;
+    internal sealed record Request(long Version, [FormField("事由", MaxLength = 500)] string Reason, [FormField("禁入至")] DateOnly Until)
+        : IRequest,
+            IHasReason;
 
     public override Task<Refusal?> Execute(ThirdParty entity, Request request, UnitOfWork work)
     {

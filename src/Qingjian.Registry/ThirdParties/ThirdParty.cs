@@ -50,10 +50,24 @@ internal sealed class ThirdParty : IStateful<ThirdPartyState>, IInstallationWide
 internal static class ThirdPartyStateMachine
 {
     public static readonly StateMachine<ThirdParty, ThirdPartyState> Table = new StateMachine<ThirdParty, ThirdPartyState>("third-party", "第三方机构")
-        .UserAction<EditThirdParty, EditThirdParty.Request>("edit", "修改", Permission.EditSources, Transition.From(ThirdPartyState.Registered, ThirdPartyState.Barred))
-        .UserAction<BarThirdParty, BarThirdParty.Request>("bar", "列入禁入", Permission.DispatchTasks, Transition.From(ThirdPartyState.Registered).To(ThirdPartyState.Barred))
+        .UserAction<EditThirdParty, EditThirdParty.Request>(
+            "edit",
+            "修改",
+            Permission.EditSources,
+            Transition.From(ThirdPartyState.Registered, ThirdPartyState.Barred)
+        )
+        .UserAction<BarThirdParty, BarThirdParty.Request>(
+            "bar",
+            "列入禁入",
+            Permission.DispatchTasks,
+            Transition.From(ThirdPartyState.Registered).To(ThirdPartyState.Barred)
+        )
         .UserAction<ReasonRequest>("readmit", "解除禁入", Permission.DispatchTasks, Transition.From(ThirdPartyState.Barred).To(ThirdPartyState.Registered))
-        .SystemAction<StateChange<ThirdParty, EndOfBar>, EndOfBar>("expire", "禁入期满", Transition.From(ThirdPartyState.Barred).To(ThirdPartyState.Registered));
+        .SystemAction<StateChange<ThirdParty, EndOfBar>, EndOfBar>(
+            "expire",
+            "禁入期满",
+            Transition.From(ThirdPartyState.Barred).To(ThirdPartyState.Registered)
+        );
 }
 
 /// <summary>The empty request of the action that ends an expired bar.</summary>

@@ -89,27 +89,15 @@ internal static class ListVehicles
     internal static string MaskOwner(string owner) => owner.Length is > 1 and <= 4 ? owner[0] + new string('某', owner.Length - 1) : owner;
 
     private static Row ToRow(Vehicle v, Divisions divisions) =>
-        new(
-            v.Plate,
-            v.Division,
-            divisions.NameOf(v.Division),
-            v.Kind,
-            v.Fuel,
-            v.Stage,
-            MaskOwner(v.Owner),
-            v.RegisteredOn,
-            v.CheckedOn,
-            v.Passed,
-            v.PlateKind
-        );
+        new(v.Plate, v.Division, divisions.NameOf(v.Division), v.Kind, v.Fuel, v.Stage, MaskOwner(v.Owner), v.RegisteredOn, v.CheckedOn, v.Passed, v.PlateKind);
 
     private static async Task<Outcome<List<CheckRow>>> ListChecks(string plate, RegistryDb db, CancellationToken ct) =>
         await db.Vehicles.AnyAsync(v => v.Plate == plate, ct)
             ? await db
-                    .VehicleChecks.AsNoTracking()
-                    .Where(c => c.Plate == plate)
-                    .OrderByDescending(c => c.On)
-                    .Select(c => new CheckRow(c.Id, c.On, c.Passed, c.Station, c.Result))
-                    .ToListAsync(ct)
+                .VehicleChecks.AsNoTracking()
+                .Where(c => c.Plate == plate)
+                .OrderByDescending(c => c.On)
+                .Select(c => new CheckRow(c.Id, c.On, c.Passed, c.Station, c.Result))
+                .ToListAsync(ct)
             : Refusal.NotFound;
 }

@@ -62,7 +62,8 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
         // The key of the row's vehicle among the vehicles with the same number, stored or earlier in the list.
         string ResolvePlateKey(string number, string kind, List<Vehicle> stored, Cells cells)
         {
-            var sameNumber = platesByNumber[number] = platesByNumber.GetValueOrDefault(number) ?? stored.ConvertAll(each => (each.Plate, PlateText.NormaliseKind(each.PlateKind)));
+            var sameNumber = platesByNumber[number] = platesByNumber.GetValueOrDefault(number)
+                ?? stored.ConvertAll(each => (each.Plate, PlateText.NormaliseKind(each.PlateKind)));
             var word = PlateText.NormaliseKind(kind);
             if (word.Length == 0 && sameNumber.Count > 1)
                 cells.AddFault(PlateKind, $"{number}有{string.Join('、', sameNumber.Select(each => each.Kind))}几种号牌，请填写是哪一种。");
@@ -145,7 +146,9 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
             var isSuperseded = passed == false && passedVisits.Contains(visit);
             if (passed == true && cells.IsGood)
                 passedVisits.Add(visit);
-            var checkedRow = cells.ToCheckedRow(Titles, () => SaveVehicle(plate, division, registeredOn, checkedOn, passed, isSuperseded, cells, known is not null, ct));
+            var checkedRow = cells.ToCheckedRow(Titles, () =>
+                SaveVehicle(plate, division, registeredOn, checkedOn, passed, isSuperseded, cells, known is not null, ct)
+            );
             // A new inspection of a known vehicle counts as new data, even if nothing else changes.
             if (differences.Count > 0)
                 return checkedRow with { Changes = differences };

@@ -17,11 +17,21 @@ internal static class AddWebhook
     /// <param name="Secret">The signing secret, which is shown only this once.</param>
     internal sealed record Added(string Id, string Secret);
 
-    public static async Task<Outcome<Added>> Handle([Validated] Request request, RegistryDb db, Workflow<Webhook> workflow, ChangeWebhook change, IDivisions divisions, StepFeed steps, SecretBox box, CancellationToken ct)
+    public static async Task<Outcome<Added>> Handle(
+        [Validated] Request request,
+        RegistryDb db,
+        Workflow<Webhook> workflow,
+        ChangeWebhook change,
+        IDivisions divisions,
+        StepFeed steps,
+        SecretBox box,
+        CancellationToken ct
+    )
     {
         if (await db.KeysInForce().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.KeyId, ct) is not { } key)
             return Refusal.OfField("webhook-key", "keyId", "请选择一个在用的接口密钥；对方还没有的，先为它签发。");
-        var isWithinKeyArea = request.Division.StartsWith(DivisionScope.Prefix(key.Division), StringComparison.Ordinal) && divisions.Find(request.Division) is not null;
+        var isWithinKeyArea =
+            request.Division.StartsWith(DivisionScope.Prefix(key.Division), StringComparison.Ordinal) && divisions.Find(request.Division) is not null;
         if (request.Division != key.Division && !isWithinKeyArea)
             return Refusal.OfField("webhook-area", "division", "数据范围须是接口密钥的地区或其下级，请重新选择。");
         var hook = new Webhook
@@ -36,7 +46,10 @@ internal static class AddWebhook
         if (change.SetUrlAndKinds(hook, key, request.Url, request.Kinds) is { } why)
             return why;
         hook.MakeSecret(box);
-        await workflow.Commit(hook, workflow.BeginCreate(hook, "add", "新建推送", ct).WithReason($"{divisions.NameOf(hook.Division)}；{change.DescribeHook(hook)}"));
+        await workflow.Commit(
+            hook,
+            workflow.BeginCreate(hook, "add", "新建推送", ct).WithReason($"{divisions.NameOf(hook.Division)}；{change.DescribeHook(hook)}")
+        );
         return new Added(hook.Id, hook.Secret!);
     }
 }

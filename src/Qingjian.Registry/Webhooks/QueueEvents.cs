@@ -68,7 +68,10 @@ internal sealed class QueueEvents(RegistryDb db, StepFeed feed, IServiceScopeFac
         if (deliveries.Count == 0)
             return;
         db.AddRange(deliveries.Select(each => each.Delivery));
-        var audits = deliveries.GroupBy(each => each.Hook, (hook, own) => new AuditRecord("webhook.queue", "webhook", hook.Id, $"向“{hook.Name}”推送事件{own.Count()}条"));
+        var audits = deliveries.GroupBy(
+            each => each.Hook,
+            (hook, own) => new AuditRecord("webhook.queue", "webhook", hook.Id, $"向“{hook.Name}”推送事件{own.Count()}条")
+        );
         await db.CommitAll([.. audits], ct);
     }
 }

@@ -55,7 +55,10 @@ internal sealed partial class ServeWebhooks(IServiceScopeFactory scopes, Node no
         {
             await using var scope = scopes.AsSystem();
             var services = scope.ServiceProvider;
-            if (await services.GetRequiredService<RegistryDb>().ActiveSubscriptions().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } hook)
+            if (
+                await services.GetRequiredService<RegistryDb>().ActiveSubscriptions().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct)
+                is not { } hook
+            )
                 return;
             more = hook.State == WebhookState.Active && await services.GetRequiredService<QueueEvents>().QueueSteps(hook, ct);
             more |= await services.GetRequiredService<SendNext>().TrySend(hook, ct);

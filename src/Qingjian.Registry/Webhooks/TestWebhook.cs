@@ -10,7 +10,9 @@ internal sealed class TestWebhook(RegistryDb db, QueueEvents queue) : EntityActi
 
     public override Task<Refusal?> Execute(Webhook entity, EmptyRequest request, UnitOfWork work)
     {
-        db.Add(queue.CreateDelivery(entity, new(NewId.Make(), WebhookDelivery.TestKind, "test", entity.Id, entity.Division, work.Now, $"/webhooks/{entity.Id}")));
+        db.Add(
+            queue.CreateDelivery(entity, new(NewId.Make(), WebhookDelivery.TestKind, "test", entity.Id, entity.Division, work.Now, $"/webhooks/{entity.Id}"))
+        );
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -71,25 +71,19 @@ internal static class WebhookEndpoints
         return TypedResults.Ok(new Choices([.. kinds.Select(kind => new Kind(kind.Code, kind.Word))], [.. keys]));
     }
 
-    private static async Task<Outcome<Page<Delivery>>> ListDeliveries(
-        string id,
-        RegistryDb db,
-        CancellationToken ct,
-        string? state = null,
-        int page = 1
-    )
+    private static async Task<Outcome<Page<Delivery>>> ListDeliveries(string id, RegistryDb db, CancellationToken ct, string? state = null, int page = 1)
     {
         if (!await db.Webhooks.AnyAsync(hook => hook.Id == id, ct))
             return Refusal.NotFound;
         return await db
-                .Deliveries.AsNoTracking()
-                .Where(d => d.WebhookId == id)
-                .ToPage(
-                    new ListQuery(Page: page, Size: PageSize, State: state),
-                    new Orders<WebhookDelivery>("-position") { ["position"] = d => d.Position },
-                    new Tabs<WebhookDelivery, WebhookDeliveryState>(d => d.State),
-                    d => new Delivery(d.Id, d.Kind, d.Body, d.MadeAt, d.State, d.Attempts, d.NextAt, d.TriedAt, d.Outcome),
-                    ct
-                );
+            .Deliveries.AsNoTracking()
+            .Where(d => d.WebhookId == id)
+            .ToPage(
+                new ListQuery(Page: page, Size: PageSize, State: state),
+                new Orders<WebhookDelivery>("-position") { ["position"] = d => d.Position },
+                new Tabs<WebhookDelivery, WebhookDeliveryState>(d => d.State),
+                d => new Delivery(d.Id, d.Kind, d.Body, d.MadeAt, d.State, d.Attempts, d.NextAt, d.TriedAt, d.Outcome),
+                ct
+            );
     }
 }

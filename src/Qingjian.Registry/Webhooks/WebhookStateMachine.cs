@@ -14,7 +14,12 @@ internal static class WebhookStateMachine
     internal sealed record Forsaken(string Reason) : IHasReason;
 
     public static readonly StateMachine<Webhook, WebhookState> Table = new StateMachine<Webhook, WebhookState>("webhook", "事件推送")
-        .UserAction<RestartWebhook, RestartWebhook.Request>("restart", "重新启用", Permission.ManagePeople, Transition.From(WebhookState.Off).To(WebhookState.Active))
+        .UserAction<RestartWebhook, RestartWebhook.Request>(
+            "restart",
+            "重新启用",
+            Permission.ManagePeople,
+            Transition.From(WebhookState.Off).To(WebhookState.Active)
+        )
         .UserAction<EmptyRequest>("resume", "继续推送", Permission.ManagePeople, Transition.From(WebhookState.Paused).To(WebhookState.Active))
         .UserAction<TestWebhook, EmptyRequest>("test", "发送测试", Permission.ManagePeople, NotEnded)
         .UserAction<ChangeWebhook, ChangeWebhook.Request>("change", "修改", Permission.ManagePeople, NotEnded)
@@ -24,6 +29,10 @@ internal static class WebhookStateMachine
         .UserAction<EmptyRequest>("pause", "暂停", Permission.ManagePeople, Transition.From(WebhookState.Active).To(WebhookState.Paused))
         .UserAction<ReasonRequest>("end", "终止", Permission.ManagePeople, NotEnded.To(WebhookState.Ended))
         .SystemAction<StateChange<Webhook, GivenUp>, GivenUp>("give-up", "自动停止", Transition.From(WebhookState.Active).To(WebhookState.Off))
-        .SystemAction<StateChange<Webhook, Forsaken>, Forsaken>("forsake", "停止过久而终止", Transition.From(WebhookState.Paused, WebhookState.Off).To(WebhookState.Ended))
+        .SystemAction<StateChange<Webhook, Forsaken>, Forsaken>(
+            "forsake",
+            "停止过久而终止",
+            Transition.From(WebhookState.Paused, WebhookState.Off).To(WebhookState.Ended)
+        )
         .SystemAction<StateChange<Webhook, KeyEnded>, KeyEnded>("lapse", "随接口密钥终止", NotEnded.To(WebhookState.Ended));
 }

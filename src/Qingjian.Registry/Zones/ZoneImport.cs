@@ -70,7 +70,8 @@ internal sealed class ZoneImport(RegistryDb db, IDivisions divisions, LiveSignal
             var stored = storedZones.GetValueOrDefault(key);
             if (stored is null)
                 return ValueTask.FromResult(cells.ToCheckedRow(new Dictionary<string, string>(), SaveZone));
-            List<CellChange> differences = FormatRings(stored.Rings) == FormatRings(rings) ? [] : [new(columns.Count - 1, FormatRings(stored.Rings), FormatRings(rings))];
+            List<CellChange> differences =
+                FormatRings(stored.Rings) == FormatRings(rings) ? [] : [new(columns.Count - 1, FormatRings(stored.Rings), FormatRings(rings))];
             if (differences.Count > 0 && rings.Count > 0 && IsOfAnotherCounty(stored.Rings, rings))
                 cells.AddFault(
                     Title,
@@ -118,7 +119,8 @@ internal sealed class ZoneImport(RegistryDb db, IDivisions divisions, LiveSignal
         var sampleCorners = storedCorners.Chunk((storedCorners.Count / 16) + 1).Select(some => some[0]).ToList();
         return sampleCorners.Count(corner => divisions.IsOutside(county, corner[0], corner[1])) * 2 > sampleCorners.Count;
 
-        bool AreApartOn(int axis) => storedCorners.Max(at => at[axis]) < newCorners.Min(at => at[axis]) || newCorners.Max(at => at[axis]) < storedCorners.Min(at => at[axis]);
+        bool AreApartOn(int axis) =>
+            storedCorners.Max(at => at[axis]) < newCorners.Min(at => at[axis]) || newCorners.Max(at => at[axis]) < storedCorners.Min(at => at[axis]);
     }
 
     private static string FormatRings(IEnumerable<double[][]> rings) => string.Join("; ", rings.Select(Outline.FormatCorners));

@@ -32,7 +32,13 @@ internal sealed class AgencySet(StaffDb db, CountGaps gaps) : IDataset
             .. from agency in await gaps.CountInArea(slice.Division, ct)
             where agency.Applies
             let card = agency.Holder.Card
-            select new Row(card.ShortName, $"/equipment-gaps/lines?organisationId={card.Id}", card.Division, IsEquipped(agency.Lines), modelUnitIds.Contains(card.Id)),
+            select new Row(
+                card.ShortName,
+                $"/equipment-gaps/lines?organisationId={card.Id}",
+                card.Division,
+                IsEquipped(agency.Lines),
+                modelUnitIds.Contains(card.Id)
+            ),
         ];
     }
 

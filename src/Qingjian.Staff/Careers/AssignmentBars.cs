@@ -36,7 +36,9 @@ internal sealed class AssignmentBars(StaffDb db, IPersonnel personnel, Qualifica
                 .Select(held => held.Row.ValidFrom)
                 .Order()
                 .ToList()
-            from lapse in trained.Zip(trained.Skip(1).Append(until.AddDays(1)), (one, next) => (From: law.GetLastValidDay(one, until).AddDays(1), To: next.AddDays(-1)))
+            from lapse in trained.Zip(trained.Skip(1).Append(until.AddDays(1)), (one, next) =>
+                (From: law.GetLastValidDay(one, until).AddDays(1), To: next.AddDays(-1))
+            )
             let first = lapse.From > demand.From ? lapse.From : demand.From
             where first <= lapse.To
             select (Person: demand.PersonId, Days: (From: first, lapse.To));
@@ -44,11 +46,17 @@ internal sealed class AssignmentBars(StaffDb db, IPersonnel personnel, Qualifica
         return gaps.Concat(neverTrained).ToLookup(each => each.Person, each => each.Days);
     }
 
-    public async Task<ILookup<string, (DateOnly From, DateOnly To)>> ListSecondments(DateOnly until, IReadOnlyCollection<string> personIds, CancellationToken ct)
+    public async Task<ILookup<string, (DateOnly From, DateOnly To)>> ListSecondments(
+        DateOnly until,
+        IReadOnlyCollection<string> personIds,
+        CancellationToken ct
+    )
     {
         var requestedIds = personIds.ToHashSet();
         var notes = await db.CareerNotes.AsNoTracking().Where(note => note.Kind == CareerNoteKind.Lent && note.FirstDay <= until).ToListAsync(ct);
-        return notes.Where(note => requestedIds.Contains(note.PersonId)).ToLookup(note => note.PersonId, note => (From: note.FirstDay, To: note.LastDay ?? until));
+        return notes
+            .Where(note => requestedIds.Contains(note.PersonId))
+            .ToLookup(note => note.PersonId, note => (From: note.FirstDay, To: note.LastDay ?? until));
     }
 
     // The overdue people, each with the day of the last training, if any. A person whose only training is on a later day is not judged for earlier days.

@@ -154,7 +154,12 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
     private static List<CellChange> ListDifferences(StaffFile stored, StaffFile file, IReadOnlyList<TemplateColumn> columns)
     {
         var titles = columns.Select(column => column.Title).ToList();
-        return [.. FormatCells(stored).Zip(FormatCells(file), (from, to) => new CellChange(titles.IndexOf(from.Title), from.Text, to.Text)).Where(c => c.From != c.To)];
+        return
+        [
+            .. FormatCells(stored)
+                .Zip(FormatCells(file), (from, to) => new CellChange(titles.IndexOf(from.Title), from.Text, to.Text))
+                .Where(c => c.From != c.To),
+        ];
 
         static (string Title, string Text)[] FormatCells(StaffFile one) =>
             [

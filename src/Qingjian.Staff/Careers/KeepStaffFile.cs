@@ -27,7 +27,10 @@ internal static class KeepStaffFile
         file ??= db.StaffFiles.Add(new() { Id = id }).Entity;
         (file.Tenure, file.Work, file.Schooling, file.MajorField) = (request.Tenure, request.Work, request.Schooling, request.MajorField);
         (file.Major, file.FrontLineYear) = (UserInput.Line(request.Major), request.FrontLineYear);
-        await db.Commit(new AuditRecord("staff-file.keep", "person", id, $"填写{person.Name}的编制和学历：{file.Tenure.InChinese()}，{file.Work.InChinese()}"), ct);
+        await db.Commit(
+            new AuditRecord("staff-file.keep", "person", id, $"填写{person.Name}的编制和学历：{file.Tenure.InChinese()}，{file.Work.InChinese()}"),
+            ct
+        );
         return null;
     }
 }

@@ -43,22 +43,22 @@ internal static class ReadCareer
         var (today, seesPrivate) = (db.Today, db.Caller.Is(id) || db.Caller.May(Permission.KeepStaffFiles));
         var notes = await db.CareerNotes.AsNoTracking().Where(n => n.PersonId == id).OrderByDescending(n => n.FirstDay).ThenBy(n => n.Id).ToListAsync(ct);
         return new View(
-                await db
-                    .StaffFiles.Where(f => f.Id == id)
-                    .Select(f => new Facts(f.Tenure, f.Work, f.Schooling, f.MajorField, f.Major, f.FrontLineYear, f.Version))
-                    .SingleOrDefaultAsync(ct),
-                seesPrivate,
-                [
-                    .. notes
-                        .Where(n => seesPrivate || !n.IsPrivate)
-                        .Select(n => new Note(n.Id, n.Kind, n.Title, n.Detail, n.FirstDay, n.LastDay, n.Lasts, n.IsSecondment ? n.CountDaysUntil(today) : null)),
-                ],
-                await db
-                    .Mentorings.Where(m => m.MentorId == id || m.LearnerId == id)
-                    .OrderByDescending(m => m.BegunAt)
-                    .Select(ListMentorings.Definition.View)
-                    .ToListAsync(ct),
-                await db.Exemptions.Where(e => e.PersonId == id).OrderByDescending(e => e.AppliedAt).Select(ListExemptions.Definition.View).ToListAsync(ct)
-            );
+            await db
+                .StaffFiles.Where(f => f.Id == id)
+                .Select(f => new Facts(f.Tenure, f.Work, f.Schooling, f.MajorField, f.Major, f.FrontLineYear, f.Version))
+                .SingleOrDefaultAsync(ct),
+            seesPrivate,
+            [
+                .. notes
+                    .Where(n => seesPrivate || !n.IsPrivate)
+                    .Select(n => new Note(n.Id, n.Kind, n.Title, n.Detail, n.FirstDay, n.LastDay, n.Lasts, n.IsSecondment ? n.CountDaysUntil(today) : null)),
+            ],
+            await db
+                .Mentorings.Where(m => m.MentorId == id || m.LearnerId == id)
+                .OrderByDescending(m => m.BegunAt)
+                .Select(ListMentorings.Definition.View)
+                .ToListAsync(ct),
+            await db.Exemptions.Where(e => e.PersonId == id).OrderByDescending(e => e.AppliedAt).Select(ListExemptions.Definition.View).ToListAsync(ct)
+        );
     }
 }

@@ -26,7 +26,11 @@ internal sealed class AmendDevice : EntityAction<Device, AmendDevice.Request>
             ("单价", entity.Price?.Fen != request.Price?.Fen),
             (request.NeedsCalibration ? "为需要检定" : "为无需检定", entity.NeedsCalibration != request.NeedsCalibration),
         ];
-        (entity.Location, entity.Serial, entity.NeedsCalibration) = (UserInput.Line(request.Location), UserInput.Line(request.Serial), request.NeedsCalibration);
+        (entity.Location, entity.Serial, entity.NeedsCalibration) = (
+            UserInput.Line(request.Location),
+            UserInput.Line(request.Serial),
+            request.NeedsCalibration
+        );
         (entity.BoughtOn, entity.Price) = (request.BoughtOn, request.Price);
         work.AddHistory($"修改{string.Join('、', fields.Where(field => field.Changed).Select(field => field.Word))}").AddEvidenceDetail(request);
         return Task.FromResult<Refusal?>(null);

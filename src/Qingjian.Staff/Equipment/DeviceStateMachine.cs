@@ -15,7 +15,12 @@ internal static class DeviceStateMachine
         .UserAction<ReasonRequest>("repair", "送修送检", Permission.KeepEquipment, Transition.From(InStore).To(Repairing))
         .UserAction<AmendDevice, AmendDevice.Request>("amend", "修改", Permission.KeepEquipment, Transition.From(InStore, Lent, Repairing))
         .UserAction<TransferDevice, TransferDevice.Request>("transfer", "调拨", Permission.KeepEquipment, Transition.From(InStore))
-        .UserAction<WithdrawCalibration, WithdrawCalibration.Request>("withdraw-calibration", "撤销检定记录", Permission.KeepEquipment, Transition.From(InStore, Lent, Repairing))
+        .UserAction<WithdrawCalibration, WithdrawCalibration.Request>(
+            "withdraw-calibration",
+            "撤销检定记录",
+            Permission.KeepEquipment,
+            Transition.From(InStore, Lent, Repairing)
+        )
         .UserAction<ReasonRequest>("lose", "报失", Permission.KeepEquipment, Transition.From(InStore, Lent, Repairing).To(Lost))
         .UserAction<ReasonRequest>("find", "找回", Permission.KeepEquipment, Transition.From(Lost).To(InStore))
         .UserAction<ReasonRequest>("scrap", "报废", Permission.KeepEquipment, Transition.From(InStore, Repairing, Lost).To(Scrapped))

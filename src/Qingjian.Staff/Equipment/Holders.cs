@@ -8,7 +8,8 @@ internal sealed class Holders(IOfficers officers, CallerContext caller)
 {
     internal sealed record Choice(string Id, string Name);
 
-    public static void Map(RouteGroupBuilder equipment) => equipment.MapGet("/holders", ListChoices).Requires(Permission.ReadPeople).WithSummary("可以持有装备的机构");
+    public static void Map(RouteGroupBuilder equipment) =>
+        equipment.MapGet("/holders", ListChoices).Requires(Permission.ReadPeople).WithSummary("可以持有装备的机构");
 
     /// <summary>Bureaus and branches of the caller's area, and its other organisations once somebody is on post there, ordered by division.</summary>
     public async Task<IReadOnlyList<Holder>> ListHolders(CancellationToken ct)

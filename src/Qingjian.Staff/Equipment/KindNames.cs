@@ -33,7 +33,8 @@ internal static class KindNames
     };
 
     /// <summary>The one kind that the name means; null where it means none or several.</summary>
-    public static EquipmentKind? FindKind(string typed, IReadOnlyList<EquipmentKind> kinds) => FindMatches(UserInput.NameKey(typed), kinds) is [var kind] ? kind : null;
+    public static EquipmentKind? FindKind(string typed, IReadOnlyList<EquipmentKind> kinds) =>
+        FindMatches(UserInput.NameKey(typed), kinds) is [var kind] ? kind : null;
 
     /// <summary>The few kinds to offer for a name that means no single one, the likeliest first.</summary>
     public static List<EquipmentKind> SuggestKinds(string typed, IReadOnlyList<EquipmentKind> kinds)
@@ -58,12 +59,15 @@ internal static class KindNames
             return [exactMatch];
         if (key.Length < 2 || kinds.Any(kind => IsKitPart(key, ToNameKey(kind))))
             return [];
-        var everydayMatches = kinds.Where(kind => EverydayNames.GetValueOrDefault(StripBrackets(ToNameKey(kind)), []).Any(word => EndsWithWord(key, word))).ToList();
+        var everydayMatches = kinds
+            .Where(kind => EverydayNames.GetValueOrDefault(StripBrackets(ToNameKey(kind)), []).Any(word => EndsWithWord(key, word)))
+            .ToList();
         return everydayMatches.Count > 0 ? everydayMatches : [.. kinds.Where(kind => MatchesName(key, ToNameKey(kind)))];
     }
 
     // Brackets give examples of a device, but for a kit they list the parts.
-    private static bool MatchesName(string key, string name) => EndsWithWord(key, name) || (IsKit(name) ? StripBrackets(name) : name).Contains(key, StringComparison.Ordinal);
+    private static bool MatchesName(string key, string name) =>
+        EndsWithWord(key, name) || (IsKit(name) ? StripBrackets(name) : name).Contains(key, StringComparison.Ordinal);
 
     private static bool IsKitPart(string key, string name) =>
         IsKit(name) && name.Split('(', '、').Skip(1).Any(part => EndsWithWord(key.Replace("便携式", "便携", StringComparison.Ordinal), part));

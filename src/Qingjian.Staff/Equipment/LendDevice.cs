@@ -10,7 +10,8 @@ internal sealed class LendDevice(Colleagues colleagues) : EntityAction<Device, L
         [FormField("用途", Optional = true, Example = "例如：砖瓦行业专项检查")] string? Purpose = null
     ) : IRequest;
 
-    public override Refusal? StateRefusal(Device entity) => entity.BorrowerName is { } name ? Refusal.Of("equipment-lent", $"已经借给{name}，请先办理归还。") : null;
+    public override Refusal? StateRefusal(Device entity) =>
+        entity.BorrowerName is { } name ? Refusal.Of("equipment-lent", $"已经借给{name}，请先办理归还。") : null;
 
     public override Task<Refusal?> Guard(Device entity, UnitOfWork work) =>
         Task.FromResult(entity.CheckCalibratedOn(work.Today) is { } why ? Refusal.Of("equipment-uncalibrated", $"{why}，请登记检定后再借出。") : null);

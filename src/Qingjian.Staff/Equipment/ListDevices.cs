@@ -30,7 +30,12 @@ internal static partial class ListDevices
 
     internal sealed record Label(string Number, string KindName, string ModelName, string OrganisationName, string Address);
 
-    private static readonly ListDefinition<Device, Row> Definition = new("装备台账", Permission.ReadPeople, ("equipment.export", DeviceStateMachine.Table.Type, "list"), QueryWithTabs)
+    private static readonly ListDefinition<Device, Row> Definition = new(
+        "装备台账",
+        Permission.ReadPeople,
+        ("equipment.export", DeviceStateMachine.Table.Type, "list"),
+        QueryWithTabs
+    )
     {
         Numbers = [d => d.Number, d => d.Serial],
         Texts = [d => d.KindName, d => d.ModelName, d => d.Location, d => d.BorrowerName],

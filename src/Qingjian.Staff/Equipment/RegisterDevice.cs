@@ -10,7 +10,8 @@ internal static class RegisterDevice
         [FormField("种类")] string KindCode,
         [FormField("型号", MaxLength = 60, Hint = "同一型号的参数、视频、说明书和故障排除只需维护一次。")] string Model,
         [FormField("所属单位")] string OrganisationId,
-        [FormField("装备编号", Optional = true, MaxLength = DeviceNumber.MaxLength, Hint = "已有资产编号的照填，不填由系统编号。登记后不能再改。")] string? Number = null,
+        [FormField("装备编号", Optional = true, MaxLength = DeviceNumber.MaxLength, Hint = "已有资产编号的照填，不填由系统编号。登记后不能再改。")]
+            string? Number = null,
         [FormField("出厂编号", Optional = true, MaxLength = 60)] string? Serial = null,
         [FormField("存放位置", Optional = true, MaxLength = 100, Example = "例如：装备室2号柜")] string? Location = null,
         [FormField("购置日期", Optional = true)] DateOnly? BoughtOn = null,

@@ -13,7 +13,9 @@ internal sealed class TransferDevice(Holders holders) : EntityAction<Device, Tra
     public override async Task<Refusal?> Execute(Device entity, Request request, UnitOfWork work)
     {
         if (
-            (await holders.ListHolders(work.Cancellation)).FirstOrDefault(each => each.Card.Id == request.OrganisationId && each.Card.Id != entity.OrganisationId)
+            (await holders.ListHolders(work.Cancellation)).FirstOrDefault(each =>
+                each.Card.Id == request.OrganisationId && each.Card.Id != entity.OrganisationId
+            )
             is not { Card: var receiver }
         )
             return Refusal.OfField("transfer-holder", "organisationId", "请选择管辖范围内的另一个单位。");
@@ -21,7 +23,12 @@ internal sealed class TransferDevice(Holders holders) : EntityAction<Device, Tra
         if (receiver.Division[..4] != entity.Division[..4])
             return Refusal.OfField("transfer-city", "organisationId", "只能在本市范围内调拨；调往外市的，请对方用新的编号登记。");
         work.AddHistory($"由{entity.OrganisationName}调拨给{receiver.ShortName}");
-        (entity.Division, entity.OrganisationId, entity.OrganisationName, entity.Location) = (receiver.Division, receiver.Id, receiver.ShortName, UserInput.Line(request.Location));
+        (entity.Division, entity.OrganisationId, entity.OrganisationName, entity.Location) = (
+            receiver.Division,
+            receiver.Id,
+            receiver.ShortName,
+            UserInput.Line(request.Location)
+        );
         return null;
     }
 }

@@ -18,16 +18,15 @@ internal sealed class UnfitValues(StaffDb db) : IInstruments
             return [];
         // A county's record may name a device that the city lent.
         var instrumentText = DeviceNumber.Normalise(string.Join(' ', values.Select(value => value.Instrument).Distinct()));
-        var namedDevices = await db.Set<Device>().IgnoreQueryFilters().AsNoTracking().Where(d => d.NeedsCalibration && instrumentText.Contains(d.Number)).ToListAsync(ct);
+        var namedDevices = await db.Set<Device>()
+            .IgnoreQueryFilters()
+            .AsNoTracking()
+            .Where(d => d.NeedsCalibration && instrumentText.Contains(d.Number))
+            .ToListAsync(ct);
         return FindUnfitValues(values, namedDevices, db.Caller);
     }
 
-    private static async Task<Outcome<List<UnfitValue>>> ListForDevice(
-        string id,
-        StaffDb db,
-        IMeasuredValues measured,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<List<UnfitValue>>> ListForDevice(string id, StaffDb db, IMeasuredValues measured, CancellationToken ct)
     {
         if (await ReadDevice.Find(db, id, ct) is not { } device)
             return Refusal.NotFound;

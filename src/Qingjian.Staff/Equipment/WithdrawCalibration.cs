@@ -3,7 +3,9 @@ namespace Qingjian.Staff.Equipment;
 /// <summary>Withdraws a calibration that was entered wrongly. It no longer counts but remains readable.</summary>
 internal sealed class WithdrawCalibration : EntityAction<Device, WithdrawCalibration.Request>
 {
-    internal sealed record Request(long Version, [FormField("证书编号", MaxLength = 60)] string Certificate, [FormField("理由", MaxLength = 500)] string Reason) : IRequest, IHasReason;
+    internal sealed record Request(long Version, [FormField("证书编号", MaxLength = 60)] string Certificate, [FormField("理由", MaxLength = 500)] string Reason)
+        : IRequest,
+            IHasReason;
 
     public override Task<bool> IsOffered(Device entity, UnitOfWork work) => Task.FromResult(entity.CalibratedUntil is not null);
 

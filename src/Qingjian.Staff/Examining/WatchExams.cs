@@ -11,7 +11,11 @@ internal sealed class WatchExams(StaffDb db, Workflow<Sitting> sittings, Workflo
     public async Task Run(CancellationToken ct)
     {
         var now = db.Now;
-        var dueSittingIds = await db.Sittings.Where(s => s.State == SittingState.Writing && s.EndsAt <= now).OrderBy(s => s.EndsAt).Select(s => s.Id).ToListAsync(ct);
+        var dueSittingIds = await db
+            .Sittings.Where(s => s.State == SittingState.Writing && s.EndsAt <= now)
+            .OrderBy(s => s.EndsAt)
+            .Select(s => s.Id)
+            .ToListAsync(ct);
         await sittings.RunOnEach<CollectSitting, EmptyRequest>(dueSittingIds, sitting => new(sitting.Version), ct);
         var endedExamIds = await db.Exams.Where(e => e.State == ExamState.Open && e.ClosesAt <= now).Select(e => e.Id).ToListAsync(ct);
         await exams.RunOnEach<EndExam, EmptyRequest>(endedExamIds, exam => new(exam.Version), ct);

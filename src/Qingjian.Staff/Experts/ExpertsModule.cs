@@ -53,7 +53,8 @@ internal static class ExpertsModule
         invitations.MapPost("/", InviteExpert.Handle).Requires(Permission.ReadCases).WithSummary("邀请专家");
         invitations.MapDetails<ExpertInvitation, ReadInvitation.View>(Permission.ReadCases, ReadInvitation.ToView);
         invitations.MapWorkflow(InvitationStateMachine.Table);
-        app.MapGroup("/api").MapGet("/advised-matters/{id}", ReadInvitation.ListForMatter)
+        app.MapGroup("/api")
+            .MapGet("/advised-matters/{id}", ReadInvitation.ListForMatter)
             .Requires(Permission.ReadCases)
             .WithTags("experts")
             .WithSummary("一个案件或任务的专家咨询情况");

@@ -62,7 +62,11 @@ internal static class ListExperts
     public static async Task<Ok<Ladder>> Count(StaffDb db, TalentLaw law, CancellationToken ct)
     {
         var listedExperts = await db.Set<Expert>().AsNoTracking().Where(each => each.State == ExpertState.Listed).ToListAsync(ct);
-        var grades = law.Grades.Select(grade => new Rung(grade.Code, grade.GoalPeople, BuildFigure(grade.Name, $"grade={grade.Code}", expert => expert.Grade == grade.Code)));
+        var grades = law.Grades.Select(grade => new Rung(
+            grade.Code,
+            grade.GoalPeople,
+            BuildFigure(grade.Name, $"grade={grade.Code}", expert => expert.Grade == grade.Code)
+        ));
         var fields = Enum.GetValues<ExpertField>()
             .Select(each => BuildFigure(each.InChinese(), $"field={new Word<ExpertField>(each)}", expert => expert.Fields.Contains(each)));
         return TypedResults.Ok(new Ladder([.. grades], law.Source, [.. fields], LawPlaces.AppliesIn(db.Caller.DivisionCode)(law.Path)));

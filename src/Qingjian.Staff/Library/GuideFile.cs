@@ -23,10 +23,6 @@ internal sealed class GuideFiles(FileStore store, CallerContext caller)
     }
 
     /// <param name="files">The files of an entity that the caller may see; null where there is no such entity.</param>
-    public async Task<Outcome<FileStreamHttpResult>> Show(
-        IEnumerable<GuideFile>? files,
-        string id,
-        HttpContext http,
-        CancellationToken ct
-    ) => files?.Any(file => file.Id == id) == true ? await store.ShowNamed(id, http, ct) : Refusal.NotFound;
+    public async Task<Outcome<FileStreamHttpResult>> Show(IEnumerable<GuideFile>? files, string id, HttpContext http, CancellationToken ct) =>
+        files?.Any(file => file.Id == id) == true ? await store.ShowNamed(id, http, ct) : Refusal.NotFound;
 }

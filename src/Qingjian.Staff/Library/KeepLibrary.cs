@@ -33,7 +33,13 @@ internal sealed class KeepLibrary(StaffDb db, EquipmentLaw law, IDivisions divis
         return library.SaveItem(db.Add(item).Entity, request, "library.add", "收入", ct);
     }
 
-    public static async Task<Outcome<Kept>> Rewrite([ById<StaffDb>(ChecksVersion = true)] LibraryItem item, Request request, StaffDb db, KeepLibrary library, CancellationToken ct)
+    public static async Task<Outcome<Kept>> Rewrite(
+        [ById<StaffDb>(ChecksVersion = true)] LibraryItem item,
+        Request request,
+        StaffDb db,
+        KeepLibrary library,
+        CancellationToken ct
+    )
     {
         if (!item.CanBeEditedBy(db.Caller))
             return KeptByOthers;

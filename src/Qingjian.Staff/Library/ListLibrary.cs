@@ -21,7 +21,12 @@ internal static class ListLibrary
         long Version
     );
 
-    private static readonly ListDefinition<LibraryItem, Row> Definition = new("装备资料库", Permission.ReadPeople, ("library.export", KeepLibrary.Type, "list"), QueryItems)
+    private static readonly ListDefinition<LibraryItem, Row> Definition = new(
+        "装备资料库",
+        Permission.ReadPeople,
+        ("library.export", KeepLibrary.Type, "list"),
+        QueryItems
+    )
     {
         ToRows = ToRow,
         Topic = "library",

@@ -23,7 +23,14 @@ internal static class EnterQualification
     public static readonly Refusal OwnQualification = Refusal.Of("own-qualification", "本人的资格不能由本人登记或者撤销，请其他管理人员办理。");
 
     [Signals("people", "inbox")]
-    public static async Task<Outcome<Entered>> Handle(Request request, StaffDb db, IPersonnel personnel, QualificationTerms terms, EquipmentLaw law, CancellationToken ct)
+    public static async Task<Outcome<Entered>> Handle(
+        Request request,
+        StaffDb db,
+        IPersonnel personnel,
+        QualificationTerms terms,
+        EquipmentLaw law,
+        CancellationToken ct
+    )
     {
         var today = db.Today;
         if ((FormFields.Validate(request) ?? ValidateRequest(request, today, law.Now)) is { } fault)

@@ -46,7 +46,9 @@ internal sealed class QualificationInbox(StaffDb db, IPersonnel personnel, Quali
             .Select(q => q.PersonId)
             .Distinct()
             .ToListAsync(ct);
-        return keepsFiles && nearExpiryIds.Count > 0 ? [.. (await personnel.ListPresent(ct)).Select(person => person.Id).Intersect(nearExpiryIds)] : nearExpiryIds;
+        return keepsFiles && nearExpiryIds.Count > 0
+            ? [.. (await personnel.ListPresent(ct)).Select(person => person.Id).Intersect(nearExpiryIds)]
+            : nearExpiryIds;
     }
 
     private InboxItem ToInboxItem(HeldQualification qualification) =>
@@ -64,6 +66,7 @@ internal sealed class QualificationInbox(StaffDb db, IPersonnel personnel, Quali
         {
             Matter = $"{qualification.Row.Title}{qualification.Standing.InChinese()}",
             // Only the officer and the head of the officer's own team are responsible for this item.
-            OfAnotherPost = !db.Caller.Is(qualification.Row.PersonId) && !(db.Caller.May(Permission.DispatchTasks) && qualification.Row.Division == db.Caller.DivisionCode),
+            OfAnotherPost =
+                !db.Caller.Is(qualification.Row.PersonId) && !(db.Caller.May(Permission.DispatchTasks) && qualification.Row.Division == db.Caller.DivisionCode),
         };
 }

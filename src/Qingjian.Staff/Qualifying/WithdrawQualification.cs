@@ -17,7 +17,10 @@ internal static class WithdrawQualification
             return fault;
         db.ExpectVersion(row, request.Version);
         (row.WithdrawnFor, row.Division) = (UserInput.Text(request.Reason), person.Division);
-        await db.Commit(new AuditRecord("qualification.withdraw", "person", person.Id, $"撤销{person.Name}的资格：{row.Title}") { Reason = row.WithdrawnFor }, ct);
+        await db.Commit(
+            new AuditRecord("qualification.withdraw", "person", person.Id, $"撤销{person.Name}的资格：{row.Title}") { Reason = row.WithdrawnFor },
+            ct
+        );
         return null;
     }
 }

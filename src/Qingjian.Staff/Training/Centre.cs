@@ -3,7 +3,8 @@ namespace Qingjian.Staff.Training;
 /// <summary>The training centre of an area: whoever runs training there. What it offers is seen in all areas below it.</summary>
 internal static class Centre
 {
-    public static bool IsRunBy(string division, Caller caller) => caller.May(Permission.RunTraining) && division.StartsWith(caller.Division, StringComparison.Ordinal);
+    public static bool IsRunBy(string division, Caller caller) =>
+        caller.May(Permission.RunTraining) && division.StartsWith(caller.Division, StringComparison.Ordinal);
 
     /// <summary>Whether the caller's post lies in the centre's area.</summary>
     public static bool Serves(string division, Caller caller) => caller.DivisionCode.StartsWith(DivisionScope.Prefix(division), StringComparison.Ordinal);

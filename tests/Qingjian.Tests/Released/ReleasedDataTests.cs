@@ -39,7 +39,9 @@ public abstract class ReleasedDataTests(ReleasedHost host)
         var stored = (await open.AsNoTracking().ToListAsync()).ToLookup(row => (row.ObjectId, row.Step));
         var entities = new List<IStateful>();
         foreach (var store in host.Services.GetServices<EntityStore>())
-            entities.AddRange(await ((IQueryable<IStateful>)All.MakeGenericMethod(store.EntityType).Invoke(store.Db(scope.ServiceProvider), null)!).ToListAsync());
+            entities.AddRange(
+                await ((IQueryable<IStateful>)All.MakeGenericMethod(store.EntityType).Invoke(store.Db(scope.ServiceProvider), null)!).ToListAsync()
+            );
         var pairs = (
             from declared in entities.SelectMany(entity => TurnRow.BuildRows(entity, host.Clock.GetUtcNow()))
             from row in stored[(declared.ObjectId, declared.Step)]

@@ -66,7 +66,8 @@ public sealed class UserInputTests
     [InlineData("5月3日", "缺少年份")]
     [InlineData("5/3", "缺少年份")]
     [InlineData("2016-02-30", "不是日期")]
-    public void Days(string typed, string right) => Said(UserInput.ReadDay(typed), d => d.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)).ShouldContain(right);
+    public void Days(string typed, string right) =>
+        Said(UserInput.ReadDay(typed), d => d.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)).ShouldContain(right);
 
     [Theory]
     [InlineData("2026-01-31 13:05", "2026-01-31 13:05:00")]

@@ -52,12 +52,7 @@ internal sealed class FirmOffices(Func<string, CancellationToken, Task<Person>> 
             where firm != Firms[^1] || back != 2
             select $"\n{firm.Name},DA001,自行监测,{today.AddDays(12 - today.Day).AddMonths(-back):O},{Factor},0.00{(back * 5 + firm.Name.Length) % 7 + 2},mg/m3";
         if (!await officer.SeesAny("api/manual-results", ct))
-            await officer.Import(
-                "results",
-                "自行监测结果",
-                $"企业代码或名称,排放口编号,监测类型,采样时间,监测项目,监测结果,单位{string.Concat(results)}",
-                ct
-            );
+            await officer.Import("results", "自行监测结果", $"企业代码或名称,排放口编号,监测类型,采样时间,监测项目,监测结果,单位{string.Concat(results)}", ct);
     }
 
     private async Task Assign(Person lead, Person own, Firm firm, string enterpriseId, CancellationToken ct)

@@ -151,8 +151,7 @@ internal sealed class Inspectorate(Func<string, CancellationToken, Task<Person>>
     private static async Task Take(Person who, string thing, string act, Func<long, object> body, CancellationToken ct) =>
         await who.Post($"{thing}/{act}", body((await who.Get(thing, ct)).GetProperty("version").GetInt64()), ct);
 
-    private static async Task<bool> IsEmpty(Person who, string list, CancellationToken ct) =>
-        (await who.Get(list, ct)).GetProperty("total").GetInt32() == 0;
+    private static async Task<bool> IsEmpty(Person who, string list, CancellationToken ct) => (await who.Get(list, ct)).GetProperty("total").GetInt32() == 0;
 
     private static string? Named(JsonElement choices, string list, string name) =>
         choices

@@ -170,8 +170,7 @@ internal sealed class Storeroom(Func<string, CancellationToken, Task<Person>> si
             await keeper.Post($"{path}/repair", new { version = 1, reason = "云台抖动，返厂检修" }, ct);
     }
 
-    private static async Task<long> Version(Person keeper, string path, CancellationToken ct) =>
-        (await keeper.Get(path, ct)).GetProperty("version").GetInt64();
+    private static async Task<long> Version(Person keeper, string path, CancellationToken ct) => (await keeper.Get(path, ct)).GetProperty("version").GetInt64();
 
     private static async Task<HashSet<string>> Listed(Person keeper, string path, string field, CancellationToken ct) =>
         [.. (await keeper.Get(path, ct)).GetProperty("items").EnumerateArray().Select(row => row.Text(field))];

@@ -134,10 +134,7 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
         );
         foreach (var name in Pupils)
             await Take(people[name], held, "enrol", ct);
-        var presentIds = (await centre.Get($"{held}/roll", ct))
-            .GetProperty("people")
-            .EnumerateArray()
-            .Select(each => each.GetProperty("personId").GetString());
+        var presentIds = (await centre.Get($"{held}/roll", ct)).GetProperty("people").EnumerateArray().Select(each => each.GetProperty("personId").GetString());
         await centre.Post($"{held}/attend", new { version = await Version(centre, held, ct), presentIds }, ct);
         foreach (var (at, name) in Pupils.Take(7).Index())
             await people[name]

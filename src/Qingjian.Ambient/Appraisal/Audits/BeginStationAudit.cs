@@ -13,7 +13,13 @@ internal static class BeginStationAudit
 
     internal sealed record Begun(string Id);
 
-    public static async Task<Outcome<Begun>> Handle([Validated] Request request, AmbientDb db, StationCapability capability, Workflow<StationAudit> workflow, CancellationToken ct)
+    public static async Task<Outcome<Begun>> Handle(
+        [Validated] Request request,
+        AmbientDb db,
+        StationCapability capability,
+        Workflow<StationAudit> workflow,
+        CancellationToken ct
+    )
     {
         if (await db.Set<Laboratory>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.LaboratoryId, ct) is not { } station)
             return Refusal.OfField("lab-station", "laboratoryId", "请选择管辖范围内的监测站。");

@@ -3,7 +3,8 @@ namespace Qingjian.Ambient.Appraisal.Audits;
 /// <summary>反馈: sends the findings to the station, after which the audit counts towards the score. An audit without findings is closed.</summary>
 internal sealed class TellStationFindings : EntityAction<StationAudit, TellStationFindings.Request>
 {
-    internal sealed record Request(long Version, [FormField("整改期限", Optional = true, Hint = "没有发现问题的不填，核查就此结束。")] DateOnly? Due = null) : IRequest;
+    internal sealed record Request(long Version, [FormField("整改期限", Optional = true, Hint = "没有发现问题的不填，核查就此结束。")] DateOnly? Due = null)
+        : IRequest;
 
     public override Task<Refusal?> Guard(StationAudit entity, UnitOfWork work) => Task.FromResult(entity.CheckAuditor(work.Caller));
 

@@ -14,7 +14,8 @@ internal static class ListMonitoringPlans
         ["since"] = new("最近办理"),
     };
 
-    private static Row ToRow(MonitoringPlan p) => new(p.Id, p.Division, p.County, p.Year, CountSites(p, automatic: false), CountSites(p, automatic: true), p.Since, p.State);
+    private static Row ToRow(MonitoringPlan p) =>
+        new(p.Id, p.Division, p.County, p.Year, CountSites(p, automatic: false), CountSites(p, automatic: true), p.Since, p.State);
 
     private static int CountSites(MonitoringPlan plan, bool automatic) =>
         plan.Lines.Where(line => line.IsAutomatic() == automatic).DistinctBy(line => line.SiteId).Count();

@@ -5,7 +5,10 @@ namespace Qingjian.Ambient.Appraisal.Plans;
 
 internal static class MonitoringPlanStateMachine
 {
-    public static readonly StateMachine<MonitoringPlan, MonitoringPlanState> Table = new StateMachine<MonitoringPlan, MonitoringPlanState>("monitoring-plan", "监测方案")
+    public static readonly StateMachine<MonitoringPlan, MonitoringPlanState> Table = new StateMachine<MonitoringPlan, MonitoringPlanState>(
+        "monitoring-plan",
+        "监测方案"
+    )
         .OnEnteringState<TimeProvider>((_, plan, now) => plan.Since = now)
         .UserAction<PlanSite, PlanSite.Request>("plan-site", "添加点位", Permission.WriteReports, From(Draft))
         .UserAction<DropPlannedSite, DropPlannedSite.Request>("drop-site", "移除", Permission.WriteReports, From(Draft))

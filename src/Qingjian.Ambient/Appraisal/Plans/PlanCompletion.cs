@@ -47,7 +47,8 @@ internal sealed class PlanCompletion(ISites sites, AmbientDb db)
                 continue;
             var (from, until) = (StartAfterMonths(year, last - periodMonths), StartAfterMonths(year, last));
             // A result below the detection limit counts as measured.
-            bool WasMeasured(string code) => samples.Exists(row => row.At >= from && row.At < until && row.CurrentValue(code) is { Flaw: null or ValueFlaw.Undetected });
+            bool WasMeasured(string code) =>
+                samples.Exists(row => row.At >= from && row.At < until && row.CurrentValue(code) is { Flaw: null or ValueFlaw.Undetected });
             List<string> missing = [.. line.Factors.Where(factor => !WasMeasured(factor.Code)).Select(factor => factor.Name)];
             yield return new(last, line.Factors.Count, line.Factors.Count - missing.Count, until <= now, missing);
         }

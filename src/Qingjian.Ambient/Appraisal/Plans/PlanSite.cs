@@ -13,7 +13,10 @@ internal sealed class PlanSite(ISites sites) : EntityAction<MonitoringPlan, Plan
     {
         if (await sites.Find(request.SiteId, work.Cancellation) is not { } site || !site.Division.StartsWith(entity.Division, StringComparison.Ordinal))
             return Refusal.OfField("monitoring-plan-site", "siteId", $"请选择{entity.County}的点位。");
-        List<PlannedFactor> factors = [.. sites.FactorsOf(site.Kind).Where(f => request.Factors.Contains(f.Code)).Select(f => new PlannedFactor(f.Code, f.Name))];
+        List<PlannedFactor> factors =
+        [
+            .. sites.FactorsOf(site.Kind).Where(f => request.Factors.Contains(f.Code)).Select(f => new PlannedFactor(f.Code, f.Name)),
+        ];
         if (factors.Count == 0 || factors.Count < request.Factors.Distinct().Count())
             return Refusal.OfField("monitoring-plan-factors", "factors", "请从这类点位的项目中至少选择一项。");
         if (request.FirstMonth < 1 || request.LastMonth > 12 || request.FirstMonth > request.LastMonth)

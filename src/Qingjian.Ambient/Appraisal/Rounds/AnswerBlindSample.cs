@@ -26,7 +26,10 @@ internal sealed class AnswerBlindSample : EntityAction<BlindRound, AnswerBlindSa
         var stationAnswer = round.Answers.FirstOrDefault(each => each.LaboratoryId == request.LaboratoryId);
         if (stationAnswer is null || !stationAnswer.Division.StartsWith(work.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("blind-station", "laboratoryId", "请选择本辖区内参加考核的监测站。");
-        round.Answers = [.. round.Answers.Select(each => each == stationAnswer ? stationAnswer with { Value = request.Value, By = work.Caller.Name, At = work.Now } : each)];
+        round.Answers =
+        [
+            .. round.Answers.Select(each => each == stationAnswer ? stationAnswer with { Value = request.Value, By = work.Caller.Name, At = work.Now } : each),
+        ];
         work.AddHistory($"{stationAnswer.Laboratory}{(stationAnswer.Value is null ? "报送" : "重新报送")}结果");
         return null;
     }

@@ -17,7 +17,8 @@ internal sealed class CloseBlindRound(LaboratoryLaw law) : EntityAction<BlindRou
         var limits = law.Controls(BeijingTime.DayOf(entity.SentAt)).Body;
         entity.Answers = [.. entity.Answers.Select(each => JudgeAnswer(each, entity, limits))];
         var good = entity.Answers.Count(each => each.Verdict is BlindVerdict.Satisfactory);
-        work.AddHistory($"揭晓：标准值{entity.TrueValue} {entity.Unit}，{entity.Answers.Count}个站中{good}个满意").AddEvidenceDetail(new { entity.TrueValue, entity.Answers });
+        work.AddHistory($"揭晓：标准值{entity.TrueValue} {entity.Unit}，{entity.Answers.Count}个站中{good}个满意")
+            .AddEvidenceDetail(new { entity.TrueValue, entity.Answers });
         return Task.FromResult<Refusal?>(null);
     }
 

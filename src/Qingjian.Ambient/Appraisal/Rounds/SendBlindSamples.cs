@@ -31,7 +31,11 @@ internal static class SendBlindSamples
             .Where(item => item.IsValidOn(today) && ItemName.IsSame(item.Name, request.Item) && item.LaboratoryId != db.Caller.OrganisationId)
             .Select(item => item.LaboratoryId)
             .ToList();
-        var stations = await db.Set<Laboratory>().AsNoTracking().Where(each => accreditedLabIds.Contains(each.Id)).OrderBy(each => each.Division).ToListAsync(ct);
+        var stations = await db.Set<Laboratory>()
+            .AsNoTracking()
+            .Where(each => accreditedLabIds.Contains(each.Id))
+            .OrderBy(each => each.Division)
+            .ToListAsync(ct);
         if (stations.Count == 0)
             return Refusal.OfField("blind-nobody", "item", "辖区内没有其他监测站通过这个项目的资质认定，请换一个项目，或者先登记认定项目。");
         var round = new BlindRound

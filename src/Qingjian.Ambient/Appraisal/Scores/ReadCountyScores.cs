@@ -21,8 +21,7 @@ internal static class ReadCountyScores
         AmbientDb db,
         ScoreCounties scores,
         CancellationToken ct
-    ) =>
-        (await scores.CalculateSheet(year ?? db.Today.Year, ct)).Try(out var found, out var why) ? await Export(sheet, found, "list", "未经审定", ct) : why;
+    ) => (await scores.CalculateSheet(year ?? db.Today.Year, ct)).Try(out var found, out var why) ? await Export(sheet, found, "list", "未经审定", ct) : why;
 
     private static async Task<Outcome<FileStreamHttpResult>> ExportSubmitted(
         string id,

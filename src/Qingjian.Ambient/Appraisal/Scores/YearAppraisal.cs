@@ -39,6 +39,8 @@ internal sealed class YearAppraisal : IStateful<YearAppraisalState>, IShared
             Submitter,
             State.InChinese(),
             $"/monitoring-appraisals/{Id}",
-            State is YearAppraisalState.Submitted ? [new InboxEntry("审定", SubmittedAt) { Permission = Permission.ApproveReports, Except = [SubmitterId] }] : []
+            State is YearAppraisalState.Submitted
+                ? [new InboxEntry("审定", SubmittedAt) { Permission = Permission.ApproveReports, Except = [SubmitterId] }]
+                : []
         );
 }

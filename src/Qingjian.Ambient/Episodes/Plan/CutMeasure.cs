@@ -22,7 +22,11 @@ internal sealed partial record CutMeasure(int? Percent, string Wording, string? 
         var vehicleNote = productionClauses.Count < clauses.Count ? "车辆和机械的措施不折算为压减比例。" : null;
         if (productionClauses.Count == 0)
             return new(vehicleNote is null ? null : 0, wording, vehicleNote);
-        if (StoppedLinesPattern().Match(string.Concat(productionClauses)) is { Success: true } lines && Count(lines, "all") is > 0 and var all && Count(lines, "stopped") <= all)
+        if (
+            StoppedLinesPattern().Match(string.Concat(productionClauses)) is { Success: true } lines
+            && Count(lines, "all") is > 0 and var all
+            && Count(lines, "stopped") <= all
+        )
             return new((int)Math.Round(100 * Count(lines, "stopped") / all), wording, "按停产的条数占总条数折算；各条产能不同的请改写比例。");
         return new(productionClauses.Select(ParsePercent).Distinct().ToList() is [var only] ? only : null, wording, vehicleNote);
 

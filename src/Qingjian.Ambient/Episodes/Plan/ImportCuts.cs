@@ -66,7 +66,11 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
                 cells.AddFault(fault);
             var differences = existing is null
                 ? null
-                : FormatCells(existing).Zip(FormatCells(cut)).Select((pair, at) => new CellChange(at + 1, pair.First, pair.Second)).Where(each => each.From != each.To).ToList();
+                : FormatCells(existing)
+                    .Zip(FormatCells(cut))
+                    .Select((pair, at) => new CellChange(at + 1, pair.First, pair.Second))
+                    .Where(each => each.From != each.To)
+                    .ToList();
             if (differences is { Count: > 0 } && !changes && cells.IsGood)
                 cells.AddFault(Owners.EnterpriseTitle, "已在清单中，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
             return ValueTask.FromResult(cells.ToCheckedRow(Titles, StoreRow) with { Changes = differences });
@@ -74,7 +78,9 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
             Task<AuditRecord?> StoreRow()
             {
                 db.Entry(cut).State = existing is null ? EntityState.Added : EntityState.Modified;
-                return Task.FromResult<AuditRecord?>(new("emission-cut.import", EmissionCut.Type, cut.Id, $"导入应急减排清单：{cut.EnterpriseName}，{cut.InWords()}"));
+                return Task.FromResult<AuditRecord?>(
+                    new("emission-cut.import", EmissionCut.Type, cut.Id, $"导入应急减排清单：{cut.EnterpriseName}，{cut.InWords()}")
+                );
             }
         };
     }
@@ -139,7 +145,10 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
         var cut = read.Percent ?? (read.Wording.Length > 0 && read.Wording == wording ? percent : null);
         if (cut is null && read.Wording.Length == 0)
             cells.AddFault(title, $"读不懂“{text}”，请写{MeasureHint}。");
-        else if (cut is null && cells.AskMeaning(title, text, [.. OfferedPercents.Select(each => EmissionCut.InWords(each))], "看不出全厂压减多少。") is { } chosen)
+        else if (
+            cut is null
+            && cells.AskMeaning(title, text, [.. OfferedPercents.Select(each => EmissionCut.InWords(each))], "看不出全厂压减多少。") is { } chosen
+        )
             cut = OfferedPercents.First(each => EmissionCut.InWords(each) == chosen);
         if (cut is not { } settled)
             return (percent, wording);

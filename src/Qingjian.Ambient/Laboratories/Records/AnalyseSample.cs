@@ -37,7 +37,10 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
         foreach (var (field, reading) in new[] { ("value", request.Value), ("duplicate", request.Duplicate) })
             if (await results.CheckPlausible(entity, item, field, reading, work.Cancellation) is { } impossible)
                 return impossible;
-        if ((await register.ListInstruments(entity.LaboratoryId, day, work.Cancellation)).FirstOrDefault(each => each.Id == request.InstrumentId) is not { } used)
+        if (
+            (await register.ListInstruments(entity.LaboratoryId, day, work.Cancellation)).FirstOrDefault(each => each.Id == request.InstrumentId)
+            is not { } used
+        )
             return Refusal.OfField("lab-instrument", "instrumentId", $"请选择{entity.LaboratoryName}装备台账里的仪器。");
         if (used.Unfit is { } unfit)
             return Refusal.OfField("lab-calibration", "instrumentId", $"仪器{used.Number}在分析当天不能使用：{unfit}。请换用合格的仪器重新分析。");

@@ -46,12 +46,14 @@ internal static class LabReportWords
             analysis.FormatResult(),
         ];
 
-    private static string DescribeDay(IGrouping<DateOnly, LabAnalysis> day) => $"{PaperWords.Of(day.Key)}（{string.Join("、", day.Select(each => each.Item))}）";
+    private static string DescribeDay(IGrouping<DateOnly, LabAnalysis> day) =>
+        $"{PaperWords.Of(day.Key)}（{string.Join("、", day.Select(each => each.Item))}）";
 
     private static IEnumerable<string> ListNotes(LabSample sample, List<LabAnalysis> analyses, LabReport? previousReport)
     {
         if (previousReport is not null)
-            yield return Passages.WithFullStop($"本报告代替{previousReport.Number}。更正原因：{sample.Correction}") + (analyses.Count == 0 ? "原报告的结果全部撤销。" : "");
+            yield return Passages.WithFullStop($"本报告代替{previousReport.Number}。更正原因：{sample.Correction}")
+                + (analyses.Count == 0 ? "原报告的结果全部撤销。" : "");
         if (sample.DescribeMissingItems() is { } items)
             yield return Passages.WithFullStop($"待测项目中的{items}没有列出结果：{sample.Omission}");
         if (analyses.Count > 0)

@@ -83,7 +83,8 @@ internal sealed class LabSample : IStateful<LabSampleState>, IHoldsFiles
             : null;
 
     /// <summary>The ids of the analysts and the reviewer, who may not take a further step.</summary>
-    public List<string> ListParticipantIds() => [.. ListValidAnalyses().Select(each => each.Analyst).Append(Review).OfType<LabSignoff>().Select(hand => hand.PersonId).Distinct()];
+    public List<string> ListParticipantIds() =>
+        [.. ListValidAnalyses().Select(each => each.Analyst).Append(Review).OfType<LabSignoff>().Select(hand => hand.PersonId).Distinct()];
 
     /// <summary>Strikes out the valid analysis of an item.</summary>
     public void Strike(string item, string reason, UnitOfWork work) =>

@@ -25,6 +25,7 @@ internal static class LabSampleStateMachine
         sample.ListValidAnalyses() is var analyses && analyses.Count + sample.Reports.Count == 0 ? Refusal.Of("lab-no-analysis", "还没有分析结果，请先录入。")
         : analyses.Find(each => each.Controls.Any(control => control.Passed is false)) is { } failed
             ? Refusal.Of("lab-control-failed", $"{failed.Item}的质控不合格，请查明原因后重新分析，或者撤销这一项。")
-        : sample.Omission is null && sample.DescribeMissingItems() is { } items ? Refusal.Of("lab-missing", $"待测项目中的{items}还没有结果，请录入，或者先“说明缺项”。")
+        : sample.Omission is null && sample.DescribeMissingItems() is { } items
+            ? Refusal.Of("lab-missing", $"待测项目中的{items}还没有结果，请录入，或者先“说明缺项”。")
         : null;
 }

@@ -33,7 +33,12 @@ internal static class ListLabSamples
     /// <param name="Reported">Its result as a report writes it.</param>
     internal sealed record Analysis(LabAnalysis Made, string Reported);
 
-    public static readonly ListDefinition<LabSample, Row> Definition = new("实验室样品", Permission.ReadReports, sample => sample.ReceivedAt, sample => ToRow(sample))
+    public static readonly ListDefinition<LabSample, Row> Definition = new(
+        "实验室样品",
+        Permission.ReadReports,
+        sample => sample.ReceivedAt,
+        sample => ToRow(sample)
+    )
     {
         Numbers = [each => each.Number],
         ["number"] = new("样品编号", 27),

@@ -39,7 +39,13 @@ internal static class ReceiveLabSample
     public static async Task<Ok<List<InspectionBottle>>> ListBottles(AmbientDb db, IBottles bottles, CancellationToken ct) =>
         TypedResults.Ok(await ListUnreceived(db, bottles, ct));
 
-    public static async Task<Outcome<Received>> ReceiveFromSite([Validated] FromSite request, AmbientDb db, ISites sites, Workflow<LabSample> workflow, CancellationToken ct)
+    public static async Task<Outcome<Received>> ReceiveFromSite(
+        [Validated] FromSite request,
+        AmbientDb db,
+        ISites sites,
+        Workflow<LabSample> workflow,
+        CancellationToken ct
+    )
     {
         if (await sites.Find(request.SiteId, ct) is not { Closed: false } site)
             return Refusal.OfField("lab-site", "siteId", "请选择管辖范围内在用的点位。");
@@ -56,7 +62,13 @@ internal static class ReceiveLabSample
         return await CreateSample(request.LaboratoryId, request.ReceivedAt, source with { SiteId = site.Id }, db, workflow, ct);
     }
 
-    public static async Task<Outcome<Received>> ReceiveBottle([Validated] FromBottle request, AmbientDb db, IBottles bottles, Workflow<LabSample> workflow, CancellationToken ct)
+    public static async Task<Outcome<Received>> ReceiveBottle(
+        [Validated] FromBottle request,
+        AmbientDb db,
+        IBottles bottles,
+        Workflow<LabSample> workflow,
+        CancellationToken ct
+    )
     {
         if ((await ListUnreceived(db, bottles, ct)).Find(each => each.Id == request.BottleId) is not { } bottle)
             return Refusal.OfField("lab-bottle", "bottleId", "这个样品瓶已经接收、已有结果或者已经作废，请重新选择。");

@@ -7,16 +7,25 @@ namespace Qingjian.Ambient.Laboratories.Records;
 [Issues("LAB-REPORT")]
 internal sealed class SignLabReport(IInstrumentRegister register, AmbientDb db, IOfficers officers, SiteResults results) : LabStep(register)
 {
-    public override async Task<Refusal?> Guard(LabSample entity, UnitOfWork work) => await results.CheckMayEnter(entity, work.Cancellation) ?? await base.Guard(entity, work);
+    public override async Task<Refusal?> Guard(LabSample entity, UnitOfWork work) =>
+        await results.CheckMayEnter(entity, work.Cancellation) ?? await base.Guard(entity, work);
 
     public override async Task<Refusal?> Execute(LabSample entity, EmptyRequest request, UnitOfWork work)
     {
-        var certificate = await db.Set<Laboratory>().Where(each => each.Id == entity.LaboratoryId).Select(each => each.Certificate).FirstAsync(work.Cancellation);
+        var certificate = await db.Set<Laboratory>()
+            .Where(each => each.Id == entity.LaboratoryId)
+            .Select(each => each.Certificate)
+            .FirstAsync(work.Cancellation);
         var agency = await officers.FindOrganisation(entity.LaboratoryId, work.Cancellation) is { DocumentPrefix.Length: > 0 } card
             ? new Agency(card.Id, card.Name, card.ShortName, card.Division, card.DocumentPrefix, card.Address, card.Phone)
             : null;
         var (signature, previousReport) = (CreateSignoff(work), entity.Reports is [.., var last] ? last : null);
-        var paper = await work.Issue("LAB-REPORT", head => LabReportWords.BuildBlocks(entity, certificate, signature, previousReport, head), agency, correctsId: previousReport?.PaperId);
+        var paper = await work.Issue(
+            "LAB-REPORT",
+            head => LabReportWords.BuildBlocks(entity, certificate, signature, previousReport, head),
+            agency,
+            correctsId: previousReport?.PaperId
+        );
         var excludedNote = await results.Enter(entity, work.Cancellation);
         var analysisIndexes = entity.Analyses.Index().Where(each => each.Item.Struck is null).Select(each => each.Index);
         entity.Reports = [.. entity.Reports, new(paper.Id, paper.Number ?? "", [.. analysisIndexes], entity.Review!, signature)];

@@ -15,8 +15,12 @@ internal sealed class SiteResults(AmbientDb db, SiteLaw law, ValueGate gate)
         if (reading is not { } number)
             return null;
         var kinds = await db.Sites.IgnoreQueryFilters().Where(site => site.Id == sample.SiteId).Select(site => site.Kind).ToListAsync(ct);
-        var boundedFactors = kinds.SelectMany(kind => law.GetNetwork(kind).Factors).Concat(law.GetNetwork(SiteKind.Water).Factors.Where(factor => factor.Unit.Length == 0));
-        return FindFactorsByName(boundedFactors, item.Name).FirstOrDefault(factor => ToSiteValue(factor, number, item.Unit)?.Number > factor.Most) is { } exceededFactor
+        var boundedFactors = kinds
+            .SelectMany(kind => law.GetNetwork(kind).Factors)
+            .Concat(law.GetNetwork(SiteKind.Water).Factors.Where(factor => factor.Unit.Length == 0));
+        return
+            FindFactorsByName(boundedFactors, item.Name).FirstOrDefault(factor => ToSiteValue(factor, number, item.Unit)?.Number > factor.Most)
+                is { } exceededFactor
             ? Refusal.OfField("lab-impossible", field, $"{item.Name}不可能高于{exceededFactor.Most}{exceededFactor.Unit}，请对照原始记录核对小数点和单位。")
             : null;
     }
@@ -32,7 +36,12 @@ internal sealed class SiteResults(AmbientDb db, SiteLaw law, ValueGate gate)
         if (site.CheckMayCorrect(db.Caller) is null)
             return null;
         var enteredCodes = await ListEnteredCodes(sample, ct);
-        return await gate.WouldReplace(site, SitePeriod.Sample, BuildEntry(sample, ListSiteResults(sample, site).Where(each => !enteredCodes.Contains(each.Code))), ct)
+        return await gate.WouldReplace(
+            site,
+            SitePeriod.Sample,
+            BuildEntry(sample, ListSiteResults(sample, site).Where(each => !enteredCodes.Contains(each.Code))),
+            ct
+        )
             ? Refusal.Of("site-level", $"{site.Name}是{site.Level.InChinese()}点位，这个采样时间已有别的数值；请由上级负责人签发。")
             : null;
     }

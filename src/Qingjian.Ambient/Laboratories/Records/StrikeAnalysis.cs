@@ -5,7 +5,9 @@ namespace Qingjian.Ambient.Laboratories.Records;
 /// <summary>撤销一项: the analysis stays in the record but is no longer reported.</summary>
 internal sealed class StrikeAnalysis : EntityAction<LabSample, StrikeAnalysis.Request>
 {
-    internal sealed record Request(long Version, [FormField("项目", MaxLength = 40)] string Item, [FormField("理由", MaxLength = 300)] string Reason) : IRequest, IHasReason;
+    internal sealed record Request(long Version, [FormField("项目", MaxLength = 40)] string Item, [FormField("理由", MaxLength = 300)] string Reason)
+        : IRequest,
+            IHasReason;
 
     public override Task<bool> IsOffered(LabSample entity, UnitOfWork work) => Task.FromResult(entity.ListValidAnalyses().Count > 0);
 

@@ -84,9 +84,15 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
                 cells.AddFault(Method, $"{placeByKey[item.Key()]}已经有这个项目和方法。");
             else if (existing is not null && !changes)
                 cells.AddFault(Method, "这个项目和方法已经登记；换证续期的，请选择同时修改已有的数据。");
-            return ValueTask.FromResult(cells.ToCheckedRow(Titles, StoreRow) with { Changes = existing is null ? null : ListChanges(existing, item!, columns) });
+            return ValueTask.FromResult(
+                cells.ToCheckedRow(Titles, StoreRow) with
+                {
+                    Changes = existing is null ? null : ListChanges(existing, item!, columns),
+                }
+            );
 
-            async Task<AuditRecord?> StoreRow() => KeepAccreditation.AddOrRenew(db, item!, existing is null ? null : await db.Set<AccreditedItem>().FindAsync([existing.Id], ct));
+            async Task<AuditRecord?> StoreRow() =>
+                KeepAccreditation.AddOrRenew(db, item!, existing is null ? null : await db.Set<AccreditedItem>().FindAsync([existing.Id], ct));
         };
     }
 
@@ -119,7 +125,10 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
                 cells.AddFault(Limit, $"检出限的单位不能换算为{unit}，请核对。");
         if (cells.Optional(Matrix) is null)
             cells.AddFault(Matrix, "请填写类别。");
-        var matrix = MatrixKeywords.Where(each => UserInput.FindMention(cells.Text(Matrix), each.Sign) >= 0).Select(SampleMatrix? (each) => each.Matrix).FirstOrDefault()
+        var matrix = MatrixKeywords
+            .Where(each => UserInput.FindMention(cells.Text(Matrix), each.Sign) >= 0)
+            .Select(SampleMatrix? (each) => each.Matrix)
+            .FirstOrDefault()
             ?? cells.Choice(Matrix, Matrices, SampleMatrix.Water);
         cells.ReportStored(Matrix, matrix.InChinese());
         if (limit is { } min)
@@ -131,7 +140,10 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
 
     private static List<CellChange> ListChanges(AccreditedItem from, AccreditedItem to, IReadOnlyList<TemplateColumn> columns)
     {
-        return [.. columns.Select((column, at) => new CellChange(at, FormatCell(from, column), FormatCell(to, column))).Where(change => change.From != change.To)];
+        return
+        [
+            .. columns.Select((column, at) => new CellChange(at, FormatCell(from, column), FormatCell(to, column))).Where(change => change.From != change.To),
+        ];
 
         static string FormatCell(AccreditedItem item, TemplateColumn column) =>
             column.Title switch

@@ -52,7 +52,8 @@ internal static class KeepAccreditation
                 ? Refusal.OfField("accredited-until", "validUntil", "有效期早于批准日期，或者年份不对，请按证书填写。")
             : request.DetectionLimit is <= 0 or > Concentration.Max
                 ? Refusal.OfField("accredited-limit", "detectionLimit", "检出限应为方法给出的正数；没有检出限的请留空。")
-            : request.DetectionLimit is not null && UserInput.TextOrEmpty(request.Unit).Length == 0 ? Refusal.OfField("accredited-unit", "unit", "请填写检出限的单位。")
+            : request.DetectionLimit is not null && UserInput.TextOrEmpty(request.Unit).Length == 0
+                ? Refusal.OfField("accredited-unit", "unit", "请填写检出限的单位。")
             : request.HoldingHours is < 1 or > MaxHoldingHours
                 ? Refusal.OfField("accredited-holding", "holdingHours", $"保存期应在1到{MaxHoldingHours}小时之间；方法没有规定的请留空。")
             : null

@@ -21,13 +21,7 @@ internal static class KeepLaboratory
 
     internal sealed record Registered(string Id);
 
-    public static async Task<Outcome<Registered>> Register(
-        Request request,
-        AmbientDb db,
-        IPersonnel personnel,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Registered>> Register(Request request, AmbientDb db, IPersonnel personnel, LiveSignals live, CancellationToken ct)
     {
         if ((FormFields.Validate(request) ?? ValidateArea(request.Area)) is { } fault)
             return fault;
@@ -49,7 +43,13 @@ internal static class KeepLaboratory
         return new Registered(station.Id);
     }
 
-    public static async Task<Refusal?> Amend([ById<AmbientDb>(ChecksVersion = true)] Laboratory station, Change request, AmbientDb db, LiveSignals live, CancellationToken ct)
+    public static async Task<Refusal?> Amend(
+        [ById<AmbientDb>(ChecksVersion = true)] Laboratory station,
+        Change request,
+        AmbientDb db,
+        LiveSignals live,
+        CancellationToken ct
+    )
     {
         if ((FormFields.Validate(request) ?? ValidateArea(request.Area)) is { } fault)
             return fault;

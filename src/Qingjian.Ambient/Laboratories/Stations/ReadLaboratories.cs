@@ -66,36 +66,43 @@ internal static class ReadLaboratories
         return TypedResults.Ok(others.Select(card => new Named(card.Id, card.Name)).ToList());
     }
 
-    private static async Task<Outcome<View>> ReadStation([ById<AmbientDb>] Laboratory station, AmbientDb db, StationCapability capability, LaboratoryLaw law, IDivisions divisions, CancellationToken ct)
+    private static async Task<Outcome<View>> ReadStation(
+        [ById<AmbientDb>] Laboratory station,
+        AmbientDb db,
+        StationCapability capability,
+        LaboratoryLaw law,
+        IDivisions divisions,
+        CancellationToken ct
+    )
     {
         var (found, today) = (await capability.Assess(station, ct), db.Today);
         var controlLimits = law.Controls(today).Body;
         return new View(
-                station.Id,
-                station.Version,
-                station.Name,
-                divisions.NameOf(station.Division),
-                station.Area,
-                station.Certificate,
-                found.Checks,
-                law.Stations(today).Sha256,
-                [.. found.People.Select(person => new Named(person.Id, person.Name))],
-                found.Instruments,
-                [
-                    .. found.Items.Select(i => new Item(
-                        i.Id,
-                        i.Matrix,
-                        i.Name,
-                        i.Method,
-                        i.Unit,
-                        i.DetectionLimit,
-                        i.HoldingHours,
-                        controlLimits.FindLimits(i.Matrix, i.Name)?.HoldingHours,
-                        i.ValidFrom,
-                        i.ValidUntil,
-                        i.IsValidOn(today)
-                    )),
-                ]
-            );
+            station.Id,
+            station.Version,
+            station.Name,
+            divisions.NameOf(station.Division),
+            station.Area,
+            station.Certificate,
+            found.Checks,
+            law.Stations(today).Sha256,
+            [.. found.People.Select(person => new Named(person.Id, person.Name))],
+            found.Instruments,
+            [
+                .. found.Items.Select(i => new Item(
+                    i.Id,
+                    i.Matrix,
+                    i.Name,
+                    i.Method,
+                    i.Unit,
+                    i.DetectionLimit,
+                    i.HoldingHours,
+                    controlLimits.FindLimits(i.Matrix, i.Name)?.HoldingHours,
+                    i.ValidFrom,
+                    i.ValidUntil,
+                    i.IsValidOn(today)
+                )),
+            ]
+        );
     }
 }

@@ -23,7 +23,9 @@ internal sealed class CatchUpLedger(MattersDb db, Debts debts, FineLedger ledger
 
     private IQueryable<string> IdsWithoutCourtClock =>
         db.Set<Case>()
-            .Where(caseFile => OwingStates.Contains(caseFile.State) && !db.Set<DeadlineInstance>().Any(clock => clock.OwnerId == caseFile.Id && clock.Key == CourtWindow.Key))
+            .Where(caseFile =>
+                OwingStates.Contains(caseFile.State) && !db.Set<DeadlineInstance>().Any(clock => clock.OwnerId == caseFile.Id && clock.Key == CourtWindow.Key)
+            )
             .Where(caseFile => db.Set<FineStretch>().Any(row => row.AccountId == caseFile.Id && row.Unsettled && row.UntilDay == FineStretch.Never))
             .Select(caseFile => caseFile.Id);
 

@@ -42,7 +42,11 @@ internal sealed class FineLedger(MattersDb db) : IFineLedger
             // A payment deadline that passes after everything was paid changes nothing and needs no new row. This applies to most cases.
             if (starts is not [.., (var last, 0)] || perDay > 0 || GetStateOn(book, last) != GetStateOn(book, day))
                 starts.Add((day, perDay));
-            from = events.Where(each => each > day).Select(each => (DateOnly?)each).Append(daysUntilCap < FarthestDays ? day.AddDays((int)daysUntilCap + 1) : null).Min();
+            from = events
+                .Where(each => each > day)
+                .Select(each => (DateOnly?)each)
+                .Append(daysUntilCap < FarthestDays ? day.AddDays((int)daysUntilCap + 1) : null)
+                .Min();
         }
         for (var at = 0; at < starts.Count; at++)
             yield return Row(debtor, book, at, starts[at].Day, at + 1 < starts.Count ? starts[at + 1].Day : null, starts[at].PerDay);

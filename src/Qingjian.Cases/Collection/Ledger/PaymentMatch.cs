@@ -81,7 +81,8 @@ internal sealed class PaymentMatch(MattersDb db, IEnumerable<IPayable> kinds, Ca
     private Task<List<Candidate>> ListCandidates(Expression<Func<FineStretch, bool>> fits) =>
         db.Set<FineStretch>().Where(fits).Select(row => new Candidate(row.AccountId, row.OnTheSpot, row.Number, row.Party)).Distinct().ToListAsync(ct);
 
-    private async Task<FineBook> LoadBook(Candidate candidate) => books.TryGetValue(candidate.Id, out var book) ? book : books[candidate.Id] = await KindOf(candidate).LoadBook(candidate.Id, ct);
+    private async Task<FineBook> LoadBook(Candidate candidate) =>
+        books.TryGetValue(candidate.Id, out var book) ? book : books[candidate.Id] = await KindOf(candidate).LoadBook(candidate.Id, ct);
 
     private IPayable KindOf(Candidate candidate) => kinds.Single(kind => kind.OnTheSpot == candidate.OnTheSpot);
 

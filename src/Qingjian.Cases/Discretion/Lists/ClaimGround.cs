@@ -46,7 +46,14 @@ internal sealed class ClaimGround(CaseServices services, Rulebook book, IWeighin
         var caseFile = work.Case;
         if (!caseFile.FindViolation(request.Violation).Try(out var violation, out var why))
             return why;
-        var items = await ItemFit.ListFits(work.Db, book, caseFile, violation, await weighing.ListKnownFacts(caseFile, violation, false, work.Cancellation), work.Cancellation);
+        var items = await ItemFit.ListFits(
+            work.Db,
+            book,
+            caseFile,
+            violation,
+            await weighing.ListKnownFacts(caseFile, violation, false, work.Cancellation),
+            work.Cancellation
+        );
         if (items.FirstOrDefault(each => each.Id == request.ItemId && each.Kinds.Contains(request.Kind)) is not { } item)
             return Refusal.OfField("no-list-item", "itemId", "本案的案由和区域没有这个清单事项，请刷新后再选。");
         var (evidenceIds, conditionsShown) = ((await work.LoadEvidence()).Select(each => each.Id).ToHashSet(), new List<ConditionShown>());
@@ -79,7 +86,9 @@ internal sealed class ClaimGround(CaseServices services, Rulebook book, IWeighin
         var voidsAssessment = request.Kind is not (LeniencyKind.May or LeniencyKind.NoCoercion) && violation.Assessment is not null;
         if (voidsAssessment)
             caseFile.SetViolation(violation with { Assessment = null });
-        work.AddHistory(caseFile.PrefixViolation(violation.Number, $"适用清单事项：{item.Name}（{request.Kind.InChinese()}）{(voidsAssessment ? "，原裁量不再有效" : "")}"));
+        work.AddHistory(
+            caseFile.PrefixViolation(violation.Number, $"适用清单事项：{item.Name}（{request.Kind.InChinese()}）{(voidsAssessment ? "，原裁量不再有效" : "")}")
+        );
         return null;
     }
 }

@@ -17,7 +17,8 @@ internal static class CountGrounds
     /// <param name="Enterprises">Registered enterprises among their parties, each once.</param>
     internal sealed record Line(string Id, string Name, LeniencyKind Kind, string Article, IReadOnlyList<string> Conditions, Figure Decisions, int Enterprises);
 
-    public static void Map(RouteGroupBuilder grounds) => grounds.MapGet("/counts", Count).Requires(Permission.ReadCases).WithSummary("按清单事项统计适用的决定");
+    public static void Map(RouteGroupBuilder grounds) =>
+        grounds.MapGet("/counts", Count).Requires(Permission.ReadCases).WithSummary("按清单事项统计适用的决定");
 
     private static async Task<Ok<List<Line>>> Count(string? division, DateOnly? from, DateOnly? to, MattersDb db, Rulebook book, CancellationToken ct)
     {

@@ -56,7 +56,11 @@ internal sealed record ItemFit(string Id, string Name, IReadOnlyList<LeniencyKin
     private static async Task<IEnumerable<LeniencyList>> LoadOwnLists(MattersDb db, Rulebook book, Case caseFile, Violation violation, CancellationToken ct)
     {
         var bases = violation.Law is { } basis ? [basis.Chosen] : new CaseLaw(book).ListActDayBases(violation);
-        var items = await OwnTable.QueryConfirmedFor(db, caseFile.Division).Where(each => each.IsItem).OrderByDescending(each => each.ImportedAt).ToListAsync(ct);
+        var items = await OwnTable
+            .QueryConfirmedFor(db, caseFile.Division)
+            .Where(each => each.IsItem)
+            .OrderByDescending(each => each.ImportedAt)
+            .ToListAsync(ct);
         return items
             .Where(each => each.IsInForceOn(db.Today) || each.IsInForceOn(violation.ActTo))
             .Where(each => each.Tiers.Length == 0 || each.TierKeys().Intersect(bases.Select(TierChoice.KeyOf)).Any())

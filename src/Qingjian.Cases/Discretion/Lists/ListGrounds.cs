@@ -23,7 +23,12 @@ internal static class ListGrounds
     /// <param name="Kind">The consequence that was applied.</param>
     internal sealed record Filter(string? Item = null, Word<LeniencyKind>? Kind = null);
 
-    private static readonly ListDefinition<CaseGround, Row> Definition = new("适用清单的决定", Permission.ReadCases, ("case.ground.export", "list", "case-grounds"), QueryFiltered)
+    private static readonly ListDefinition<CaseGround, Row> Definition = new(
+        "适用清单的决定",
+        Permission.ReadCases,
+        ("case.ground.export", "list", "case-grounds"),
+        QueryFiltered
+    )
     {
         County = each => each.Division,
         FiltersItself = true,

@@ -96,9 +96,16 @@ internal sealed partial record GradeFormula(string Formula, IReadOnlyList<int> A
     // Normalises the different notations that provinces use for the same formula.
     private static string Normalise(string written)
     {
-        var text = Tables.TableWords.NormaliseOperators(SheetFigures.NormaliseCell(NormalisePowers(written))).Replace('[', '(').Replace(']', ')').Replace('{', '(').Replace('}', ')');
+        var text = Tables
+            .TableWords.NormaliseOperators(SheetFigures.NormaliseCell(NormalisePowers(written)))
+            .Replace('[', '(')
+            .Replace(']', ')')
+            .Replace('{', '(')
+            .Replace('}', ')');
         text = RangeEndPattern.Replace(text[(text.IndexOf('=', StringComparison.Ordinal) + 1)..], end => end.Groups["low"].Success ? "LOW" : "HIGH");
-        text = WordedAggregatePattern.Replace(text, all => $"{(all.Groups["mean"].Success ? "平均" : "合计")}({(all.Value.StartsWith('其') ? "其他" : "各项")})");
+        text = WordedAggregatePattern.Replace(text, all =>
+            $"{(all.Groups["mean"].Success ? "平均" : "合计")}({(all.Value.StartsWith('其') ? "其他" : "各项")})"
+        );
         return PercentPattern.Replace(FactorPattern.Replace(text, "${which}"), share =>
             (decimal.Parse(share.Groups["number"].ValueSpan, CultureInfo.InvariantCulture) / 100).ToString(CultureInfo.InvariantCulture)
         );

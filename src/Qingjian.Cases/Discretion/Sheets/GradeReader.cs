@@ -11,7 +11,8 @@ internal static class GradeReader
     private sealed record Row(SheetLine Line, string Factor, string Text, string Grade);
 
     /// <summary>Whether the grid has grades.</summary>
-    public static bool CanRead(ProvinceSheet sheet) => sheet.Head!.FindColumn("要素", "因素") >= 0 && (sheet.Head.FindColumn("等级") >= 0 || HasGradeHeadings(sheet.Head));
+    public static bool CanRead(ProvinceSheet sheet) =>
+        sheet.Head!.FindColumn("要素", "因素") >= 0 && (sheet.Head.FindColumn("等级") >= 0 || HasGradeHeadings(sheet.Head));
 
     /// <param name="sheet">One that <see cref="CanRead"/> accepts.</param>
     /// <param name="baseSheet">The result so far, with the sheet's name and articles.</param>
@@ -40,7 +41,10 @@ internal static class GradeReader
         if (written is null)
             return baseSheet with { Faults = [$"{sheet.Head!.Place}：表中只有等级，没有把等级折算成罚款的公式。请照文件的总则填写“等级表的公式”，再预览。"] };
         if (!GradeFormula.BuildForSheet(written, factors.Count, leading).Try(out var gradeFormula, out var why))
-            return baseSheet with { Faults = [$"{sheet.Head!.Place}：{why.Message}{(written == remarkFormula ? "也可以不改备注，另在“等级表的公式”一栏填写。" : "")}"] };
+            return baseSheet with
+            {
+                Faults = [$"{sheet.Head!.Place}：{why.Message}{(written == remarkFormula ? "也可以不改备注，另在“等级表的公式”一栏填写。" : "")}"],
+            };
         var grades = factors.Select(
             (each, at) =>
                 SheetBody.BuildFactor(

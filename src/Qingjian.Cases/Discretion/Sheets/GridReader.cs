@@ -79,7 +79,9 @@ internal sealed partial class GridReader
             return ReadWeights(weight);
         if (head.FindColumn("罚款", "处罚幅度", "处罚标准") is var fines && fines > actColumn + 1)
             return ReadBands(fines);
-        return head.FindColumn("百分比") is >= 0 and var share ? ReadWeights(share) : AddFault(head, "表头中没有“裁量权重”“裁量等级”或者“罚款”一列，或者它前面没有情节。");
+        return head.FindColumn("百分比") is >= 0 and var share
+            ? ReadWeights(share)
+            : AddFault(head, "表头中没有“裁量权重”“裁量等级”或者“罚款”一列，或者它前面没有情节。");
     }
 
     private List<Column> ReadWeights(int first)
@@ -90,7 +92,8 @@ internal sealed partial class GridReader
         at = at < 0 ? at : sheet.Grid.FindIndex(at, line => line.Cells.Skip(first).Any(cell => SheetFigures.ParseWeight(cell, inPercent) is not null));
         // If the remark sums the weights and mentions no starting weight, the sum starts at zero.
         var formulas = SheetFigures.ParseFormulas(sheet.Remark);
-        var startsAtZero = formulas.Count == 1 && !sheet.Grid.Exists(line => line.Cells.Any(IsStart)) && !sheet.Remark.Contains("起点", StringComparison.Ordinal);
+        var startsAtZero =
+            formulas.Count == 1 && !sheet.Grid.Exists(line => line.Cells.Any(IsStart)) && !sheet.Remark.Contains("起点", StringComparison.Ordinal);
         if (factor < 0 || factor + 1 >= first || (at < 0 && !startsAtZero))
             return AddFault(head, "权重表要有“裁量要素”“违法程度”“裁量权重”三列，和一行写着百分数的“裁量起点”。");
         var start = startsAtZero ? head with { Cells = [.. Enumerable.Repeat("", first), "0%"] } : sheet.Grid[at];
@@ -171,7 +174,10 @@ internal sealed partial class GridReader
             inheritedCells = [.. inheritedCells.Take(filled), .. cells.Skip(filled)];
             rows.Add((line, SheetLine.JoinCells(inheritedCells)));
         }
-        var name = string.Join('、', Enumerable.Range(actColumn + 1, inheritedCells.Length).Select(column => Label(column, top)).Where(each => each.Length > 0).Distinct());
+        var name = string.Join(
+            '、',
+            Enumerable.Range(actColumn + 1, inheritedCells.Length).Select(column => Label(column, top)).Where(each => each.Length > 0).Distinct()
+        );
         var width = rows.Select(row => row.Line.Cells.Count).DefaultIfEmpty().Max();
         var columns = Enumerable.Range(first, Math.Max(0, width - first)).Where(column => rows.Exists(row => HasFigure(row.Line.Cell(column))));
         return [.. columns.Select(column => ReadBandColumn(column, Label(column, top), name, rows, column > first))];
@@ -202,7 +208,9 @@ internal sealed partial class GridReader
 
     // The heading of a column, with what the rows above the first figures add to it.
     private string Label(int column, int rows) =>
-        SheetLine.JoinCells(sheet.Grid.Take(rows).Prepend(head).Select(line => line.Cell(column)).Where(cell => !cell.Contains("权重", StringComparison.Ordinal)));
+        SheetLine.JoinCells(
+            sheet.Grid.Take(rows).Prepend(head).Select(line => line.Cell(column)).Where(cell => !cell.Contains("权重", StringComparison.Ordinal))
+        );
 
     private List<Column> AddFault(SheetLine line, string what)
     {

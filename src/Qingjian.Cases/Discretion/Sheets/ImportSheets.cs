@@ -129,9 +129,14 @@ internal static class ImportSheets
             };
             if (ValidateTable(ownTable) is { } tableRefusal)
                 return line with { Said = [tableRefusal.Message] };
-            if (existingTables.Find(each => each.Title == ownTable.Title && each.Content == ownTable.Content.Replace(id, each.Id, StringComparison.Ordinal)) is { } duplicate)
+            if (
+                existingTables.Find(each => each.Title == ownTable.Title && each.Content == ownTable.Content.Replace(id, each.Id, StringComparison.Ordinal)) is
+                { } duplicate
+            )
                 return line with { Fate = SheetFate.Known, Id = duplicate.Id, Sheet = shelf.ToSheet(duplicate) };
-            ownTable.BindToTiers(sheet.IsItem ? TierChoice.MatchDuty(tiers, sheet.Duty) : TierChoice.MatchSheet(tiers, ownTable.Read(), sheet.Penalty, sheet.Duty));
+            ownTable.BindToTiers(
+                sheet.IsItem ? TierChoice.MatchDuty(tiers, sheet.Duty) : TierChoice.MatchSheet(tiers, ownTable.Read(), sheet.Penalty, sheet.Duty)
+            );
             var unmatchedNote = tiers.Exists(tier => tier.HasPenaltyIn(sheet.Penalty))
                 ? "案由库有这一条款，但各档的法定幅度都与表中的数额不合，请核对。"
                 : "案由库里没有这一条款。请先在案由库补充，再点这张表的“更正适用范围”。";

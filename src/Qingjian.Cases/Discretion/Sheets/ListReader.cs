@@ -59,7 +59,11 @@ internal static partial class ListReader
     private static ReadSheet ReadItem(Columns columns, List<SheetLine> lines, string remark)
     {
         var (number, conditionsText, duty) = (JoinColumn(columns.Number), JoinColumn(columns.Conditions), JoinColumn(columns.Duty));
-        var sheetItem = new ReadSheet(number.Length > 0 ? $"第{number}项" : "", JoinColumn(columns.Act)) { IsItem = true, Duty = SheetFigures.ParseCitations(duty) };
+        var sheetItem = new ReadSheet(number.Length > 0 ? $"第{number}项" : "", JoinColumn(columns.Act))
+        {
+            IsItem = true,
+            Duty = SheetFigures.ParseCitations(duty),
+        };
         var parts = NumberingPattern.Split(conditionsText).Select(part => part.Trim('；', ';', '。', '，')).ToList();
         var conditions = parts.Skip(parts.Count > 1 ? 1 : 0).Where(part => part.Length > 0).ToList();
         var effects = ParseEffects(parts[0]) ?? ParseEffects(columns.Heading);

@@ -112,7 +112,9 @@ internal sealed partial class ProvinceSheet(string name, string place)
             Remark = item.JoinColumn(head.Remark) + item.Below,
             Head = head.Line,
         };
-        sheet.Grid.AddRange(item.Lines.Select(line => line with { Cells = [.. line.Cells.Select((cell, column) => nonGridColumns.Contains(column) ? "" : cell)] }));
+        sheet.Grid.AddRange(
+            item.Lines.Select(line => line with { Cells = [.. line.Cells.Select((cell, column) => nonGridColumns.Contains(column) ? "" : cell)] })
+        );
         return sheet;
     }
 

@@ -30,12 +30,23 @@ internal sealed record RegisterHead(SheetLine Line, int Number, int Act, int Bas
         var (number, basis) = (line.FindColumn("序号", "编号", "编码"), line.FindColumn("处罚依据", "处罚条款"));
         basis = basis >= 0 ? basis : line.FindColumn("法律依据", "法定依据", "设定依据", "法规依据", "实施依据");
         var laterColumns = Enumerable.Range(act + 1, line.Cells.Count - act - 1).Where(column => !HeadingContains(column, ["法定", "依据"])).ToList();
-        var fines = laterColumns.FindAll(column => HeadingContains(column, AmountWords)) is [_, ..] amounts ? amounts : [.. laterColumns.Where(column => HeadingContains(column, StandardWords)).TakeLast(1)];
+        var fines = laterColumns.FindAll(column => HeadingContains(column, AmountWords)) is [_, ..] amounts
+            ? amounts
+            : [.. laterColumns.Where(column => HeadingContains(column, StandardWords)).TakeLast(1)];
         var hasWeights = line.FindColumn("权重", "百分值") >= 0 || (fines.Count == 0 && line.FindColumn("等级") >= 0 && line.FindColumn("要素", "因素") >= 0);
         var circumstances = laterColumns.Except(fines).Where(column => HeadingContains(column, [.. GradeWords, .. FactWords, .. StandardWords])).ToList();
         if (hasWeights ? basis < 0 : fines.Count == 0 || circumstances.Count == 0 || (basis < 0 && number < 0))
             return null;
-        return new(line, number, act, basis, line.FindColumn("违反条款", "违反依据", "违法依据"), line.FindColumn("备注"), circumstances, hasWeights ? [] : fines);
+        return new(
+            line,
+            number,
+            act,
+            basis,
+            line.FindColumn("违反条款", "违反依据", "违法依据"),
+            line.FindColumn("备注"),
+            circumstances,
+            hasWeights ? [] : fines
+        );
 
         bool HeadingContains(int column, string[] words) => words.Any(line.Cell(column).Contains);
     }

@@ -25,7 +25,8 @@ internal sealed class RegisterItem(RegisterHead head, string lawLine)
             var lines = SheetLine.Of(worksheet).ToList();
             var ownHead = lines.Select(RegisterHead.Of).FirstOrDefault(each => each is not null);
             // A later page may continue without headings.
-            var continuesRegister = ownHead is null && head is { Fines.Count: > 0 } && !ListReader.IsList(worksheet) && !lines.Exists(ProvinceSheet.CanBeginSheet);
+            var continuesRegister =
+                ownHead is null && head is { Fines.Count: > 0 } && !ListReader.IsList(worksheet) && !lines.Exists(ProvinceSheet.CanBeginSheet);
             if ((continuesRegister ? head : ownHead) is { } first && lines.Exists(first.Fits))
                 head = ReadLines(lines, continuesRegister ? head : null, items);
             else

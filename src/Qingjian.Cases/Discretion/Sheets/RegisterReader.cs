@@ -27,9 +27,14 @@ internal static class RegisterReader
         foreach (var item in items)
         {
             var parts = SplitParts(item);
-            var first = parts[0].Penalty is [_, ..] cited && !firstItemByCitation.TryAdd(string.Join('；', cited), item) ? firstItemByCitation[string.Join('；', cited)] : null;
+            var first =
+                parts[0].Penalty is [_, ..] cited && !firstItemByCitation.TryAdd(string.Join('；', cited), item)
+                    ? firstItemByCitation[string.Join('；', cited)]
+                    : null;
             string[] duplicateNotes = first is null ? [] : [$"与{first.Clause}“{ReadSheet.ShortenName(first.Act)}”引用的条款相同，请核对条、款、项是否写错。"];
-            foreach (var sheet in item.Head.Fines.Count == 0 ? GridReader.Read(ProvinceSheet.Of(item), formula) : parts.SelectMany(part => ReadTables(item, part)))
+            foreach (
+                var sheet in item.Head.Fines.Count == 0 ? GridReader.Read(ProvinceSheet.Of(item), formula) : parts.SelectMany(part => ReadTables(item, part))
+            )
                 yield return sheet with
                 {
                     Notes = [.. duplicateNotes, .. sheet.Notes],
@@ -60,7 +65,11 @@ internal static class RegisterReader
     private static List<ReadSheet> ReadTables(RegisterItem item, Part part)
     {
         var head = item.Head;
-        var baseSheet = new ReadSheet(item.Clause, BuildName(item, part.Label)) { Duty = SheetFigures.ParseCitations(item.JoinColumn(head.Duty)), Penalty = part.Penalty };
+        var baseSheet = new ReadSheet(item.Clause, BuildName(item, part.Label))
+        {
+            Duty = SheetFigures.ParseCitations(item.JoinColumn(head.Duty)),
+            Penalty = part.Penalty,
+        };
         var fault =
             item.Act.Length == 0 ? "没有写明违法行为。被分页拆开的行请合成一行。"
             : part.Penalty.Count == 0 ? "法律依据中没有读到条款，请写成《法规名称》第×条第×款第×项。"
@@ -86,7 +95,15 @@ internal static class RegisterReader
                 else
                     tables.AddRange(
                         byFigures.Select(same =>
-                            Table(item, baseSheet with { Name = BuildName(item, [.. labels, byFigures.Count > 1 ? $"按{same.Key}计" : ""]), Notes = notes }, [.. same])
+                            Table(
+                                item,
+                                baseSheet with
+                                {
+                                    Name = BuildName(item, [.. labels, byFigures.Count > 1 ? $"按{same.Key}计" : ""]),
+                                    Notes = notes,
+                                },
+                                [.. same]
+                            )
                         )
                     );
             }
@@ -106,7 +123,9 @@ internal static class RegisterReader
             if (filled < 0 && line.Cell(column).Length == 0)
                 continue;
             inheritedCells = [.. inheritedCells.Take(Math.Max(filled, 0)), .. cells.Skip(filled)];
-            var text = SheetLine.JoinCells(inheritedCells.Where((each, at) => head.Circumstances[at] != head.Grade || SheetFigures.ParseGrade(each ?? "") is null));
+            var text = SheetLine.JoinCells(
+                inheritedCells.Where((each, at) => head.Circumstances[at] != head.Grade || SheetFigures.ParseGrade(each ?? "") is null)
+            );
             var sameGrade = head.Grade >= 0 && cell.Length > 0 && (line.Cell(head.Grade).Length == 0 || line.Cell(head.Grade) == grade);
             if (line.Cell(column).Length == 0 && sameGrade)
                 notes.Add($"{line.Place}没有写罚款，按同一{head.Line.Cell(head.Grade)}上一行的罚款读入，请核对。");
@@ -117,7 +136,9 @@ internal static class RegisterReader
                 : text.Length > LongestText ? $"情节不能超过{LongestText}个字。"
                 : cell.Length == 0 ? "有情节而没有罚款。与上一行相同的请合并单元格，不罚款的请填“/”。"
                 : null;
-            var fines = fault is null ? FineCell.ParseFines(cell, head.Line.Cell(column)) : [new(FineCell.MentionsPersons(head.Line.Cell(column)), null, fault)];
+            var fines = fault is null
+                ? FineCell.ParseFines(cell, head.Line.Cell(column))
+                : [new(FineCell.MentionsPersons(head.Line.Cell(column)), null, fault)];
             if (fines.Count == 0)
                 notes.Add($"“{text}”一行没有罚款（{cell}），没有列为档次。");
             grades.AddRange(fines.Select(fine => new Grade(line, text, fine with { OfPersons = persons || fine.OfPersons })));

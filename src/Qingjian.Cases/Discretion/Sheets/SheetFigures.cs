@@ -81,7 +81,9 @@ internal static partial class SheetFigures
 
     /// <summary>The grade of 3, 3级 or 第三档; null for any other cell.</summary>
     public static int? ParseGrade(string cell) =>
-        GradePattern.Match(NormaliseCell(cell)).Groups["grade"].Value is [var sign] ? (char.IsAsciiDigit(sign) ? sign - '0' : (int?)ChineseNumber.Read($"{sign}")) : null;
+        GradePattern.Match(NormaliseCell(cell)).Groups["grade"].Value is [var sign]
+            ? (char.IsAsciiDigit(sign) ? sign - '0' : (int?)ChineseNumber.Read($"{sign}"))
+            : null;
 
     /// <summary>Parses the citations that directly follow the name of a law. Those inside the quoted text of the article are ignored.</summary>
     public static List<Citation> ParseCitations(string text)
@@ -116,7 +118,9 @@ internal static partial class SheetFigures
     {
         if (WeightPattern.Match(NormaliseCell(cell)) is not { Success: true } match)
             return null;
-        var percent = match.Groups["percent"].Success ? ReadNumber(match, "percent") : Math.Round(100 * ReadNumber(match, "above") / ReadNumber(match, "below"), 12);
+        var percent = match.Groups["percent"].Success
+            ? ReadNumber(match, "percent")
+            : Math.Round(100 * ReadNumber(match, "above") / ReadNumber(match, "below"), 12);
         var bare = match.Groups["percent"].Success && !match.Groups["sign"].Success;
         return Math.Abs(percent) > 100 || (bare && percent != 0 && !inPercent) ? null : UserInput.TrimZeros(percent);
     }
@@ -131,13 +135,17 @@ internal static partial class SheetFigures
             return null;
         var (firstAmount, figures) = ToBaseUnit(ReadNumber(match, "a"), match.Groups[match.Groups["u"].Success ? "u" : "v"].Value);
         if (!match.Groups["b"].Success)
-            return (new FineBand(match.Groups["open"].Value == "以下" ? 0 : firstAmount, match.Groups["open"].Value == "以上" ? null : firstAmount, text), figures);
+            return (
+                new FineBand(match.Groups["open"].Value == "以下" ? 0 : firstAmount, match.Groups["open"].Value == "以上" ? null : firstAmount, text),
+                figures
+            );
         var (secondAmount, secondUnit) = ToBaseUnit(ReadNumber(match, "b"), match.Groups["v"].Value);
         return secondUnit == figures && firstAmount <= secondAmount ? (new FineBand(firstAmount, secondAmount, text), figures) : null;
     }
 
     /// <summary>For each formula in a remark, what the sum of the weights is multiplied by; null for a formula of another form.</summary>
-    public static List<WrittenFor?> ParseFormulas(string remark) => [.. FormulaPattern.Matches(NormaliseCell(remark)).Select(formula => ParseMultiplier(formula.Groups["sum"].Value))];
+    public static List<WrittenFor?> ParseFormulas(string remark) =>
+        [.. FormulaPattern.Matches(NormaliseCell(remark)).Select(formula => ParseMultiplier(formula.Groups["sum"].Value))];
 
     private static WrittenFor? ParseMultiplier(string formula)
     {

@@ -38,13 +38,18 @@ internal static partial class SheetRemark
 
     /// <summary>Warns the person who confirms the sheet about a rounding rule that could not be read. Empty for any other remark.</summary>
     public static IEnumerable<string> ListWarnings(string remark) =>
-        ExtractRoundingText(remark).Length > 0 && ParseRounding(remark) is null ? ["备注提到取整，但读不出方向或者单位。请在“取整”一栏选定，否则罚款算到元。"] : [];
+        ExtractRoundingText(remark).Length > 0 && ParseRounding(remark) is null
+            ? ["备注提到取整，但读不出方向或者单位。请在“取整”一栏选定，否则罚款算到元。"]
+            : [];
 
     /// <summary>Whether a factor that does not apply to a case is left out.</summary>
     public static bool OmitsInapplicable(string remark) => LeftOutPattern.IsMatch(SheetFigures.NormaliseCell(remark));
 
     private static string ExtractRoundingText(string remark) =>
-        string.Join('。', SheetFigures.NormaliseCell(remark).Split('。', ';').Where(sentence => RoundingPattern.IsMatch(sentence) && FinePattern.IsMatch(sentence)));
+        string.Join(
+            '。',
+            SheetFigures.NormaliseCell(remark).Split('。', ';').Where(sentence => RoundingPattern.IsMatch(sentence) && FinePattern.IsMatch(sentence))
+        );
 
     private static int ToYuan(string unit) =>
         unit switch

@@ -21,7 +21,14 @@ internal sealed record FineSpread(int Count, Money Lower, Money Median, Money Up
         var (lower, median, upper) = (Quantile(0.25m), Quantile(0.5m), Quantile(0.75m));
         // Where all fines are alike, one that differs by a yuan is no outlier.
         var fenceDistance = 1.5m * Math.Max(upper - lower, median / 5);
-        return new(sorted.Count, new(lower), new(median), new(upper), new(Math.Max(0, Math.Round(lower - fenceDistance))), new(Math.Round(upper + fenceDistance)));
+        return new(
+            sorted.Count,
+            new(lower),
+            new(median),
+            new(upper),
+            new(Math.Max(0, Math.Round(lower - fenceDistance))),
+            new(Math.Round(upper + fenceDistance))
+        );
 
         decimal Quantile(decimal share)
         {

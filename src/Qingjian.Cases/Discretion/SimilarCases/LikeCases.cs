@@ -87,7 +87,8 @@ internal sealed class LikeCases(MattersDb db, Rulebook book, GatherKnown gather)
             .ToListAsync(ct);
         // A case against a person alone is not derived from another case, so only its party distinguishes it from a firm's case.
         cityCases.RemoveAll(each => (each.Party.Post != null) != isPerson);
-        var localCases = cityCases.Select(each =>
+        var localCases = cityCases
+            .Select(each =>
             {
                 var weighedFacts = each.Assessment?.Known ?? [];
                 var multiple = GetKnownValue(weighedFacts, KnownFact.Multiple) ?? Multiple.FindInText(each.Facts);
@@ -119,7 +120,13 @@ internal sealed class LikeCases(MattersDb db, Rulebook book, GatherKnown gather)
         var visiblePaths = await db.Set<Case>().Where(each => ids.Contains(each.Id)).Select(each => "/cases/" + each.Id).ToHashSetAsync(ct);
         var nearest = OrderByDistance(localCases).Where(each => visiblePaths.Contains(each.Path)).Take(MaxNearest);
         var spread = FineSpread.Of(OrderByDistance(localCases).Take(MaxNearest).Where(each => each.Fine > Money.Zero).Select(each => each.Fine!.Value));
-        return new([.. OrderByDistance(nearest.Concat(OrderByDistance(publishedCases).Take(MaxPublished)))], localCases.Count + publishedCases.Count, spread, Traits.Formula, Traits.Terms);
+        return new(
+            [.. OrderByDistance(nearest.Concat(OrderByDistance(publishedCases).Take(MaxPublished)))],
+            localCases.Count + publishedCases.Count,
+            spread,
+            Traits.Formula,
+            Traits.Terms
+        );
 
         Like Compare(string name, LikeOrigin origin, string path, Money? fine, Traits otherTraits)
         {

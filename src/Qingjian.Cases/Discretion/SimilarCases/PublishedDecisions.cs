@@ -29,7 +29,8 @@ internal static class PublishedDecisions
         PublishedDecision ToDecision(SheetRow row)
         {
             var (facts, dateText) = (Cell(row, "violation_fact"), Cell(row, "published") is { Length: > 0 } published ? published : Cell(row, "found_date"));
-            DateOnly? decidedOn = dateText.Length == 0 ? null : DateOnly.Parse(dateText.Length == 7 ? $"{dateText}-01" : dateText, CultureInfo.InvariantCulture);
+            DateOnly? decidedOn =
+                dateText.Length == 0 ? null : DateOnly.Parse(dateText.Length == 7 ? $"{dateText}-01" : dateText, CultureInfo.InvariantCulture);
             return new(
                 Cell(row, "doc_no") is { Length: > 0 } number ? number : Cell(row, "authority"),
                 Cell(row, "amount_yuan") is { Length: > 0 } yuan ? new Money(decimal.Parse(yuan, CultureInfo.InvariantCulture)) : null,

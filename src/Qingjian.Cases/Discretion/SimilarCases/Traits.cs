@@ -47,7 +47,8 @@ internal sealed record Traits(decimal? Multiple, int? Days, int? Repeats, string
 
     /// <summary>The weighted mean of the differences from <see cref="MeasureDifferences"/>.</summary>
     public static double Distance(IReadOnlyList<double?> differences) =>
-        Terms.Zip(differences).Sum(each => each.First.Weight * (each.Second ?? 0)) / Terms.Zip(differences).Sum(each => each.Second is null ? 0 : each.First.Weight);
+        Terms.Zip(differences).Sum(each => each.First.Weight * (each.Second ?? 0))
+        / Terms.Zip(differences).Sum(each => each.Second is null ? 0 : each.First.Weight);
 
     private static double? MeasureTerm(double? mine, double? theirs, Func<double, double, double> differences) =>
         mine is not { } a ? null

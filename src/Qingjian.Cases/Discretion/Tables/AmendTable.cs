@@ -11,7 +11,9 @@ internal sealed class AmendTable(Rulebook book) : EntityAction<OwnTable, AmendTa
 
     /// <summary>Why the caller may not load or correct tables, or null.</summary>
     public static Refusal? CheckMayEdit(Caller caller) =>
-        caller.May(Permission.ConfirmRules) || caller.May(Permission.DispatchTasks) ? null : Refusal.OfCaller("no-duty", "裁量表由法制审核人员或者执法负责人导入和更正。");
+        caller.May(Permission.ConfirmRules) || caller.May(Permission.DispatchTasks)
+            ? null
+            : Refusal.OfCaller("no-duty", "裁量表由法制审核人员或者执法负责人导入和更正。");
 
     /// <summary>Returns a refusal if the first or last day is invalid, otherwise null.</summary>
     public static Refusal? ValidateDates(DateOnly first, DateOnly? last) =>

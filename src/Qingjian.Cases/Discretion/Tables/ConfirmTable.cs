@@ -3,7 +3,8 @@ namespace Qingjian.Cases.Discretion.Tables;
 /// <summary>A second person confirms the table after comparing it with the official text. From then on it is used to assess fines.</summary>
 internal sealed class ConfirmTable(IDivisions divisions) : EntityAction<OwnTable, ConfirmTable.Request>
 {
-    internal sealed record Request(long Version, [FormField("对照的文件", Hint = "文件名称和出处，如省厅网站公布的文本", MaxLength = 200)] string Source) : IRequest;
+    internal sealed record Request(long Version, [FormField("对照的文件", Hint = "文件名称和出处，如省厅网站公布的文本", MaxLength = 200)] string Source)
+        : IRequest;
 
     public override Task<bool> IsOffered(OwnTable entity, UnitOfWork work) => Task.FromResult(CanConfirm(work.Caller));
 

@@ -41,7 +41,10 @@ internal static class ImportTable
             ImportedByName = db.Caller.Name,
             ImportedAt = db.Now,
         };
-        await workflow.Commit(ownTable, workflow.BeginCreate(ownTable, "import", $"导入{file.Name}，{table.Vectors.Count}个测试向量全部通过", ct).AttachDigest(file.Sha256));
+        await workflow.Commit(
+            ownTable,
+            workflow.BeginCreate(ownTable, "import", $"导入{file.Name}，{table.Vectors.Count}个测试向量全部通过", ct).AttachDigest(file.Sha256)
+        );
         return new Imported(id);
     }
 }

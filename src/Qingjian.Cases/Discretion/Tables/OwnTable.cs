@@ -105,7 +105,10 @@ internal sealed class OwnTable : IStateful<OwnTableState>, IShared
     public static IQueryable<OwnTable> QueryConfirmedFor(MattersDb db, string division)
     {
         var divisionCodes = Enumerable.Range(0, 4).Select(levels => division.PadRight(6, '0')[..(2 * levels)].PadRight(6, '0')).ToList();
-        return db.Set<OwnTable>().AsNoTracking().IgnoreQueryFilters().Where(each => divisionCodes.Contains(each.Division) && each.State == OwnTableState.Confirmed);
+        return db.Set<OwnTable>()
+            .AsNoTracking()
+            .IgnoreQueryFilters()
+            .Where(each => divisionCodes.Contains(each.Division) && each.State == OwnTableState.Confirmed);
     }
 
     private Rule ApplyDates(Rule rule) => rule with { InForceFrom = FirstDay, InForceUntil = LastDay };
@@ -118,6 +121,8 @@ internal sealed class OwnTable : IStateful<OwnTableState>, IShared
             ImportedByName,
             State.InChinese(),
             $"/discretion-tables/{Id}",
-            State == OwnTableState.Drafted ? [new InboxEntry("核对原文并确认", ImportedAt) { Permission = Permission.ConfirmRules, Except = [AmendedBy ?? ImportedBy] }] : []
+            State == OwnTableState.Drafted
+                ? [new InboxEntry("核对原文并确认", ImportedAt) { Permission = Permission.ConfirmRules, Except = [AmendedBy ?? ImportedBy] }]
+                : []
         );
 }

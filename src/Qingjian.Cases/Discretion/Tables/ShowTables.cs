@@ -81,10 +81,12 @@ internal static class ShowTables
 
     public static void Map(RouteGroupBuilder ownRoutes, RouteGroupBuilder shippedRoutes)
     {
-        ownRoutes.MapGet("/{id}/sheet", async (string id, [AsParameters] TableLookup shelf, CancellationToken ct) => shelf.ShowOwn(await shelf.FindOwn(id, ct)))
+        ownRoutes
+            .MapGet("/{id}/sheet", async (string id, [AsParameters] TableLookup shelf, CancellationToken ct) => shelf.ShowOwn(await shelf.FindOwn(id, ct)))
             .Requires(Permission.ReadCases)
             .WithSummary("裁量表的内容");
-        ownRoutes.MapGet("/{id}/workbook", async (string id, [AsParameters] TableLookup shelf, CancellationToken ct) => DownloadOwn(await shelf.FindOwn(id, ct)))
+        ownRoutes
+            .MapGet("/{id}/workbook", async (string id, [AsParameters] TableLookup shelf, CancellationToken ct) => DownloadOwn(await shelf.FindOwn(id, ct)))
             .Requires(Permission.ReadCases)
             .WithSummary("下载裁量表");
         ownRoutes.MapGet("/{id}/tiers", ListTiers).Requires(Permission.ReadCases).WithSummary("裁量表可以对应的案由和档次");
@@ -175,7 +177,8 @@ internal static class ShowTables
             }
             var list = own.ReadItem();
             var item = list.Items[0];
-            var consequence = string.Join("或者", item.Kinds.Select(kind => kind.InChinese())) + (item.Cut is { } cut ? $"，降低{cut.Least}%至{cut.Most}%" : "");
+            var consequence =
+                string.Join("或者", item.Kinds.Select(kind => kind.InChinese())) + (item.Cut is { } cut ? $"，降低{cut.Least}%至{cut.Most}%" : "");
             var conditions = item.Conditions.Select((each, at) => $"（{at + 1}）{each.Text}。");
             string[] rule = [$"同时符合下列条件的，{consequence}：", .. conditions];
             return new(own.Id, own.Title, item.Article, list.Rule.Note, own.FirstDay, false, false, applies.Length > 0 ? applies : "全部案由", rule, [], []);

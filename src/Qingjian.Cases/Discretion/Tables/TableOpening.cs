@@ -13,6 +13,18 @@ internal sealed class TableOpening(MattersDb db, Rulebook book) : IOpeningSource
         OpeningLack lack = states.Contains(OwnTableState.Drafted)
             ? new("裁量表在等法制审核确认", why, "核对并确认", "/discretion", Permission.ConfirmRules)
             : new("没有本省的裁量表", why, "导入裁量表", "/discretion", Permission.DispatchTasks);
-        return [new(OpeningStep.Law, hasRealTable ? 1 : 0, 1, "项", hasRealTable ? "已有裁量表" : "", "/local-rules", Permission.ConfirmRules, hasRealTable ? [] : [lack])];
+        return
+        [
+            new(
+                OpeningStep.Law,
+                hasRealTable ? 1 : 0,
+                1,
+                "项",
+                hasRealTable ? "已有裁量表" : "",
+                "/local-rules",
+                Permission.ConfirmRules,
+                hasRealTable ? [] : [lack]
+            ),
+        ];
     }
 }

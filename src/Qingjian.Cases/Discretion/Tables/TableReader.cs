@@ -58,8 +58,14 @@ internal sealed partial class TableReader
             return Refusal.Of("table-flaw", flaw);
         // A factor that may not apply needs its own test vector, because its position in a formula matters: as a multiplier it would turn the other factors to
         // zero.
-        var skippedFactors = table.Vectors.SelectMany(vector => vector.Choices).Where(each => each.Value == DiscretionFactor.NotApplicable).Select(each => each.Key);
-        if (table.Formula is not null && table.Factors.FirstOrDefault(factor => factor.MayNotApply && !skippedFactors.Contains(factor.Id)) is { } untestedFactor)
+        var skippedFactors = table
+            .Vectors.SelectMany(vector => vector.Choices)
+            .Where(each => each.Value == DiscretionFactor.NotApplicable)
+            .Select(each => each.Key);
+        if (
+            table.Formula is not null
+            && table.Factors.FirstOrDefault(factor => factor.MayNotApply && !skippedFactors.Contains(factor.Id)) is { } untestedFactor
+        )
             return Refusal.Of(
                 "table-vectors",
                 $"因素“{untestedFactor.Name}”可以不涉及，却没有这种情形的测试向量，没有导入。请补充一行，写“{untestedFactor.Id}={NotApplicable}”。"
@@ -73,15 +79,13 @@ internal sealed partial class TableReader
     }
 
     private Refusal Refuse(string code, string message) =>
-        new(
-            code,
-            message,
-            faults.Take(MaxFaults).GroupBy(each => each.Place).ToDictionary(same => same.Key, same => same.Select(each => each.What).ToArray())
-        );
+        new(code, message, faults.Take(MaxFaults).GroupBy(each => each.Place).ToDictionary(same => same.Key, same => same.Select(each => each.What).ToArray()));
 
     // A heading matches with or without its unit, and in full-width or half-width characters.
     private static string? MatchTitle(string cell, string[] titles) =>
-        UserInput.NameKey(cell).Trim('*', ':') is var typed ? titles.FirstOrDefault(title => UserInput.NameKey(title) == typed || title.Split('（')[0] == typed) : null;
+        UserInput.NameKey(cell).Trim('*', ':') is var typed
+            ? titles.FirstOrDefault(title => UserInput.NameKey(title) == typed || title.Split('（')[0] == typed)
+            : null;
 
     private void ClassifyRows(SheetTable sheet)
     {
@@ -110,7 +114,10 @@ internal sealed partial class TableReader
                             .ToDictionary(each => each.Item!, each => row.Cell(each.Index))
                     )
                 );
-            else if (MatchTitle(row.Cell(name), Heads) is { } head && !heads.TryAdd(head, new(place, new Dictionary<string, string> { [head] = row.Cell(value) })))
+            else if (
+                MatchTitle(row.Cell(name), Heads) is { } head
+                && !heads.TryAdd(head, new(place, new Dictionary<string, string> { [head] = row.Cell(value) }))
+            )
                 faults.Add((place, $"“{head}”填了两次，请只留一行。"));
         }
     }
@@ -119,7 +126,11 @@ internal sealed partial class TableReader
 
     private JsonObject BuildLawJson(string id, CauseCatalogue catalogue)
     {
-        var (title, issuer, document) = (ReadText(FindHeadLine(Title), Title, true), ReadText(FindHeadLine(Issuer), Issuer, true), ReadText(FindHeadLine(Document), Document, true));
+        var (title, issuer, document) = (
+            ReadText(FindHeadLine(Title), Title, true),
+            ReadText(FindHeadLine(Issuer), Issuer, true),
+            ReadText(FindHeadLine(Document), Document, true)
+        );
         var model = ReadText(FindHeadLine(Model), Model, true).Length == 0 ? null : ReadChoice(FindHeadLine(Model), Model, Models);
         var (causes, all) = (ReadCauses(catalogue), ReadText(FindHeadLine(Causes), Causes) == AllCauses);
         if (!UserInput.ReadDay(ReadText(FindHeadLine(FirstDay), FirstDay)).Try(out var day, out var noDay))
@@ -154,7 +165,10 @@ internal sealed partial class TableReader
             ["start_percent"] = ReadNumber(FindHeadLine(Start), Start, 0, 100),
             ["cap_percent"] = ReadNumber(FindHeadLine(Cap), Cap, 2, 100),
             ["formula"] = model == "expression" ? NormaliseOperators(ReadText(FindHeadLine(Formula), Formula, true)) : null,
-            ["rounding"] = ReadText(FindHeadLine(Rounding), Rounding) != "不取整" && ReadChoice(FindHeadLine(Rounding), Rounding, Roundings) is { } rule ? ToRoundingJson(rule) : null,
+            ["rounding"] =
+                ReadText(FindHeadLine(Rounding), Rounding) != "不取整" && ReadChoice(FindHeadLine(Rounding), Rounding, Roundings) is { } rule
+                    ? ToRoundingJson(rule)
+                    : null,
             ["looks_back_from_act"] = ReadChoice(FindHeadLine(LookBack), LookBack, LookBacks),
             ["factors"] = factors,
             ["adjustments"] = new JsonObject

@@ -23,14 +23,20 @@ internal static class TableWriter
                 new(7, 2, null, "自动取值达到此数（含）即属本档。改正情况：0当场改正，1责令后改正，2没有改正；管理类别：1登记，2简化，3重点。"),
                 new(8, 2, null, "填“是”的，案件可以选“不涉及”：不计入合计和平均值，在公式的其他位置按0计。不填即不可以。"),
             ];
-            book.Add(new SheetPlan("因素", [10, 30, 36, 10, 50, 14, 22, 12, 14]) { FrozenRows = 1, Rules = factorRules }, BuildSheet(FactorColumns, BuildFactorRows(table)));
+            book.Add(
+                new SheetPlan("因素", [10, 30, 36, 10, 50, 14, 22, 12, 14]) { FrozenRows = 1, Rules = factorRules },
+                BuildSheet(FactorColumns, BuildFactorRows(table))
+            );
             CellRule[] vectorRules =
             [
                 new(2, 2, null, "如F1=2；F2=1：F1取第2档，F2取第1档。不涉及的写F3=不涉及。"),
                 new(3, 2, null, "从重、从轻、减轻，或者不填。"),
                 new(5, 2, null, "按原文手算或者取自官方算例；至少两行，全部算对才能导入。"),
             ];
-            book.Add(new SheetPlan("测试向量", [18, 18, 56, 10, 16, 18]) { FrozenRows = 1, Rules = vectorRules }, BuildSheet(VectorColumns, BuildVectorRows(table)));
+            book.Add(
+                new SheetPlan("测试向量", [18, 18, 56, 10, 16, 18]) { FrozenRows = 1, Rules = vectorRules },
+                BuildSheet(VectorColumns, BuildVectorRows(table))
+            );
         }
         return target.ToArray();
     }

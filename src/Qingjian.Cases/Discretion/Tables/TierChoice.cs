@@ -38,7 +38,9 @@ internal sealed class TierChoice(LawCandidate basis)
     public static List<TierChoice> MatchSheet(List<TierChoice> all, DiscretionTable table, IReadOnlyList<Citation> penalty, IReadOnlyList<Citation> duty)
     {
         var persons = table.WrittenFor?.OfPersons == true;
-        var found = all.FindAll(tier => (persons ? tier.IsForPersons() : tier.Basis.Responsible is null) && tier.HasPenaltyIn(penalty) && tier.AcceptsTable(table));
+        var found = all.FindAll(tier =>
+            (persons ? tier.IsForPersons() : tier.Basis.Responsible is null) && tier.HasPenaltyIn(penalty) && tier.AcceptsTable(table)
+        );
         var dutyRows = found.Where(tier => HasOverlap(tier.duty.Value, duty)).Select(tier => tier.Basis.Row()).ToHashSet();
         return dutyRows.Count == 0 ? found : found.FindAll(tier => dutyRows.Contains(tier.Basis.Row()));
     }
@@ -71,7 +73,8 @@ internal sealed class TierChoice(LawCandidate basis)
 
     private bool IsForPersons() => basis.Responsible is not null || (basis.GetTier().Parties.Count > 0 && basis.GetTier().Fits(PartyForm.NaturalPerson));
 
-    private static List<Citation> ParseCitations(string text) => [.. (Citation.Parse(text) ?? []).Select(place => place with { Law = StatuteNames.ToShortName(place.Law) })];
+    private static List<Citation> ParseCitations(string text) =>
+        [.. (Citation.Parse(text) ?? []).Select(place => place with { Law = StatuteNames.ToShortName(place.Law) })];
 
     // Both lists may cite the paragraph that sets the amount as well as their own item, so the items decide if both lists have any.
     private static bool HasOverlap(List<Citation> ours, IReadOnlyList<Citation> theirs) =>

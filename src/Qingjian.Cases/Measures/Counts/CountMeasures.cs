@@ -43,7 +43,10 @@ internal static class CountMeasures
                 var (begins, ends) = (first.AddDays(1 - first.Day), first.AddDays(1 - first.Day).AddMonths(1).AddDays(-1));
                 var month = requestQuery with { From = from > begins ? from : begins, To = to < ends ? to : ends };
                 months.Add(
-                    new(FormatMonth(month.From!.Value, month.To!.Value, db.Today), BuildFigures(month, null, rows.FindAll(row => row.Day >= begins && row.Day <= ends)))
+                    new(
+                        FormatMonth(month.From!.Value, month.To!.Value, db.Today),
+                        BuildFigures(month, null, rows.FindAll(row => row.Day >= begins && row.Day <= ends))
+                    )
                 );
             }
 

@@ -76,7 +76,9 @@ internal sealed class CountedKinds(IEnumerable<CountedKind> registeredKinds, IEn
     public IReadOnlyList<CountedKind> All { get; } =
     [
         .. registeredKinds,
-        .. tracks.Where(track => registeredKinds.All(kind => kind.Row != track.Row)).Select(track => CreateDefaultKind(track, stateMachines.Single(stateMachine => stateMachine.Type == track.Type).Label)),
+        .. tracks
+            .Where(track => registeredKinds.All(kind => kind.Row != track.Row))
+            .Select(track => CreateDefaultKind(track, stateMachines.Single(stateMachine => stateMachine.Type == track.Type).Label)),
     ];
 
     private static CountedKind CreateDefaultKind(TrackKind track, string word) =>

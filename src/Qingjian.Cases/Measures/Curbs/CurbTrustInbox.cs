@@ -16,7 +16,11 @@ internal sealed class CurbTrustInbox(MattersDb db, MeasureLaw law, IRuleConfirma
 
     public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Permission.ConfirmRules) || await confirmations.ListUnconfirmed([law.Digest(db.Today)], ct) is not [var rule, ..])
+        if (
+            box != InboxBox.Todo
+            || !db.Caller.May(Permission.ConfirmRules)
+            || await confirmations.ListUnconfirmed([law.Digest(db.Today)], ct) is not [var rule, ..]
+        )
             return InboxSlice.Empty;
         var ids = await db.QueryIdsAwaiting("case", PenaltyKinds.CurbStep).ToListAsync(ct);
         ids.AddRange(await db.Set<Curb>().Where(curb => RunningStates.Contains(curb.State)).Select(curb => curb.CaseId).ToListAsync(ct));

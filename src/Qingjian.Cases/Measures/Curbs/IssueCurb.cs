@@ -10,7 +10,9 @@ internal sealed class IssueCurb(CaseServices services) : SubProcedureAction<Curb
     protected override async Task<Refusal?> Execute(Curb procedure, Case request, CaseWork work)
     {
         var evidence = await work.LoadEvidence();
-        var paper = await procedure.RecordIssue(work.Issue(procedure.Kind == CurbKind.Limit ? "DOC34" : "DOC35", head => CurbPapers.BuildOrder(work, procedure, evidence, head)));
+        var paper = await procedure.RecordIssue(
+            work.Issue(procedure.Kind == CurbKind.Limit ? "DOC34" : "DOC35", head => CurbPapers.BuildOrder(work, procedure, evidence, head))
+        );
         procedure.Number = paper.Number!;
         await work.StartClock(Curb.Service, work.Today, paper);
         return null;

@@ -48,12 +48,14 @@ internal sealed class OrderCurb(CaseServices services, MeasureLaw law, CurbTrust
                 Field = "groundId",
             },
             new("curb-not-decided", "处罚决定中有这一种处罚", Articles, it =>
-                DetermineKind(it.Work, it.Request) is var kind && !it.Case.Decision!.Penalty.HasKind(kind == CurbKind.Limit ? PenaltyKinds.Limit : PenaltyKinds.Stop)
+                DetermineKind(it.Work, it.Request) is var kind
+                && !it.Case.Decision!.Penalty.HasKind(kind == CurbKind.Limit ? PenaltyKinds.Limit : PenaltyKinds.Stop)
                     ? kind.InChinese() + UndecidedMessage
                     : null
             ),
             new("curb-ordered", "还没有责令过", "", async it =>
-                DetermineKind(it.Work, it.Request) is var kind && (await it.Work.SubProcedures()).OfType<Curb>().Any(other => other.Kind == kind && other.State != CurbState.Ended)
+                DetermineKind(it.Work, it.Request) is var kind
+                && (await it.Work.SubProcedures()).OfType<Curb>().Any(other => other.Kind == kind && other.State != CurbState.Ended)
                     ? $"本案已经责令{kind.InChinese()}。再次责令的，须另行告知并决定。"
                     : null
             ),

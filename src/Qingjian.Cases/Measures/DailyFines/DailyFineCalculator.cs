@@ -100,7 +100,10 @@ internal sealed class DailyFineCalculator(MattersDb db, SubProcedureStore proced
             return NoDailyFine(one);
         var penaltyArticle = FindBasis(one, last).PenaltyLaw;
         var basis = $"{law.On(last).DailyBasisAfter(penaltyArticle)}；环境保护主管部门实施按日连续处罚办法第17条、第19条";
-        return new DailyFine(decision.Number, decision.On, perDay, stretches, DailyDays.DescribeCalculation(rounds, perDay), basis, stoppedOn) { Violation = one.Number };
+        return new DailyFine(decision.Number, decision.On, perDay, stretches, DailyDays.DescribeCalculation(rounds, perDay), basis, stoppedOn)
+        {
+            Violation = one.Number,
+        };
     }
 
     /// <summary>Writes the facts, basis, amount and supporting papers into the daily-fine case, so that nobody has to type them.</summary>
@@ -112,10 +115,17 @@ internal sealed class DailyFineCalculator(MattersDb db, SubProcedureStore proced
             $"因{violation.ShortName()}（{violation.Facts.TrimEnd('。')}），于{PaperWords.Of(fine.OriginalOn)}被处罚款"
             + $"{PaperWords.FormatFigures(fine.PerDay)}元（{fine.OriginalNumber}）。{string.Concat(fine.Stretches.Select(DescribeRefusal))}";
         var candidates = causes.ListCandidates(daily.CauseCode, daily.ActTo, work.Today);
-        daily.Law = new(FindBasis(violation, daily.ActTo), candidates, "按日连续处罚沿用原处罚的案由，适用计罚期间终了时施行的法律", work.Caller.Name, work.Now);
+        daily.Law = new(
+            FindBasis(violation, daily.ActTo),
+            candidates,
+            "按日连续处罚沿用原处罚的案由，适用计罚期间终了时施行的法律",
+            work.Caller.Name,
+            work.Now
+        );
         if (daily.Law.Chosen.Key == violation.Law!.Chosen.Key)
             daily.Law = daily.Law with { DutyReason = violation.Law.DutyReason };
-        var reason = $"拒不改正，按原罚款数额每日{PaperWords.FormatFigures(fine.PerDay)}元计罚，{string.Join("，", fine.Stretches.Select(DescribeSpan))}，共{fine.Days}日";
+        var reason =
+            $"拒不改正，按原罚款数额每日{PaperWords.FormatFigures(fine.PerDay)}元计罚，{string.Join("，", fine.Stretches.Select(DescribeSpan))}，共{fine.Days}日";
         daily.Assessment = new("", "", "", false, [], fine.Working, fine.Total, "", fine.Total, reason, work.Caller.Name, work.Now);
         daily.EvidenceVersion++;
 
@@ -157,7 +167,10 @@ internal sealed class DailyFineCalculator(MattersDb db, SubProcedureStore proced
         if (inForce.Any(each => each.Key == first.Key))
             return first;
         var actDayCandidates = causes.ListCandidates(violation.CauseCode, violation.ActTo, db.Today);
-        var matchingKeys = OldOrLighter.ListCounterparts(actDayCandidates.FirstOrDefault(each => each.Key == first.Key) ?? first, actDayCandidates).Select(each => each.Key).ToList();
+        var matchingKeys = OldOrLighter
+            .ListCounterparts(actDayCandidates.FirstOrDefault(each => each.Key == first.Key) ?? first, actDayCandidates)
+            .Select(each => each.Key)
+            .ToList();
         var next = inForce.Where(each => matchingKeys.Contains(each.Key)).OrderBy(each => each.Key != violation.Law.Compared);
         return next.Concat(inForce).FirstOrDefault() ?? first;
     }

@@ -79,7 +79,14 @@ internal sealed class ProposeDailyFine(CaseServices services, DailyFineCalculato
         };
         await calculator.WriteToCase(work, original, dailyCase, fine);
         // The filing clock starts no earlier than the first fine's decision, because the case could not be filed before it.
-        await work.Clocks.Start(new("case", id, dailyCase.Division), "case_filing", foundOn > fine.OriginalOn ? foundOn : fine.OriginalOn, null, null, work.Cancellation);
+        await work.Clocks.Start(
+            new("case", id, dailyCase.Division),
+            "case_filing",
+            foundOn > fine.OriginalOn ? foundOn : fine.OriginalOn,
+            null,
+            null,
+            work.Cancellation
+        );
         dailyCase.RecordAction(work.Now, await work.Clocks.FindRunning(id, work.Cancellation));
         work.CreateCase(dailyCase, "提请按日连续处罚立案");
         work.AddHistory($"提请按日连续处罚：{fine.Days}日，{fine.Total} 元");

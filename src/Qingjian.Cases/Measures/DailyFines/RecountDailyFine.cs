@@ -37,10 +37,15 @@ internal sealed class RecountDailyFine(CaseServices services, DailyFineCalculato
         var dailyCase = work.Case;
         var original = await work.Db.Set<Case>().AsNoTracking().SingleAsync(caseFile => caseFile.Id == dailyCase.OriginalId, work.Cancellation);
         if (
-            !(await calculator.CalculateFine(original, dailyCase.Daily!.Violation, dailyCase, request.StoppedOn ?? dailyCase.Daily.StoppedOn, work.Cancellation)).Try(
-                out var fine,
-                out var why
-            )
+            !(
+                await calculator.CalculateFine(
+                    original,
+                    dailyCase.Daily!.Violation,
+                    dailyCase,
+                    request.StoppedOn ?? dailyCase.Daily.StoppedOn,
+                    work.Cancellation
+                )
+            ).Try(out var fine, out var why)
         )
             return why;
         await calculator.WriteToCase(work, original, dailyCase, fine);

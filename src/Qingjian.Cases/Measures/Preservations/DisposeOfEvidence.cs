@@ -32,7 +32,10 @@ internal sealed class DisposeOfEvidence(CaseServices services, FileStore files) 
             return why;
         if (request.Disposal is PreservationDisposal.Secured or PreservationDisposal.Appraised && stored.Count == 0)
             return Refusal.OfField("not-secured", "fileIds", "采取保全措施或者送交鉴定的（生态环境行政处罚办法第三十三条），请上传保全的材料或者鉴定委托书。");
-        if (request.Disposal == PreservationDisposal.Seized && !(await work.SubProcedures()).OfType<Seizure>().Any(seizure => seizure.State == SeizureState.Seized))
+        if (
+            request.Disposal == PreservationDisposal.Seized
+            && !(await work.SubProcedures()).OfType<Seizure>().Any(seizure => seizure.State == SeizureState.Seized)
+        )
             return Refusal.OfField(
                 "not-seized",
                 "disposal",
@@ -42,12 +45,21 @@ internal sealed class DisposeOfEvidence(CaseServices services, FileStore files) 
         var ordinal = await work.Db.Set<CaseEvidence>().CountAsync(one => one.CaseId == caseFile.Id, work.Cancellation);
         foreach (var one in stored)
         {
-            Exhibits.Add(work, caseFile, ++ordinal, one.Name, $"先行登记保存（{procedure.Number}）的{HeldThing.FormatLine(procedure.Things)}的情况", work.Today, one);
+            Exhibits.Add(
+                work,
+                caseFile,
+                ++ordinal,
+                one.Name,
+                $"先行登记保存（{procedure.Number}）的{HeldThing.FormatLine(procedure.Things)}的情况",
+                work.Today,
+                one
+            );
             caseFile.EvidenceVersion++;
         }
 
         (procedure.Disposal, procedure.EndedOn) = (request.Disposal, work.Today);
-        var disposalText = $"{(request.Disposal == PreservationDisposal.Released ? "" : $"我局已对有关证据作出处理：{disposalName}。")}{Passages.WithFullStop(request.Reason)}";
+        var disposalText =
+            $"{(request.Disposal == PreservationDisposal.Released ? "" : $"我局已对有关证据作出处理：{disposalName}。")}{Passages.WithFullStop(request.Reason)}";
         await procedure.RecordIssue(work.Issue("DOC10", head => PreservationPapers.BuildRelease(caseFile, procedure, disposalText, head)));
         await work.EndClock(Preservation.Term, disposalName);
         work.AddHistory($"作出处理：{disposalName}");

@@ -69,7 +69,8 @@ internal sealed class Preservation : Measure, IStateful<PreservationState>
             _ => [],
         };
 
-    public override InboxSummary DescribeForInbox() => BuildInboxSummary("preservation", "先行登记保存", State.InChinese(), $"/preservations/{Id}", InboxEntries());
+    public override InboxSummary DescribeForInbox() =>
+        BuildInboxSummary("preservation", "先行登记保存", State.InChinese(), $"/preservations/{Id}", InboxEntries());
 
     public override string? DescribeClosingBlocker() =>
         State is not (PreservationState.Disposed or PreservationState.Lapsed or PreservationState.Dropped)

@@ -10,7 +10,13 @@ internal static class PreservationPapers
     private const string Basis = "《中华人民共和国行政处罚法》第五十六条、《生态环境行政处罚办法》第三十二条";
 
     public static IReadOnlyList<Block> BuildApproval(CaseWork work, Preservation procedure, string opinion) =>
-        MeasureText.BuildApprovalForm(work, procedure, $"{WithFullStop(procedure.Reason)}依据{Basis}的规定，建议对清单所列证据先行登记保存。", procedure.Things, opinion);
+        MeasureText.BuildApprovalForm(
+            work,
+            procedure,
+            $"{WithFullStop(procedure.Reason)}依据{Basis}的规定，建议对清单所列证据先行登记保存。",
+            procedure.Things,
+            opinion
+        );
 
     public static IReadOnlyList<Block> BuildNotice(CaseWork work, Preservation procedure, OnSite site, PaperHead head) =>
         [

@@ -7,7 +7,10 @@ namespace Qingjian.Cases.Measures.Preservations;
 
 internal static class PreservationStateMachine
 {
-    public static readonly StateMachine<Preservation, PreservationState> Table = new StateMachine<Preservation, PreservationState>("preservation", "先行登记保存")
+    public static readonly StateMachine<Preservation, PreservationState> Table = new StateMachine<Preservation, PreservationState>(
+        "preservation",
+        "先行登记保存"
+    )
         .AllOneAtATime("先行登记保存须逐件办理。")
         .UserAction<ApprovePreservation, Ticked>("approve", "批准", Permission.DecideCases, From(Proposed, Unapproved).Or(Approved, Kept))
         .UserAction<RefusePreservation, Ticked>("refuse", "不予批准", Permission.DecideCases, From(Proposed, Unapproved).Or(Dropped, Disposed))

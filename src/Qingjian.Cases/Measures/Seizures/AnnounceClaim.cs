@@ -15,7 +15,9 @@ internal sealed class AnnounceClaim(CaseServices services) : SubProcedureAction<
 
     protected override async Task<Refusal?> Guard(Seizure procedure, CaseWork work) =>
         await work.CheckOfficers()
-        ?? (procedure.Kind == SeizureKind.Impounding ? null : Refusal.Of("nothing-to-claim", "就地查封的没有须领回的财物，不用公告（查封扣押办法第二十一条）。"));
+        ?? (
+            procedure.Kind == SeizureKind.Impounding ? null : Refusal.Of("nothing-to-claim", "就地查封的没有须领回的财物，不用公告（查封扣押办法第二十一条）。")
+        );
 
     protected override async Task<Refusal?> Execute(Seizure procedure, Request request, CaseWork work)
     {

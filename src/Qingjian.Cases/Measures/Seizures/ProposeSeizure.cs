@@ -67,7 +67,9 @@ internal sealed class ProposeSeizure(CaseServices services, MeasureLaw law) : Ca
             {
                 Field = "notSeizedElsewhere",
             },
-            new("seized-already", "没有被本机关查封、扣押", "行政强制法第二十三条", it => SecondSeizure.CheckHeldOrApproved(it.Work, ValidateThings(it.Request).Result())),
+            new("seized-already", "没有被本机关查封、扣押", "行政强制法第二十三条", it =>
+                SecondSeizure.CheckHeldOrApproved(it.Work, ValidateThings(it.Request).Result())
+            ),
         ];
 
     private static Outcome<List<HeldThing>> ValidateThings(Request request) => HeldThing.ValidateList(request.Things, "行政强制法第二十四条");

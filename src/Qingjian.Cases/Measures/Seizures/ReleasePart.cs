@@ -12,7 +12,9 @@ internal sealed class ReleasePart(CaseServices services) : SubProcedureAction<Se
     /// <param name="Amount">How much of it, in the unit of its quantity; null for all.</param>
     internal sealed record Part(int Line, decimal? Amount = null);
 
-    internal sealed record Request(IReadOnlyList<Part> Parts, ReleaseGround Ground, [FormField("理由", MaxLength = 1000)] string Reason, long Version) : IRequest, IHasReason;
+    internal sealed record Request(IReadOnlyList<Part> Parts, ReleaseGround Ground, [FormField("理由", MaxLength = 1000)] string Reason, long Version)
+        : IRequest,
+            IHasReason;
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
@@ -26,7 +28,9 @@ internal sealed class ReleasePart(CaseServices services) : SubProcedureAction<Se
             return Refusal.OfField("release-all", "ground", $"{request.Ground.InChinese()}的，应当全部解除（行政强制法第二十八条），请改用“解除”。");
         if (!SplitThings(procedure.RemainingThings(), request.Parts).Try(out var lists, out var why))
             return why;
-        var paper = await procedure.RecordIssue(work.Issue("DOC33R", head => SeizurePapers.BuildPartRelease(work, procedure, request, lists.Freed, lists.Left, head)));
+        var paper = await procedure.RecordIssue(
+            work.Issue("DOC33R", head => SeizurePapers.BuildPartRelease(work, procedure, request, lists.Freed, lists.Left, head))
+        );
         procedure.Releases = [.. procedure.Releases, new(paper.Id, paper.Number!, work.Today, lists.Freed, lists.Left)];
         await work.StartClock(Seizure.Service, work.Today, paper);
         // The partial release answers an application that the officers have checked. An unchecked application stays open.

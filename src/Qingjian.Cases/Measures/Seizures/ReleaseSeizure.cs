@@ -30,7 +30,9 @@ internal enum ReleaseGround
 [Issues("DOC33")]
 internal sealed class ReleaseSeizure(CaseServices services) : SubProcedureAction<Seizure, ReleaseSeizure.Request>(services)
 {
-    internal sealed record Request([FormField("解除情形")] ReleaseGround Ground, [FormField("理由", MaxLength = 1000)] string Reason, long Version) : IRequest, IHasReason;
+    internal sealed record Request([FormField("解除情形")] ReleaseGround Ground, [FormField("理由", MaxLength = 1000)] string Reason, long Version)
+        : IRequest,
+            IHasReason;
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 

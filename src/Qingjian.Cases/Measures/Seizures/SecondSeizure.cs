@@ -14,7 +14,8 @@ internal static class SecondSeizure
     /// <param name="things">What is to be seized.</param>
     /// <param name="ownId">Id of the seizure being checked, if it already exists.</param>
     public static async Task<Refusal?> CheckHeldOrApproved(CaseWork work, IReadOnlyList<HeldThing> things, string ownId = "") =>
-        await CheckHeld(work, things) ?? await CheckAgainst(work.Db.Set<Seizure>().Where(one => one.State == SeizureState.Approved && one.Id != ownId), work, things);
+        await CheckHeld(work, things)
+        ?? await CheckAgainst(work.Db.Set<Seizure>().Where(one => one.State == SeizureState.Approved && one.Id != ownId), work, things);
 
     private static async Task<Refusal?> CheckAgainst(IQueryable<Seizure> seizures, CaseWork work, IReadOnlyList<HeldThing> things)
     {

@@ -39,7 +39,12 @@ internal sealed class Seize(CaseServices services, MeasureLaw law) : SubProcedur
     protected override async Task<Refusal?> Execute(Seizure procedure, Request request, CaseWork work)
     {
         var site = new OnSite(request.Presence, request.Attendee, request.Witness);
-        if ((ValidateRequest(procedure, request, work) ?? site.CheckSignatures("行政强制法第十八条") ?? await SecondSeizure.CheckHeld(work, procedure.Things)) is { } why)
+        if (
+            (
+                ValidateRequest(procedure, request, work) ?? site.CheckSignatures("行政强制法第十八条") ?? await SecondSeizure.CheckHeld(work, procedure.Things)
+            ) is
+            { } why
+        )
             return why;
 
         var day = BeijingTime.DayOf(request.At);
@@ -50,10 +55,15 @@ internal sealed class Seize(CaseServices services, MeasureLaw law) : SubProcedur
         if (procedure.ApprovedAt is null)
             await work.StartClock(Seizure.Backfill, request.At);
         var evidence = await work.LoadEvidence();
-        procedure.Number = (await procedure.RecordIssue(work.Issue("DOC30", head => SeizurePapers.BuildDecision(work, procedure, evidence, site, head)))).Number!;
+        procedure.Number = (
+            await procedure.RecordIssue(work.Issue("DOC30", head => SeizurePapers.BuildDecision(work, procedure, evidence, site, head)))
+        ).Number!;
         await work.Issue("DOC31", _ => SeizurePapers.Record(work.Case, procedure, request, site));
         procedure.State = procedure.ApprovedAt is null ? SeizureState.Unapproved : SeizureState.Seized;
-        work.AddHistory($"{(OnSite.IsBeforeApproval(request.At, procedure.ApprovedAt) ? "情况紧急，当场" : "实施")}{procedure.Word}，{site.Describe()}", request.Urgency);
+        work.AddHistory(
+            $"{(OnSite.IsBeforeApproval(request.At, procedure.ApprovedAt) ? "情况紧急，当场" : "实施")}{procedure.Word}，{site.Describe()}",
+            request.Urgency
+        );
         return null;
     }
 

@@ -14,7 +14,8 @@ internal sealed class SeizureBriefs(MattersDb db) : IBriefs
     {
         var remaining = seizure.RemainingThings();
         var things =
-            string.Join("、", remaining.Take(MaxThingsShown).Select(thing => $"{thing.Name} {thing.Quantity}")) + (remaining.Count > MaxThingsShown ? $"等 {remaining.Count} 项" : "");
+            string.Join("、", remaining.Take(MaxThingsShown).Select(thing => $"{thing.Name} {thing.Quantity}"))
+            + (remaining.Count > MaxThingsShown ? $"等 {remaining.Count} 项" : "");
         var (question, remark) = seizure.State switch
         {
             SeizureState.Proposed => ($"批准{seizure.Word}", SigningBrief.Quote($"法定情形：{seizure.Ground}")),
@@ -23,7 +24,14 @@ internal sealed class SeizureBriefs(MattersDb db) : IBriefs
             _ => ($"{seizure.Word}的解除或者延长", SigningBrief.Quote(seizure.Report)),
         };
         var timing = seizure.InEffectAt is { } at ? $"已于{PaperWords.Of(at)}" : "拟";
-        return new(seizure.Id, seizure.Version, $"{question}：{seizure.PartyName}", SigningBrief.Quote(seizure.Reason), $"{timing}{seizure.Word}{things}。", remark)
+        return new(
+            seizure.Id,
+            seizure.Version,
+            $"{question}：{seizure.PartyName}",
+            SigningBrief.Quote(seizure.Reason),
+            $"{timing}{seizure.Word}{things}。",
+            remark
+        )
         {
             Tag = "强制措施",
         };

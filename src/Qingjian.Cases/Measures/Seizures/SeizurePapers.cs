@@ -10,7 +10,13 @@ internal static class SeizurePapers
     private const string Rules = "环境保护主管部门实施查封、扣押办法";
 
     public static IReadOnlyList<Block> BuildApproval(CaseWork work, Seizure procedure, string opinion) =>
-        MeasureText.BuildApprovalForm(work, procedure, $"{DescribeGrounds(procedure)}{(procedure.Required ? "应当" : "可以")}实施{procedure.Word}，建议批准。", procedure.Things, opinion);
+        MeasureText.BuildApprovalForm(
+            work,
+            procedure,
+            $"{DescribeGrounds(procedure)}{(procedure.Required ? "应当" : "可以")}实施{procedure.Word}，建议批准。",
+            procedure.Things,
+            opinion
+        );
 
     public static IReadOnlyList<Block> BuildDecision(CaseWork work, Seizure procedure, IReadOnlyList<CaseEvidence> evidence, OnSite site, PaperHead head) =>
         [
@@ -142,7 +148,9 @@ internal static class SeizurePapers
     public static IReadOnlyList<Block> BuildPoliceLetter(Case caseFile, Seizure procedure, ReportBrokenSeal.Request request, PaperHead head) =>
         [
             Flush($"{request.Police.Trim()}："),
-            Body($"我局于{FormatStartDay(procedure)}以{procedure.Number}决定书对{caseFile.Party.Described}的{HeldThing.FormatLine(procedure.Things)}予以{procedure.Word}。{DescribeReleases(procedure)}"),
+            Body(
+                $"我局于{FormatStartDay(procedure)}以{procedure.Number}决定书对{caseFile.Party.Described}的{HeldThing.FormatLine(procedure.Things)}予以{procedure.Word}。{DescribeReleases(procedure)}"
+            ),
             Body($"{PaperWords.Of(request.On)}，我局发现：{WithFullStop(request.Reason)}"),
             Body($"依据{FormatArticle($"{Rules}第23条")}的规定，提请你单位依法处理，并将处理结果告知我局。"),
             ContactLines(caseFile),
@@ -162,7 +170,8 @@ internal static class SeizurePapers
 
     private static string FormatStartDay(Seizure procedure) => PaperWords.Of(BeijingTime.DayOf(procedure.InEffectAt!.Value));
 
-    private static string DescribeGrounds(Seizure procedure) => $"{WithFullStop(procedure.Reason)}属于“{procedure.Ground}”的情形。依据{FormatArticle(procedure.Basis)}的规定，";
+    private static string DescribeGrounds(Seizure procedure) =>
+        $"{WithFullStop(procedure.Reason)}属于“{procedure.Ground}”的情形。依据{FormatArticle(procedure.Basis)}的规定，";
 
     private static string DescribeSeizure(Seizure procedure) =>
         $"我局于{FormatStartDay(procedure)}以{procedure.Number}决定书对你（单位）的{HeldThing.FormatLine(procedure.Things)}予以{procedure.Word}。{DescribeReleases(procedure)}";

@@ -11,9 +11,20 @@ internal static class SeizureStateMachine
         .AllOneAtATime("查封扣押须逐件办理。")
         .UserAction<ApproveSeizure, Ticked>("approve", "批准", Permission.DecideCases, From(Proposed, Unapproved).Or(Approved, Seized))
         .UserAction<Seize, Seize.Request>("seize", "实施查封扣押", Permission.InvestigateCases, From(Proposed, Approved).Or(Unapproved, Seized))
-        .UserAction<RefuseSeizure, RefuseSeizure.Request>("refuse", "不予实施", Permission.DecideCases, From(Proposed, Approved, Unapproved).Or(Dropped, Released))
+        .UserAction<RefuseSeizure, RefuseSeizure.Request>(
+            "refuse",
+            "不予实施",
+            Permission.DecideCases,
+            From(Proposed, Approved, Unapproved).Or(Dropped, Released)
+        )
         .UnderArticle("行政强制法第十八条、第十九条")
-        .UserAction<ApplyForRelease, ApplyForRelease.Request>("apply-for-release", "申请解除", Permission.InvestigateCases, From(Seizure.HoldingStates), also: Permission.StateDefence)
+        .UserAction<ApplyForRelease, ApplyForRelease.Request>(
+            "apply-for-release",
+            "申请解除",
+            Permission.InvestigateCases,
+            From(Seizure.HoldingStates),
+            also: Permission.StateDefence
+        )
         .UserAction<ReportSeizure, ReasonRequest>("report", "报请决定", Permission.InvestigateCases, From(Seized))
         .UnderArticle("查封扣押办法第十九条")
         .UserAction<ReleaseSeizure, ReleaseSeizure.Request>("release", "解除", Permission.DecideCases, From(Seized, Overdue).To(Released))
@@ -25,7 +36,12 @@ internal static class SeizureStateMachine
         .UnderArticle("查封扣押办法第十九条")
         .UserAction<TellTestDays, TellTestDays.Request>("tell-test", "告知检测期间", Permission.InvestigateCases, From(Seized))
         .UnderArticle("行政强制法第二十五条")
-        .UserAction<ReportBrokenSeal, ReportBrokenSeal.Request>("report-broken-seal", "封条损毁报公安", Permission.InvestigateCases, From(Seizure.HoldingStates))
+        .UserAction<ReportBrokenSeal, ReportBrokenSeal.Request>(
+            "report-broken-seal",
+            "封条损毁报公安",
+            Permission.InvestigateCases,
+            From(Seizure.HoldingStates)
+        )
         .UnderArticle("查封扣押办法第二十三条")
         .UserAction<HandBack, HandBack.Request>("hand-back", "登记领回", Permission.InvestigateCases, From(ToReturn, Announced, Unclaimed).To(Ended))
         .UserAction<HandBackPart, HandBack.Request>("hand-back-part", "登记部分领回", Permission.InvestigateCases, From(Seized, Overdue, Released))

@@ -18,7 +18,11 @@ internal sealed class UpholdSeizure(CaseServices services) : SubProcedureAction<
     protected override Task<Refusal?> Guard(Seizure procedure, CaseWork work) =>
         Task.FromResult(
             procedure.CheckNotOverdue(work.Today)
-                ?? (procedure.Report is null ? Refusal.Of("not-checked", "须先组织核查，再决定是否维持（查封扣押办法第十九条），请承办人核查后报请决定。") : null)
+                ?? (
+                    procedure.Report is null
+                        ? Refusal.Of("not-checked", "须先组织核查，再决定是否维持（查封扣押办法第十九条），请承办人核查后报请决定。")
+                        : null
+                )
         );
 
     protected override async Task<Refusal?> Execute(Seizure procedure, Ticked request, CaseWork work)

@@ -21,7 +21,8 @@ internal sealed class CourtWindow(Rulebook book)
         return (
             contests.Any(each => each.FinalOn is not null)
                 ? contests.Select(each => each.FinalOn)
-                : clocks.Where(clock => clock.Key is "litigation" or "review_apply" && clock.PaperId == caseFile.Decision?.PaperId)
+                : clocks
+                    .Where(clock => clock.Key is "litigation" or "review_apply" && clock.PaperId == caseFile.Decision?.PaperId)
                     .Select(clock => clock.DueOn ?? clock.NotBefore)
         )
             .Concat(contests.Select(each => each.Until))

@@ -59,7 +59,8 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
     }
 
     /// <summary>The account of the decision in force; null if it imposes no payment yet.</summary>
-    public async Task<FineAccount?> LoadAccount(Case caseFile, CancellationToken ct) => OwedFrom(caseFile) is null ? null : BuildAccount(caseFile, await LoadClocks(caseFile, ct));
+    public async Task<FineAccount?> LoadAccount(Case caseFile, CancellationToken ct) =>
+        OwedFrom(caseFile) is null ? null : BuildAccount(caseFile, await LoadClocks(caseFile, ct));
 
     /// <summary>All accounts and refunds of a case, including those of earlier decisions.</summary>
     public async Task<FineBook> LoadBook(Case caseFile, CancellationToken ct) => BuildBook(caseFile, await LoadClocks(caseFile, ct));
@@ -101,10 +102,14 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
     public async Task<IReadOnlyList<DeadlineInstance>> LoadClocks(Case caseFile, CancellationToken ct)
     {
         await db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == caseFile.Id).LoadAsync(ct);
-        return [.. db.Set<DeadlineInstance>().Local.Where(clock => clock.OwnerId == caseFile.Id).OrderBy(clock => clock.Position).ThenBy(clock => clock.OpenedAt)];
+        return
+        [
+            .. db.Set<DeadlineInstance>().Local.Where(clock => clock.OwnerId == caseFile.Id).OrderBy(clock => clock.Position).ThenBy(clock => clock.OpenedAt),
+        ];
     }
 
-    public static Debtor ToDebtor(Case caseFile, long version) => new(caseFile.Id, caseFile.OnTheSpot, caseFile.Division, caseFile.EnterpriseId, caseFile.Party.Name, version);
+    public static Debtor ToDebtor(Case caseFile, long version) =>
+        new(caseFile.Id, caseFile.OnTheSpot, caseFile.Division, caseFile.EnterpriseId, caseFile.Party.Name, version);
 
     /// <summary>The payment clock of the decision in force; null before that decision is served.</summary>
     public static DeadlineInstance? FindPayClock(Case caseFile, IReadOnlyList<DeadlineInstance> caseClocks) =>

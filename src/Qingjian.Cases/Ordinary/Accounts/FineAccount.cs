@@ -114,7 +114,12 @@ internal sealed record FineAccount(
     {
         var parts = PartsOn(day);
         var latePart = UnpaidOn(day).LateFee > Money.Zero ? parts.FirstOrDefault(part => part.Fee?.Exact > 0) : null;
-        return new[] { latePart?.DueOn, parts.FirstOrDefault(part => part.PaidOn is null)?.DueOn, UnpaidOn(day).Confiscated > Money.Zero ? ConfiscatedBy : null }.Min();
+        return new[]
+        {
+            latePart?.DueOn,
+            parts.FirstOrDefault(part => part.PaidOn is null)?.DueOn,
+            UnpaidOn(day).Confiscated > Money.Zero ? ConfiscatedBy : null,
+        }.Min();
     }
 
     /// <summary>The balance at the end of a day.</summary>

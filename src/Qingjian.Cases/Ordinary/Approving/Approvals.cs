@@ -44,7 +44,9 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
             Field = "items",
         },
         new("review-note-long", $"每项说明不超过{MaxNoteLength}个字", "", it =>
-            it.Lines.FirstOrDefault(each => each.Note.Length > MaxNoteLength) is { } line ? $"{line.Named}的说明不超过{MaxNoteLength}个字，请写得简短些。" : null
+            it.Lines.FirstOrDefault(each => each.Note.Length > MaxNoteLength) is { } line
+                ? $"{line.Named}的说明不超过{MaxNoteLength}个字，请写得简短些。"
+                : null
         )
         {
             Field = "items",
@@ -89,7 +91,14 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
             return [];
         await db.Set<Approval>().Where(each => each.CaseId == caseId).LoadAsync(work.Cancellation);
         var ownApprovals = db.Set<Approval>().Local.Where(each => each.OwnerId == work.Audit.ObjectId).OrderBy(each => each.Ordinal).ToList();
-        return [.. steps.Select(step => ownApprovals.FindLast(each => step.HasAction(each.Act))).OfType<Approval>().Where(each => each.Items.Count > 0).SelectMany(Table)];
+        return
+        [
+            .. steps
+                .Select(step => ownApprovals.FindLast(each => step.HasAction(each.Act)))
+                .OfType<Approval>()
+                .Where(each => each.Items.Count > 0)
+                .SelectMany(Table),
+        ];
     }
 
     /// <summary>The ticks of one request, matched with the items that the law lists.</summary>

@@ -29,7 +29,13 @@ internal sealed class CaseBriefs(MattersDb db) : IBriefs
             ),
             { Recusal: { Granted: null } request } => CreateBrief(caseFile, "回避", $"{request.ByName}申请{request.Name}回避：", request.Reason, ""),
             { PartyChange: { } request } => CreateBrief(caseFile, "更正当事人", $"{request.ByName}申请更正当事人：", request.Reason, ""),
-            { Closing: { On: null } request } => CreateBrief(caseFile, "结案", $"{request.ProposedByName}提请结案：", request.Ground, SigningBrief.Quote(request.Result)),
+            { Closing: { On: null } request } => CreateBrief(
+                caseFile,
+                "结案",
+                $"{request.ProposedByName}提请结案：",
+                request.Ground,
+                SigningBrief.Quote(request.Result)
+            ),
             _ when undecided && caseFile.LatestPenalty() is { } penalty => BuildDecisionBrief(caseFile, penalty),
             _ => null,
         };
@@ -37,10 +43,20 @@ internal sealed class CaseBriefs(MattersDb db) : IBriefs
 
     private SigningBrief BuildFilingBrief(Case caseFile)
     {
-        var unitOpinion = caseFile.Filing.Unit is { Standing: UnitStanding.Given, Text: { } opinion, ByName: { } by } ? $"{by}的意见：{SigningBrief.Quote(opinion)}" : "";
-        return CreateBrief(caseFile, "立案", SigningBrief.Quote(caseFile.Facts), $"涉嫌{caseFile.CauseName}", $"{caseFile.Filing.ProposedByName}提请立案。{unitOpinion}") with
+        var unitOpinion = caseFile.Filing.Unit is { Standing: UnitStanding.Given, Text: { } opinion, ByName: { } by }
+            ? $"{by}的意见：{SigningBrief.Quote(opinion)}"
+            : "";
+        return CreateBrief(
+            caseFile,
+            "立案",
+            SigningBrief.Quote(caseFile.Facts),
+            $"涉嫌{caseFile.CauseName}",
+            $"{caseFile.Filing.ProposedByName}提请立案。{unitOpinion}"
+        ) with
         {
-            Tag = caseFile.Filing.Conditions is { PrimaFacie: true, Punishable: true, OwnJurisdiction: true, WithinLimitation: true } ? "承办人已核四项条件" : null,
+            Tag = caseFile.Filing.Conditions is { PrimaFacie: true, Punishable: true, OwnJurisdiction: true, WithinLimitation: true }
+                ? "承办人已核四项条件"
+                : null,
             Warning =
                 caseFile.Filing.OtherActs.Count > 0 ? "与其他案件相似"
                 : caseFile.Linked.Count > 0 || caseFile.FirmCaseId is not null ? "涉及责任人员"
@@ -69,7 +85,8 @@ internal sealed class CaseBriefs(MattersDb db) : IBriefs
         [
             caseFile.Defence switch
             {
-                { Findings.Count: > 0 } defence => $"当事人申辩 {defence.Findings.Count} 条，采纳或者部分采纳 {defence.Findings.Count(each => each.Accepted)} 条",
+                { Findings.Count: > 0 } defence =>
+                    $"当事人申辩 {defence.Findings.Count} 条，采纳或者部分采纳 {defence.Findings.Count(each => each.Accepted)} 条",
                 { Statement: not null } => "当事人提出了陈述申辩",
                 { WaivedAt: not null } => "当事人放弃陈述申辩",
                 _ => caseFile.Notice?.ReceivedOn is null ? null : "没有登记当事人的陈述申辩",
@@ -92,7 +109,16 @@ internal sealed class CaseBriefs(MattersDb db) : IBriefs
             _ when undiscussed => "集体讨论",
             _ => penalty.IsNone() ? "不予处罚决定" : "处罚决定",
         };
-        return CreateBrief(caseFile, subject, SigningBrief.Quote(caseFile.Facts), proposed, SigningBrief.Quote(string.Join("；", progress.OfType<string>()))) with { Tag = subject };
+        return CreateBrief(
+            caseFile,
+            subject,
+            SigningBrief.Quote(caseFile.Facts),
+            proposed,
+            SigningBrief.Quote(string.Join("；", progress.OfType<string>()))
+        ) with
+        {
+            Tag = subject,
+        };
     }
 
     private static SigningBrief CreateBrief(Case caseFile, string subject, string why, string decisive, string rest) =>

@@ -16,7 +16,10 @@ internal static class CourseMaterials
         if (caseFile.Notice is { } notice)
             yield return new("事先告知书", notice.PaperId, Text: DescribeService(notice.ReceivedOn));
         if (caseFile.Defence?.Statement is { } statement)
-            yield return new("陈述申辩", Text: caseFile.Defence.StatedAt is { } at ? $"{InChinese(caseFile.Defence.StatedOn ?? DayOf(at))}：{statement}" : statement);
+            yield return new(
+                "陈述申辩",
+                Text: caseFile.Defence.StatedAt is { } at ? $"{InChinese(caseFile.Defence.StatedOn ?? DayOf(at))}：{statement}" : statement
+            );
         if (caseFile.Hearing is { } hearing)
             yield return new("听证", Text: $"{PaperWords.Of(hearing.At)}{(hearing.RecordedAt is null ? "，尚无笔录" : "")}");
         if (caseFile.Discussion is { } discussion)

@@ -18,7 +18,11 @@ internal sealed class FileMaterials(MattersDb db, CaseServices services, Debts d
     private async Task<IEnumerable<ItemMaterial>> ListCaseMaterials(FileMaterial material, Case caseFile, string ownerId, CancellationToken ct) =>
         material switch
         {
-            FileMaterial.Party => FromTexts(("当事人", caseFile.Party.Described), ("地点", caseFile.JoinDistinct(one => one.Place)), ("执法机关", caseFile.Agency.Name)),
+            FileMaterial.Party => FromTexts(
+                ("当事人", caseFile.Party.Described),
+                ("地点", caseFile.JoinDistinct(one => one.Place)),
+                ("执法机关", caseFile.Agency.Name)
+            ),
             FileMaterial.Facts => FromTexts(("违法事实", caseFile.AllFacts())),
             FileMaterial.Evidence => await ListEvidence(caseFile, ct),
             FileMaterial.Gaps => await ListGaps(caseFile, ct),
@@ -38,7 +42,11 @@ internal sealed class FileMaterials(MattersDb db, CaseServices services, Debts d
                 ("申请", $"{InChinese(deferral.AppliedOn)}提出：{deferral.Wish}"),
                 ("缴纳期限", (await debts.LoadDebt(caseFile, DayOf(db.Now), ct))?.DueOn is { } due ? InChinese(due) : null)
             ),
-            FileMaterial.Hardship when caseFile.Execution?.Deferral is { } deferral => [.. FromTexts(("困难情况", deferral.Hardship)), .. Files("申请材料", deferral.FileIds)],
+            FileMaterial.Hardship when caseFile.Execution?.Deferral is { } deferral =>
+            [
+                .. FromTexts(("困难情况", deferral.Hardship)),
+                .. Files("申请材料", deferral.FileIds),
+            ],
             FileMaterial.Tracks => await ListTracks(caseFile, ownerId, ct),
             FileMaterial.Clocks => await ListClocks(ownerId, ct),
             FileMaterial.Papers => await ListPapers(ownerId, ct),

@@ -32,8 +32,15 @@ internal static class ReadApprovals
     {
         if (await FindCaseAndTrack(id, services, ct) is not var (caseFile, _))
             return Refusal.NotFound;
-        var ownApprovals = services.Db.Set<Approval>().AsNoTracking().Where(each => each.CaseId == caseFile.Id && each.OwnerId == id).OrderBy(each => each.Ordinal);
-        return (await ownApprovals.ToListAsync(ct)).Where(each => each.Items.Count > 0).Select(each => new Taken(each.Word, each.ByName, each.At, each.Items)).ToList();
+        var ownApprovals = services
+            .Db.Set<Approval>()
+            .AsNoTracking()
+            .Where(each => each.CaseId == caseFile.Id && each.OwnerId == id)
+            .OrderBy(each => each.Ordinal);
+        return (await ownApprovals.ToListAsync(ct))
+            .Where(each => each.Items.Count > 0)
+            .Select(each => new Taken(each.Word, each.ByName, each.At, each.Items))
+            .ToList();
     }
 
     private static async Task<Outcome<Sheet>> ReadSheet(

@@ -73,7 +73,9 @@ internal static class FindCauses
         var (text, element) = UserInput.Text(request.Words) is { Length: > 0 } words ? (words, "") : (UserInput.Text(request.Facts), request.Element ?? "");
         var hits = text.Length == 0 ? [] : catalogue.Search(text[..Math.Min(text.Length, MaxTextLength)], element, day);
         var kept = (request.Keep ?? []).Except(hits.Select(hit => hit.Row.Code)).Take(MaxKept).Select(code => law.FindCause(code ?? "", day)).OfType<Cause>();
-        return TypedResults.Ok(new Answer([.. hits.Select(hit => ToCauseOffer(hit.Row, hit.Sure))], [.. kept.Where(AppliesHere).Select(row => ToCauseOffer(row, false))]));
+        return TypedResults.Ok(
+            new Answer([.. hits.Select(hit => ToCauseOffer(hit.Row, hit.Sure))], [.. kept.Where(AppliesHere).Select(row => ToCauseOffer(row, false))])
+        );
 
         bool AppliesHere(Cause row) => row.HoldsIn(caller.Current.Division);
 

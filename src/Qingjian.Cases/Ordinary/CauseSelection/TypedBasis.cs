@@ -51,7 +51,22 @@ internal sealed partial record TypedBasis([FormField("违法行为的名称", Ma
     {
         var fine = tier.Fine;
         var (dutyText, penaltyText, furtherPenalties) = (FormatCitations(duty), FormatCitations(penalty), string.Join('；', tier.DescribeOtherPenalties()));
-        return new LawCandidate(Code, name, Code, null, null, dutyText, penaltyText, fine?.Min, fine?.Max, fine?.Basis ?? "", furtherPenalties, true, true, Code)
+        return new LawCandidate(
+            Code,
+            name,
+            Code,
+            null,
+            null,
+            dutyText,
+            penaltyText,
+            fine?.Min,
+            fine?.Max,
+            fine?.Basis ?? "",
+            furtherPenalties,
+            true,
+            true,
+            Code
+        )
         {
             Tier = tier,
             Title = name,
@@ -79,7 +94,14 @@ internal sealed partial record TypedBasis([FormField("违法行为的名称", Ma
 
     /// <summary>Parses and checks the penalty article. An article of the catalogue is refused, because typing it would bypass its tiers, its range and
     /// 从旧兼从轻.</summary>
-    public static List<Citation> ReadPenaltyCitations(List<Refusal> faults, string field, string typed, DateOnly actDay, CauseCatalogue catalogue, Statutes statutes)
+    public static List<Citation> ReadPenaltyCitations(
+        List<Refusal> faults,
+        string field,
+        string typed,
+        DateOnly actDay,
+        CauseCatalogue catalogue,
+        Statutes statutes
+    )
     {
         var penalty = ReadCitations(faults, field, "处罚的条款", typed, actDay, statutes);
         if (penalty.Count > 0 && catalogue.ListInForce(actDay).FirstOrDefault(row => Citation.ParseFirst(row.PenaltyArticle) == penalty[0]) is { } listed)
@@ -106,7 +128,8 @@ internal sealed partial record TypedBasis([FormField("违法行为的名称", Ma
                 .Find(each =>
                     place.Law.Contains("法典", StringComparison.Ordinal)
                         ? each.Law.EndsWith("法典", StringComparison.Ordinal)
-                        : place.Law.StartsWith($"{each.Law}（", StringComparison.Ordinal) || (each.Article == place.Article && IsAbbreviation(place.Law, each.Law))
+                        : place.Law.StartsWith($"{each.Law}（", StringComparison.Ordinal)
+                            || (each.Article == place.Article && IsAbbreviation(place.Law, each.Law))
                 )
                 ?.Law;
 
@@ -176,5 +199,6 @@ internal static class TypedBases
     private static string MarkedCauseName(string code, string name) => code == TypedBasis.Code ? name + TypedBasis.Mark : name;
 
     /// <summary>Whether the case has a typed basis that no legal review of the present facts has confirmed.</summary>
-    public static bool AwaitsConfirmation(this Case caseFile) => caseFile.HasTypedBasis() && !(caseFile.IsReviewValid(caseFile.LegalReview) && caseFile.LegalReview!.ConfirmsTypedBasis);
+    public static bool AwaitsConfirmation(this Case caseFile) =>
+        caseFile.HasTypedBasis() && !(caseFile.IsReviewValid(caseFile.LegalReview) && caseFile.LegalReview!.ConfirmsTypedBasis);
 }

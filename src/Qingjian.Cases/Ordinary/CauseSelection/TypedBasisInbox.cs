@@ -18,7 +18,9 @@ internal sealed class TypedBasisInbox(MattersDb db, Rulebook book) : IInboxSourc
             return InboxSlice.Empty;
         var cases = await db.Set<Case>()
             .AsNoTracking()
-            .Where(caseFile => CaseStateMachine.Underway.Contains(caseFile.State) && (caseFile.CauseCode == TypedBasis.Code || (string)(object)caseFile.Further != "[]"))
+            .Where(caseFile =>
+                CaseStateMachine.Underway.Contains(caseFile.State) && (caseFile.CauseCode == TypedBasis.Code || (string)(object)caseFile.Further != "[]")
+            )
             .Select(caseFile => new
             {
                 caseFile.Id,

@@ -21,7 +21,10 @@ internal sealed class ApplyToCourt(CaseServices services, Debts debts, Rulebook 
                 it => it.Case.Execution?.DemandedOn is null,
                 "催告书尚未送达，不能申请强制执行。"
             ),
-            new("nothing-owed", "还有款项没有缴清", "", async it => (await debts.GetAmountOwed(it)).Yuan <= 0, "款项已经缴清，无须申请强制执行。") { Hides = true },
+            new("nothing-owed", "还有款项没有缴清", "", async it => (await debts.GetAmountOwed(it)).Yuan <= 0, "款项已经缴清，无须申请强制执行。")
+            {
+                Hides = true,
+            },
             new(
                 "review-body-enforces",
                 "处罚没有被复议机关变更",
@@ -67,7 +70,9 @@ internal sealed class ApplyToCourt(CaseServices services, Debts debts, Rulebook 
         var caseFile = work.Case;
         var debt = (await debts.LoadDebt(caseFile, work.Today, work.Cancellation))!;
         var names = await PaperNames.Of(work);
-        var paper = await work.Issue("DOC40", _ => EnforcementPapers.BuildCourtApplication(caseFile, names, debt, request.Court.Trim(), work.Limits, work.Today));
+        var paper = await work.Issue("DOC40", _ =>
+            EnforcementPapers.BuildCourtApplication(caseFile, names, debt, request.Court.Trim(), work.Limits, work.Today)
+        );
         caseFile.Execution = caseFile.Execution! with { AppliedToCourtOn = work.Today, CourtPaperId = paper.Id, Court = request.Court.Trim() };
         await work.EndClock("demand", "期满未履行");
         foreach (var key in DeadlineInstance.Remedies)

@@ -29,7 +29,11 @@ internal sealed class CaseBundle(MattersDb db, FileStore files, InspectionBundle
         ];
         var papers = await db.LoadForBundle([.. caseFile.ListOwnerIds(), caseFile.ClueId], ct);
 
-        List<EvidenceObject> relatedObjects = [new("clue", caseFile.ClueId), .. caseFile.ListCompanions().Select(track => new EvidenceObject(track.Type, track.Id))];
+        List<EvidenceObject> relatedObjects =
+        [
+            new("clue", caseFile.ClueId),
+            .. caseFile.ListCompanions().Select(track => new EvidenceObject(track.Type, track.Id)),
+        ];
         if (caseFile.OrderId is { } order)
             relatedObjects.Add(new("order", order));
         relatedObjects.AddRange(visits.SelectMany(visit => visit.Further.Prepend(visit.About)).Distinct());

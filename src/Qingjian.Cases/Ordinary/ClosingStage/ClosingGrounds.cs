@@ -30,7 +30,9 @@ internal static class ClosingGrounds
     public static Rule<CaseWork>[] Rules(Debts debts) =>
         [
             new("track-open", "查封扣押、移送等事项都已办完", "", async it =>
-                (await it.SubProcedures()).Select(procedure => procedure.DescribeClosingBlocker()).OfType<string>().FirstOrDefault() is { } pendingStep ? $"结案以前须先{pendingStep}。" : null
+                (await it.SubProcedures()).Select(procedure => procedure.DescribeClosingBlocker()).OfType<string>().FirstOrDefault() is { } pendingStep
+                    ? $"结案以前须先{pendingStep}。"
+                    : null
             ),
             .. ExecutionRules(debts).Select(rule => rule.When(it => it.Case.State is not (CaseState.Terminated or CaseState.Transferred or CaseState.Revoked))),
             new("refund-open", "应当退还的款项已经退还", "行政处罚法第七十四条", async it =>
@@ -95,7 +97,8 @@ internal static class ClosingGrounds
             ),
         ];
 
-    private static Task<FineBalance> LoadBalance(CaseWork work, Debts debts) => work.LoadOnce(async () => (await debts.LoadBook(work.Case, work.Cancellation)).BalanceOn(work.Today));
+    private static Task<FineBalance> LoadBalance(CaseWork work, Debts debts) =>
+        work.LoadOnce(async () => (await debts.LoadBook(work.Case, work.Cancellation)).BalanceOn(work.Today));
 
     /// <summary>Lists the grounds that the case file supports, in their order.</summary>
     public static IReadOnlyList<string> ListFittingGrounds(Case caseFile, FineBalance balance, IReadOnlyList<SubProcedure> procedures) =>

@@ -26,7 +26,11 @@ internal sealed class DemandPayment(CaseServices services, Debts debts) : CaseAc
                 "当事人申请了延期（分期）缴纳，请先答复再催告。"
             ),
             new("not-due", "缴款期限已经届满", "行政处罚法第七十二条", async it =>
-                (CourtWindow.DeferredUntil(it.Case, await debts.LoadClocks(it.Case, it.Cancellation)) ?? (await debts.LoadDebt(it.Case, it.Today, it.Cancellation))!.DueOn) is var due
+                (
+                    CourtWindow.DeferredUntil(it.Case, await debts.LoadClocks(it.Case, it.Cancellation))
+                    ?? (await debts.LoadDebt(it.Case, it.Today, it.Cancellation))!.DueOn
+                )
+                    is var due
                 && !(it.Today > due)
                     ? $"缴款期限{(due is { } day ? $"至{BeijingTime.InChinese(day)}" : "尚未确定")}，期满未缴的才能催告。"
                     : null

@@ -11,14 +11,18 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Ordinary.DecisionStage;
 
 /// <summary>Supplies case data to the features for public notices, credit repair and reports to the credit platforms.</summary>
-internal sealed class CasePublicity(MattersDb db, Workflow<Case> workflow, Debts debts, SubProcedureStore procedures, Clocks clocks, IStandIns standIns) : ICasePublicity
+internal sealed class CasePublicity(MattersDb db, Workflow<Case> workflow, Debts debts, SubProcedureStore procedures, Clocks clocks, IStandIns standIns)
+    : ICasePublicity
 {
     public async Task NoteUnpublished(string caseId, string? why, CancellationToken ct)
     {
         if (await db.Set<Case>().SingleOrDefaultAsync(c => c.Id == caseId, ct) is not { } caseFile || caseFile.Unpublished == why)
             return;
         caseFile.Unpublished = why;
-        await workflow.Commit(caseFile, workflow.BeginChange(caseFile, "unpublished", why is null ? "不予公开的情形已消除，决定书应当公开" : $"决定书不公开：{why}", ct));
+        await workflow.Commit(
+            caseFile,
+            workflow.BeginChange(caseFile, "unpublished", why is null ? "不予公开的情形已消除，决定书应当公开" : $"决定书不公开：{why}", ct)
+        );
     }
 
     // The case row is not changed, so a user who has its page open does not have to reload it.
@@ -69,7 +73,8 @@ internal sealed class CasePublicity(MattersDb db, Workflow<Case> workflow, Debts
             .ToListAsync(ct);
         var ids = papers.ConvertAll(p => p.Id);
         var announced = await db.Set<Announcement>().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, each => each.PublishedOn, ct);
-        var hearing = caseFile.Hearing is { RecordedAt: null, Secret: null } scheduled && papers.Exists(p => p.Id == scheduled.NoticePaperId) ? scheduled : null;
+        var hearing =
+            caseFile.Hearing is { RecordedAt: null, Secret: null } scheduled && papers.Exists(p => p.Id == scheduled.NoticePaperId) ? scheduled : null;
         return new(
             caseFile.Division,
             caseFile.Title,
@@ -90,7 +95,8 @@ internal sealed class CasePublicity(MattersDb db, Workflow<Case> workflow, Debts
     }
 
     private string Summarise(Case caseFile, Paper paper) =>
-        string.Concat(ServicePapers.Gist(caseFile, paper, clocks.Limits(paper.PrintedOn))).Replace(PartyAddress.Either, caseFile.Party.FormOfAddress(), StringComparison.Ordinal);
+        string.Concat(ServicePapers.Gist(caseFile, paper, clocks.Limits(paper.PrintedOn)))
+            .Replace(PartyAddress.Either, caseFile.Party.FormOfAddress(), StringComparison.Ordinal);
 
     private async Task<Case?> FindCase(string caseId, CancellationToken ct) =>
         await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == caseId, ct) ?? await standIns.Find(caseId, ct);

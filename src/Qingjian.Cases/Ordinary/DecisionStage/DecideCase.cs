@@ -160,7 +160,12 @@ internal sealed class DecideCase(
             .. penalties.Content,
             penalties.NothingOmitted,
             .. penalties.FinedOnce.Select(rule => rule with { Field = null, Advice = "须先“退回补充调查”。" }),
-            new("same-decision", "被复议机关、法院撤销的，不以同一事实和理由作出基本相同的决定", "行政复议法第六十四条、行政诉讼法第七十一条", CheckNotRepeated),
+            new(
+                "same-decision",
+                "被复议机关、法院撤销的，不以同一事实和理由作出基本相同的决定",
+                "行政复议法第六十四条、行政诉讼法第七十一条",
+                CheckNotRepeated
+            ),
         ];
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
@@ -178,7 +183,10 @@ internal sealed class DecideCase(
             penalty = OrderedPenalties.WithReferred(law, caseFile, penalty, work.Today);
         var spared = OrderedPenalties.ListExcused(law, caseFile, penalty, work.Today);
         var paper = await work.Issue(caseFile.Daily is null ? "DOC25" : "DOC28", _ =>
-            [.. PenaltyDecision.Blocks(caseFile, evidence, penalty, reason, hearingPassages, work.Limits, work.Today, spared), .. caseFile.Daily?.BuildAnnex() ?? []]
+            [
+                .. PenaltyDecision.Blocks(caseFile, evidence, penalty, reason, hearingPassages, work.Limits, work.Today, spared),
+                .. caseFile.Daily?.BuildAnnex() ?? [],
+            ]
         );
         await work.Decide(new Decision(penalty, false, reason, paper.Number!, paper.Id, work.Today, work.Caller.Name, work.Now));
         work.AddHistory($"作出处罚决定 {paper.Number}：{CaseText.PenaltyLine(penalty)}", request.Reason);
@@ -186,7 +194,8 @@ internal sealed class DecideCase(
     }
 
     // The need for discussion depends on the notified penalty, so that merely lowering the fine cannot avoid it.
-    private DiscussionNeed GetDiscussionNeed(CaseWork work) => discussion.DetermineNeed(work.Case, Proposal.Latest(work).Penalty, work.Case.Decision?.On ?? work.Today);
+    private DiscussionNeed GetDiscussionNeed(CaseWork work) =>
+        discussion.DetermineNeed(work.Case, Proposal.Latest(work).Penalty, work.Case.Decision?.On ?? work.Today);
 
     // The same decision may be made again only if the first was undone for a procedural fault.
     private static async Task<string?> CheckNotRepeated(Proposal it) =>

@@ -15,7 +15,12 @@ internal sealed class DecideNoPenalty(CaseServices services, ICrimeHints hints) 
     /// <param name="Basis">依据和理由 (办法30 art 42); may be empty if a leniency item was established, because the paper states that item automatically.</param>
     /// <param name="Education">教育内容和改正情况; must be recorded.</param>
     internal sealed record Request(
-        [FormField("不予处罚的依据和理由", MaxLength = FormFieldAttribute.Paragraphs, Optional = true, Hint = "已适用的清单事项自动写入，不必重复；没有适用的须填写。")]
+        [FormField(
+            "不予处罚的依据和理由",
+            MaxLength = FormFieldAttribute.Paragraphs,
+            Optional = true,
+            Hint = "已适用的清单事项自动写入，不必重复；没有适用的须填写。"
+        )]
             string Basis,
         [FormField("教育内容和改正情况", MaxLength = FormFieldAttribute.Paragraphs)] string Education,
         long Version
@@ -61,7 +66,9 @@ internal sealed class DecideNoPenalty(CaseServices services, ICrimeHints hints) 
         var basis = listedGrounds + request.Basis.Trim();
         var evidence = await work.LoadEvidence();
         var hearingPassages = await PartyHeard.BuildBlocks(work, []);
-        var paper = await work.Issue("DOC26", _ => PenaltyDecision.NoPenaltyBlocks(caseFile, evidence, basis, request.Education, hearingPassages, work.Limits, work.Today));
+        var paper = await work.Issue("DOC26", _ =>
+            PenaltyDecision.NoPenaltyBlocks(caseFile, evidence, basis, request.Education, hearingPassages, work.Limits, work.Today)
+        );
         await work.Decide(new Decision(new Penalty(false, null, []), true, basis, paper.Number!, paper.Id, work.Today, work.Caller.Name, work.Now));
         if (listedGrounds.Length == 0)
             work.Db.Add(BuildUnlistedGround(work));

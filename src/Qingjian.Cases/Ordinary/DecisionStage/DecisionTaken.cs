@@ -15,6 +15,8 @@ internal static class DecisionTaken
         await work.EndWindow("已作出决定");
         await work.Clocks.End(caseFile.Id, "decision", work.Today, "已作出决定", work.Cancellation);
         await work.StartClock("service", work.Today, work.Paper);
-        work.Audit.Publish(new CaseDecided(caseFile.Id, decision.PaperId, decision.Number, caseFile.Division, caseFile.EnterpriseId, decision.On, decision.NoPenalty));
+        work.Audit.Publish(
+            new CaseDecided(caseFile.Id, decision.PaperId, decision.Number, caseFile.Division, caseFile.EnterpriseId, decision.On, decision.NoPenalty)
+        );
     }
 }

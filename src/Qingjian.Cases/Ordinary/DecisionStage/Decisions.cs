@@ -82,7 +82,12 @@ internal sealed class Decisions(MattersDb db, Workflow<Case> workflow, Rulebook 
         if (await db.Set<Case>().SingleOrDefaultAsync(c => c.Id == caseId, ct) is not { } caseFile || caseFile.PublishedOn == publishedOn)
             return;
         caseFile.PublishedOn = publishedOn;
-        var work = workflow.BeginChange(caseFile, "published", $"{(publishedOn is null ? "决定书撤回公开" : "决定书已公开")}（{byName}{DescribeDelay(caseFile)}）", ct);
+        var work = workflow.BeginChange(
+            caseFile,
+            "published",
+            $"{(publishedOn is null ? "决定书撤回公开" : "决定书已公开")}（{byName}{DescribeDelay(caseFile)}）",
+            ct
+        );
         work.Audit.AddEvidence("publish", new { caseId, publishedOn });
         await workflow.Commit(caseFile, work);
     }
@@ -113,7 +118,9 @@ internal sealed class Decisions(MattersDb db, Workflow<Case> workflow, Rulebook 
             names.AddRange(record.Signatures.Select(s => s.Name));
             names.AddRange(record.Signatures.Select(s => s.Witness ?? ""));
         }
-        names.AddRange((await db.Set<CaseInterview>().AsNoTracking().Where(each => each.CaseId == caseFile.Id).ToListAsync(ct)).Select(each => each.Text.Person));
+        names.AddRange(
+            (await db.Set<CaseInterview>().AsNoTracking().Where(each => each.CaseId == caseFile.Id).ToListAsync(ct)).Select(each => each.Text.Person)
+        );
         names.AddRange(await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == caseFile.Id).Select(e => e.AddedByName).ToListAsync(ct));
         return [.. names.Select(n => n.Trim()).Where(n => n.Length >= 2 && n != caseFile.Party.Name && n != caseFile.Party.LegalRepresentative).Distinct()];
     }

@@ -28,7 +28,8 @@ internal sealed class DiscussCase(CaseServices services, HeadsMeeting meeting) :
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.BasisCurrent];
 
-    protected override Rule<CaseRequest<Request>>[] RequestRules => [HeadsMeeting.NotBeforeSteps.For<CaseRequest<Request>>(it => (it.Request.On, ListPriorSteps(it.Case)))];
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
+        [HeadsMeeting.NotBeforeSteps.For<CaseRequest<Request>>(it => (it.Request.On, ListPriorSteps(it.Case)))];
 
     protected override IEnumerable<RuleHeading> ResultRules => meeting.Rules;
 
@@ -37,10 +38,18 @@ internal sealed class DiscussCase(CaseServices services, HeadsMeeting meeting) :
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var caseFile = work.Case;
-        if (!(await meeting.RecordDiscussion(work, request, CaseText.PenaltyLine(caseFile.Notice?.Penalty ?? caseFile.Report!.Proposed))).Try(out var discussion, out var why))
+        if (
+            !(await meeting.RecordDiscussion(work, request, CaseText.PenaltyLine(caseFile.Notice?.Penalty ?? caseFile.Report!.Proposed))).Try(
+                out var discussion,
+                out var why
+            )
+        )
             return why;
         caseFile.Discussion = discussion;
-        work.AddHistory("登记集体讨论", $"{discussion.Votes.Count(v => v.Agrees)}人同意，{discussion.Votes.Count(v => !v.Agrees)}人不同意。{request.Conclusion}");
+        work.AddHistory(
+            "登记集体讨论",
+            $"{discussion.Votes.Count(v => v.Agrees)}人同意，{discussion.Votes.Count(v => !v.Agrees)}人不同意。{request.Conclusion}"
+        );
         return null;
     }
 

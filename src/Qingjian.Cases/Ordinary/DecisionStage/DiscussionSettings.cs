@@ -26,7 +26,9 @@ internal static class DiscussionSettings
     private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<DiscussionOptions> options, Heads heads, MattersDb db, CancellationToken ct)
     {
         var (state, bureauOptions) = (await settingsStore.LoadState(Group, ct), options.Value);
-        return TypedResults.Ok(new View(state, bureauOptions.From, Money.Of(bureauOptions.Person), Money.Of(bureauOptions.Organisation), new(heads.On(db.Today).DiscussedFrom)));
+        return TypedResults.Ok(
+            new View(state, bureauOptions.From, Money.Of(bureauOptions.Person), Money.Of(bureauOptions.Organisation), new(heads.On(db.Today).DiscussedFrom))
+        );
     }
 
     private static async Task<Refusal?> Set(Choice choice, SettingsStore settingsStore, Heads heads, MattersDb db, CancellationToken ct)

@@ -74,7 +74,13 @@ internal sealed class ExtendDecision(CaseServices services, HeadsMeeting meeting
             {
                 Attending = request.Attending,
             };
-            if ((FormFields.Validate(discussionRequest) ?? await work.Check([HeadsMeeting.NotBeforeSteps], (discussionRequest.On, [("第一次延期", clock.Extensions[0].On)]))) is { } refusal)
+            if (
+                (
+                    FormFields.Validate(discussionRequest)
+                    ?? await work.Check([HeadsMeeting.NotBeforeSteps], (discussionRequest.On, [("第一次延期", clock.Extensions[0].On)]))
+                ) is
+                { } refusal
+            )
                 return refusal;
             var proposed = $"办案期限（现为{oldDeadline}）再延长{nextExtension.LimitOnPaper}。理由：{reason}";
             if (!(await meeting.RecordDiscussion(work, discussionRequest, proposed)).Try(out var discussion, out var why))

@@ -52,7 +52,9 @@ internal sealed class PassLegalReview(CaseServices services, IOfficers people) :
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new("typed-basis-unconfirmed", "自填的依据已经对照原文核对", "", it =>
-                it.Case.HasTypedBasis() && !it.Request.ConfirmsTypedBasis ? $"本案的{TypedBases.NeedsReview}。请对照原文核对后确认；有误的请退回补充调查。" : null
+                it.Case.HasTypedBasis() && !it.Request.ConfirmsTypedBasis
+                    ? $"本案的{TypedBases.NeedsReview}。请对照原文核对后确认；有误的请退回补充调查。"
+                    : null
             )
             {
                 Field = "confirmsTypedBasis",
@@ -67,7 +69,9 @@ internal sealed class PassLegalReview(CaseServices services, IOfficers people) :
         var card = (await people.FindPerson(work.Caller.PersonId, work.Cancellation))!;
         var qualification = $"{card.LegalStanding!.Value.InChinese()}（{card.LegalProof}）";
         var doubts = await Doubts.ListOpen(work.Db, caseFile, work.Cancellation);
-        var paper = await work.Issue("DOC23", _ => ReviewOpinion.LegalReviewBlocks(caseFile, items, doubts, request.Opinion, work.Caller.Name, qualification, work.Today));
+        var paper = await work.Issue("DOC23", _ =>
+            ReviewOpinion.LegalReviewBlocks(caseFile, items, doubts, request.Opinion, work.Caller.Name, qualification, work.Today)
+        );
         caseFile.LegalReview = Review.Of(work, request.Opinion, paper.Id) with { Qualification = qualification, ConfirmsTypedBasis = caseFile.HasTypedBasis() };
         work.AddHistory("法制审核通过", request.Opinion);
         return null;

@@ -50,7 +50,10 @@ internal sealed class PauseDecision(CaseServices services) : CaseAction<PauseDec
             {
                 Field = "from",
             },
-            new("pause-day", "最后一天不早于第一天", "", it => it.Request.Until < it.Request.From, "最后一天不能早于第一天，也不能晚于今天。") { Field = "until" },
+            new("pause-day", "最后一天不早于第一天", "", it => it.Request.Until < it.Request.From, "最后一天不能早于第一天，也不能晚于今天。")
+            {
+                Field = "until",
+            },
             new("pause-late", "事由在办案期限届满以前开始", "生态环境行政处罚办法第五十七条", async it =>
                 await ExtendDecision.FindDecisionClock(it.Work) is { UnshiftedOn: { } end } clock && it.Request.From > end
                     ? $"办案期限已于{BeijingTime.InChinese(end)}届满，此后才开始的{it.Request.Ground.InChinese()}不能扣除（{it.Work.Clocks.LimitOf(clock).Source}）。"
@@ -60,7 +63,9 @@ internal sealed class PauseDecision(CaseServices services) : CaseAction<PauseDec
                 Field = "from",
             },
             new("pause-open", "同一事由的上一次扣除已经结束", "", async it =>
-                (await ExtendDecision.FindDecisionClock(it.Work))!.Pauses.Exists(pause => pause.Until is null && pause.ReasonCode == ToReasonCode(it.Request.Ground))
+                (await ExtendDecision.FindDecisionClock(it.Work))!.Pauses.Exists(pause =>
+                    pause.Until is null && pause.ReasonCode == ToReasonCode(it.Request.Ground)
+                )
                     ? $"上一次{it.Request.Ground.InChinese()}还没有结束，请先登记它的结束。"
                     : null
             )

@@ -17,12 +17,16 @@ internal sealed class ResumeDecision(CaseServices services) : CaseAction<ResumeD
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
-            new("no-pause", "这一事由正在扣除", "", async it => await FindOpenPause(it) is null ? $"没有正在扣除的{it.Request.Ground.InChinese()}，请核对事由。" : null)
+            new("no-pause", "这一事由正在扣除", "", async it =>
+                await FindOpenPause(it) is null ? $"没有正在扣除的{it.Request.Ground.InChinese()}，请核对事由。" : null
+            )
             {
                 Field = "ground",
             },
             new("pause-day", "最后一天不早于第一天", "", async it =>
-                await FindOpenPause(it) is { } pause && it.Request.Until < pause.From ? $"最后一天应在{BeijingTime.InChinese(pause.From)}之后、今天之前。" : null
+                await FindOpenPause(it) is { } pause && it.Request.Until < pause.From
+                    ? $"最后一天应在{BeijingTime.InChinese(pause.From)}之后、今天之前。"
+                    : null
             )
             {
                 Field = "until",

@@ -220,8 +220,13 @@ internal sealed partial class CaseOrigin(
     }
 
     /// <summary>Gathers the record of a further visit and its photos, numbered after the existing evidence.</summary>
-    public async Task<IReadOnlyList<CaseEvidence>> GatherEvidence(Inspection record, Case caseFile, int existingCount, ProofPoint? point, CancellationToken ct) =>
-        ToEvidenceRows(await LoadRecordPieces(record, caseFile, ct), caseFile, existingCount, point);
+    public async Task<IReadOnlyList<CaseEvidence>> GatherEvidence(
+        Inspection record,
+        Case caseFile,
+        int existingCount,
+        ProofPoint? point,
+        CancellationToken ct
+    ) => ToEvidenceRows(await LoadRecordPieces(record, caseFile, ct), caseFile, existingCount, point);
 
     private sealed record Piece(
         EvidenceKind Kind,
@@ -371,7 +376,10 @@ internal sealed partial class CaseOrigin(
             origins.Add($"责令改正决定书（{order.Number}）");
         // A sighting can be corrected, so it applies unless the clue or a later visit names somebody else.
         var sighting = await db.Set<Sighting>().AsNoTracking().FirstOrDefaultAsync(each => each.ClueId == clue.Id, ct);
-        if (sighting is not null && (record?.NotebookId == sighting.NotebookId || party.Name == sighting.PartyName || party.LegalRepresentative == sighting.PartyName))
+        if (
+            sighting is not null
+            && (record?.NotebookId == sighting.NotebookId || party.Name == sighting.PartyName || party.LegalRepresentative == sighting.PartyName)
+        )
             if (ApplyNoted(NotedParty.Of(sighting)) && record is null)
                 origins.Add("现场发现");
         return (party, string.Join('、', origins));

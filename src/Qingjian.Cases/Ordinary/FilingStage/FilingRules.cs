@@ -92,7 +92,14 @@ internal sealed record NamedOfficers(
 
     /// <summary>Builds the officers' roles in the case. Call it only after the rules have passed.</summary>
     public async Task<List<CaseRole>> BuildRoles() =>
-        (await LoadOfficers()).ConvertAll(each => new CaseRole(each.PersonId, each.Name, CaseRoleKind.Investigator, each.CertificateNumber, each.JobTitle, Db.Today));
+        (await LoadOfficers()).ConvertAll(each => new CaseRole(
+            each.PersonId,
+            each.Name,
+            CaseRoleKind.Investigator,
+            each.CertificateNumber,
+            each.JobTitle,
+            Db.Today
+        ));
 
     private async Task<List<Officer>> LoadOfficers() => (await LookUpOfficers()).ConvertAll(each => each.Result());
 

@@ -58,7 +58,12 @@ internal sealed class NewCase(MattersDb db, CausePicks picks, CaseLaw law)
             if (BasisRules.FitsParty.CheckNow(applied) is { } partyRefusal)
                 return Refusal.OfField(partyRefusal.Code, "basisKey", "所选档次不适用于这一类当事人，请改选档次，或者核对当事人类别。");
             openBasisNote = applied.Foreign ?? applied.Unassigned?.Message ?? ExplainOpenBasis(applied);
-            one = one with { CauseKey = chosen.Row(), Title = law.FindOtherTitle(one) ?? chosen.Title ?? one.Title, Law = openBasisNote.Length == 0 ? basis : null };
+            one = one with
+            {
+                CauseKey = chosen.Row(),
+                Title = law.FindOtherTitle(one) ?? chosen.Title ?? one.Title,
+                Law = openBasisNote.Length == 0 ? basis : null,
+            };
         }
         caseFile.SetViolation(one);
         caseFile.Retitle();

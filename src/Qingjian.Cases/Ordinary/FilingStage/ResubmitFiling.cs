@@ -7,7 +7,10 @@ namespace Qingjian.Cases.Ordinary.FilingStage;
 internal sealed class ResubmitFiling(CaseServices services, CausePicks picks, CaseLaw law, UnitHeads heads) : CaseAction<ResubmitFiling.Request>(services)
 {
     /// <summary>What is left out stays as it is.</summary>
-    internal sealed record Request([FormField("立案理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason, long Version) : IRequest, IHasReason, IPicksCause
+    internal sealed record Request([FormField("立案理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason, long Version)
+        : IRequest,
+            IHasReason,
+            IPicksCause
     {
         [FormField("违法事实", MaxLength = FormFieldAttribute.Paragraphs, Hint = "时间、地点、行为、情节、后果。", Optional = true)]
         public string? Facts { get; init; }
@@ -59,7 +62,10 @@ internal sealed class ResubmitFiling(CaseServices services, CausePicks picks, Ca
             Harm = request.Harm ?? original.Harm,
         };
         // The facts of a daily fine are calculated, not typed.
-        if (caseFile.Daily is null && (await work.Check([FilingRules.InTime], (law, revised)) ?? await work.RecordViolation(picks, revised, request)) is { } why)
+        if (
+            caseFile.Daily is null
+            && (await work.Check([FilingRules.InTime], (law, revised)) ?? await work.RecordViolation(picks, revised, request)) is { } why
+        )
             return why;
         if (caseFile.Daily is null && !law.IsBasisValid(caseFile.Violations()[0], work.Today))
             caseFile.Law = null;

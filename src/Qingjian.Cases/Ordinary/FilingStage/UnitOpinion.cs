@@ -104,5 +104,7 @@ internal sealed class UnitHeads(IPostHolders holders)
 
     // Somebody who approves the filing and also heads the unit acts in both roles. After the filing, only the absence of the post excuses a missing opinion.
     private async Task<UnitOpinion?> ResolveForEndorsement(CaseWork work) =>
-        await ResolveOpinion(work) is var current && current is { Standing: UnitStanding.Approver } && work.Case.State != CaseState.Filing ? work.Case.Filing.Unit : current;
+        await ResolveOpinion(work) is var current && current is { Standing: UnitStanding.Approver } && work.Case.State != CaseState.Filing
+            ? work.Case.Filing.Unit
+            : current;
 }

@@ -38,7 +38,11 @@ internal sealed class BeginInterview(CaseServices services, QuestionBanks banks)
     {
         var (caseFile, key) = (work.Case, UserInput.NameKey(name));
         var firmCaseId = caseFile.FirmCaseId ?? caseFile.Id;
-        var relatedCases = await work.Db.Set<Case>().AsNoTracking().Where(each => each.Id == firmCaseId || each.FirmCaseId == firmCaseId).ToListAsync(work.Cancellation);
+        var relatedCases = await work
+            .Db.Set<Case>()
+            .AsNoTracking()
+            .Where(each => each.Id == firmCaseId || each.FirmCaseId == firmCaseId)
+            .ToListAsync(work.Cancellation);
         var parties = relatedCases.ConvertAll(each => each.Party);
         var personParty = parties.Find(each => (each.Kind == PartyKind.Person || each.HasNoTradeName()) && UserInput.NameKey(each.Name) == key);
         var representedFirm = parties.Find(each => each.Kind == PartyKind.Organisation && UserInput.NameKey(each.LegalRepresentative ?? "") == key);

@@ -26,7 +26,15 @@ internal sealed class CaseInterview : SubProcedure, IStateful<InterviewState>
     public override string? DescribeClosingBlocker() => NextStep() is null ? null : "把询问笔录入卷或者作废";
 
     public override InboxSummary DescribeForInbox() =>
-        new("interview", "询问笔录", $"{Number} {PartyName}", "", State.InChinese(), $"/interviews/{Id}", NextStep() is { } step ? [EntryForOfficers(step)] : [])
+        new(
+            "interview",
+            "询问笔录",
+            $"{Number} {PartyName}",
+            "",
+            State.InChinese(),
+            $"/interviews/{Id}",
+            NextStep() is { } step ? [EntryForOfficers(step)] : []
+        )
         {
             Group = WorkGroup.Cases,
         };

@@ -9,7 +9,8 @@ internal sealed class FileInterview(CaseServices services) : SubProcedureAction<
         long Version,
         [FormField("签名的笔录", Hint = "最好扫描成一个文件；逐页拍照的，按页序上传")] IReadOnlyList<string> FileIds,
         [FormField("证明内容", MaxLength = 500, Hint = "写入告知书和决定书的证据清单")] string Proves,
-        [FormField("被询问人拒绝签名的情况", Optional = true, MaxLength = 500, Hint = "拒绝签名的才填：理由和见证人或者录像，并在笔录上注明")] string? Refused = null
+        [FormField("被询问人拒绝签名的情况", Optional = true, MaxLength = 500, Hint = "拒绝签名的才填：理由和见证人或者录像，并在笔录上注明")]
+            string? Refused = null
     ) : IRequest;
 
     protected override async Task<Refusal?> Guard(CaseInterview procedure, CaseWork work) =>

@@ -49,7 +49,10 @@ internal sealed class FinishInterview(CaseServices services) : SubProcedureActio
             yield return "请出示执法证件、告知权利义务，并勾选确认（行政处罚法第五十五条）";
         if (text.Rows.Count == 0)
             yield return "还没有问答";
-        var incompleteRows = text.Rows.Index().Where(each => string.IsNullOrWhiteSpace(each.Item.Asked) || string.IsNullOrWhiteSpace(each.Item.Answered)).ToList();
+        var incompleteRows = text
+            .Rows.Index()
+            .Where(each => string.IsNullOrWhiteSpace(each.Item.Asked) || string.IsNullOrWhiteSpace(each.Item.Answered))
+            .ToList();
         if (incompleteRows.Count > 0)
             yield return $"第{string.Join('、', incompleteRows.Select(each => each.Index + 1))}问缺问题或者回答，没有问的请删除，不回答的请如实记明";
     }

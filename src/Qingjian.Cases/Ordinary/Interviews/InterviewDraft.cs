@@ -24,7 +24,12 @@ internal static class InterviewDraft
         return new View(interview.Version, interview.Text, [.. caseFile.Violations().Select(one => one.CauseCode)]);
     }
 
-    public static async Task<Outcome<Saved>> Save([ById<MattersDb>(ChecksVersion = true)] CaseInterview interview, Request request, MattersDb db, CancellationToken ct)
+    public static async Task<Outcome<Saved>> Save(
+        [ById<MattersDb>(ChecksVersion = true)] CaseInterview interview,
+        Request request,
+        MattersDb db,
+        CancellationToken ct
+    )
     {
         if ((CheckHandler(interview, db) ?? ValidateText(interview, request.Text)) is { } why)
             return why;

@@ -25,7 +25,11 @@ internal static class InterviewsModule
     /// <param name="Sheet">Null until the text is final.</param>
     internal sealed record Printed(ReadPaper.PaperSheet? Sheet);
 
-    private static readonly StateMachine<CaseInterview, InterviewState> StateMachine = new StateMachine<CaseInterview, InterviewState>("interview", "询问笔录", topic: "cases")
+    private static readonly StateMachine<CaseInterview, InterviewState> StateMachine = new StateMachine<CaseInterview, InterviewState>(
+        "interview",
+        "询问笔录",
+        topic: "cases"
+    )
         .AllOneAtATime("询问笔录须逐件办理。")
         .UserAction<FinishInterview, EmptyRequest>("finish", "定稿", Permission.InvestigateCases, From(Draft).To(Signing))
         .UserAction<FileInterview, FileInterview.Request>("file", "上传签名的笔录", Permission.InvestigateCases, From(Signing).To(Filed))

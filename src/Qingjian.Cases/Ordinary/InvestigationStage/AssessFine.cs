@@ -130,7 +130,9 @@ internal sealed class AssessFine(CaseServices services, IWeighing weighing) : Ca
         var onFile = (await work.LoadEvidence()).Select(each => each.Id).ToHashSet();
         if (!request.Choices.All(choice => choice.EvidenceIds.All(onFile.Contains)))
             return Refusal.OfField("factor-evidence", "choices", "所选证据不在本案的证据之中，请刷新后再选。");
-        var outcome = request.TableId is { } id ? await AssessByTable(work, one, request, id, CaseGround.FindLargestCut(grounds)) : await AssessByHand(work, one, request);
+        var outcome = request.TableId is { } id
+            ? await AssessByTable(work, one, request, id, CaseGround.FindLargestCut(grounds))
+            : await AssessByHand(work, one, request);
         if (!outcome.Try(out var assessment, out why))
             return why;
         var outlier = await weighing.DescribeOutlier(caseFile, one, request.Confirmed, work.Cancellation);
@@ -146,7 +148,9 @@ internal sealed class AssessFine(CaseServices services, IWeighing weighing) : Ca
         };
         caseFile.SetViolation(one with { Assessment = assessment });
         if (assessment.Suggested is not null || caseFile.Further.Count > 0)
-            work.AddHistory(caseFile.PrefixViolation(one.Number, $"裁量：{(assessment.Suggested is { } table ? $"建议 {table} 元，" : "")}确认 {request.Confirmed} 元"));
+            work.AddHistory(
+                caseFile.PrefixViolation(one.Number, $"裁量：{(assessment.Suggested is { } table ? $"建议 {table} 元，" : "")}确认 {request.Confirmed} 元")
+            );
         return null;
     }
 

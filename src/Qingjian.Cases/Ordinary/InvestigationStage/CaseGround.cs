@@ -41,7 +41,8 @@ internal sealed class CaseGround : IDivisionScoped
         work.Db.Set<CaseGround>().Where(each => each.CaseId == work.Case.Id).OrderBy(each => each.At).ToListAsync(work.Cancellation);
 
     /// <summary>The grounds of one violation of the case.</summary>
-    public static async Task<List<CaseGround>> ListGrounds(CaseWork work, Violation one) => (await ListGrounds(work)).FindAll(each => each.Violation == one.Number);
+    public static async Task<List<CaseGround>> ListGrounds(CaseWork work, Violation one) =>
+        (await ListGrounds(work)).FindAll(each => each.Violation == one.Number);
 
     /// <summary>Numbers of the violations of a case that meet an item of pardon.</summary>
     public static async Task<List<int>> ListPardonedViolations(MattersDb db, string caseId, CancellationToken ct) =>
@@ -53,7 +54,9 @@ internal sealed class CaseGround : IDivisionScoped
 
     /// <summary>Describes the pardon items among the grounds as sentences for a paper; empty if there are none.</summary>
     public static string DescribePardons(Case caseFile, IEnumerable<CaseGround> grounds) =>
-        string.Concat(grounds.Where(each => each.IsPardon() && each.ItemId != Unlisted).Select(each => $"{caseFile.PrefixViolation(each.Violation, each.Describe())}。"));
+        string.Concat(
+            grounds.Where(each => each.IsPardon() && each.ItemId != Unlisted).Select(each => $"{caseFile.PrefixViolation(each.Violation, each.Describe())}。")
+        );
 
     /// <summary>Reductions are not cumulative: only the largest applies.</summary>
     public static FineCut? FindLargestCut(IEnumerable<CaseGround> grounds) => grounds.Select(each => each.Cut).OfType<FineCut>().MaxBy(cut => cut.Most);

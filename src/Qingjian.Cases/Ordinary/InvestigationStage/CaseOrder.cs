@@ -23,7 +23,9 @@ internal static class CaseOrder
     {
         if (caseFile.State is NotFiled or FilingRevoked or Terminated or Transferred or Revoked or Closed)
             return [];
-        var passed = caseFile is { State: LegalReview or Collective, Notice.ReceivedOn: not null } ? CountStatesPassed(Notified) : CountStatesPassed(caseFile.State);
+        var passed = caseFile is { State: LegalReview or Collective, Notice.ReceivedOn: not null }
+            ? CountStatesPassed(Notified)
+            : CountStatesPassed(caseFile.State);
         if (passed <= CountStatesPassed(targetState))
             return
             [

@@ -65,7 +65,8 @@ internal sealed class ChooseBasis(CaseServices services, CaseLaw law, Statutes s
         basis = basis with
         {
             Within = applied.Compared?.Only,
-            Condition = aggravations.Count > 0 || chosen.GetTier().If is not null || applied.Compared?.Only is not null ? UserInput.Optional(request.Condition) : null,
+            Condition =
+                aggravations.Count > 0 || chosen.GetTier().If is not null || applied.Compared?.Only is not null ? UserInput.Optional(request.Condition) : null,
             OldLawReason = applied.Compared is null ? null : UserInput.Optional(request.OldLawReason),
         };
         var dutyTyped = chosen.ViolatedLaw.Length == 0 || UserInput.Optional(request.DutyReason) is not null;
@@ -100,7 +101,12 @@ internal sealed class ChooseBasis(CaseServices services, CaseLaw law, Statutes s
         caseFile.EvidenceVersion++;
         var tierNote = chosen.Tier?.When is { } when ? $"（{when}）" : "";
         var dutyNote = basis.DutyReason is null ? "" : $"；违反的条款改为{basis.Chosen.ViolatedLaw}";
-        work.AddHistory(caseFile.PrefixViolation(one.Number, $"选定法律依据：{chosen.PenaltyLaw}{tierNote}{dutyNote}{(resetAssessment ? "；罚款幅度已变，须重新裁量" : "")}"));
+        work.AddHistory(
+            caseFile.PrefixViolation(
+                one.Number,
+                $"选定法律依据：{chosen.PenaltyLaw}{tierNote}{dutyNote}{(resetAssessment ? "；罚款幅度已变，须重新裁量" : "")}"
+            )
+        );
         return null;
     }
 }

@@ -6,7 +6,9 @@ namespace Qingjian.Cases.Ordinary.InvestigationStage;
 internal sealed class DropViolation(CaseServices services) : CaseAction<DropViolation.Request>(services)
 {
     /// <param name="Violation">Its number, from 2.</param>
-    internal sealed record Request(int Violation, [FormField("撤回的理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason, long Version) : IRequest, IHasReason;
+    internal sealed record Request(int Violation, [FormField("撤回的理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason, long Version)
+        : IRequest,
+            IHasReason;
 
     protected override Task<bool> IsOffered(CaseWork work) => Task.FromResult(work.Case.Further.Count > 0);
 

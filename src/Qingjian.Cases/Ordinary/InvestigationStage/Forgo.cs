@@ -24,5 +24,6 @@ internal abstract class Forgo(CaseServices services, Mandates mandates, string s
         return null;
     }
 
-    private async Task<Mandate?> FindOpenMandate(CaseWork work) => mandates.ListOwed(work.Case, await work.SubProcedures(), work.Today).FirstOrDefault(each => each.Step == step);
+    private async Task<Mandate?> FindOpenMandate(CaseWork work) =>
+        mandates.ListOwed(work.Case, await work.SubProcedures(), work.Today).FirstOrDefault(each => each.Step == step);
 }

@@ -9,7 +9,9 @@ internal sealed class ForgoPenalty(CaseServices services, Mandates mandates) : C
     /// <param name="Step">The step's name, as the case file lists it among the required steps.</param>
     /// <param name="Reason">Goes into the form of closing.</param>
     /// <param name="Version">Version of the case shown.</param>
-    internal sealed record Request([FormField("不作的处罚")] string Step, [FormField("理由", MaxLength = 2000)] string Reason, long Version) : IRequest, IHasReason;
+    internal sealed record Request([FormField("不作的处罚")] string Step, [FormField("理由", MaxLength = 2000)] string Reason, long Version)
+        : IRequest,
+            IHasReason;
 
     protected override async Task<bool> IsOffered(CaseWork work) => work.Case.State != CaseState.Investigating && (await ListOpenMandates(work)).Count > 0;
 

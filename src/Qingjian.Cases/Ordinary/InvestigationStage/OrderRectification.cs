@@ -8,7 +8,11 @@ namespace Qingjian.Cases.Ordinary.InvestigationStage;
 internal sealed class OrderRectification(CaseServices services, CaseLaw law, Quotation quotation) : CaseAction<OrderRectification.Request>(services)
 {
     /// <param name="Due">改正期限, a Beijing day.</param>
-    internal sealed record Request([FormField("改正内容", MaxLength = FormFieldAttribute.Paragraphs)] string Content, [FormField("改正期限")] DateOnly Due, long Version) : IRequest
+    internal sealed record Request(
+        [FormField("改正内容", MaxLength = FormFieldAttribute.Paragraphs)] string Content,
+        [FormField("改正期限")] DateOnly Due,
+        long Version
+    ) : IRequest
     {
         /// <summary>Beijing day on which the monitoring report that shows the discharge came in; the order is due from it (按日办法 art 8).</summary>
         [FormField("取得监测报告的日期", Optional = true)]

@@ -10,7 +10,14 @@ namespace Qingjian.Cases.Ordinary.InvestigationStage;
 internal sealed record OtherWeighing(string Key, Money? Fine, IReadOnlyList<FineStep> Steps)
 {
     /// <summary>Returns null if the law has not changed, or if the fine is to be mapped to the same relative position in the other range.</summary>
-    public static async Task<OtherWeighing?> Calculate(CaseWork work, IWeighing weighing, Violation one, AssessFine.Request request, FineAssessment assessment, FineCut? cut)
+    public static async Task<OtherWeighing?> Calculate(
+        CaseWork work,
+        IWeighing weighing,
+        Violation one,
+        AssessFine.Request request,
+        FineAssessment assessment,
+        FineCut? cut
+    )
     {
         if (work.Law.CompareLaws(work.Case, one, work.Today, Imposed.Unknown) is not { Other: { } other, Options.Count: > 0 } || other.GetTier().Fine is null)
             return null;
@@ -18,7 +25,9 @@ internal sealed record OtherWeighing(string Key, Money? Fine, IReadOnlyList<Fine
         if (tables.FirstOrDefault(each => each.Rule.Id == assessment.TableId) is not { } table)
             return assessment is { TableId.Length: > 0, ExampleOnly: false } && tables.Any(each => !each.ExampleOnly) ? new(other.Key, null, []) : null;
         var adjustment = new Adjustment(request.Adjustment, request.AdjustmentPercent, request.Reason) { Cut = cut };
-        return assessment.Suggested == assessment.Confirmed && Judgement.Discretion.Discretion.Suggest(table, AssessFine.GroupByFactor(request.Choices), adjustment).Try(out var result, out _)
+        return
+            assessment.Suggested == assessment.Confirmed
+            && Judgement.Discretion.Discretion.Suggest(table, AssessFine.GroupByFactor(request.Choices), adjustment).Try(out var result, out _)
             ? new(other.Key, result.Final, result.Steps)
             : null;
     }

@@ -57,7 +57,10 @@ internal static class ProposedFines
 
     private static bool LacksAssessment(Case caseFile, Violation one, IEnumerable<CaseGround> grounds) =>
         one.Assessment is null
-        && (caseFile.Further.Count == 0 || !(one.CarriesNoFine() || one.Law?.Chosen.GetTier().Fine is { Order: Ordered.May } || IsSpared(caseFile, one, grounds)));
+        && (
+            caseFile.Further.Count == 0
+            || !(one.CarriesNoFine() || one.Law?.Chosen.GetTier().Fine is { Order: Ordered.May } || IsSpared(caseFile, one, grounds))
+        );
 
     /// <summary>Applies the fines that the head decides to the notified penalty. Each fine may only stay or fall, and not below its range.</summary>
     /// <param name="fine">In yuan, for a case with one violation; null keeps the notified amount.</param>
@@ -65,7 +68,12 @@ internal static class ProposedFines
     public static Outcome<Penalty> ApplyDecidedFines(Penalty notified, Money? fine, IReadOnlyList<Money?>? fines)
     {
         if (notified.Parts is not { } parts)
-            return fines is null ? notified with { Fine = fine ?? notified.Fine } : Refusal.OfField("fine-parts", "fines", "本案只有一项违法行为，请填写罚款数额。");
+            return fines is null
+                ? notified with
+                {
+                    Fine = fine ?? notified.Fine,
+                }
+                : Refusal.OfField("fine-parts", "fines", "本案只有一项违法行为，请填写罚款数额。");
         if (fines is not null && fines.Count != parts.Count)
             return Refusal.OfField("fine-parts", "fines", $"本案有{parts.Count}项违法行为，请按顺序逐项填写罚款数额。");
         List<PenaltyPart> decidedParts = [.. parts.Select((part, at) => part with { Fine = fines?[at] ?? part.Fine })];

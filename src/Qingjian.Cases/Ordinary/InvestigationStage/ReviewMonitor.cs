@@ -19,12 +19,19 @@ internal sealed class ReviewMonitor(CaseServices services) : CaseAction<ReviewMo
         [FormField("记录真实、清晰、完整、准确", Hint = "三项都要打开才算通过；有一项关着，自动监测数据就不再作为本案证据。填错了可以重新审核。")] bool Faithful
     ) : IRequest;
 
-    protected override async Task<bool> IsOffered(CaseWork work) => work.Case.MonitorReview is not { Faults.Count: 0 } && await QueryMonitorData(work).AnyAsync(work.Cancellation);
+    protected override async Task<bool> IsOffered(CaseWork work) =>
+        work.Case.MonitorReview is not { Faults.Count: 0 } && await QueryMonitorData(work).AnyAsync(work.Cancellation);
 
     protected override Rule<CaseWork>[] Rules =>
         [
             .. CaseRules.Officers,
-            new("no-evidence", "本案以自动监测数据作为证据", "", async it => !await QueryMonitorData(it).AnyAsync(it.Cancellation), "本案没有以自动监测数据作为证据，无须审核。"),
+            new(
+                "no-evidence",
+                "本案以自动监测数据作为证据",
+                "",
+                async it => !await QueryMonitorData(it).AnyAsync(it.Cancellation),
+                "本案没有以自动监测数据作为证据，无须审核。"
+            ),
         ];
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
@@ -54,6 +61,8 @@ internal sealed class ReviewMonitor(CaseServices services) : CaseAction<ReviewMo
     private static IQueryable<CaseEvidence> QueryMonitorData(CaseWork work)
     {
         var lastReviewReason = DescribeExclusion(work.Case.MonitorReview?.Faults ?? []);
-        return work.Db.Set<CaseEvidence>().Where(e => e.CaseId == work.Case.Id && e.Origin == "verdict" && (e.Excluded == null || e.Excluded == lastReviewReason));
+        return work
+            .Db.Set<CaseEvidence>()
+            .Where(e => e.CaseId == work.Case.Id && e.Origin == "verdict" && (e.Excluded == null || e.Excluded == lastReviewReason));
     }
 }

@@ -30,7 +30,13 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
         public Money? Confiscated { get; init; }
 
         /// <summary>How that amount was established; report, notice and decision print it.</summary>
-        [FormField("违法所得的认定", MaxLength = 1000, Optional = true, Code = "gains-unfound", Hint = "写明所得的款项、算法和证据；写入调查报告、告知书和决定书。")]
+        [FormField(
+            "违法所得的认定",
+            MaxLength = 1000,
+            Optional = true,
+            Code = "gains-unfound",
+            Hint = "写明所得的款项、算法和证据；写入调查报告、告知书和决定书。"
+        )]
         public string? GainsFound { get; init; }
 
         /// <inheritdoc cref="Penalty.Goods"/>
@@ -93,12 +99,16 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
-            new("fine-barred", "人民法院已经判处罚金的，不再罚款", "行政处罚法第三十五条", async it => it.Request.WithFine ? await it.Work.CheckFineAllowed() : null)
+            new("fine-barred", "人民法院已经判处罚金的，不再罚款", "行政处罚法第三十五条", async it =>
+                it.Request.WithFine ? await it.Work.CheckFineAllowed() : null
+            )
             {
                 Field = "withFine",
             },
             .. ProposedFines.Rules.Select(rule =>
-                rule.For<CaseRequest<Request>>(async it => (new(it.Request.Warning, null, it.Request.Other), it.Request.WithFine, it.Case, await CaseGround.ListGrounds(it.Work)))
+                rule.For<CaseRequest<Request>>(async it =>
+                    (new(it.Request.Warning, null, it.Request.Other), it.Request.WithFine, it.Case, await CaseGround.ListGrounds(it.Work))
+                )
             ),
             new("penalty-kind", "处罚种类是法定的", "行政处罚法第九条", it =>
                 PenaltyKinds.FindUnknownKind(it.Request.Other) is { } unknown ? $"没有“{unknown}”这种处罚种类，请从列表中选择。" : null
@@ -110,7 +120,8 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
                 "confiscation",
                 "没收的数额大于零，精确到分",
                 "",
-                it => it.Request.Confiscated is { } gains && (gains <= Money.Zero || !gains.IsWholeFen || !it.Request.Other.Contains(PenaltyKinds.Confiscation)),
+                it =>
+                    it.Request.Confiscated is { } gains && (gains <= Money.Zero || !gains.IsWholeFen || !it.Request.Other.Contains(PenaltyKinds.Confiscation)),
                 "没收的数额须大于零、精确到分，并同时勾选“没收违法所得”。"
             )
             {
@@ -217,10 +228,18 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
         var parts = proposed.Parts?.Zip(caseFile.Violations(), (part, one) =>
             part with
             {
-                Kinds = [.. ListKinds(proposed).Where(kind => law.ListCarryingKind(punished, kind, caseFile.HasDefiedOrder(), work.Today).Any(each => each.Number == one.Number))],
+                Kinds =
+                [
+                    .. ListKinds(proposed)
+                        .Where(kind => law.ListCarryingKind(punished, kind, caseFile.HasDefiedOrder(), work.Today).Any(each => each.Number == one.Number)),
+                ],
             }
         );
-        return proposed with { OtherBasis = ListDisallowedKinds(new(work, proposed)).Count > 0 ? request.OtherBasis?.Trim() : caseFile.Daily?.Basis, Parts = parts?.ToList() };
+        return proposed with
+        {
+            OtherBasis = ListDisallowedKinds(new(work, proposed)).Count > 0 ? request.OtherBasis?.Trim() : caseFile.Daily?.Basis,
+            Parts = parts?.ToList(),
+        };
 
         static string? TrimPhrase(string? typed) => UserInput.Optional(typed?.Trim().TrimEnd('。', '；'));
     }
@@ -231,7 +250,8 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
     private List<string> ListDisallowedKinds(Proposal it) =>
         [.. ListKinds(it.Penalty).Except(it.Case.PunishedViolations(it.Penalty).SelectMany(one => law.ListAllowedKinds(it.Case, one, it.Work.Today)))];
 
-    private List<string> ListUncitedKinds(Proposal it) => it.Penalty.OtherBasis?.Contains('第', StringComparison.Ordinal) == true ? [] : ListDisallowedKinds(it);
+    private List<string> ListUncitedKinds(Proposal it) =>
+        it.Penalty.OtherBasis?.Contains('第', StringComparison.Ordinal) == true ? [] : ListDisallowedKinds(it);
 
     private List<string> ListUnprovidedKinds(Proposal it) =>
         [.. ListKinds(it.Penalty).Where(kind => !it.Case.PunishedViolations(it.Penalty).Any(one => law.ProvidesKind(one, kind, it.Work.Today)))];
@@ -242,7 +262,10 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
         var (caseFile, procedures) = (work.Case, await work.SubProcedures());
         var earlierExcuses = caseFile.Forgone;
         caseFile.Forgone = [];
-        var (allMandates, openMandates) = (mandates.ListOwedPenalties(caseFile, procedures, work.Today), mandates.ListOwed(caseFile, proposed, procedures, work.Today));
+        var (allMandates, openMandates) = (
+            mandates.ListOwedPenalties(caseFile, procedures, work.Today),
+            mandates.ListOwed(caseFile, proposed, procedures, work.Today)
+        );
         var metSteps = allMandates.Select(each => each.Step).Except(openMandates.Select(each => each.Step));
         var settledSteps = metSteps.Concat(proofs.Where(each => each.EvidenceIds.Count > 0).Select(each => each.Step())).ToHashSet();
         caseFile.Forgone = earlierExcuses.FindAll(each => !settledSteps.Contains(each.Step));

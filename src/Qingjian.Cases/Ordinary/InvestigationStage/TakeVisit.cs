@@ -17,7 +17,13 @@ internal sealed class TakeVisit(CaseServices services, CaseOrigin origin) : Case
         var (caseFile, record) = (work.Case, request.Record);
         var visit = caseFile.Visits.Single(each => each.TaskId == request.TaskId);
         var existingCount = await work.Db.Set<CaseEvidence>().IgnoreQueryFilters().CountAsync(e => e.CaseId == caseFile.Id, work.Cancellation);
-        var rows = await origin.GatherEvidence(record, caseFile, existingCount, visit.Purpose == VisitPurpose.Reinspection ? ProofPoint.Correction : null, work.Cancellation);
+        var rows = await origin.GatherEvidence(
+            record,
+            caseFile,
+            existingCount,
+            visit.Purpose == VisitPurpose.Reinspection ? ProofPoint.Correction : null,
+            work.Cancellation
+        );
         work.Db.AddRange(rows);
         caseFile.Visits = [.. caseFile.Visits.Select(each => each == visit ? visit with { InspectionId = record.Id, Found = record.Content.Found } : each)];
         if (caseFile.Decision is null)

@@ -27,8 +27,11 @@ internal static class CaseLabelActions
         labels.MapDelete("/{id}", Remove).Requires(Permission.HandleTasks).WithSummary("删除案件标签");
     }
 
-    private static readonly ListDefinition<CaseLabel, Row> Definition = new("案件标签", Permission.ReadCases, ("case.label.export", "list", "case-labels"), (MattersDb db) =>
-        db.Set<CaseLabel>().AsNoTracking()
+    private static readonly ListDefinition<CaseLabel, Row> Definition = new(
+        "案件标签",
+        Permission.ReadCases,
+        ("case.label.export", "list", "case-labels"),
+        (MattersDb db) => db.Set<CaseLabel>().AsNoTracking()
     )
     {
         Topic = "case-labels",

@@ -9,7 +9,11 @@ internal sealed class FollowSourceLabel(MattersDb db, PutCaseLabels labeller) : 
         foreach (var label in (await db.Set<CaseLabel>().ToListAsync(ct)).Where(each => each.Rule.Segment == message.From))
         {
             label.Rule = label.Rule with { Segment = message.To };
-            await labeller.ApplyLabel(label, new AuditRecord("case.label.put", "case-label", label.Id, $"案件标签“{label.Name}”的条件：“{message.From}”改名为“{message.To}”"), ct);
+            await labeller.ApplyLabel(
+                label,
+                new AuditRecord("case.label.put", "case-label", label.Id, $"案件标签“{label.Name}”的条件：“{message.From}”改名为“{message.To}”"),
+                ct
+            );
         }
     }
 }

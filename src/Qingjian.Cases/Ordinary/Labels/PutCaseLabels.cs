@@ -37,7 +37,10 @@ internal sealed class PutCaseLabels(MattersDb db, LiveSignals live) : IRecurring
             );
         if (audit is null && removedRows.Count + matchingIds.Count == 0)
             return;
-        await db.Commit(audit ?? new AuditRecord("case.label.put", "case-label", label.Id, $"案件标签“{label.Name}”：新增{matchingIds.Count}件，移除{removedRows.Count}件"), ct);
+        await db.Commit(
+            audit ?? new AuditRecord("case.label.put", "case-label", label.Id, $"案件标签“{label.Name}”：新增{matchingIds.Count}件，移除{removedRows.Count}件"),
+            ct
+        );
         live.Raise("cases");
     }
 }

@@ -106,11 +106,11 @@ internal static class BasisRules
         Field = "condition",
     };
 
-    public static readonly Rule<AppliedBasis> DutyOfActDay = new("duty-later", "违反的条款在行为发生时已经施行", "", it => it.Choice.FindViolatedBasis().InForceOnActDay
-        || (it.DutyTyped && !it.Choice.NamesLaterLaw())
-            ? null
+    public static readonly Rule<AppliedBasis> DutyOfActDay = new("duty-later", "违反的条款在行为发生时已经施行", "", it =>
+        it.Choice.FindViolatedBasis().InForceOnActDay || (it.DutyTyped && !it.Choice.NamesLaterLaw()) ? null
         : it.DutyTyped ? Refusal.OfField("duty-later", "violated", "所填法律在行为发生时尚未施行。请填写行为发生时有效的条款，处罚仍依据所选的新法。")
-        : Refusal.Of("duty-later", "目录不能确定行为违反了当时的哪一条。请勾选“本案违反的不是目录所列的条款”，填写行为发生时有效的条款。"));
+        : Refusal.Of("duty-later", "目录不能确定行为违反了当时的哪一条。请勾选“本案违反的不是目录所列的条款”，填写行为发生时有效的条款。")
+    );
 
     /// <summary>Whether a tier may be chosen, at the filing or later.</summary>
     public static readonly Rule<AppliedBasis>[] Choice =
@@ -130,7 +130,10 @@ internal static class BasisRules
         {
             Field = "counted",
         },
-        new("base-missing", "罚款按基数计算的，写明基数", "", it => it.Chosen.FineBasis == "yuan_per_time" ? null : CheckCountEntered(it)) { Field = "counted" },
+        new("base-missing", "罚款按基数计算的，写明基数", "", it => it.Chosen.FineBasis == "yuan_per_time" ? null : CheckCountEntered(it))
+        {
+            Field = "counted",
+        },
         new("count-missing", "罚款按次计算的，写明次数", "", CheckCountEntered) { Field = "counted" },
         FitsAmount,
         new(
@@ -203,7 +206,9 @@ internal static class BasisRules
     public static readonly Rule<AppliedBasis>[] Range =
     [
         new("fine-over", "罚款不高于法定最高额", "", it =>
-            it.Fine?.Yuan > it.Choice.MaxFine() ? $"罚款{it.Fine}元高于法定最高额。{it.Chosen.PenaltyLaw}规定的最高额是 {it.Choice.MaxFine():#,0.##} 元。" : null
+            it.Fine?.Yuan > it.Choice.MaxFine()
+                ? $"罚款{it.Fine}元高于法定最高额。{it.Chosen.PenaltyLaw}规定的最高额是 {it.Choice.MaxFine():#,0.##} 元。"
+                : null
         )
         {
             Field = "fine",
@@ -226,5 +231,7 @@ internal static class BasisRules
         it.Choice.Counted is null && it.Chosen.FineBaseName() is { } baseName ? $"{it.Chosen.PenaltyLaw}的罚款按{baseName}计算，请填写{baseName}。" : null;
 
     private static string? CheckOtherCountEntered(AppliedBasis it) =>
-        it.Choice.Counted is null && it.Compared?.Other?.FineBaseName() is { } baseName ? $"新旧法的罚款基数不同，请填写{baseName}，换算后才能比较轻重。" : null;
+        it.Choice.Counted is null && it.Compared?.Other?.FineBaseName() is { } baseName
+            ? $"新旧法的罚款基数不同，请填写{baseName}，换算后才能比较轻重。"
+            : null;
 }

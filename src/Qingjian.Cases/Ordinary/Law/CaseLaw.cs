@@ -26,7 +26,13 @@ internal sealed class CaseLaw(Rulebook book)
 
     /// <summary>Lists every cause in force on a day, one per code.</summary>
     public IReadOnlyList<Cause> ListCauses(DateOnly actDay) =>
-        [.. book.Causes(actDay).ListInForce(actDay).GroupBy(c => c.Code).Select(g => g.OrderBy(c => c.Rank).First()).OrderBy(c => c.Code, StringComparer.Ordinal)];
+        [
+            .. book.Causes(actDay)
+                .ListInForce(actDay)
+                .GroupBy(c => c.Code)
+                .Select(g => g.OrderBy(c => c.Rank).First())
+                .OrderBy(c => c.Code, StringComparer.Ordinal),
+        ];
 
     /// <summary>Candidates for the basis: rows of the day of the act and of today, both regimes where they overlap.</summary>
     public IReadOnlyList<LawCandidate> ListCandidates(string code, DateOnly actDay, DateOnly today, string division = "") =>
@@ -39,9 +45,12 @@ internal sealed class CaseLaw(Rulebook book)
 
     /// <summary>Lists the candidates for a violation of a case; for a responsible person, the articles' provisions on that person.</summary>
     public IReadOnlyList<LawCandidate> ListCandidates(Case caseFile, Violation one, DateOnly today) =>
-        one.IsTyped() ? one.Law?.Candidates ?? [] : SelectForParty(caseFile.Party.Post is not null, ListCandidates(one.CauseCode, one.ActTo, today, caseFile.Division));
+        one.IsTyped()
+            ? one.Law?.Candidates ?? []
+            : SelectForParty(caseFile.Party.Post is not null, ListCandidates(one.CauseCode, one.ActTo, today, caseFile.Division));
 
-    private static IReadOnlyList<LawCandidate> SelectForParty(bool responsible, IReadOnlyList<LawCandidate> firmCandidates) => responsible ? PersonsLaw.ToPersonBases(firmCandidates) : firmCandidates;
+    private static IReadOnlyList<LawCandidate> SelectForParty(bool responsible, IReadOnlyList<LawCandidate> firmCandidates) =>
+        responsible ? PersonsLaw.ToPersonBases(firmCandidates) : firmCandidates;
 
     /// <summary>Compares the chosen basis with the other law (old or new) on a day; null if no basis is chosen, or the law has not changed since the
     /// act.</summary>
@@ -107,7 +116,9 @@ internal sealed class CaseLaw(Rulebook book)
 
     /// <summary>The kinds that the bureau may impose under the chosen tier as the case stands: their condition holds, and no other body decides.</summary>
     public IEnumerable<string> ListAllowedKinds(Case caseFile, Violation one, DateOnly today) =>
-        one.Law is { } basis ? GetTier(one, today).Further.Where(each => each.By is null && basis.MeetsCondition(each, caseFile.HasDefiedOrder())).SelectMany(each => each.Kinds) : [];
+        one.Law is { } basis
+            ? GetTier(one, today).Further.Where(each => each.By is null && basis.MeetsCondition(each, caseFile.HasDefiedOrder())).SelectMany(each => each.Kinds)
+            : [];
 
     /// <summary>The bases in force for the act itself: the chosen basis as stored, if it was in force; otherwise all bases in force on the day of the
     /// act.</summary>

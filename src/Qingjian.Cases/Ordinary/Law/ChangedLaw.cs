@@ -27,12 +27,18 @@ internal static class ChangedLaw
     public static Refusal? CheckOutdated(this CaseLaw law, Case caseFile, DateOnly today)
     {
         var why = caseFile.CheckEachViolation(one => law.CheckOutdated(caseFile, one, today));
-        return why is null || caseFile.CanChooseBasis() ? why : why with { Message = $"{why.Message}须先由{GetReturningRole(caseFile.State).Name}“退回补充调查”。" };
+        return why is null || caseFile.CanChooseBasis()
+            ? why
+            : why with
+            {
+                Message = $"{why.Message}须先由{GetReturningRole(caseFile.State).Name}“退回补充调查”。",
+            };
     }
 
     /// <summary>The day of the last change of law that has outdated a basis of a case; null where none is outdated.</summary>
     public static DateOnly? FindOutdatedDay(this CaseLaw law, Case caseFile, DateOnly today) =>
-        caseFile.Violations()
+        caseFile
+            .Violations()
             .Where(one => law.CheckOutdated(caseFile, one, today) is not null)
             .SelectMany(one => law.ListCandidates(caseFile, one, today))
             .Max(each => each.ValidTo < today ? each.ValidTo?.AddDays(1) : each.ValidFrom);

@@ -46,7 +46,9 @@ internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weigh
 
     private bool IsHandler(List<CaseRole> roles) => roles.Any(role => role.Role == CaseRoleKind.Investigator && db.Caller.Is(role.PersonId));
 
-    private bool MayReturn(CaseState state) => state is not (CaseState.Filed or CaseState.Investigating) && db.Caller.May(ChangedLaw.GetReturningRole(state).Duty);
+    private bool MayReturn(CaseState state) =>
+        state is not (CaseState.Filed or CaseState.Investigating) && db.Caller.May(ChangedLaw.GetReturningRole(state).Duty);
 
-    private bool CanReturnCase(Case caseFile) => MayReturn(caseFile.State) && CaseSeparation.Check(caseFile.Roles, db.Caller, ChangedLaw.GetReturningRole(caseFile.State).Role) is null;
+    private bool CanReturnCase(Case caseFile) =>
+        MayReturn(caseFile.State) && CaseSeparation.Check(caseFile.Roles, db.Caller, ChangedLaw.GetReturningRole(caseFile.State).Role) is null;
 }

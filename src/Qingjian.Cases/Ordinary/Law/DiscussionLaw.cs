@@ -47,7 +47,10 @@ internal sealed class DiscussionLaw(Heads heads, CaseLaw law, IOptions<Discussio
     public (decimal Yuan, bool OwnRule) GetThreshold(Case caseFile, DateOnly day)
     {
         var (party, byLaw) = (caseFile.Party.CountsAs(), heads.On(day).DiscussedFrom);
-        var ownThreshold = options.Value.From == DiscussionFrom.Hearing ? law.GetHearingThreshold(caseFile.Division, day).AmountFor(party) : GetOwnThreshold(options.Value, party);
+        var ownThreshold =
+            options.Value.From == DiscussionFrom.Hearing
+                ? law.GetHearingThreshold(caseFile.Division, day).AmountFor(party)
+                : GetOwnThreshold(options.Value, party);
         return ownThreshold < byLaw ? (ownThreshold.Value, true) : (byLaw, false);
     }
 

@@ -64,7 +64,8 @@ internal static partial class Doubts
     /// <summary>The first doubt that no legal review has covered, or null. A review made before the deadline expired does not cover the expiry.</summary>
     public static async Task<string?> FindUnreviewed(MattersDb db, Case caseFile, CancellationToken ct) =>
         !caseFile.LegalReviewStands() ? (await ListOpen(db, caseFile, ct) is [var first, ..] ? first : null)
-        : IsPenaltyPending(caseFile) && await FindExpiredDeadline(db, caseFile, ct) is { } day && BeijingTime.DayOf(caseFile.LegalReview!.At) <= day ? DescribeOverdue(day)
+        : IsPenaltyPending(caseFile) && await FindExpiredDeadline(db, caseFile, ct) is { } day && BeijingTime.DayOf(caseFile.LegalReview!.At) <= day
+            ? DescribeOverdue(day)
         : null;
 
     /// <summary>Lists the doubts that a proposed penalty raises.</summary>
@@ -76,10 +77,14 @@ internal static partial class Doubts
             return [];
         if (caseFile.Daily is not null)
             return ["按日连续处罚以拒不改正为条件。请核对当事人是否已经采取改正措施，不要只凭复查的结果认定。"];
-        var doubts = caseFile.PunishedViolations(proposed).SelectMany(one => ListDoubts(work, one, proposed, ended).Select(said => caseFile.PrefixViolation(one.Number, said))).ToList();
+        var doubts = caseFile
+            .PunishedViolations(proposed)
+            .SelectMany(one => ListDoubts(work, one, proposed, ended).Select(said => caseFile.PrefixViolation(one.Number, said)))
+            .ToList();
         if (proposed.Fine is not null)
             doubts.AddRange(
-                caseFile.Filing.OtherActs.Where(each => each.Sure)
+                caseFile
+                    .Filing.OtherActs.Where(each => each.Sure)
                     .Select(each => $"当事人同一时段的同一案由或者同一事实另有处理，承办人认为是另一行为：{each.Reason.TrimEnd('。')}。")
             );
         var evidence = await work.LoadEvidence();
@@ -95,7 +100,10 @@ internal static partial class Doubts
             && (party.CreditCode?.StartsWith("11", StringComparison.Ordinal) == true || PublicBodyPattern.IsMatch(party.Name))
         )
             doubts.Add("当事人是机关或者基层组织。请核对它是实施违法行为的单位，而不是主管、监管单位。");
-        if (await QueryClocks(work.Db, caseFile).Where(clock => clock.Key == "case_filing").FirstOrDefaultAsync(work.Cancellation) is { LateDays: > 30 and var lateDays })
+        if (
+            await QueryClocks(work.Db, caseFile).Where(clock => clock.Key == "case_filing").FirstOrDefaultAsync(work.Cancellation) is
+            { LateDays: > 30 and var lateDays }
+        )
             doubts.Add($"立案比期限晚了{lateDays}日。请核对迟延的原因，以及证据是否仍然可靠。");
         return [.. doubts.Distinct()];
     }
@@ -111,7 +119,10 @@ internal static partial class Doubts
             yield return $"案由库对所选依据有提示：{reading}。";
         if (work.Law.FindUnassignedCause(work.Case, one, work.Today) is { } other)
             yield return $"案情更像“{other.Name}”，它的处罚权须经当地分工。请核对案由和本机关的处罚权。";
-        if (AboveLimitPattern.Matches(UserInput.ToHalfWidth(one.Facts)).FirstOrDefault(said => ParseFigure(said, "value") <= ParseFigure(said, "limit")) is { } notExceeding)
+        if (
+            AboveLimitPattern.Matches(UserInput.ToHalfWidth(one.Facts)).FirstOrDefault(said => ParseFigure(said, "value") <= ParseFigure(said, "limit")) is
+            { } notExceeding
+        )
             yield return $"案情写的是“{notExceeding.Value}”，测得的数值并不高于限值。请对照监测报告核对。";
         if (HighestFine.IsAtTopOfRange(law, fine))
             yield return "罚款达到或者接近法定最高额。请核对从重的情节都有证据，处罚与危害相当。";
@@ -138,7 +149,8 @@ internal static partial class Doubts
 
     private static decimal ParseFigure(Match match, string group) => decimal.Parse(match.Groups[group].Value, CultureInfo.InvariantCulture);
 
-    private static bool IsPenaltyPending(Case caseFile) => caseFile.Decision is null && caseFile.Report is not null && caseFile.LatestPenalty()?.IsNone() == false;
+    private static bool IsPenaltyPending(Case caseFile) =>
+        caseFile.Decision is null && caseFile.Report is not null && caseFile.LatestPenalty()?.IsNone() == false;
 
     private static string DescribeOverdue(DateOnly due) => $"作出决定的期限已于{BeijingTime.InChinese(due)}届满，逾期作出的决定可能被确认违法。";
 

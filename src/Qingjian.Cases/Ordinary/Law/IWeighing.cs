@@ -38,7 +38,8 @@ internal sealed record Known(KnownFact Fact, decimal Value, string Said, IReadOn
 
     /// <summary>The grade that the known circumstances give a factor, with the circumstance that decides it; null if none does.</summary>
     public static (DiscretionOption Grade, Known By)? FindGrade(DiscretionFactor factor, IReadOnlyList<Known> known) =>
-        factor.Facts.SelectMany(fact => known.Where(each => each.Fact == fact)).FirstOrDefault() is { } knownFact && factor.FindGrade(knownFact.Fact, knownFact.Value) is { } grade
+        factor.Facts.SelectMany(fact => known.Where(each => each.Fact == fact)).FirstOrDefault() is { } knownFact
+        && factor.FindGrade(knownFact.Fact, knownFact.Value) is { } grade
             ? (grade, knownFact)
             : null;
 }

@@ -67,7 +67,8 @@ internal sealed record LawChoice(LawCandidate Chosen, IReadOnlyList<LawCandidate
 
     /// <summary>Whether the condition of a further penalty is met. Whether there is anything to confiscate is stated in the report.</summary>
     public bool MeetsCondition(FurtherPenalty further, bool defied) =>
-        MeetsCondition(further.If, defied) || (further.If == Aggravation.Other && further.Kinds.All(kind => kind is PenaltyKinds.Confiscation or PenaltyKinds.Goods));
+        MeetsCondition(further.If, defied)
+        || (further.If == Aggravation.Other && further.Kinds.All(kind => kind is PenaltyKinds.Confiscation or PenaltyKinds.Goods));
 
     /// <summary>The conditions that have to be proved, in the words of the article; empty without any.</summary>
     public string DescribeConditions()

@@ -69,7 +69,8 @@ internal sealed class Mandates(IEnumerable<IMandate> features, CaseLaw law)
     /// <summary>Lists the required penalties that are still missing. Before the report these are all required penalties, including the fine.</summary>
     public IReadOnlyList<Mandate> ListOwedPenalties(Case caseFile, IReadOnlyList<SubProcedure> procedures, DateOnly today)
     {
-        var open = caseFile.State == CaseState.Investigating ? ListOwed(caseFile, PlaceholderPenalty, procedures, today) : ListOwed(caseFile, procedures, today);
+        var open =
+            caseFile.State == CaseState.Investigating ? ListOwed(caseFile, PlaceholderPenalty, procedures, today) : ListOwed(caseFile, procedures, today);
         return [.. open.Where(each => each.Kinds.Count > 0)];
     }
 

@@ -91,7 +91,9 @@ internal static class OldOrLighter
             $"行为终了于{BeijingTime.InChinese(actDay)}，原则上适用当时的法律；作出决定时法律已修改的，新法处罚较轻或者不认为是违法的适用新法（{Rule}）。";
         if (candidates.Any(c => c.InForceOnActDay) && candidates.Any(c => !c.InForceOnActDay))
             return principle;
-        return candidates.FirstOrDefault(c => c.InForceOnActDay && c.ValidTo < today) is { } ended ? principle + ChoiceOfLaw.DescribeRepealed(ended.PenaltyLaw) : null;
+        return candidates.FirstOrDefault(c => c.InForceOnActDay && c.ValidTo < today) is { } ended
+            ? principle + ChoiceOfLaw.DescribeRepealed(ended.PenaltyLaw)
+            : null;
     }
 
     /// <summary>A note for the user about an act that began under one law and ended under the next; otherwise null.</summary>
@@ -150,10 +152,14 @@ internal static class OldOrLighter
     /// <summary>The tiers of the other law that punish the same act as a candidate, whatever their conditions and parties.</summary>
     public static List<LawCandidate> ListCounterparts(LawCandidate one, IReadOnlyList<LawCandidate> candidates)
     {
-        var keys = one.ToProvision().FindCounterparts([.. candidates.Select(c => c.ToProvision())], InferActDay([one, .. candidates])).Select(each => each.Key).ToHashSet();
+        var keys = one.ToProvision()
+            .FindCounterparts([.. candidates.Select(c => c.ToProvision())], InferActDay([one, .. candidates]))
+            .Select(each => each.Key)
+            .ToHashSet();
         return [.. candidates.Where(c => keys.Contains(c.Key))];
     }
 
     // Stored candidates record whether they were in force on the day of the act, but not the day itself. This returns a day that divides them in the same way.
-    private static DateOnly InferActDay(IEnumerable<LawCandidate> candidates) => candidates.Where(c => c.InForceOnActDay).Max(c => c.ValidFrom) ?? DateOnly.MinValue;
+    private static DateOnly InferActDay(IEnumerable<LawCandidate> candidates) =>
+        candidates.Where(c => c.InForceOnActDay).Max(c => c.ValidFrom) ?? DateOnly.MinValue;
 }

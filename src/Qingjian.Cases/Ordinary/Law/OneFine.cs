@@ -57,7 +57,8 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
         // A firm and each of its responsible persons answer for the act once each.
         var ownParty = cases.Find(caseFile => caseFile.Id == caseId)?.Party;
         cases.RemoveAll(caseFile => ownParty?.Post is null ? caseFile.Party.Post is not null : !caseFile.Party.IsSamePerson(ownParty));
-        return cases.Find(caseFile => caseFile.Violations().Any(each => (caseFile.Id != caseId || each.Number != one.Number) && each.IsSameAct(one))) is { } other
+        return
+            cases.Find(caseFile => caseFile.Violations().Any(each => (caseFile.Id != caseId || each.Number != one.Number) && each.IsSameAct(one))) is { } other
             ? Refusal.OfField(
                 "act-twice",
                 "actFrom",
@@ -164,7 +165,11 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
         var state = other.Decision?.Penalty.Fine is { } fine ? $"已罚款{fine}元" : "正在办理";
         var name = other.Decision?.Number ?? (other.Number.Length > 0 ? other.Number : "提请立案中的案件");
         return readable
-            ? new($"{name}（{other.JoinDistinct(one => one.ShortName())}，{days}，{state}）", $"/{(other.OnTheSpot ? "spot-penalties" : "cases")}/{other.Id}", sure)
+            ? new(
+                $"{name}（{other.JoinDistinct(one => one.ShortName())}，{days}，{state}）",
+                $"/{(other.OnTheSpot ? "spot-penalties" : "cases")}/{other.Id}",
+                sure
+            )
             {
                 Id = other.Id,
             }
@@ -180,7 +185,10 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
     private static bool IsSameParty(Party one, string? itsSource, Party other, string? otherSource)
     {
         if (one.Post is not null || other.Post is not null)
-            return one.Post is { } mine && other.Post is { } theirs && one.IsSamePerson(other) && UserInput.NameKey(mine.Firm) == UserInput.NameKey(theirs.Firm);
+            return one.Post is { } mine
+                && other.Post is { } theirs
+                && one.IsSamePerson(other)
+                && UserInput.NameKey(mine.Firm) == UserInput.NameKey(theirs.Firm);
         // A 个体工商户 and the person who runs it are one.
         if (one.IdNumber() is { Length: > 0 } number && other.IdNumber() is { Length: > 0 } otherNumber)
             return number == otherNumber;

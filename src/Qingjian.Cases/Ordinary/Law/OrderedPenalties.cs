@@ -30,9 +30,16 @@ internal static class OrderedPenalties
             if (kinds.Any(kind => penalty?.HasKind(kind) == true))
                 continue;
             var otherwise = isCurb ? "由承办人“说明不限产停产的理由”" : "由承办人写明理由";
-            var alternativeName = law.GetTier(one, today).Further.FirstOrDefault(each => each.Replaces(ordered)) is { } alternative ? DescribeReferral(alternative.By) + alternative.DescribeKinds() : null;
+            var alternativeName = law.GetTier(one, today).Further.FirstOrDefault(each => each.Replaces(ordered)) is { } alternative
+                ? DescribeReferral(alternative.By) + alternative.DescribeKinds()
+                : null;
             var alternativeText = alternativeName is null ? "" : $"，或者改为{alternativeName}";
-            yield return new(isCurb ? Curb : string.Join("或者", kinds), FormatArticle(one, ordered), null, $"{advice}{alternativeText}；确实不适用的，{otherwise}。")
+            yield return new(
+                isCurb ? Curb : string.Join("或者", kinds),
+                FormatArticle(one, ordered),
+                null,
+                $"{advice}{alternativeText}；确实不适用的，{otherwise}。"
+            )
             {
                 Kinds = kinds,
                 Instead = alternativeName,
@@ -51,7 +58,8 @@ internal static class OrderedPenalties
         let all = law.GetTier(one, today).Further
         let instead = penalty?.Instead == true
         from further in all
-        where all.Any(further.Replaces) ? instead : further.Order == Ordered.Shall && !(instead && all.Any(alternativeName => alternativeName.Replaces(further)))
+        where
+            all.Any(further.Replaces) ? instead : further.Order == Ordered.Shall && !(instead && all.Any(alternativeName => alternativeName.Replaces(further)))
         where one.Law!.MeetsCondition(further, caseFile.HasDefiedOrder())
         select (one, further);
 
@@ -77,7 +85,9 @@ internal static class OrderedPenalties
     public static IEnumerable<OwedReferral> ListOpenReferrals(CaseLaw law, Case caseFile, Penalty penalty, DateOnly today) =>
         ListReferrals(law, caseFile, penalty, today)
             .Where(each =>
-                !caseFile.Forgone.Exists(reason => reason.Article == each.Referred.Article && reason.Step.StartsWith(DescribeReferral(each.By), StringComparison.Ordinal))
+                !caseFile.Forgone.Exists(reason =>
+                    reason.Article == each.Referred.Article && reason.Step.StartsWith(DescribeReferral(each.By), StringComparison.Ordinal)
+                )
             );
 
     private static IEnumerable<OwedReferral> ListReferrals(CaseLaw law, Case caseFile, Penalty penalty, DateOnly today) =>
@@ -114,7 +124,8 @@ internal static class OrderedPenalties
         };
 
     /// <summary>The article of a further penalty, in the form used in papers.</summary>
-    public static string FormatArticle(Violation one, FurtherPenalty further) => further.Article is { } ownArticle ? CaseText.FormatArticle(ownArticle) : CaseText.CiteBasis([one]);
+    public static string FormatArticle(Violation one, FurtherPenalty further) =>
+        further.Article is { } ownArticle ? CaseText.FormatArticle(ownArticle) : CaseText.CiteBasis([one]);
 }
 
 /// <summary>What one other body has to approve or decide in a case.</summary>

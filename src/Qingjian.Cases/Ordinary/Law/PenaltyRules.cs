@@ -69,7 +69,9 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
     /// <summary>The rules against a second fine for one act. The report can explain a likely duplicate, and the decision checks for duplicates fined since
     /// then.</summary>
     public IEnumerable<Rule<Proposal>> FinedOnce =>
-        OneFine.Rules.Select(rule => rule.For<Proposal>(it => it.Work.LoadOnce(() => oneFine.ListUnexplained(it.Case, it.Work.Cancellation))).When(it => it.Penalty.Fine is not null));
+        OneFine.Rules.Select(rule =>
+            rule.For<Proposal>(it => it.Work.LoadOnce(() => oneFine.ListUnexplained(it.Case, it.Work.Cancellation))).When(it => it.Penalty.Fine is not null)
+        );
 
     public Rule<Proposal> SamplingEntered => MeasurementRules.SamplingEntered.For<Proposal>(LoadMeasurements);
 
@@ -149,7 +151,9 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
 
     public Rule<Proposal> ElementsProven =>
         new("elements-unproven", "违法行为的每个要件都有证据，或者写明了理由", "行政处罚法第四十条", async it =>
-            it.OnOwnReport && ElementProof.DescribeGaps((await LoadProofs(it.Work)).Where(each => !each.IsExplained(it.Case)), it.Case.PunishedViolations(it.Penalty)) is { } gaps
+            it.OnOwnReport
+            && ElementProof.DescribeGaps((await LoadProofs(it.Work)).Where(each => !each.IsExplained(it.Case)), it.Case.PunishedViolations(it.Penalty))
+                is { } gaps
                 ? $"{gaps}还没有证据，不能建议处罚。请“登记证据”；已有的证据能够证明的，请在“对应证据”中勾选；无须另行取证的，请在报告中写明理由，但监测数据不能用理由代替。"
                 : null
         )
@@ -174,7 +178,9 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
     private static bool IsConfiscation(Mandate mandate) => mandate.Kinds.Any(kind => kind is PenaltyKinds.Confiscation or PenaltyKinds.Goods);
 
     private Rule<Proposal> BuildMandateRule(string condition, Predicate<Mandate> matches, int? defect) =>
-        new("ordered-by-law", condition, "", async it => mandates.ListOwed(it.Case, it.Penalty, await it.Work.SubProcedures(), it.Work.Today).Find(matches)?.Why)
+        new("ordered-by-law", condition, "", async it =>
+            mandates.ListOwed(it.Case, it.Penalty, await it.Work.SubProcedures(), it.Work.Today).Find(matches)?.Why
+        )
         {
             Lasts = true,
             Defect = defect,

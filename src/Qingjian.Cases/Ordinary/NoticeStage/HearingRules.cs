@@ -37,7 +37,13 @@ internal static class HearingRules
     public static readonly Rule<PartyWait>[] WaitingRules =
     [
         NoticeServed.For<PartyWait>(it => it.Case),
-        new("no-window", "陈述申辩期限已经起算", NoticeArticle, it => !it.Case.IsWindowWaived() && it.Window is null, "没有陈述申辩期限的记录，请先登记告知书的送达。"),
+        new(
+            "no-window",
+            "陈述申辩期限已经起算",
+            NoticeArticle,
+            it => !it.Case.IsWindowWaived() && it.Window is null,
+            "没有陈述申辩期限的记录，请先登记告知书的送达。"
+        ),
         new("window-unknown", "陈述申辩期限能够计算", "", it =>
             !it.Case.IsWindowWaived() && it.Window is { DueOn: null }
                 ? $"陈述申辩期限无法计算：{it.Window.Refusal} 待日历载入后再办理，或取得当事人签名的放弃声明。"

@@ -50,7 +50,10 @@ internal sealed class IssueNotice(CaseServices services, CaseLaw law, PaperTrust
         var paper = await work.Issue(offersHearing ? "DOC18H" : "DOC18", _ =>
             [.. PriorNotice.Blocks(caseFile, evidence, penalty, offersHearing, work.Limits, work.Today), .. caseFile.Daily?.BuildAnnex() ?? []]
         );
-        caseFile.Notice = new Notice(paper.Id, penalty, offersHearing, hearingReason, work.Now) { Discussed = discussion.DetermineForNotice(caseFile, penalty, work.Today) };
+        caseFile.Notice = new Notice(paper.Id, penalty, offersHearing, hearingReason, work.Now)
+        {
+            Discussed = discussion.DetermineForNotice(caseFile, penalty, work.Today),
+        };
         caseFile.AwaitedRules = null;
         // A hearing asked for under an earlier notice need not be asked for again.
         caseFile.Defence = offersHearing ? caseFile.Defence?.CarryOver(caseFile.Hearing) : null;

@@ -60,7 +60,8 @@ internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOffic
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new("hearing-secret", "不公开举行的，有法定事由并写明具体情况", "行政处罚法第六十四条", it =>
-                (it.Request.Secret is null) != (UserInput.Line(it.Request.SecretReason).Length == 0) || (it.Request.Secret is { } ground && !Enum.IsDefined(ground))
+                (it.Request.Secret is null) != (UserInput.Line(it.Request.SecretReason).Length == 0)
+                || (it.Request.Secret is { } ground && !Enum.IsDefined(ground))
                     ? Refusal.OfField(
                         "hearing-secret",
                         it.Request.Secret is null ? "secret" : "secretReason",
@@ -80,7 +81,8 @@ internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOffic
             },
             new("withdrawal", "主持人、听证员没有回避，也不是本案的调查人员", "行政处罚法第六十四条", it =>
                 CheckMaySit(it.Case, it.Request.ChairId, CaseRoleKind.HearingChair, "chairId")
-                ?? it.Request.AssessorIds?.Select(id => CheckMaySit(it.Case, id, CaseRoleKind.HearingAssessor, "assessorIds")).FirstOrDefault(why => why is not null)
+                ?? it.Request.AssessorIds?.Select(id => CheckMaySit(it.Case, id, CaseRoleKind.HearingAssessor, "assessorIds"))
+                    .FirstOrDefault(why => why is not null)
             ),
             new("hearing-too-soon", "能够在法定的通知期以前通知当事人", "行政处罚法第六十四条", it =>
                 CheckNoticePeriod(it.Request.At, it.Today, book, SuggestLaterDay(it.Today, book))

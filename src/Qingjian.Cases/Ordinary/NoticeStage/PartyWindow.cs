@@ -23,7 +23,11 @@ internal sealed record PartyWindow(Case Case, DeadlineInstance? Statement, Deadl
         );
 
     /// <summary>Loads the window for the user who makes an entry. It stays open for an officer, because a letter may arrive after the last day.</summary>
-    public static async Task<PartyWindow> LoadForCaller(CaseWork work) => (await work.LoadOnce(() => Of(work))) with { OnPaper = work.Caller.EnterpriseId is null };
+    public static async Task<PartyWindow> LoadForCaller(CaseWork work) =>
+        (await work.LoadOnce(() => Of(work))) with
+        {
+            OnPaper = work.Caller.EnterpriseId is null,
+        };
 
     private bool OnPaper { get; init; }
 

@@ -25,7 +25,8 @@ internal sealed class RecordHearing(CaseServices services) : CaseAction<RecordHe
                 it.Case.Hearing is { } hearing && !it.Caller.Is(hearing.ChairId) ? $"听证笔录由主持人 {hearing.ChairName} 登记。" : null
             ),
             new("hearing-not-served", "听证通知书已经送达", "行政处罚法第六十四条第二项", async it =>
-                await it.Db.Set<Paper>().AsNoTracking().SingleAsync(paper => paper.Id == it.Case.Hearing!.NoticePaperId, it.Cancellation) is { Service: null } notice
+                await it.Db.Set<Paper>().AsNoTracking().SingleAsync(paper => paper.Id == it.Case.Hearing!.NoticePaperId, it.Cancellation)
+                    is { Service: null } notice
                     ? $"听证通知书（{notice.Number}）没有送达记录，不能登记笔录。已经按期送达的，请承办人先登记送达；没有的，须另定日期重新通知。"
                     : null
             ),
@@ -38,7 +39,13 @@ internal sealed class RecordHearing(CaseServices services) : CaseAction<RecordHe
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (caseFile, hearing) = (work.Case, work.Case.Hearing!);
-        var recorded = hearing with { Course = request.Course.Trim(), Opinion = request.Opinion.Trim(), PartyAbsent = request.PartyAbsent, RecordedAt = work.Now };
+        var recorded = hearing with
+        {
+            Course = request.Course.Trim(),
+            Opinion = request.Opinion.Trim(),
+            PartyAbsent = request.PartyAbsent,
+            RecordedAt = work.Now,
+        };
         caseFile.Hearing = recorded with { RecordPaperId = (await work.Issue("DOC21", _ => HearingPapers.BuildMinutes(caseFile, recorded))).Id };
         work.AddHistory(request.PartyAbsent ? "登记听证笔录（当事人无正当理由未到场，视为放弃，听证终止）" : "登记听证笔录");
         return await work.Clocks.Resume(caseFile.Id, "decision", hearing.DayAfter(), "hearing", work.Cancellation);

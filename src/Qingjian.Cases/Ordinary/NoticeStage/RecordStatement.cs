@@ -32,7 +32,9 @@ internal sealed class RecordStatement(CaseServices services, FileStore files) : 
         var previous = caseFile.Defence ?? new Defence();
         caseFile.Defence = previous with
         {
-            Statement = previous.Statement is { } earlierStatement ? $"{earlierStatement}\n{BeijingTime.InChinese(day)}补充：{request.Text.Trim()}" : request.Text.Trim(),
+            Statement = previous.Statement is { } earlierStatement
+                ? $"{earlierStatement}\n{BeijingTime.InChinese(day)}补充：{request.Text.Trim()}"
+                : request.Text.Trim(),
             FileIds = [.. previous.FileIds.Union(request.FileIds)],
             StatedAt = work.Now,
             StatedOn = day == work.Today ? null : day,

@@ -6,7 +6,11 @@ namespace Qingjian.Cases.Ordinary.NoticeStage;
 [Issues("DOC22")]
 internal sealed class ReportHearing(CaseServices services) : CaseAction<ReportHearing.Request>(services)
 {
-    internal sealed record Request(long Version, [FormField("争议焦点", MaxLength = 4000)] string Disputes, [FormField("处理意见", MaxLength = 4000)] string Opinion) : IRequest;
+    internal sealed record Request(
+        long Version,
+        [FormField("争议焦点", MaxLength = 4000)] string Disputes,
+        [FormField("处理意见", MaxLength = 4000)] string Opinion
+    ) : IRequest;
 
     protected override Task<bool> IsOffered(CaseWork work) => PassesRules(work);
 

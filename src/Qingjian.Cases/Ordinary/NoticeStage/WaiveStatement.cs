@@ -16,7 +16,10 @@ internal sealed class WaiveStatement(CaseServices services, FileStore files) : C
 
     protected override async Task<bool> IsOffered(CaseWork work) =>
         await PassesRules(work)
-        && (work.Case.Defence is null or { Statement: null, WaivedAt: null } || PartyWindow.HearingRequestRules.FindFirstBroken(await PartyWindow.Of(work)) is null);
+        && (
+            work.Case.Defence is null or { Statement: null, WaivedAt: null }
+            || PartyWindow.HearingRequestRules.FindFirstBroken(await PartyWindow.Of(work)) is null
+        );
 
     protected override Rule<CaseWork>[] Rules => [.. PartyWindow.WaiverRules.Select(rule => rule.For<CaseWork>(it => it.Case))];
 
@@ -34,7 +37,8 @@ internal sealed class WaiveStatement(CaseServices services, FileStore files) : C
                 "no-waiver-paper",
                 "代为登记的，有当事人签名的书面声明",
                 "生态环境行政处罚办法第四十四条",
-                async it => it.Caller.EnterpriseId is null && (it.Request.FileId is null || (await files.Find([it.Request.FileId], it.Work.Cancellation)).Count == 0),
+                async it =>
+                    it.Caller.EnterpriseId is null && (it.Request.FileId is null || (await files.Find([it.Request.FileId], it.Work.Cancellation)).Count == 0),
                 "代为登记放弃陈述申辩的，须上传当事人签名的书面声明。"
             )
             {

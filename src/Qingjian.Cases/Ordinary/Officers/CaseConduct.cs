@@ -53,7 +53,8 @@ internal sealed class CaseConduct(MattersDb db) : IConduct
     private static Deed[] ToPenaltyDeeds(string id, string enterpriseId, Decision? standing, IEnumerable<UndoneDecision> undone) =>
         Case.FirstDecision(standing, undone) is { NoPenalty: false } first ? [new(enterpriseId, first.On, standing!.Number, $"/cases/{id}")] : [];
 
-    private static IEnumerable<string> ListPunishedCauses(Case caseFile) => caseFile.PunishedViolations(caseFile.Decision?.Penalty).Select(each => each.CauseCode);
+    private static IEnumerable<string> ListPunishedCauses(Case caseFile) =>
+        caseFile.PunishedViolations(caseFile.Decision?.Penalty).Select(each => each.CauseCode);
 
     /// <summary>The day of its penalty; null while it has none.</summary>
     public static DateOnly? FindPenaltyDay(Case caseFile) => caseFile.FirstDecision() is { NoPenalty: false } decision ? decision.On : null;

@@ -32,7 +32,10 @@ internal static class CaseSeparation
                     : wanted == Investigator ? ArticleOf(heldRole.Role)
                     : null;
                 var why = article ?? "调查、审查、法制审核与决定相分离";
-                return Refusal.OfCaller("same-person", $"{heldRole.Name}是本案的{WordOf(heldRole.Role)}，不得再担任{WordOf(wanted)}（{why}）。请由其他人员办理。");
+                return Refusal.OfCaller(
+                    "same-person",
+                    $"{heldRole.Name}是本案的{WordOf(heldRole.Role)}，不得再担任{WordOf(wanted)}（{why}）。请由其他人员办理。"
+                );
             }
         return null;
     }

@@ -43,7 +43,10 @@ internal sealed class RequestRecusal(CaseServices services) : CaseAction<Request
                 "recusal-own",
                 "自行回避由本人提出",
                 "生态环境行政处罚办法第六条",
-                it => it.Request.Own && ListRecusable(it.Case).FirstOrDefault(each => each.Name == it.Request.Name.Trim()).PersonId is { } id && !it.Caller.Is(id),
+                it =>
+                    it.Request.Own
+                    && ListRecusable(it.Case).FirstOrDefault(each => each.Name == it.Request.Name.Trim()).PersonId is { } id
+                    && !it.Caller.Is(id),
                 "自行回避由本人提出，请选择自己。"
             )
             {

@@ -23,9 +23,13 @@ internal sealed class Successor(IOfficers officers)
             {
                 Field = "successorId",
             },
-            new("certificate", "接替的人员在岗，执法证件当日有效", "行政处罚法第四十二条", async it => (await FindOfficer(it)).Fault()) { Field = "successorId" },
+            new("certificate", "接替的人员在岗，执法证件当日有效", "行政处罚法第四十二条", async it => (await FindOfficer(it)).Fault())
+            {
+                Field = "successorId",
+            },
             new("withdrawal", "接替的人员没有申报对当事人回避", "行政处罚法第四十三条", async it =>
-                (await it.Work.Db.LoadRecusalReasons(it.Work.Case.EnterpriseId, it.Work.Cancellation)).ContainsKey(it.Id!) && (await FindOfficer(it)).Result() is var incoming
+                (await it.Work.Db.LoadRecusalReasons(it.Work.Case.EnterpriseId, it.Work.Cancellation)).ContainsKey(it.Id!)
+                && (await FindOfficer(it)).Result() is var incoming
                     ? $"{incoming.Name}已申报对当事人回避，不能承办本案，请另选一人。"
                     : null
             )

@@ -138,12 +138,19 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
             return ending;
         var mandateLacks = mandates.Select(each => new Lack(each.Step, each.Act, officers) { Why = each.Why }).ToList();
         // The contents of an imported case's paper file must be entered before anything else.
-        List<Lack> paperFileLacks = caseFile.TakesPaperFile() ? [.. LacksBeforeReport(caseFile, evidence, caseFile.Report!.Proposed.Fine is null ? [1] : [], officers)] : [];
+        List<Lack> paperFileLacks = caseFile.TakesPaperFile()
+            ? [.. LacksBeforeReport(caseFile, evidence, caseFile.Report!.Proposed.Fine is null ? [1] : [], officers)]
+            : [];
         return caseFile.State switch
         {
             CaseState.Filing => new("approveFiling", "批准立案", Heads, [.. LacksBeforeApproval(caseFile.Filing.Unit, officers)]),
             CaseState.Filed => new("beginInvestigation", "开始调查", officers, []),
-            CaseState.Investigating => new("submitReport", "提交调查报告", officers, [.. LacksBeforeReport(caseFile, evidence, pardoned, officers), .. mandateLacks]),
+            CaseState.Investigating => new(
+                "submitReport",
+                "提交调查报告",
+                officers,
+                [.. LacksBeforeReport(caseFile, evidence, pardoned, officers), .. mandateLacks]
+            ),
             CaseState.Suspended => new("resume", "恢复调查", Heads, []),
             CaseState.UnderReview when caseFile.Notice is null && caseFile.Report!.Proposed.IsNone() => new(
                 "decideNoPenalty",
@@ -183,7 +190,11 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
                     "proposeClosing",
                     "提请结案",
                     officers,
-                    [.. mandateLacks, .. LacksBeforeClosing(caseFile, owed, officers), .. procedures.Select(procedure => LacksBeforeClosing(procedure, officers)).OfType<Lack>()]
+                    [
+                        .. mandateLacks,
+                        .. LacksBeforeClosing(caseFile, owed, officers),
+                        .. procedures.Select(procedure => LacksBeforeClosing(procedure, officers)).OfType<Lack>(),
+                    ]
                 ),
             _ => null,
         };
@@ -280,11 +291,15 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         select new Lack($"{track.DescribeForInbox().Kind}：现在不得作出所告知的处罚", null, null) { Why = why.Message };
 
     private static Lack ToPaperLack(Refusal paperRefusal) =>
-        paperRefusal.Code == "no-duty" ? new("退回调查，补充违反的条款", null, CaseDesks.Reviewer) : new("确认本案依据的规则", null, Legal) { Why = paperRefusal.Message };
+        paperRefusal.Code == "no-duty"
+            ? new("退回调查，补充违反的条款", null, CaseDesks.Reviewer)
+            : new("确认本案依据的规则", null, Legal) { Why = paperRefusal.Message };
 
     // The step is assigned to whoever the sub-procedure is waiting for.
     private static Lack? LacksBeforeClosing(SubProcedure procedure, string officers) =>
-        procedure.DescribeClosingBlocker() is { } what ? new(what, null, procedure.DescribeForInbox().Entries is [{ Permission: Permission.LegalReview }, ..] ? Legal : officers) : null;
+        procedure.DescribeClosingBlocker() is { } what
+            ? new(what, null, procedure.DescribeForInbox().Entries is [{ Permission: Permission.LegalReview }, ..] ? Legal : officers)
+            : null;
 
     private static IEnumerable<Lack> LacksBeforeClosing(Case caseFile, Money owed, string officers)
     {

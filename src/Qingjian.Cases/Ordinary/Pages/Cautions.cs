@@ -8,7 +8,12 @@ internal static class Cautions
 {
     /// <summary>Adds the cautions, and the gaps in the case's papers, to the goal's warning.</summary>
     public static CaseGoal WithCautions(this CaseGoal goal, Case caseFile, string paperWarning) =>
-        string.Concat(ListCautions(goal.Act, caseFile).Distinct().Append(paperWarning)) is { Length: > 0 } cautions ? goal with { Warning = goal.Warning + cautions } : goal;
+        string.Concat(ListCautions(goal.Act, caseFile).Distinct().Append(paperWarning)) is { Length: > 0 } cautions
+            ? goal with
+            {
+                Warning = goal.Warning + cautions,
+            }
+            : goal;
 
     /// <summary>Why the gains that a fine counts from and those that are confiscated need a second look, or null.</summary>
     public static string? CheckGains(LawChoice law, Money? confiscated) =>

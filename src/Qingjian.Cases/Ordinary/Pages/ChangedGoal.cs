@@ -19,7 +19,8 @@ internal sealed class ChangedGoal(MattersDb db, CaseLaw law, IWeighing weighing,
                 $"{BeijingTime.InChinese(rule.InForceFrom)}起施行的《{rule.Title}》现在适用于本案，罚款还没有按它计算。"
                 + "请对照核对；按它计算较轻的，请在调查阶段重新裁量。";
         if (caseFile is { CourtBy: { } courtDeadline, State: CaseState.Served or CaseState.InExecution or CaseState.Demanded } && courtDeadline < db.Today)
-            warning = $"申请强制执行的期限已于{BeijingTime.InChinese(courtDeadline)}届满（行政强制法第五十三条）。请报告局领导和法制机构，并继续催缴。{warning}";
+            warning =
+                $"申请强制执行的期限已于{BeijingTime.InChinese(courtDeadline)}届满（行政强制法第五十三条）。请报告局领导和法制机构，并继续催缴。{warning}";
         if (goal.Act == "decide" && caseFile.LegalReviewStands() && await Doubts.FindUnreviewed(db, caseFile, ct) is { } doubt)
         {
             var repeatLack =

@@ -16,7 +16,16 @@ internal static class CheckBasis
     }
 
     /// <param name="found">Aggravations as the form sends them, joined by commas.</param>
-    public static Outcome<Outlook> Handle([ById<MattersDb>] Case caseFile, string key, int? violation, decimal? counted, string? compared, string? found, MattersDb db, CaseLaw law)
+    public static Outcome<Outlook> Handle(
+        [ById<MattersDb>] Case caseFile,
+        string key,
+        int? violation,
+        decimal? counted,
+        string? compared,
+        string? found,
+        MattersDb db,
+        CaseLaw law
+    )
     {
         if (!caseFile.FindViolation(violation).Try(out var one, out var why))
             return why;

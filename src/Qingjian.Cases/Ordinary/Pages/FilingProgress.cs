@@ -25,7 +25,15 @@ internal sealed class FilingProgress(MattersDb db) : IStageSource
                     $"违法行为在近{span.Length}天发现、已提请立案的案件",
                     $"/cases?{span.ToQueryString(division)}"
                 ),
-                [new Figure("调查中", investigatingCount, "件", "已立案、正在调查的案件", "/cases?state=investigating" + StageSpan.FormatDivisionQuery('&', division))],
+                [
+                    new Figure(
+                        "调查中",
+                        investigatingCount,
+                        "件",
+                        "已立案、正在调查的案件",
+                        "/cases?state=investigating" + StageSpan.FormatDivisionQuery('&', division)
+                    ),
+                ],
                 StageSpan.Median(cases.Where(c => c.FoundOn >= span.From).Select(c => TimeToFiling(c.FoundOn, c.FiledOn)).OfType<TimeSpan>()),
                 StageSpan.Median(cases.Where(c => c.FoundOn < span.From).Select(c => TimeToFiling(c.FoundOn, c.FiledOn)).OfType<TimeSpan>()),
                 Permission.ReadCases

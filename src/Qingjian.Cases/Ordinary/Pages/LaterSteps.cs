@@ -40,7 +40,10 @@ internal sealed class LaterSteps(MattersDb db, CaseLaw law, DiscussionLaw discus
     /// <summary>Lists the later steps, those with something missing first.</summary>
     public async Task<IReadOnlyList<LaterStep>> ListSteps(Case caseFile, CaseDesks.Staff staff, bool legalReview, CancellationToken ct)
     {
-        if (!(caseFile.State is CaseState.Filing or CaseState.Suspended || CaseStateMachine.Undecided.Contains(caseFile.State)) || caseFile.LatestPenalty()?.IsNone() == true)
+        if (
+            !(caseFile.State is CaseState.Filing or CaseState.Suspended || CaseStateMachine.Undecided.Contains(caseFile.State))
+            || caseFile.LatestPenalty()?.IsNone() == true
+        )
             return [];
         var agencyRefusal = await services.CheckAgency(caseFile.Agency, ct);
         LaterStep?[] all =
@@ -83,7 +86,9 @@ internal sealed class LaterSteps(MattersDb db, CaseLaw law, DiscussionLaw discus
     {
         const string article = $"{Rules}第四十九条";
         var noReviewer = staff.Names[CaseDesks.Legal] is [];
-        var reviewerNote = noReviewer ? "现在没有人能审核：须另有一人担任“法制审核”，已申请的请局领导批准。" : $"届时送{staff.DescribeHolders(CaseDesks.Legal)}。";
+        var reviewerNote = noReviewer
+            ? "现在没有人能审核：须另有一人担任“法制审核”，已申请的请局领导批准。"
+            : $"届时送{staff.DescribeHolders(CaseDesks.Legal)}。";
         return needed
             ? new(
                 "法制审核",
@@ -107,10 +112,17 @@ internal sealed class LaterSteps(MattersDb db, CaseLaw law, DiscussionLaw discus
         if (EstimatePenalty(caseFile) is not { } penalty || discussion.DetermineNeed(caseFile, penalty, db.Today) is not { Why: { } why } need)
         {
             var (min, ownRule) = discussion.GetThreshold(caseFile, db.Today);
-            var explanation = caseFile.Notice is null ? $"罚款和没收合计 {FormatYuan(min)}以上等情形须讨论。{shortageNote}" : "告知的处罚没有达到须讨论的标准。";
+            var explanation = caseFile.Notice is null
+                ? $"罚款和没收合计 {FormatYuan(min)}以上等情形须讨论。{shortageNote}"
+                : "告知的处罚没有达到须讨论的标准。";
             return new("集体讨论", "集体讨论暂不需要", explanation, ownRule ? ownRuleLabel : DiscussionLaw.Article);
         }
-        return new("集体讨论", shortageNote.Length > 0 ? "集体讨论须有 2 名负责人" : "须经集体讨论", $"{why}。{shortageNote}", need.OwnRule ? ownRuleLabel : DiscussionLaw.Article)
+        return new(
+            "集体讨论",
+            shortageNote.Length > 0 ? "集体讨论须有 2 名负责人" : "须经集体讨论",
+            $"{why}。{shortageNote}",
+            need.OwnRule ? ownRuleLabel : DiscussionLaw.Article
+        )
         {
             Lacks = shortageNote.Length > 0 ? $"还缺 {2 - staff.Voters.Count} 名负责人" : null,
             Path = shortageNote.Length > 0 ? PeoplePath : null,

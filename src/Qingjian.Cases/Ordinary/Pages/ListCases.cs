@@ -95,7 +95,8 @@ internal static class ListCases
     public static void Map(RouteGroupBuilder cases) => Definition.Map<CaseFilter>(cases);
 
     // The stage filter replaces the tab filter and does not change the counts.
-    private static Tabbed<Case> QueryCases(MattersDb db, ListQuery query, CaseFilter filter) => new(filter.BuildQuery(query, db), CaseFilter.Tabs, filter.Stage);
+    private static Tabbed<Case> QueryCases(MattersDb db, ListQuery query, CaseFilter filter) =>
+        new(filter.BuildQuery(query, db), CaseFilter.Tabs, filter.Stage);
 
     private static async Task<List<Row>> LoadRows(MattersDb db, InquiryLaw law, IReadOnlyList<Case> files, CancellationToken ct)
     {

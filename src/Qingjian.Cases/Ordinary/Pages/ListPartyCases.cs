@@ -80,7 +80,8 @@ internal static class ListPartyCases
     private static string DescribeTodo(Case caseFile, PartyWindow window, bool owes) =>
         caseFile switch
         {
-            { Defence: null } when PartyWindow.StatementRules.FindFirstBroken(window) is null && CaseStateMachine.HearingStates.Contains(caseFile.State) => MayState,
+            { Defence: null } when PartyWindow.StatementRules.FindFirstBroken(window) is null && CaseStateMachine.HearingStates.Contains(caseFile.State) =>
+                MayState,
             _ when owes => "缴纳罚款",
             { Rectification: { ServedOn: not null, ReinspectedOn: null } } => "按期改正",
             _ => "无",

@@ -93,14 +93,7 @@ internal static class PartyCases
 
     public static void Map(RouteGroupBuilder mine) => mine.MapGet("/{id}", Read).Requires(Permission.StateDefence).WithSummary("本企业的案件详情");
 
-    private static async Task<Outcome<PartyCase>> Read(
-        string id,
-        MattersDb db,
-        Debts debts,
-        CaseLaw law,
-        Workflow<Case> workflow,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<PartyCase>> Read(string id, MattersDb db, Debts debts, CaseLaw law, Workflow<Case> workflow, CancellationToken ct)
     {
         if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && c.ToldParty, ct) is not { } caseFile)
             return Refusal.NotFound;
@@ -121,57 +114,61 @@ internal static class PartyCases
             && await db.Set<Step>().AnyAsync(step => step.ObjectId == id && step.Kind == "case.invite-to-confirm", ct);
         var allowedActions = (await workflow.NextActions(caseFile, ct)).Where(each => each.Blocked is null).Select(each => each.Act).ToHashSet();
         return new PartyCase(
-                caseFile.Id,
-                caseFile.Title,
-                caseFile.State.InChinese(),
-                caseFile.Version,
-                caseFile.Agency.Name,
-                caseFile.Agency.Phone,
-                caseFile.Agency.Address,
-                    // Violations still under investigation are not disclosed before the notice, and no facts are shown to a party that was only asked for its
-                    // address.
-                    onlyAddressAsked ? "见送达的文书"
-                    : caseFile.Notice?.ReceivedOn is null && caseFile.Decision is null ? caseFile.Violations()[0].Facts
-                    : caseFile.AllFacts(),
-                [.. papers.Where(p => p.Service is not null).Select(p => ReadCase.View(p) with { Undone = caseFile.FindUndoing(p.Id)?.FormatMark(), Unproved = null })],
-                caseFile.Notice is { ReceivedOn: { } received } notice && caseFile.FindFinalRevocation() is null
-                    ? new(CaseText.PenaltyLine(notice.Penalty), notice.HearingOffered, received) { Parts = [.. DescribeParts(caseFile, notice.Penalty)] }
-                    : null,
-                caseFile.Defence,
-                caseFile.Hearing is { } hearing && (hearing.RecordedAt is not null || papers.Exists(p => p.Id == hearing.NoticePaperId && p.Service is not null))
-                    ? new(hearing.At, hearing.Place, hearing.ChairName, hearing.RecordedAt is not null)
-                    : null,
-                FindReceivedDecision(caseFile) is { } decision
-                    ? new(decision.Number, CaseText.PenaltyLine(decision.Penalty), decision.On, decision.ReceivedOn)
-                    {
-                        Parts = [.. DescribeParts(caseFile, decision.Penalty)],
-                    }
-                    : null,
-                await debts.LoadDebt(caseFile, today, ct),
-                caseFile.Rectification is { ServedOn: { } served } order
-                    ? new(order.Content, order.Due, served, order.ReinspectedOn, order.Finding is { } finding ? ClosingApproval.DescribeFinding(finding) : null)
-                    : null,
-                [.. clocks.Select(c => new ClockView(c.Id, c.Key, c.Name, c.StartOn, c.DueOn, c.NotBefore, c.Provisional, c.DoneOn, c.Working))],
-                allowedActions.Contains("recordStatement") && caseFile.Defence?.WaivedAt is null,
-                allowedActions.Contains("waiveStatement"),
-                allowedActions.Contains("requestHearing"),
-                law.DescribeLimits(caseFile, today)["hearing_notify"].Limit
-            )
-            {
-                MayRecuse = allowedActions.Contains("requestRecusal") ? [.. RequestRecusal.ListRecusable(caseFile).Select(each => each.Name)] : [],
-                ToAcknowledge =
-                [
-                    .. papers.Where(p => p.Service?.Portal is { AcknowledgedAt: null } && CaseStateMachine.Underway.Contains(caseFile.State)).Select(p => p.Id),
-                ],
-                MayConfirm = allowedActions.Contains("confirmOnline"),
-                Confirmed = address is null
-                    ? null
-                    : $"{address.Address}，{address.Receiver}收；{(address.Electronic is { } to ? $"同意电子送达到{to}" : "不同意电子送达")}",
-                Stamped = stamped.ToDictionary(each => each.Key, each => each.Value.SealName),
-                MayNameAgent = allowedActions.Contains("nameAgent"),
-                Undone = [.. caseFile.Undone.Where(each => each.Decision.ReceivedOn is not null).Select(DescribeUndone)],
-                Court = caseFile.Execution is { } execution ? [.. DescribeCourtSteps(execution)] : [],
-            };
+            caseFile.Id,
+            caseFile.Title,
+            caseFile.State.InChinese(),
+            caseFile.Version,
+            caseFile.Agency.Name,
+            caseFile.Agency.Phone,
+            caseFile.Agency.Address,
+                // Violations still under investigation are not disclosed before the notice, and no facts are shown to a party that was only asked for its
+                // address.
+                onlyAddressAsked ? "见送达的文书"
+                : caseFile.Notice?.ReceivedOn is null && caseFile.Decision is null ? caseFile.Violations()[0].Facts
+                : caseFile.AllFacts(),
+            [
+                .. papers
+                    .Where(p => p.Service is not null)
+                    .Select(p => ReadCase.View(p) with { Undone = caseFile.FindUndoing(p.Id)?.FormatMark(), Unproved = null }),
+            ],
+            caseFile.Notice is { ReceivedOn: { } received } notice && caseFile.FindFinalRevocation() is null
+                ? new(CaseText.PenaltyLine(notice.Penalty), notice.HearingOffered, received) { Parts = [.. DescribeParts(caseFile, notice.Penalty)] }
+                : null,
+            caseFile.Defence,
+            caseFile.Hearing is { } hearing && (hearing.RecordedAt is not null || papers.Exists(p => p.Id == hearing.NoticePaperId && p.Service is not null))
+                ? new(hearing.At, hearing.Place, hearing.ChairName, hearing.RecordedAt is not null)
+                : null,
+            FindReceivedDecision(caseFile) is { } decision
+                ? new(decision.Number, CaseText.PenaltyLine(decision.Penalty), decision.On, decision.ReceivedOn)
+                {
+                    Parts = [.. DescribeParts(caseFile, decision.Penalty)],
+                }
+                : null,
+            await debts.LoadDebt(caseFile, today, ct),
+            caseFile.Rectification is { ServedOn: { } served } order
+                ? new(order.Content, order.Due, served, order.ReinspectedOn, order.Finding is { } finding ? ClosingApproval.DescribeFinding(finding) : null)
+                : null,
+            [.. clocks.Select(c => new ClockView(c.Id, c.Key, c.Name, c.StartOn, c.DueOn, c.NotBefore, c.Provisional, c.DoneOn, c.Working))],
+            allowedActions.Contains("recordStatement") && caseFile.Defence?.WaivedAt is null,
+            allowedActions.Contains("waiveStatement"),
+            allowedActions.Contains("requestHearing"),
+            law.DescribeLimits(caseFile, today)["hearing_notify"].Limit
+        )
+        {
+            MayRecuse = allowedActions.Contains("requestRecusal") ? [.. RequestRecusal.ListRecusable(caseFile).Select(each => each.Name)] : [],
+            ToAcknowledge =
+            [
+                .. papers.Where(p => p.Service?.Portal is { AcknowledgedAt: null } && CaseStateMachine.Underway.Contains(caseFile.State)).Select(p => p.Id),
+            ],
+            MayConfirm = allowedActions.Contains("confirmOnline"),
+            Confirmed = address is null
+                ? null
+                : $"{address.Address}，{address.Receiver}收；{(address.Electronic is { } to ? $"同意电子送达到{to}" : "不同意电子送达")}",
+            Stamped = stamped.ToDictionary(each => each.Key, each => each.Value.SealName),
+            MayNameAgent = allowedActions.Contains("nameAgent"),
+            Undone = [.. caseFile.Undone.Where(each => each.Decision.ReceivedOn is not null).Select(DescribeUndone)],
+            Court = caseFile.Execution is { } execution ? [.. DescribeCourtSteps(execution)] : [],
+        };
     }
 
     /// <summary>The decision that the party has got. That of an imported, closed case counts although the day of its service is not known.</summary>
@@ -180,9 +177,14 @@ internal static class PartyCases
 
     private static IEnumerable<string> DescribeParts(Case caseFile, Penalty penalty) =>
         from pair in caseFile.Violations().Zip(penalty.Parts ?? [])
-        let partPenalty = new Penalty(false, pair.Second.Fine, [.. pair.Second.Kinds.Where(kind => kind == PenaltyKinds.Warning || penalty.Other.Contains(kind))])
+        let partPenalty = new Penalty(
+            false,
+            pair.Second.Fine,
+            [.. pair.Second.Kinds.Where(kind => kind == PenaltyKinds.Warning || penalty.Other.Contains(kind))]
+        )
         // A change of the decision may have named the sum alone.
-        where pair.Second.Pardon is not null || (!partPenalty.IsNone() && penalty.Fine.GetValueOrDefault() == penalty.Parts!.Sum(part => part.Fine ?? Money.Zero))
+        where
+            pair.Second.Pardon is not null || (!partPenalty.IsNone() && penalty.Fine.GetValueOrDefault() == penalty.Parts!.Sum(part => part.Fine ?? Money.Zero))
         select $"{pair.First.Ordinal()}（{pair.First.ShortName()}）：{CaseText.PenaltyLine(partPenalty)}";
 
     private static IEnumerable<string> DescribeCourtSteps(Execution execution)

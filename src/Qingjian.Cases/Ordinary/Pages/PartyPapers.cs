@@ -11,13 +11,8 @@ internal static class PartyPapers
         mine.MapGet("/{id}/papers/{paper}/ofd", DownloadOfd).Requires(Permission.StateDefence).WithSummary("下载送达本企业的盖章文书（OFD）");
     }
 
-    private static async Task<Outcome<ReadPaper.PaperText>> ReadText(
-        string id,
-        string paper,
-        MattersDb db,
-        PublicSite site,
-        CancellationToken ct
-    ) => await FindServedPaper(db, id, paper, ct) is { } served ? await ReadPaper.View(db, site, served, true, ct) : Refusal.NotFound;
+    private static async Task<Outcome<ReadPaper.PaperText>> ReadText(string id, string paper, MattersDb db, PublicSite site, CancellationToken ct) =>
+        await FindServedPaper(db, id, paper, ct) is { } served ? await ReadPaper.View(db, site, served, true, ct) : Refusal.NotFound;
 
     private static async Task<Outcome<FileContentHttpResult>> DownloadDocx(string id, string paper, MattersDb db, CancellationToken ct) =>
         await FindServedPaper(db, id, paper, ct) is { } served ? await ReadPaper.LoadDocx(db, served, ct) : Refusal.NotFound;

@@ -44,12 +44,8 @@ internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase new
     public static void Map(RouteGroupBuilder clues) =>
         clues.MapPost("/{clue}/case-preview", Handle).Requires(Permission.InvestigateCases).WithSummary("预览提请立案：案件名称、案卷还缺什么、立案审批表");
 
-    private static Task<Outcome<Outlook>> Handle(
-        string clue,
-        ProposeFiling.Request request,
-        PreviewFiling preview,
-        CancellationToken ct
-    ) => preview.Read(clue, request, ct);
+    private static Task<Outcome<Outlook>> Handle(string clue, ProposeFiling.Request request, PreviewFiling preview, CancellationToken ct) =>
+        preview.Read(clue, request, ct);
 
     private async Task<Outcome<Outlook>> Read(string id, ProposeFiling.Request request, CancellationToken ct)
     {
@@ -63,7 +59,9 @@ internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase new
             return dayRefusal;
         var officers = draft.Officers.Take(2).Select(one => new CaseRole(one.PersonId, one.Name, CaseRoleKind.Investigator, one.Certificate, "", db.Today));
         var caseFile = newCase.BuildCase(clue, draft, request, ReadPartialParty(request.Party, draft.Party), agency, officers);
-        var hasCause = newCase.ApplyCauseAndBasis(caseFile, request).Try(out var openBasisNote, out _) || newCase.ApplyCauseAndBasis(caseFile, request with { BasisKey = null }).Try(out openBasisNote, out _);
+        var hasCause =
+            newCase.ApplyCauseAndBasis(caseFile, request).Try(out var openBasisNote, out _)
+            || newCase.ApplyCauseAndBasis(caseFile, request with { BasisKey = null }).Try(out openBasisNote, out _);
         await heads.RequestOpinion(caseFile, db.Caller, ct);
         var (one, evidence) = (caseFile.Violations()[0], await origin.GatherEvidence(clue, relatedClues, caseFile, ct));
         var candidates = law.ListCandidates(caseFile, one, db.Today);
@@ -73,19 +71,21 @@ internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase new
             await oneFine.RecordExplanation(caseFile, request.AnotherAct, ct);
         var chosen = one.Law?.Chosen ?? candidates.FirstOrDefault(each => each.Key == request.BasisKey);
         return new Outlook(
-                hasCause ? caseFile.Heading() : null,
-                openBasisNote is { Length: > 0 } ? openBasisNote : OldOrLighter.Note(candidates, one.ActTo, db.Today) ?? OldOrLighter.DescribeContinuingAct(candidates, one.ActFrom),
-                law.CheckLimitation(one)?.Message,
-                law.GetHearingThreshold(caseFile.Division, db.Today).Describe(caseFile.Party.CountsAs()),
-                [.. unproven.Select(each => new Gap(each.Element.Name, each.Element.How)), .. ListReportGaps(caseFile, chosen, evidence, request)],
-                [.. ListNoticeGaps(caseFile, request)],
-                ProofItem.FromEvidence(caseFile, evidence),
-                caseFile.Filing.Unit!.IsPending(),
-                ReadPaper.PaperSheet.Of(new("DOC12", agency.Name, "立案审批表", null, FilingApproval.BuildProposal(caseFile)))
-            )
-            {
-                Doubles = duplicates,
-            };
+            hasCause ? caseFile.Heading() : null,
+            openBasisNote is { Length: > 0 }
+                ? openBasisNote
+                : OldOrLighter.Note(candidates, one.ActTo, db.Today) ?? OldOrLighter.DescribeContinuingAct(candidates, one.ActFrom),
+            law.CheckLimitation(one)?.Message,
+            law.GetHearingThreshold(caseFile.Division, db.Today).Describe(caseFile.Party.CountsAs()),
+            [.. unproven.Select(each => new Gap(each.Element.Name, each.Element.How)), .. ListReportGaps(caseFile, chosen, evidence, request)],
+            [.. ListNoticeGaps(caseFile, request)],
+            ProofItem.FromEvidence(caseFile, evidence),
+            caseFile.Filing.Unit!.IsPending(),
+            ReadPaper.PaperSheet.Of(new("DOC12", agency.Name, "立案审批表", null, FilingApproval.BuildProposal(caseFile)))
+        )
+        {
+            Doubles = duplicates,
+        };
     }
 
     // An incomplete number is ignored, so that the party's name still appears.

@@ -38,7 +38,9 @@ internal sealed record Procedure(
         var window = clocks.LastOrDefault(clock => clock.Key == "statement");
         var milestones = Milestone.ListForCase(caseFile, window?.DueOn, needs, paid, today).ToList();
         var stages = BuildDoneStages(caseFile, milestones);
-        stages.AddRange(BuildStagesAhead(caseFile, milestones, stages is [.., var last] ? last.To!.Value : caseFile.FiledOn ?? caseFile.FoundOn, window, usualDays, today));
+        stages.AddRange(
+            BuildStagesAhead(caseFile, milestones, stages is [.., var last] ? last.To!.Value : caseFile.FiledOn ?? caseFile.FoundOn, window, usualDays, today)
+        );
         var running = clocks.Where(clock => clock.DoneOn is null).ToList();
         var limit = running.Find(clock => clock.Key == GoverningClockKey(caseFile));
         return new(
@@ -63,7 +65,12 @@ internal sealed record Procedure(
         {
             Stages =
             [
-                .. Stages.Select(stage => stage with { By = stage.Standing == StageStanding.Done ? NameWhoTook(stage.Name, caseFile) : NameWhoWillTake(stage.Name, caseFile, staff) }),
+                .. Stages.Select(stage =>
+                    stage with
+                    {
+                        By = stage.Standing == StageStanding.Done ? NameWhoTook(stage.Name, caseFile) : NameWhoWillTake(stage.Name, caseFile, staff),
+                    }
+                ),
             ],
         };
 
@@ -102,7 +109,10 @@ internal sealed record Procedure(
     public static IEnumerable<(string Stage, int Days)> MeasureStageDays(Case caseFile, DateOnly? heardUntil)
     {
         var decided = caseFile.Decision!.On;
-        return BuildDoneStages(caseFile, [.. Milestone.ListForCase(caseFile, heardUntil, new(caseFile.LegalReview is not null, caseFile.Discussion is not null), false, decided)])
+        return BuildDoneStages(
+                caseFile,
+                [.. Milestone.ListForCase(caseFile, heardUntil, new(caseFile.LegalReview is not null, caseFile.Discussion is not null), false, decided)]
+            )
             .Where(stage => stage.To <= decided)
             .Select(stage => (stage.Name, stage.To!.Value.DayNumber - stage.From!.Value.DayNumber));
     }

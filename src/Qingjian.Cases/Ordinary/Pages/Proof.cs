@@ -10,7 +10,12 @@ namespace Qingjian.Cases.Ordinary.Pages;
 internal sealed record Proof(ProofPoint Point, string Word, IReadOnlyList<ProofItem> Items, string? Missing)
 {
     /// <summary>A heading is incomplete exactly when one of its elements has no evidence.</summary>
-    public static IReadOnlyList<Proof> Of(Case caseFile, IReadOnlyList<ElementProof> elements, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Paper> papers)
+    public static IReadOnlyList<Proof> Of(
+        Case caseFile,
+        IReadOnlyList<ElementProof> elements,
+        IReadOnlyList<CaseEvidence> evidence,
+        IReadOnlyList<Paper> papers
+    )
     {
         var proofs = elements.GroupBy(each => ToProofPoint(each.Element)).OrderBy(pointGroup => pointGroup.Key).Select(ToProof).ToList();
         if (caseFile.Defence is { Statement: not null } defence)
@@ -37,7 +42,8 @@ internal sealed record Proof(ProofPoint Point, string Word, IReadOnlyList<ProofI
         return CreateProof(pointGroup.Key, pointGroup.SelectMany(each => each.Items), gaps.Count == 0 ? null : $"缺证据：{string.Join('、', gaps)}");
     }
 
-    private static Proof CreateProof(ProofPoint point, IEnumerable<ProofItem> items, string? missing) => new(point, point.InChinese(), [.. items.Distinct()], missing);
+    private static Proof CreateProof(ProofPoint point, IEnumerable<ProofItem> items, string? missing) =>
+        new(point, point.InChinese(), [.. items.Distinct()], missing);
 
     private static ProofPoint ToProofPoint(ViolationElement element) =>
         ViolationElement.Parse(element.Id).Code switch

@@ -228,7 +228,29 @@ internal static class ReadCase
         cases.MapGet("/{id}/basis-outlook", CheckBasis.Handle).Requires(Permission.ReadCases).WithSummary("选定某一档依据后的新旧法比较和可以认定的情形");
     }
 
-    private static async Task<Outcome<CaseFile>> Handle([ById<MattersDb>] Case caseFile, MattersDb db, Workflow<Case> workflow, CaseLaw law, Debts debts, PaperTrust trust, Mandates mandates, SubProcedureStore sideTracks, Clocks timing, ElementLaw elementLaw, Rulebook book, IExpertAdvice advice, CaseServices services, ISources sources, ChangedGoal changed, OneFine once, DiscussionLaw discussions, CaseDesks desks, LaterSteps later, ICrimeHints hints, CancellationToken ct)
+    private static async Task<Outcome<CaseFile>> Handle(
+        [ById<MattersDb>] Case caseFile,
+        MattersDb db,
+        Workflow<Case> workflow,
+        CaseLaw law,
+        Debts debts,
+        PaperTrust trust,
+        Mandates mandates,
+        SubProcedureStore sideTracks,
+        Clocks timing,
+        ElementLaw elementLaw,
+        Rulebook book,
+        IExpertAdvice advice,
+        CaseServices services,
+        ISources sources,
+        ChangedGoal changed,
+        OneFine once,
+        DiscussionLaw discussions,
+        CaseDesks desks,
+        LaterSteps later,
+        ICrimeHints hints,
+        CancellationToken ct
+    )
     {
         var today = db.Today;
         var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == caseFile.Id).OrderBy(e => e.Ordinal).ToListAsync(ct);
@@ -257,16 +279,27 @@ internal static class ReadCase
                     PortalWarning = servesOnline ? await PortalService.FindStampWarning(db, paper, ct) : null,
                 }
             );
-        string[] historyOwnerIds = [.. owners, caseFile.ClueId, caseFile.InspectionId ?? "", .. (await advice.ListFor([caseFile.Id], ct)).Select(each => each.Id)];
+        string[] historyOwnerIds =
+        [
+            .. owners,
+            caseFile.ClueId,
+            caseFile.InspectionId ?? "",
+            .. (await advice.ListFor([caseFile.Id], ct)).Select(each => each.Id),
+        ];
         var procedures = await sideTracks.ListForCase(caseFile, ct);
         var history = await db.KnownSteps().ToHistory(historyOwnerIds).ToListAsync(ct);
         var clock = ListCases.FindNearestClock(clocks.Where(c => c.DoneOn is null), today);
         var threshold = law.GetHearingThreshold(caseFile.Division, today);
         var debt = await debts.LoadDebt(caseFile, today, ct);
-        var discussionReason = (caseFile.Notice?.Penalty ?? caseFile.Report?.Proposed) is { } penalty ? discussions.DetermineNeed(caseFile, penalty, today).Why : null;
+        var discussionReason = (caseFile.Notice?.Penalty ?? caseFile.Report?.Proposed) is { } penalty
+            ? discussions.DetermineNeed(caseFile, penalty, today).Why
+            : null;
         var doubts = await Law.Doubts.ListOpen(db, caseFile, ct);
         var needs = new CaseNeeds(CaseGuards.ExplainReviewNeed(caseFile) is not null || doubts.Count > 0, discussionReason is not null);
-        var expectsDiscussion = caseFile.Decision is null && LaterSteps.EstimatePenalty(caseFile) is { } likelyPenalty && discussions.DetermineNeed(caseFile, likelyPenalty, today).Why is not null;
+        var expectsDiscussion =
+            caseFile.Decision is null
+            && LaterSteps.EstimatePenalty(caseFile) is { } likelyPenalty
+            && discussions.DetermineNeed(caseFile, likelyPenalty, today).Why is not null;
         var staff = await desks.LoadStaff(caseFile, ct);
         var elements = await elementLaw.LoadProofs(caseFile, evidence, db, ct);
         List<int> pardoned = [.. caseFile.State == CaseState.Investigating ? await CaseGround.ListPardonedViolations(db, caseFile.Id, ct) : []];
@@ -296,70 +329,90 @@ internal static class ReadCase
             .WithCrimeHint(CaseStateMachine.Undecided.Contains(caseFile.State) ? await hints.FindOpenHint(caseFile, ct) : null, caseFile, db.Caller.PersonId)
             .WithTransferWarning(procedures)
             .ForHearingChair(caseFile.Hearing, staff, db.Caller.PersonId)
-            .WithCautions(caseFile, string.Concat(papers.Select(paper => paper.PortalWarning).Distinct()) + await db.DescribeMissingSignatures(issuedPapers, ct));
-        return new CaseFile(
+            .WithCautions(
                 caseFile,
-                caseFile.State.InChinese(),
-                CaseSources.WordOf(caseFile.SourceCode),
-                clock?.Name,
-                clock?.DueOn ?? clock?.NotBefore,
-                clock is { DueOn: null } or { Provisional: true },
-                await workflow.NextActions(caseFile, ct),
-                evidenceViews,
-                papers,
-                clocks,
-                history,
-                debt,
-                caseFile.IsReviewValid(caseFile.Review),
-                caseFile.LegalReviewStands(),
-                CaseGuards.ExplainReviewNeed(caseFile),
-                discussionReason,
-                threshold.Describe(caseFile.Party.CountsAs())
-            )
-            {
-                Procedure = Procedure
-                    .Of(caseFile, clocks, needs with { Discussion = needs.Discussion || expectsDiscussion }, debt is { Total.Yuan: 0 }, await UsualDays.Load(db, ct), today)
-                    .WithStaff(caseFile, staff),
-                Staff = staff,
-                Later = await later.ListSteps(caseFile, staff, needs.LegalReview, ct),
-                Draft = caseFile.State is CaseState.Filed or CaseState.Investigating ? ReportDraft.Of(caseFile, evidence, issuedPapers, gaps is null) : null,
-                Goal = await changed.UpdateGoal(caseFile, goal, ct),
-                RegisteredParty = caseFile.EnterpriseId is { } firm && await sources.FindEnterprise(firm, ct) is { } source ? Party.Of(source) : null,
-                Tracks = [.. procedures.Select(procedure => TrackLine.ForReader(procedure, db.Caller, db.Now))],
-                Sealed = await db.CaseSeals.AnyAsync(seal => seal.ObjectId == caseFile.Id, ct),
-                ClosingGrounds = CaseStateMachine.Closable.Contains(caseFile.State) ? ClosingGrounds.ListFittingGrounds(caseFile, (await debts.LoadBook(caseFile, ct)).BalanceOn(today), procedures) : [],
-                OpenProblems = CaseStateMachine.Closable.Contains(caseFile.State) || caseFile.State == CaseState.Closed ? await CaseProblems.ListOpen(db, caseFile, ct) : [],
-                Elements = elements,
-                Samplings = samplings,
-                Doubles = duplicates,
-                Doubts = doubts,
-                Laws =
-                [
-                    .. from one in caseFile.Violations()
-                    let compared = law.CompareLaws(caseFile, one, caseFile.FirstDecision()?.On ?? today)
-                    where compared is not null
-                    select new TwoLaws(one.Number, compared, LawText.DescribeAppliedLaw(caseFile, one with { Law = law.RefreshBasisOn(caseFile, one, today) }, caseFile.LatestPenalty())),
-                ],
-                Ordered = mandates.ListOwedPenalties(caseFile, procedures, today),
-                AllowedKinds = [.. caseFile.Violations().SelectMany(one => law.ListAllowedKinds(caseFile, one, today)).Distinct()],
-                Proofs = Proof.Of(caseFile, elements, evidence, issuedPapers),
-                Undone = [.. caseFile.Undone.Select(UndoneView.Of)],
-                CourtBy = caseFile.CourtBy,
-                Visits = caseFile.Visits.FindAll(visit => !withheldTaskIds.Contains(visit.TaskId)),
-                Curve = clue is { OutletId: { } outlet, FactorCode: { } factor, FactFrom: { } from, FactTo: { } to, FactLimit: { } limit }
-                    ? new(outlet, factor, from, to, limit)
-                    : null,
-                Labels = await db.Set<CaseLabelled>()
-                    .AsNoTracking()
-                    .Where(l => l.CaseId == caseFile.Id)
-                    .OrderBy(l => l.Name)
-                    .Select(l => new LabelView(l.Name, l.LabelId == null))
-                    .ToListAsync(ct),
-                OrderNumber = clue?.OrderNumber,
-                Orders = caseFile.Orders(),
-                OriginalId = caseFile.OriginalId,
-                Daily = caseFile.Daily,
-            };
+                string.Concat(papers.Select(paper => paper.PortalWarning).Distinct()) + await db.DescribeMissingSignatures(issuedPapers, ct)
+            );
+        return new CaseFile(
+            caseFile,
+            caseFile.State.InChinese(),
+            CaseSources.WordOf(caseFile.SourceCode),
+            clock?.Name,
+            clock?.DueOn ?? clock?.NotBefore,
+            clock is { DueOn: null } or { Provisional: true },
+            await workflow.NextActions(caseFile, ct),
+            evidenceViews,
+            papers,
+            clocks,
+            history,
+            debt,
+            caseFile.IsReviewValid(caseFile.Review),
+            caseFile.LegalReviewStands(),
+            CaseGuards.ExplainReviewNeed(caseFile),
+            discussionReason,
+            threshold.Describe(caseFile.Party.CountsAs())
+        )
+        {
+            Procedure = Procedure
+                .Of(
+                    caseFile,
+                    clocks,
+                    needs with
+                    {
+                        Discussion = needs.Discussion || expectsDiscussion,
+                    },
+                    debt is { Total.Yuan: 0 },
+                    await UsualDays.Load(db, ct),
+                    today
+                )
+                .WithStaff(caseFile, staff),
+            Staff = staff,
+            Later = await later.ListSteps(caseFile, staff, needs.LegalReview, ct),
+            Draft = caseFile.State is CaseState.Filed or CaseState.Investigating ? ReportDraft.Of(caseFile, evidence, issuedPapers, gaps is null) : null,
+            Goal = await changed.UpdateGoal(caseFile, goal, ct),
+            RegisteredParty = caseFile.EnterpriseId is { } firm && await sources.FindEnterprise(firm, ct) is { } source ? Party.Of(source) : null,
+            Tracks = [.. procedures.Select(procedure => TrackLine.ForReader(procedure, db.Caller, db.Now))],
+            Sealed = await db.CaseSeals.AnyAsync(seal => seal.ObjectId == caseFile.Id, ct),
+            ClosingGrounds = CaseStateMachine.Closable.Contains(caseFile.State)
+                ? ClosingGrounds.ListFittingGrounds(caseFile, (await debts.LoadBook(caseFile, ct)).BalanceOn(today), procedures)
+                : [],
+            OpenProblems =
+                CaseStateMachine.Closable.Contains(caseFile.State) || caseFile.State == CaseState.Closed ? await CaseProblems.ListOpen(db, caseFile, ct) : [],
+            Elements = elements,
+            Samplings = samplings,
+            Doubles = duplicates,
+            Doubts = doubts,
+            Laws =
+            [
+                .. from one in caseFile.Violations()
+                let compared = law.CompareLaws(caseFile, one, caseFile.FirstDecision()?.On ?? today)
+                where compared is not null
+                select new TwoLaws(
+                    one.Number,
+                    compared,
+                    LawText.DescribeAppliedLaw(caseFile, one with { Law = law.RefreshBasisOn(caseFile, one, today) }, caseFile.LatestPenalty())
+                ),
+            ],
+            Ordered = mandates.ListOwedPenalties(caseFile, procedures, today),
+            AllowedKinds = [.. caseFile.Violations().SelectMany(one => law.ListAllowedKinds(caseFile, one, today)).Distinct()],
+            Proofs = Proof.Of(caseFile, elements, evidence, issuedPapers),
+            Undone = [.. caseFile.Undone.Select(UndoneView.Of)],
+            CourtBy = caseFile.CourtBy,
+            Visits = caseFile.Visits.FindAll(visit => !withheldTaskIds.Contains(visit.TaskId)),
+            Curve = clue is { OutletId: { } outlet, FactorCode: { } factor, FactFrom: { } from, FactTo: { } to, FactLimit: { } limit }
+                ? new(outlet, factor, from, to, limit)
+                : null,
+            Labels = await db.Set<CaseLabelled>()
+                .AsNoTracking()
+                .Where(l => l.CaseId == caseFile.Id)
+                .OrderBy(l => l.Name)
+                .Select(l => new LabelView(l.Name, l.LabelId == null))
+                .ToListAsync(ct),
+            OrderNumber = clue?.OrderNumber,
+            Orders = caseFile.Orders(),
+            OriginalId = caseFile.OriginalId,
+            Daily = caseFile.Daily,
+        };
     }
 
     public static PaperView View(Paper paper) =>

@@ -53,7 +53,16 @@ internal static class ReadCaseChoices
         public string? Element { get; init; }
     }
 
-    public static async Task<Outcome<View>> Handle([ById<MattersDb>] Case caseFile, int? violation, MattersDb db, CaseLaw law, ApprovalLaw approvals, IWeighing weighing, ElementLaw elements, CancellationToken ct)
+    public static async Task<Outcome<View>> Handle(
+        [ById<MattersDb>] Case caseFile,
+        int? violation,
+        MattersDb db,
+        CaseLaw law,
+        ApprovalLaw approvals,
+        IWeighing weighing,
+        ElementLaw elements,
+        CancellationToken ct
+    )
     {
         if (!caseFile.FindViolation(violation).Try(out var one, out var why))
             return why;
@@ -61,40 +70,40 @@ internal static class ReadCaseChoices
         var candidates = law.ListCandidates(caseFile, one, today);
         var fitting = candidates.ToLookup(c => c.FitsParty(caseFile.Party));
         return new View(
-                [.. fitting[true]],
-                OldOrLighter.Note(candidates, one.ActTo, today) ?? OldOrLighter.DescribeContinuingAct(candidates, one.ActFrom),
-                [
-                    .. law.ListCauses(one.ActTo)
-                        .Select(c => new CauseChoice(c.Code, c.Name, c.Element, c.PenaltyArticle, c.FineMin, c.FineMax, c.FineBasis, c.Trust.Word())),
-                ],
-                [
-                    .. (await weighing.ListTables(caseFile, one, ct)).Select(t => new TableView(
-                        t.Rule.Id,
-                        t.WrittenFor is null ? t.Rule.Title : $"{t.Rule.Clause}（{t.Rule.Document}）",
-                        t.ExampleOnly,
-                        new(t.Min),
-                        new(t.Max),
-                        t.Factors,
-                        t.HeavierMost,
-                        t.LighterMost,
-                        t.MitigatedMost,
-                        t.Rule.Trust.Word()
-                    )
-                    {
-                        NationalFactors = t.NationalFactors,
-                        OfTier = t.WrittenFor is not null,
-                        Element = t.Element,
-                    }),
-                ],
-                Law.PenaltyKinds.All,
-                approvals.ListItemNames("case.pass-review", today),
-                approvals.ListItemNames("case.pass-legal-review", today),
-                ProposeClosing.Grounds,
-                law.DescribeLimits(caseFile, today)
-            )
-            {
-                Unfitting = [.. fitting[false]],
-                Sampling = elements.SamplingMethods(caseFile.ActTo),
-            };
+            [.. fitting[true]],
+            OldOrLighter.Note(candidates, one.ActTo, today) ?? OldOrLighter.DescribeContinuingAct(candidates, one.ActFrom),
+            [
+                .. law.ListCauses(one.ActTo)
+                    .Select(c => new CauseChoice(c.Code, c.Name, c.Element, c.PenaltyArticle, c.FineMin, c.FineMax, c.FineBasis, c.Trust.Word())),
+            ],
+            [
+                .. (await weighing.ListTables(caseFile, one, ct)).Select(t => new TableView(
+                    t.Rule.Id,
+                    t.WrittenFor is null ? t.Rule.Title : $"{t.Rule.Clause}（{t.Rule.Document}）",
+                    t.ExampleOnly,
+                    new(t.Min),
+                    new(t.Max),
+                    t.Factors,
+                    t.HeavierMost,
+                    t.LighterMost,
+                    t.MitigatedMost,
+                    t.Rule.Trust.Word()
+                )
+                {
+                    NationalFactors = t.NationalFactors,
+                    OfTier = t.WrittenFor is not null,
+                    Element = t.Element,
+                }),
+            ],
+            Law.PenaltyKinds.All,
+            approvals.ListItemNames("case.pass-review", today),
+            approvals.ListItemNames("case.pass-legal-review", today),
+            ProposeClosing.Grounds,
+            law.DescribeLimits(caseFile, today)
+        )
+        {
+            Unfitting = [.. fitting[false]],
+            Sampling = elements.SamplingMethods(caseFile.ActTo),
+        };
     }
 }

@@ -47,7 +47,10 @@ internal sealed record ReportDraft(IReadOnlyList<ReportDraft.Piece> Course, IRea
                     _ =>
                     [
                         new("取得"),
-                        .. evidenceGroup.Select(ProofItem.Of).DistinctBy(item => item.Name).Select((item, at) => new Piece((at > 0 ? "、" : "") + item.Name, item.Path)),
+                        .. evidenceGroup
+                            .Select(ProofItem.Of)
+                            .DistinctBy(item => item.Name)
+                            .Select((item, at) => new Piece((at > 0 ? "、" : "") + item.Name, item.Path)),
                     ],
                 }
             );
@@ -75,7 +78,9 @@ internal sealed record ReportDraft(IReadOnlyList<ReportDraft.Piece> Course, IRea
         var violations = caseFile.Violations();
         if (violations.Any(one => one.Law is null))
             yield break;
-        yield return new($"当事人{string.Join('、', violations.Select(one => one.ShortName()).Distinct())}的行为，违反了{CaseText.CiteViolated(violations)}的规定");
+        yield return new(
+            $"当事人{string.Join('、', violations.Select(one => one.ShortName()).Distinct())}的行为，违反了{CaseText.CiteViolated(violations)}的规定"
+        );
         yield return new(proven ? "，各项要件均有证据证明。" : "。");
     }
 }

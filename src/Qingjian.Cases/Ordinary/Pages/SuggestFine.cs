@@ -51,13 +51,7 @@ internal static class SuggestFine
     public static void Map(RouteGroupBuilder cases) =>
         cases.MapPost("/{id}/assess/suggest", Handle).Requires(Permission.InvestigateCases).WithSummary("试算建议的罚款金额");
 
-    private static async Task<Outcome<Suggestion>> Handle(
-        string id,
-        Request request,
-        MattersDb db,
-        IWeighing weighing,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Suggestion>> Handle(string id, Request request, MattersDb db, IWeighing weighing, CancellationToken ct)
     {
         if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } caseFile)
             return Refusal.NotFound;
@@ -76,14 +70,14 @@ internal static class SuggestFine
         var sways = Sensitivity.Analyse(table, choices, adjustment);
         var known = await weighing.ListKnownFacts(caseFile, one, table.LooksBackFromAct, ct);
         return new Suggestion(result.Base, result.Final, result.NeedsCollectiveDiscussion, table.ExampleOnly, result.Working, result.Rulings)
-            {
-                Paragraph = result.Paragraph,
-                Steps = result.Steps,
-                Unknown = result.Unknown,
-                Sways = sways,
-                Edges = [.. table.Factors.Zip(sways, (factor, sway) => DescribeEdge(factor, sway, known)).OfType<string>()],
-                Interval = table.GivesInterval,
-            };
+        {
+            Paragraph = result.Paragraph,
+            Steps = result.Steps,
+            Unknown = result.Unknown,
+            Sways = sways,
+            Edges = [.. table.Factors.Zip(sways, (factor, sway) => DescribeEdge(factor, sway, known)).OfType<string>()],
+            Interval = table.GivesInterval,
+        };
     }
 
     // 持续天数如果是30而不是31，罚款为…

@@ -102,7 +102,9 @@ internal static partial class BasisText
 
     // Finds the provision for a kind of penalty, preferring one whose condition is met.
     private static FurtherPenalty? FindProvision(Violation one, string kind) =>
-        one.Law is { } law ? law.Chosen.GetTier().Further.Where(each => each.Kinds.Contains(kind)).MinBy(each => !law.MeetsCondition(each, defied: false)) : null;
+        one.Law is { } law
+            ? law.Chosen.GetTier().Further.Where(each => each.Kinds.Contains(kind)).MinBy(each => !law.MeetsCondition(each, defied: false))
+            : null;
 
     private static string FormatYuan(decimal amount) => $"{PaperWords.FormatFigures(new Money(decimal.Round(amount, 2)))}元";
 }

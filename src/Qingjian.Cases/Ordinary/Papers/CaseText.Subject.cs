@@ -29,7 +29,8 @@ internal static partial class CaseText
             return facts;
         // A name such as 中天公司 begins with a character that a time may end with.
         var nameIndex = facts.IndexOf(name, StringComparison.Ordinal);
-        var (when, act) = nameIndex > 0 && nameIndex < dated.Length ? (facts[..nameIndex], facts[nameIndex..]) : (dated.Groups["when"].Value, facts[dated.Length..]);
+        var (when, act) =
+            nameIndex > 0 && nameIndex < dated.Length ? (facts[..nameIndex], facts[nameIndex..]) : (dated.Groups["when"].Value, facts[dated.Length..]);
         if (WithoutSubject(act, name) is var actWithoutSubject && actWithoutSubject != act)
             return when + actWithoutSubject.TrimStart('，', ',');
         var sentence = act.Split('。')[0];

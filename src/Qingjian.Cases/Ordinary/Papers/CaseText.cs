@@ -28,7 +28,12 @@ internal static partial class CaseText
 
     /// <summary>Facts, then the evidence list with name, day, provider and what each proves.</summary>
     /// <param name="violations">The violations that the paper is about; null for all.</param>
-    public static IEnumerable<Block> FactsAndEvidence(Case caseFile, IReadOnlyList<CaseEvidence> evidence, string opening, IReadOnlyList<Violation>? violations = null)
+    public static IEnumerable<Block> FactsAndEvidence(
+        Case caseFile,
+        IReadOnlyList<CaseEvidence> evidence,
+        string opening,
+        IReadOnlyList<Violation>? violations = null
+    )
     {
         List<Violation> covered = [.. (violations ?? caseFile.Violations()).Select((one, at) => one with { Number = at + 1 })];
         // The act is that of the firm, for which the responsible person answers.
@@ -102,7 +107,12 @@ internal static partial class CaseText
             _ => null,
         };
 
-    private static List<string> FormatKinds(Penalty penalty, Func<Money, string> formatAmount, string fineLabel = "罚款", IReadOnlyList<Violation>? punished = null) =>
+    private static List<string> FormatKinds(
+        Penalty penalty,
+        Func<Money, string> formatAmount,
+        string fineLabel = "罚款",
+        IReadOnlyList<Violation>? punished = null
+    ) =>
         [
             .. penalty.Warning ? [PenaltyKinds.Warning] : Array.Empty<string>(),
             .. penalty.Fine is { } fine ? [fineLabel + formatAmount(fine)] : Array.Empty<string>(),
@@ -175,7 +185,9 @@ internal static partial class CaseText
             var subject = whose.Length > 0 ? whose : "上述";
             var further = BasisText.DescribeFurtherBasis(only, penalty.Other.Concat(penalty.Warning ? [PenaltyKinds.Warning] : []));
             yield return Body($"{subject}行为违反了{CiteViolated([only])}的规定。{LawText.DescribeAppliedLaw(caseFile, only, penalty)}");
-            yield return Body($"{DescribeRange(caseFile, only)}{DescribeAssessment(only.Assessment)}{besides}{further}依据{CiteBasis([only], penalty.OtherBasis)}的规定，{conclusion}");
+            yield return Body(
+                $"{DescribeRange(caseFile, only)}{DescribeAssessment(only.Assessment)}{besides}{further}依据{CiteBasis([only], penalty.OtherBasis)}的规定，{conclusion}"
+            );
             yield break;
         }
         foreach (var one in caseFile.Violations())
@@ -209,7 +221,8 @@ internal static partial class CaseText
     private static string DescribeRange(Case caseFile, Violation one) => one.Law is { } law && caseFile.Daily is null ? BasisText.DescribeRange(law) : "";
 
     /// <summary>The duties that were broken, e.g. 《水污染防治法》第十条.</summary>
-    public static string CiteViolated(IEnumerable<Violation> violations) => FormatArticle(string.Join('；', violations.Select(one => one.Law?.FindViolatedBasis().ViolatedLaw)));
+    public static string CiteViolated(IEnumerable<Violation> violations) =>
+        FormatArticle(string.Join('；', violations.Select(one => one.Law?.FindViolatedBasis().ViolatedLaw)));
 
     /// <summary>Cites the articles that punish the violations, followed by any further articles.</summary>
     public static string CiteBasis(IEnumerable<Violation> violations, string? further = null) =>
@@ -242,7 +255,8 @@ internal static partial class CaseText
 
     public static string OfficerNames(Case caseFile) => string.Join("、", caseFile.Investigators.Select(o => o.Name));
 
-    public static Paragraph ContactLines(Case caseFile) => Ending($"联系人：{OfficerNames(caseFile)}　联系电话：{caseFile.Agency.Phone}\n地址：{caseFile.Agency.Address}");
+    public static Paragraph ContactLines(Case caseFile) =>
+        Ending($"联系人：{OfficerNames(caseFile)}　联系电话：{caseFile.Agency.Phone}\n地址：{caseFile.Agency.Address}");
 
     /// <summary>Rights of review and suit.</summary>
     public static string DescribeRemedies(Agency agency, DeadlineTable limits) =>
@@ -273,8 +287,12 @@ internal static partial class CaseText
         if (item.CameWithClue())
             return "案件的来源";
         var text = FoundFacts.Extract(item.Proves.StartsWith("证明", StringComparison.Ordinal) ? item.Proves[2..] : item.Proves);
-        var repeatedViolation = violations.Find(one => InsertPartyName(text).Contains(InsertPartyName(one.Facts)) || InsertPartyName(one.Facts).Contains(InsertPartyName(text)));
-        return (text.Length <= LongPassage && party.Post is null) || repeatedViolation is null ? text : $"上述{(violations.Count > 1 ? repeatedViolation.Ordinal() : "")}事实";
+        var repeatedViolation = violations.Find(one =>
+            InsertPartyName(text).Contains(InsertPartyName(one.Facts)) || InsertPartyName(one.Facts).Contains(InsertPartyName(text))
+        );
+        return (text.Length <= LongPassage && party.Post is null) || repeatedViolation is null
+            ? text
+            : $"上述{(violations.Count > 1 ? repeatedViolation.Ordinal() : "")}事实";
 
         string InsertPartyName(string words) => words.Replace("当事人", party.Post?.Firm ?? party.Name, StringComparison.Ordinal).TrimEnd('。');
     }

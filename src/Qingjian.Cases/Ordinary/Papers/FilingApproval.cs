@@ -9,7 +9,16 @@ namespace Qingjian.Cases.Ordinary.Papers;
 internal static class FilingApproval
 {
     public static IReadOnlyList<Block> Blocks(Case caseFile, DateOnly on) =>
-        [Table(caseFile, DescribeGrounds(caseFile), "审批意见", $"{caseFile.Filing.Opinion}\n立案日期：{PaperWords.Of(on)}", caseFile.Filing.DecidedByName ?? "", on)];
+        [
+            Table(
+                caseFile,
+                DescribeGrounds(caseFile),
+                "审批意见",
+                $"{caseFile.Filing.Opinion}\n立案日期：{PaperWords.Of(on)}",
+                caseFile.Filing.DecidedByName ?? "",
+                on
+            ),
+        ];
 
     /// <summary>The form as it looks before anybody has decided.</summary>
     public static IReadOnlyList<Block> BuildProposal(Case caseFile) => [Table(caseFile, DescribeGrounds(caseFile), "审批意见", "", "", null)];
@@ -51,10 +60,16 @@ internal static class FilingApproval
                 : ""
         )
         + string.Concat(
-            caseFile.Filing.OtherActs.DistinctBy(each => each.Reason).Select(each => $"\n与当事人另案的行为{OneFine.Label}：{Passages.WithFullStop(each.Reason)}")
+            caseFile
+                .Filing.OtherActs.DistinctBy(each => each.Reason)
+                .Select(each => $"\n与当事人另案的行为{OneFine.Label}：{Passages.WithFullStop(each.Reason)}")
         )
         + (caseFile.HasTypedBasis() ? $"{TypedBases.NeedsReview}，须经法制审核确认。" : "")
-        + (caseFile.Linked.Count > 0 ? $"\n另案提请立案的责任人员：{string.Join('、', caseFile.Linked.Select(each => $"{each.Name}（{each.Position}）"))}。" : "");
+        + (
+            caseFile.Linked.Count > 0
+                ? $"\n另案提请立案的责任人员：{string.Join('、', caseFile.Linked.Select(each => $"{each.Name}（{each.Position}）"))}。"
+                : ""
+        );
 
     private static Field BuildRepresentativeField(Party party) =>
         party.Kind == PartyKind.Person
@@ -89,7 +104,8 @@ internal static class FilingApproval
                         $"承办人：{string.Join("、", caseFile.Investigators.Select(o => $"{o.Name}（{o.Certificate}）"))}\n{PaperWords.Of(BeijingTime.DayOf(caseFile.Filing.ProposedAt))}"
                     )
                     {
-                        SignerId = asProposed && caseFile.ImportedOn is null && caseFile.IsHandledBy(caseFile.Filing.ProposedBy) ? caseFile.Filing.ProposedBy : null,
+                        SignerId =
+                            asProposed && caseFile.ImportedOn is null && caseFile.IsHandledBy(caseFile.Filing.ProposedBy) ? caseFile.Filing.ProposedBy : null,
                     },
                 ],
                 3

@@ -36,7 +36,10 @@ internal static class FineAnnex
         {
             if (one.Assessment is not { } assessment || !HasAnnex(assessment) || penalty.FineFor(one.Number) is not { } fine)
                 continue;
-            yield return new Paragraph($"附表：{(caseFile.Further.Count > 0 ? $"{one.Ordinal()}行为的" : "")}罚款计算过程（金额单位：元）", ParagraphKind.Caption);
+            yield return new Paragraph(
+                $"附表：{(caseFile.Further.Count > 0 ? $"{one.Ordinal()}行为的" : "")}罚款计算过程（金额单位：元）",
+                ParagraphKind.Caption
+            );
             yield return new DataTable(
                 [24, 54, 22],
                 [

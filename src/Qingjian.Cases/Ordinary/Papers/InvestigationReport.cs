@@ -37,9 +37,13 @@ internal static class InvestigationReport
             .. proposed.IsNone() ? [DescribeNoPenalty(caseFile, grounds)] : DescribeBreach(caseFile, proposed, "建议作出以下处理：", whose: "当事人的"),
             .. PenaltyLines(proposed, caseFile),
             .. DescribeReferrals(proposed, "建议另行"),
-            .. BasisText.DescribeOrders(caseFile.PunishedViolations(proposed).Select(one => one.Law?.Chosen)) is { Length: > 0 } orders ? [Body(orders)] : Array.Empty<Block>(),
+            .. BasisText.DescribeOrders(caseFile.PunishedViolations(proposed).Select(one => one.Law?.Chosen)) is { Length: > 0 } orders
+                ? [Body(orders)]
+                : Array.Empty<Block>(),
             .. DescribeForgone(caseFile).Select(Body),
-            .. caseFile.Filing.OtherActs.DistinctBy(each => each.Reason).Select(each => Body($"与当事人的另一项行为{OneFine.Label}：{WithFullStop(each.Reason)}")),
+            .. caseFile
+                .Filing.OtherActs.DistinctBy(each => each.Reason)
+                .Select(each => Body($"与当事人的另一项行为{OneFine.Label}：{WithFullStop(each.Reason)}")),
             .. caseFile.Violations().Select(one => Body($"{caseFile.ViolationLabel(one.Number)}选择该依据的理由：{WithFullStop(one.Law!.Reason)}")),
             new SignatureLines(["", $"调查人员：{OfficerNames(caseFile)}", PaperWords.Of(on)]),
             .. FineAnnex.BuildAnnexes(caseFile, proposed),

@@ -10,7 +10,10 @@ internal static class LawText
     /// <summary>The sentences for one violation of a case, followed by the grounds of its basis.</summary>
     /// <param name="penalty">Null uses the assessed fine.</param>
     public static string DescribeAppliedLaw(Case caseFile, Violation one, Penalty? penalty) =>
-        one.Law is not { } law ? "" : (caseFile.Daily is null ? DescribeContinuingAct(law, one.ActFrom) : "") + DescribeAppliedLaw(law, caseFile.Party, caseFile.HasDefiedOrder(), Imposed.Of(one, penalty));
+        one.Law is not { } law
+            ? ""
+            : (caseFile.Daily is null ? DescribeContinuingAct(law, one.ActFrom) : "")
+                + DescribeAppliedLaw(law, caseFile.Party, caseFile.HasDefiedOrder(), Imposed.Of(one, penalty));
 
     /// <summary>The sentences for a basis that does not belong to a case.</summary>
     public static string DescribeAppliedLaw(LawChoice law, Party party, bool defied, Imposed imposed)
@@ -18,9 +21,14 @@ internal static class LawText
         // The candidates include only laws that had come into force by the day of the paper.
         var day = law.Candidates.Select(each => each.ValidFrom).Append(BeijingTime.DayOf(law.At)).Max()!.Value;
         var compared = OldOrLighter.Compare(law, law.Candidates, party, defied, day, imposed);
-        var reason = compared is { NeedsReason: true } && law.OldLawReason is { } why ? $"经比较新旧规定，{DescribeChoice(law)}的理由：{Passages.WithFullStop(why)}" : "";
+        var reason =
+            compared is { NeedsReason: true } && law.OldLawReason is { } why
+                ? $"经比较新旧规定，{DescribeChoice(law)}的理由：{Passages.WithFullStop(why)}"
+                : "";
         var lawChanged = law.Candidates.Any(each => !each.InForceOnActDay) && law.Candidates.Any(each => each.InForceOnActDay);
-        return (lawChanged && compared is not null && !IsUnchanged(law, compared) ? DescribeChange(law, compared, byTable: imposed.Other?.Fine is not null) : "")
+        return (
+                lawChanged && compared is not null && !IsUnchanged(law, compared) ? DescribeChange(law, compared, byTable: imposed.Other?.Fine is not null) : ""
+            )
             + reason
             + law.DescribeGrounds();
     }
@@ -54,7 +62,8 @@ internal static class LawText
         };
         var applied = $"行为发生后有新的规定施行，{result}{article}，适用{(law.Chosen.InForceOnActDay ? "行为发生时" : "新")}的规定。";
         return other is null ? applied
-            : law.Chosen.InForceOnActDay ? $"{applied}新的规定是{CaseText.FormatArticle(other.PenaltyLaw)}{DescribeFine(other)}。{DescribeComparison(compared, byTable)}"
+            : law.Chosen.InForceOnActDay
+                ? $"{applied}新的规定是{CaseText.FormatArticle(other.PenaltyLaw)}{DescribeFine(other)}。{DescribeComparison(compared, byTable)}"
             : DescribeEarlierLaw(law, compared, other) + applied + DescribeComparison(compared, byTable);
     }
 
@@ -71,7 +80,8 @@ internal static class LawText
             : $"行为发生时的规定是{CaseText.FormatArticle($"{old.ViolatedLaw}；{old.PenaltyLaw}")}{DescribeFine(old)}。";
     }
 
-    private static string DescribeFine(LawCandidate one) => one.GetTier().Fine is { } terms && (terms.Min ?? terms.Max) is not null ? $"，罚款为{terms.InWords()}" : "";
+    private static string DescribeFine(LawCandidate one) =>
+        one.GetTier().Fine is { } terms && (terms.Min ?? terms.Max) is not null ? $"，罚款为{terms.InWords()}" : "";
 
     private static string DescribeComparison(LawComparison compared, bool byTable)
     {

@@ -82,7 +82,9 @@ internal static class PartyHeard
             ],
             { Hearing: { RecordedAt: not null } hearing } =>
             [
-                Body($"应你（单位）申请，我局于{PaperWords.Of(hearing.At)}{(hearing.Secret is null ? "" : "不公开")}举行听证，听取了你（单位）的申辩和质证意见。"),
+                Body(
+                    $"应你（单位）申请，我局于{PaperWords.Of(hearing.At)}{(hearing.Secret is null ? "" : "不公开")}举行听证，听取了你（单位）的申辩和质证意见。"
+                ),
                 .. answers.Count > 0 ? answers.Select(DescribeAnswer) : QuoteRecord(hearing),
                 Body("本决定根据听证笔录作出。"),
             ],

@@ -69,7 +69,10 @@ internal static partial class PlainWords
             ("违反了哪项义务", DescribeDuties(caseFile, content)),
             ("为什么是这个数额", ExplainAmount(caseFile, paper)),
             ("您要做什么，什么时候", [.. demands.Count > 0 ? demands : ["请阅读并保存这份文书。"], .. DescribeDeadlines(caseFile, paper, sentences, clocks)]),
-            ("有不同意见怎么办", [.. remedies, $"有不明白的地方，请联系{OfficerNames(caseFile)}，电话{caseFile.Agency.Phone}，地址{caseFile.Agency.Address}。"]),
+            (
+                "有不同意见怎么办",
+                [.. remedies, $"有不明白的地方，请联系{OfficerNames(caseFile)}，电话{caseFile.Agency.Phone}，地址{caseFile.Agency.Address}。"]
+            ),
         ];
         return new(
             "PLAIN",
@@ -80,7 +83,9 @@ internal static partial class PlainWords
                 ToNote(
                     $"本页帮助您读懂《{paper.Title}》{(paper.Number is null ? "" : $"（{paper.Number}）")}，不是该文书的组成部分；两者不一致的，以该文书为准。"
                 ),
-                .. parts.Where(part => part.Lines.Any()).SelectMany(part => part.Lines.Select(ToNote).Prepend(new Paragraph(part.Title, ParagraphKind.Caption))),
+                .. parts
+                    .Where(part => part.Lines.Any())
+                    .SelectMany(part => part.Lines.Select(ToNote).Prepend(new Paragraph(part.Title, ParagraphKind.Caption))),
             ]
         );
 
@@ -178,7 +183,9 @@ internal static partial class PlainWords
         if (sentences.Exists(FromReceipt.IsMatch))
             yield return $"{(paper.Service is { } service ? $"您在{PaperWords.Of(service.ReceivedOn)}收到文书。" : "")}从收到之日起算的期限，从您收到的次日算起。";
         foreach (var clock in clocks.Where(each => each is { DueOn: not null, Provisional: false }).OrderBy(each => each.DueOn))
-            if ((clock.Key == "pay_fine" ? $"交清{DescribePayable(caseFile.Decision!.Penalty)}" : LastDays.GetValueOrDefault(clock.Key, clock.Name)) is { } what)
+            if (
+                (clock.Key == "pay_fine" ? $"交清{DescribePayable(caseFile.Decision!.Penalty)}" : LastDays.GetValueOrDefault(clock.Key, clock.Name)) is { } what
+            )
                 yield return $"{what}：最后一天是{clock.Shown}。";
     }
 }

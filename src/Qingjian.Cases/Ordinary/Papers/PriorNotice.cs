@@ -25,7 +25,9 @@ internal static class PriorNotice
             .. DescribeBreach(caseFile, penalty, "我局拟对你（单位）作出如下行政处罚："),
             .. PenaltyLines(penalty, caseFile),
             .. DescribeReferrals(penalty, "我局还拟"),
-            .. BasisText.DescribeOrders(caseFile.PunishedViolations(penalty).Select(one => one.Law?.Chosen)) is { Length: > 0 } orders ? [Body(orders)] : Array.Empty<Block>(),
+            .. BasisText.DescribeOrders(caseFile.PunishedViolations(penalty).Select(one => one.Law?.Chosen)) is { Length: > 0 } orders
+                ? [Body(orders)]
+                : Array.Empty<Block>(),
             Head("三、陈述申辩的权利"),
             Body(
                 $"依据{CiteDeadline(limits["statement"])}的规定，你（单位）可以在收到本告知书之日起{limits["statement"].LimitOnPaper}内"

@@ -53,7 +53,8 @@ internal sealed class Quotation(Statutes statutes, CaseLaw law, Rulebook book)
     /// <summary>The chosen basis; before one is chosen, the ordinary tier of the presumed catalogue row, if there is exactly one and it names the duty. Null
     /// otherwise.</summary>
     public LawCandidate? FindBasis(Violation one) =>
-        law.RefreshBasis(one)?.Chosen ?? (law.ListPresumedRows(one) is [{ LawArticle.Length: > 0 } row] ? LawCandidate.Of(row, row.Basis.Tiers[0], one.ActTo) : null);
+        law.RefreshBasis(one)?.Chosen
+        ?? (law.ListPresumedRows(one) is [{ LawArticle.Length: > 0 } row] ? LawCandidate.Of(row, row.Basis.Tiers[0], one.ActTo) : null);
 
     /// <summary>The paper with the full title of each law that is cited or loaded, and of each emission standard that held during the acts.</summary>
     public IReadOnlyList<Block> ExpandTitles(IReadOnlyList<Block> blocks, Case caseFile) =>

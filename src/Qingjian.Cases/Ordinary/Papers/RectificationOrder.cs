@@ -26,7 +26,8 @@ internal static class RectificationOrder
             .. PartyLines(caseFile.Party),
             Head("一、违法事实和证据"),
             .. FactsAndEvidence(caseFile, evidence, $"我局于{PaperWords.Of(caseFile.FoundOn)}发现并经调查，你（单位）"),
-            .. caseFile.Orders()
+            .. caseFile
+                .Orders()
                 .Where(order => order.Finding is ReinspectionFinding.Continuing or ReinspectionFinding.Refused)
                 .Select(order => DescribeDefiance(order, names)),
             Head("二、责令改正的依据和内容"),
@@ -36,7 +37,9 @@ internal static class RectificationOrder
                     + $"现责令你（单位）{(BasisText.DescribeStopOrders(bases) is { } stop ? $"立即{stop}，并" : "")}于{PaperWords.Of(due)}前完成以下改正："
             ),
             Body(WithFullStop(content)),
-            Body(caseFile.Decision is null ? $"本决定不是行政处罚。{DescribeFineRanges(caseFile)}是否给予行政处罚，由我局另行依法决定。" : "本决定不是行政处罚。"),
+            Body(
+                caseFile.Decision is null ? $"本决定不是行政处罚。{DescribeFineRanges(caseFile)}是否给予行政处罚，由我局另行依法决定。" : "本决定不是行政处罚。"
+            ),
             Body($"我局将在本决定书送达之日起{limits["daily_reinspection"].LimitOnPaper}内对改正情况进行复查。{BasisText.DescribeDefiance(bases)}"),
             Head("三、救济途径和期限"),
             Body(DescribeRemedies(caseFile.Agency, limits)),

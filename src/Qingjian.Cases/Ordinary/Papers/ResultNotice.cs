@@ -6,7 +6,15 @@ namespace Qingjian.Cases.Ordinary.Papers;
 /// <summary>监测结果告知书 (DOC08, 办法30 art 29): informs the party of the findings of a monitoring report. Serving it counts as the notification.</summary>
 internal static class ResultNotice
 {
-    public static IReadOnlyList<Block> Blocks(Case caseFile, CaseEvidence report, string monitoringBody, string reportNumber, string result, string exceeded, DateOnly on) =>
+    public static IReadOnlyList<Block> Blocks(
+        Case caseFile,
+        CaseEvidence report,
+        string monitoringBody,
+        string reportNumber,
+        string result,
+        string exceeded,
+        DateOnly on
+    ) =>
         [
             .. PartyLines(caseFile.Party),
             Body(

@@ -42,7 +42,8 @@ internal static class ReviewOpinion
             new([new("立案文号", caseFile.Number), new("立案日期", PaperWords.Of(caseFile.FiledOn!.Value))]),
             new([new("当事人", caseFile.Party.Name), new("承办人", CaseText.OfficerNames(caseFile))]),
             new([new("拟处理意见", CaseText.PenaltyLine(caseFile.Report!.Proposed))], 2),
-            .. caseFile.Violations()
+            .. caseFile
+                .Violations()
                 .Where(one => one.Law?.DutyReason is not null)
                 .Select(one => new FormRow([new("改写的条款", caseFile.PrefixViolation(one.Number, DescribeChangedDuty(one)))], 2)),
             .. items.Select(i => new FormRow([new(i.Name, i.FormatFinding())])),

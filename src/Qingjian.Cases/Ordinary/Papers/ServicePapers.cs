@@ -47,7 +47,9 @@ internal static class ServicePapers
                 $"因无法以其他方式送达，依据{CiteDeadline(noticePeriod)}的规定，现向你（单位）公告送达我局于{PaperWords.Of(paper.PrintedOn)}就“{caseFile.JoinDistinct(one => one.CauseName)}”一案制作的《{paper.Title}》（{paper.Number}）。"
             ),
             .. Gist(caseFile, paper, limits).Select(Body),
-            Body($"请到我局（{caseFile.Agency.Address}，电话{caseFile.Agency.Phone}）领取该文书。自本公告发出之日起，经过{noticePeriod.LimitOnPaper}，即视为送达。"),
+            Body(
+                $"请到我局（{caseFile.Agency.Address}，电话{caseFile.Agency.Phone}）领取该文书。自本公告发出之日起，经过{noticePeriod.LimitOnPaper}，即视为送达。"
+            ),
             Body($"本公告于{PaperWords.Of(on)}刊登于{medium}。"),
             head.Sign,
         ];

@@ -24,12 +24,19 @@ internal sealed record NotedParty(PartyForm Form, string Name, string CreditCode
         if (await db.Set<Paper>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == order.PaperId, ct) is not { } paper)
             return null;
         var head = PaperContent.FromJson(paper.Content).Blocks.OfType<Paragraph>().TakeWhile(line => line.Kind == ParagraphKind.Flush);
-        var valuesByLabel = head.Select(line => line.Text.Split('：', 2)).Where(parts => parts.Length == 2).ToLookup(parts => parts[0], parts => parts[1].Trim());
+        var valuesByLabel = head.Select(line => line.Text.Split('：', 2))
+            .Where(parts => parts.Length == 2)
+            .ToLookup(parts => parts[0], parts => parts[1].Trim());
         // The labels of the address and of the representative distinguish the four kinds of party.
         foreach (var form in Enum.GetValues<PartyForm>())
-            if (PartyWords.Of(form) is var words && valuesByLabel.Contains(words.Address) && (words.Address != "住所" || valuesByLabel.Contains(words.Representative)))
+            if (
+                PartyWords.Of(form) is var words
+                && valuesByLabel.Contains(words.Address)
+                && (words.Address != "住所" || valuesByLabel.Contains(words.Representative))
+            )
             {
-                var representative = valuesByLabel.Contains(words.Representative) || form != PartyForm.IndividualBusiness ? GetValue(words.Representative) : order.PartyName;
+                var representative =
+                    valuesByLabel.Contains(words.Representative) || form != PartyForm.IndividualBusiness ? GetValue(words.Representative) : order.PartyName;
                 return new(
                     form,
                     order.PartyName,

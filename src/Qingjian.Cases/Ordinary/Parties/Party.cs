@@ -85,7 +85,10 @@ internal sealed record Party(PartyKind Kind, string Name, string? CreditCode, st
             _ => null,
         };
         return recordedName == UserInput.NameKey(Post?.Firm ?? Name)
-            || (operatorName is { Length: > 0 } && $"{recordedName} {record.LegalRepresentative} {record.SiteContact}".Contains(operatorName, StringComparison.Ordinal));
+            || (
+                operatorName is { Length: > 0 }
+                && $"{recordedName} {record.LegalRepresentative} {record.SiteContact}".Contains(operatorName, StringComparison.Ordinal)
+            );
     }
 
     /// <summary>Whether the party is the registered source. A source's accounts can read the cases in its file, so a case against somebody else is linked to no

@@ -6,5 +6,9 @@ internal static class PartyAddress
     public const string Either = "你（单位）";
 
     public static IReadOnlyList<Block> ApplyFormOfAddress(this Party party, IReadOnlyList<Block> blocks) =>
-        [.. blocks.Select(block => block is Paragraph line ? line with { Text = line.Text.Replace(Either, party.FormOfAddress(), StringComparison.Ordinal) } : block)];
+        [
+            .. blocks.Select(block =>
+                block is Paragraph line ? line with { Text = line.Text.Replace(Either, party.FormOfAddress(), StringComparison.Ordinal) } : block
+            ),
+        ];
 }

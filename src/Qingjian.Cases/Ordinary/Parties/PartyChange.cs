@@ -15,7 +15,12 @@ internal sealed record PartyChange(Party Party, string Reason, string ByName, Da
         var identity = oldParty.CreditCode is { } code && IdentityNumber.IsValid(code);
         (string Word, string? From, string? To, bool Personal)[] all =
         [
-            ("类别", oldParty.Form is null && oldParty.CountsAs() == newParty.CountsAs() && newParty.Form is not null ? null : oldParty.KindWord(), newParty.KindWord(), false),
+            (
+                "类别",
+                oldParty.Form is null && oldParty.CountsAs() == newParty.CountsAs() && newParty.Form is not null ? null : oldParty.KindWord(),
+                newParty.KindWord(),
+                false
+            ),
             ("名称", oldParty.Name, newParty.Name, false),
             (newParty.Kind == PartyKind.Person ? "身份证件号码" : "统一社会信用代码", oldParty.CreditCode, newParty.CreditCode, person || identity),
             ((newParty.Kind == PartyKind.Person ? oldParty.Words() : words).Representative, oldParty.LegalRepresentative, newParty.LegalRepresentative, false),
@@ -50,7 +55,9 @@ internal sealed record PartyChange(Party Party, string Reason, string ByName, Da
         (caseFile.Party, caseFile.PartyChange) = (party, null);
         if (party.Name != oldParty.Name)
         {
-            caseFile.Title = caseFile.Title.StartsWith(oldParty.Name, StringComparison.Ordinal) ? party.Name + caseFile.Title[oldParty.Name.Length..] : caseFile.Title;
+            caseFile.Title = caseFile.Title.StartsWith(oldParty.Name, StringComparison.Ordinal)
+                ? party.Name + caseFile.Title[oldParty.Name.Length..]
+                : caseFile.Title;
             foreach (var procedure in await work.SubProcedures())
                 procedure.UpdatePartyName(caseFile);
         }

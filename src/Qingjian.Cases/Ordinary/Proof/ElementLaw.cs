@@ -43,7 +43,9 @@ internal sealed partial class ElementLaw(ElementTables files, Rulebook book)
                 .Concat(caseFile.Daily is null ? ListAggravations(one) : [])
                 .Concat(caseFile is { Decision: null, Daily: null } && one.Law?.Chosen.TookEffectDuring(one.ActFrom) == true ? [ContinuedElement] : [])
                 .Concat(
-                    caseFile is { Decision: null, Daily: null } && Exceeds.IsMatch(one.Facts) && !ListCauseElements(one).Any(each => IsMeasured(each, one)) ? [ExceedanceElement] : []
+                    caseFile is { Decision: null, Daily: null } && Exceeds.IsMatch(one.Facts) && !ListCauseElements(one).Any(each => IsMeasured(each, one))
+                        ? [ExceedanceElement]
+                        : []
                 )
                 .Concat(caseFile.Party.Post is null ? [] : [PersonsLaw.Responsibility])
                 .DistinctBy(each => each.Id)
@@ -66,7 +68,12 @@ internal sealed partial class ElementLaw(ElementTables files, Rulebook book)
         ];
 
     /// <summary>Collects the case's evidence for those of the given elements that only a measurement can prove.</summary>
-    public Measurements BuildMeasurements(Case caseFile, IEnumerable<ElementProof> proofs, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Sampling> samplings) =>
+    public Measurements BuildMeasurements(
+        Case caseFile,
+        IEnumerable<ElementProof> proofs,
+        IReadOnlyList<CaseEvidence> evidence,
+        IReadOnlyList<Sampling> samplings
+    ) =>
         new(caseFile, [.. proofs.Where(each => each.Element.Measured)], evidence, samplings, SamplingMethods(caseFile.ActTo), one =>
             book.Causes(one.ActTo).FindEntry(one.CauseCode)?.Element
         );
@@ -125,7 +132,13 @@ internal sealed partial class ElementLaw(ElementTables files, Rulebook book)
             : [];
         var inspections = inspectionIds.Count == 0 ? [] : await db.Inspections.AsNoTracking().Where(each => inspectionIds.Contains(each.Id)).ToListAsync(ct);
         var ticks = await db.Set<EvidenceLinks>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseFile.Id, ct);
-        return ElementProof.Of(caseFile, elements, validEvidence, [.. inspections.Where(each => each.Content.Interviews.Count > 0).Select(each => each.Id)], ticks);
+        return ElementProof.Of(
+            caseFile,
+            elements,
+            validEvidence,
+            [.. inspections.Where(each => each.Content.Interviews.Count > 0).Select(each => each.Id)],
+            ticks
+        );
     }
 
     internal sealed record Table(IReadOnlyList<ViolationElement> General, IReadOnlyList<OfCauses>? Sets = null)

@@ -50,7 +50,9 @@ internal sealed record ElementProof(ViolationElement Element, IReadOnlyList<stri
             {
                 Items = ProofItem.FromEvidence(caseFile, pieces),
                 Fitting = fitting.ConvertAll(piece => piece.Id),
-                Presumed = pieces.Where(piece => !WasReviewed(piece)).ToDictionary(piece => piece.Id, piece => DescribePresumption(FindMatchingSort(piece, element)!.Value)),
+                Presumed = pieces
+                    .Where(piece => !WasReviewed(piece))
+                    .ToDictionary(piece => piece.Id, piece => DescribePresumption(FindMatchingSort(piece, element)!.Value)),
             },
         ];
 

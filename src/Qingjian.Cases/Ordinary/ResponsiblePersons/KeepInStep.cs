@@ -88,9 +88,15 @@ internal sealed class KeepInStep(MattersDb db) : IAfterEachAction<Case>
     private static List<string> SyncExclusions(Case caseFile, IEnumerable<CaseEvidence> existing, List<CaseEvidence> changedExclusions)
     {
         List<string> lines = [];
-        foreach (var (ownPiece, otherPiece) in existing.Join(changedExclusions, Key, Key, (own, theirs) => (own, theirs)).Where(pair => pair.own.Excluded != pair.theirs.Excluded))
+        foreach (
+            var (ownPiece, otherPiece) in existing
+                .Join(changedExclusions, Key, Key, (own, theirs) => (own, theirs))
+                .Where(pair => pair.own.Excluded != pair.theirs.Excluded)
+        )
         {
-            lines.Add($"关联案件{(otherPiece.Excluded is null ? "恢复" : "排除")}了证据“{ownPiece.Name}”{(caseFile.Decision is null ? "" : "，本案已作决定，请复核")}");
+            lines.Add(
+                $"关联案件{(otherPiece.Excluded is null ? "恢复" : "排除")}了证据“{ownPiece.Name}”{(caseFile.Decision is null ? "" : "，本案已作决定，请复核")}"
+            );
             if (caseFile.Decision is not null)
                 continue;
             ownPiece.Excluded = otherPiece.Excluded;

@@ -24,7 +24,10 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
     {
         if (choice is null or { Persons.Count: 0, Alone: false })
         {
-            if (UserInput.Text(choice?.WhyNot) is { Length: > 0 } reason && caseFile.Violations().SelectMany(ListPersonProvisions).FirstOrDefault() is { } provision)
+            if (
+                UserInput.Text(choice?.WhyNot) is { Length: > 0 } reason
+                && caseFile.Violations().SelectMany(ListPersonProvisions).FirstOrDefault() is { } provision
+            )
                 caseFile.Forgone = [.. caseFile.Forgone, new(Step, PersonsLaw.Article(provision), reason, work.Caller.Name, work.Today)];
             return null;
         }
@@ -61,14 +64,15 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
     /// <summary>The provisions that fine responsible persons: that of the chosen tier or, before a choice, those of all candidate tiers.</summary>
     public IReadOnlyList<LawCandidate> ListPersonProvisions(Violation one) =>
         [
-            .. (one.Law is { } basis ? [basis.Chosen with { Tier = law.GetTier(one, db.Today) }] : law.ListCandidates(one.CauseCode, one.ActTo, db.Today)).Where(
-                each => law.FinesPersons(each, one, db.Today)
-            ),
+            .. (
+                one.Law is { } basis ? [basis.Chosen with { Tier = law.GetTier(one, db.Today) }] : law.ListCandidates(one.CauseCode, one.ActTo, db.Today)
+            ).Where(each => law.FinesPersons(each, one, db.Today)),
         ];
 
     /// <summary>Whether a case can begin cases against responsible persons.</summary>
     public bool CanOpenCases(Case caseFile) =>
-        caseFile is { FirmCaseId: null, Daily: null, OnTheSpot: false, Party: not { Form: PartyForm.NaturalPerson, Post: null } } && ListLiableViolations(caseFile).Count > 0;
+        caseFile is { FirmCaseId: null, Daily: null, OnTheSpot: false, Party: not { Form: PartyForm.NaturalPerson, Post: null } }
+        && ListLiableViolations(caseFile).Count > 0;
 
     // The violations for which persons are fined.
     private List<Violation> ListLiableViolations(Case caseFile) =>
@@ -90,7 +94,10 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
                 return why;
             if (persons.Exists(each => each.IsSamePerson(person)))
                 return Refusal.OfField("act-twice", $"{field}name", $"{person.Name}填写了两次。");
-            if (caseFile.Party is { Form: PartyForm.IndividualBusiness } trader && UserInput.NameKey(trader.LegalRepresentative ?? "") == UserInput.NameKey(person.Name))
+            if (
+                caseFile.Party is { Form: PartyForm.IndividualBusiness } trader
+                && UserInput.NameKey(trader.LegalRepresentative ?? "") == UserInput.NameKey(person.Name)
+            )
                 return Refusal.OfField("act-twice", $"{field}name", "个体工商户的罚款由经营者本人承担，不能再把他作为责任人员罚款（行政处罚法第二十九条）。");
             persons.Add(person);
         }
@@ -100,7 +107,9 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
     private async Task<List<Case>> CreateCases(Case caseFile, IEnumerable<Party> persons, string reason, CancellationToken ct)
     {
         var stored = await db.Set<CaseEvidence>().AsNoTracking().Where(each => each.CaseId == caseFile.Id && each.Excluded == null).ToListAsync(ct);
-        var evidence = stored.Concat(db.Set<CaseEvidence>().Local.Where(each => each.CaseId == caseFile.Id && each.Excluded is null)).DistinctBy(each => each.Id);
+        var evidence = stored
+            .Concat(db.Set<CaseEvidence>().Local.Where(each => each.CaseId == caseFile.Id && each.Excluded is null))
+            .DistinctBy(each => each.Id);
         var pieces = evidence.Where(each => KeepInStep.IsShareable(caseFile, each)).OrderBy(each => each.Ordinal).ToList();
         var (liable, opened) = (ListLiableViolations(caseFile), new List<Case>());
         foreach (var person in persons)

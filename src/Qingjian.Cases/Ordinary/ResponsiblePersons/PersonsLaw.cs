@@ -23,7 +23,9 @@ internal static class PersonsLaw
                 .SelectMany(row =>
                 {
                     var alike = row.Select(ToPersonBasis).GroupBy(each => (each.GetTier().Fine, each.Aggravated, each.PenaltyLaw)).ToList();
-                    return alike.Select(alikeTiers => MergeTiers([.. alikeTiers])).Select(one => alike.Count == 1 && one.Tier!.If is null ? DropCondition(one) : one);
+                    return alike
+                        .Select(alikeTiers => MergeTiers([.. alikeTiers]))
+                        .Select(one => alike.Count == 1 && one.Tier!.If is null ? DropCondition(one) : one);
                 }),
         ];
 

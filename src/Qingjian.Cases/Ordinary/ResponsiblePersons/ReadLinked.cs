@@ -29,10 +29,10 @@ internal static class ReadLinked
             .ToListAsync(ct);
         var provided = linked.CanOpenCases(caseFile) ? caseFile.Violations().SelectMany(linked.ListPersonProvisions) : [];
         return new Family(
-                [.. provided.Select(each => $"{each.Tier!.Persons!.Penalty ?? each.PenaltyLaw}：{each.Tier.Persons.Describe()}").Distinct()],
-                caseFile.Forgone.Find(each => each.Step == LinkedCases.Step),
-                [.. others.OrderBy(each => each.Id != firmCaseId).Select(ToLine)]
-            );
+            [.. provided.Select(each => $"{each.Tier!.Persons!.Penalty ?? each.PenaltyLaw}：{each.Tier.Persons.Describe()}").Distinct()],
+            caseFile.Forgone.Find(each => each.Step == LinkedCases.Step),
+            [.. others.OrderBy(each => each.Id != firmCaseId).Select(ToLine)]
+        );
     }
 
     private static Line ToLine(Case other) =>

@@ -11,7 +11,8 @@ internal sealed class ConfirmAddress(CaseServices services) : CaseAction<Confirm
         [FormField("送达地址")] string Address,
         [FormField("收件人", MaxLength = 40)] string Receiver,
         [FormField("电话", MaxLength = 40, Phone = true)] string Phone,
-        [FormField("同意电子送达的地址", Optional = true, MaxLength = 100, Hint = "传真、电子邮箱或者手机号码；当事人不同意电子送达的留空")] string? Electronic = null
+        [FormField("同意电子送达的地址", Optional = true, MaxLength = 100, Hint = "传真、电子邮箱或者手机号码；当事人不同意电子送达的留空")]
+            string? Electronic = null
     ) : IRequest;
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
@@ -25,7 +26,9 @@ internal sealed class ConfirmAddress(CaseServices services) : CaseAction<Confirm
     {
         var (address, receiver) = (UserInput.Line(request.Address), UserInput.Line(request.Receiver));
         var electronic = UserInput.Line(request.Electronic) is { Length: > 0 } agreed ? agreed : null;
-        var paper = await work.Issue("DOC37", _ => ServicePapers.AddressBlocks(work.Case, address, receiver, UserInput.Line(request.Phone), electronic, onlineSignature));
+        var paper = await work.Issue("DOC37", _ =>
+            ServicePapers.AddressBlocks(work.Case, address, receiver, UserInput.Line(request.Phone), electronic, onlineSignature)
+        );
         work.Db.Add(
             new ServiceAddress
             {

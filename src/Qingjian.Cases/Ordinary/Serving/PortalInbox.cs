@@ -33,7 +33,10 @@ internal sealed class PortalInbox(MattersDb db) : IInboxSource
             .ToListAsync(ct);
         foreach (var caseFile in notifiedCases.Where(each => CaseStateMachine.Underway.Contains(each.State)))
         {
-            if (await UnansweredInvitations(db).Where(step => step.ObjectId == caseFile.Id).OrderBy(step => step.Position).FirstOrDefaultAsync(ct) is { } invitation)
+            if (
+                await UnansweredInvitations(db).Where(step => step.ObjectId == caseFile.Id).OrderBy(step => step.Position).FirstOrDefaultAsync(ct) is
+                { } invitation
+            )
                 items.Add(BuildItem(caseFile, invitation.Id, caseFile.Title, "确认送达方式", invitation.At));
             var owners = caseFile.ListOwnerIds();
             var papers = db.Set<Paper>()

@@ -6,8 +6,11 @@ namespace Qingjian.Cases.Ordinary.Serving;
 /// file.</summary>
 internal sealed class ProveService(CaseServices services) : PaperAction<ProveService.Request>(services)
 {
-    internal sealed record Request(long Version, [FormField("送达凭证")] string FileId, [FormField("更换的理由", Optional = true, MaxLength = 500)] string? Reason = null)
-        : IRequest;
+    internal sealed record Request(
+        long Version,
+        [FormField("送达凭证")] string FileId,
+        [FormField("更换的理由", Optional = true, MaxLength = 500)] string? Reason = null
+    ) : IRequest;
 
     protected override Rule<CaseWork>[] PaperRules =>
         [new("not-served", "文书已经登记送达", "", it => it.Sheet is { Service: null } paper ? $"《{paper.Title}》还没有登记送达，请先登记。" : null)];
@@ -34,7 +37,10 @@ internal sealed class ProveService(CaseServices services) : PaperAction<ProveSer
             return Refusal.OfField("no-file", "fileId", "没有找到上传的送达凭证，请重新上传。");
         work.Audit.AttachFile(stored.Id, stored.Sha256, stored.Size);
         paper.Service = service with { ProofFileId = stored.Id };
-        work.AddHistory($"{(replaces ? "更换" : "上传")}《{paper.Title}》{paper.Number}的送达凭证（{ServiceProof.DescribeProof(service.Method)}）", request.Reason?.Trim());
+        work.AddHistory(
+            $"{(replaces ? "更换" : "上传")}《{paper.Title}》{paper.Number}的送达凭证（{ServiceProof.DescribeProof(service.Method)}）",
+            request.Reason?.Trim()
+        );
         return null;
     }
 }

@@ -18,7 +18,9 @@ internal sealed class ReadPlainPage(MattersDb db, SubProcedureStore procedures, 
             .Requires(Permission.ReadCases)
             .WithSummary("文书的通俗说明");
         papers
-            .MapGet("/{id}/plain/docx", async (string id, ReadPlainPage read, CancellationToken ct) => await read.DownloadDocx(await read.FindPaper(id, ct), ct))
+            .MapGet("/{id}/plain/docx", async (string id, ReadPlainPage read, CancellationToken ct) =>
+                await read.DownloadDocx(await read.FindPaper(id, ct), ct)
+            )
             .Requires(Permission.ReadCases)
             .Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType)
             .WithSummary("下载文书的通俗说明（Word）");
@@ -44,6 +46,8 @@ internal sealed class ReadPlainPage(MattersDb db, SubProcedureStore procedures, 
         if (await db.Set<PlainPage>().AsNoTracking().SingleOrDefaultAsync(page => page.Id == paper.Id, ct) is { } storedPage)
             return PaperContent.FromJson(storedPage.Content);
         var caseId = kinds.Any(kind => kind.Type == paper.OwnerType) ? (await procedures.Find(new(paper.OwnerType, paper.OwnerId), ct))?.CaseId : paper.OwnerId;
-        return await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseId, ct) is { } caseFile ? PlainWords.BuildPage(caseFile, paper, []) : null;
+        return await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseId, ct) is { } caseFile
+            ? PlainWords.BuildPage(caseFile, paper, [])
+            : null;
     }
 }

@@ -50,7 +50,13 @@ internal static class WaysOfService
         {
             Field = "proofFileId",
         },
-        new("no-carrier", "委托送达写明受委托的机关", WaysArticle, it => it.Ask.Method == ServiceMethod.Entrusted && LacksCarrier(it.Ask), "委托送达须写明受委托的机关。")
+        new(
+            "no-carrier",
+            "委托送达写明受委托的机关",
+            WaysArticle,
+            it => it.Ask.Method == ServiceMethod.Entrusted && LacksCarrier(it.Ask),
+            "委托送达须写明受委托的机关。"
+        )
         {
             Field = "through",
         },
@@ -95,7 +101,9 @@ internal static class WaysOfService
             Field = "method",
         },
         new("received-day", "刊登日期不早于公告写明的日期", "", async it =>
-            it.Ask.Method == ServiceMethod.PublicNotice && await Announcement.FindForPaper(it.Work, it.Paper) is { } notice && it.Ask.ReceivedOn < notice.PublishedOn
+            it.Ask.Method == ServiceMethod.PublicNotice
+            && await Announcement.FindForPaper(it.Work, it.Paper) is { } notice
+            && it.Ask.ReceivedOn < notice.PublishedOn
                 ? $"刊登日期不能早于公告写明的{BeijingTime.InChinese(notice.PublishedOn)}。"
                 : null
         )

@@ -32,7 +32,7 @@ internal sealed class JoinCase(MattersDb db) : EntityAction<SiteOrder, JoinCase.
     private async Task<List<Case>> ListCandidateCases(SiteOrder order, CancellationToken ct) =>
         await db.FindCaseFor(order, ct) is { } visitCase
             ? [visitCase]
-            : (await db.RunningCases().Where(caseFile => caseFile.Division == order.Division && caseFile.Title.StartsWith(order.PartyName)).ToListAsync(ct)).FindAll(caseFile =>
-                caseFile.Party.Name == order.PartyName
-            );
+            : (
+                await db.RunningCases().Where(caseFile => caseFile.Division == order.Division && caseFile.Title.StartsWith(order.PartyName)).ToListAsync(ct)
+            ).FindAll(caseFile => caseFile.Party.Name == order.PartyName);
 }

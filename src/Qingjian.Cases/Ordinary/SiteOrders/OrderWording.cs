@@ -45,7 +45,12 @@ internal sealed class OrderWording(MattersDb db, Rulebook book, Quotation quotat
     {
         var limits = book.DeadlinesOn(db.Today)!;
         var bureaus = (await officers.ListAgencies(ct)).Where(each => each.Kind == OrganisationKind.Bureau).Select(each => each.AsAgency(null));
-        var power = quotation.InsertQuotes([Passages.Body(CaseText.FormatArticle(RectificationOrder.LegalAuthority))], RectificationOrder.LegalAuthority, RectificationOrder.LegalAuthority, db.Today);
+        var power = quotation.InsertQuotes(
+            [Passages.Body(CaseText.FormatArticle(RectificationOrder.LegalAuthority))],
+            RectificationOrder.LegalAuthority,
+            RectificationOrder.LegalAuthority,
+            db.Today
+        );
         var issuers = new List<Issuer>();
         foreach (var bureau in bureaus)
             issuers.Add(
@@ -70,7 +75,11 @@ internal sealed class OrderWording(MattersDb db, Rulebook book, Quotation quotat
     /// <param name="keys">Null for all.</param>
     public async Task<List<Ground>> ListGrounds(string division, DateOnly day, IReadOnlyList<string>? keys, CancellationToken ct)
     {
-        var rows = book.Causes(day).ForDivision(division).ListInForce(day).Where(row => !row.Basis.HigherLevel && row.Basis.Orders?.StartsWith('由') != true).ToList();
+        var rows = book.Causes(day)
+            .ForDivision(division)
+            .ListInForce(day)
+            .Where(row => !row.Basis.HigherLevel && row.Basis.Orders?.StartsWith('由') != true)
+            .ToList();
         foreach (var digest in rows.Where(IsFromMemory).Select(row => row.Rule.Digest).Distinct().ToList())
             if (await confirmations.ListUnconfirmed([digest], ct) is [_, ..])
                 rows.RemoveAll(row => IsFromMemory(row) && row.Rule.Digest == digest);

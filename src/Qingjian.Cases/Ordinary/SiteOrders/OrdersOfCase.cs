@@ -15,18 +15,27 @@ internal static class OrdersOfCase
     public static Task<Case?> FindCaseFor(this MattersDb db, SiteOrder order, CancellationToken ct)
     {
         var inspectionIds = db.Inspections.Where(record => record.NotebookId == order.NotebookId).Select(record => record.Id);
-        var citing = db.Set<CaseEvidence>().Where(piece => piece.Origin == "inspection" && inspectionIds.Contains(piece.OriginId)).Select(piece => piece.CaseId);
-        return db.RunningCases().Where(caseFile => citing.Contains(caseFile.Id)).OrderBy(caseFile => caseFile.CreatedAt).ThenBy(caseFile => caseFile.Id).FirstOrDefaultAsync(ct);
+        var citing = db.Set<CaseEvidence>()
+            .Where(piece => piece.Origin == "inspection" && inspectionIds.Contains(piece.OriginId))
+            .Select(piece => piece.CaseId);
+        return db.RunningCases()
+            .Where(caseFile => citing.Contains(caseFile.Id))
+            .OrderBy(caseFile => caseFile.CreatedAt)
+            .ThenBy(caseFile => caseFile.Id)
+            .FirstOrDefaultAsync(ct);
     }
 
     /// <summary>Whether the order joins the case automatically.</summary>
-    public static bool JoinsAutomatically(this Case caseFile, SiteOrder order) => UserInput.NameKey(caseFile.Party.Name) == UserInput.NameKey(order.PartyName) && caseFile.HasRoomFor(order);
+    public static bool JoinsAutomatically(this Case caseFile, SiteOrder order) =>
+        UserInput.NameKey(caseFile.Party.Name) == UserInput.NameKey(order.PartyName) && caseFile.HasRoomFor(order);
 
     /// <summary>Whether the order falls before or after the case's existing rounds of rectification. Overlapping rounds would fine the same days
     /// twice.</summary>
     public static bool HasRoomFor(this Case caseFile, SiteOrder order) =>
         caseFile.Orders() is not [var first, ..]
-        || (order.MadeAt < first.IssuedAt ? !(order.ReinspectedOn > BeijingTime.DayOf(first.IssuedAt)) : caseFile.Rectification!.ReinspectedOn <= order.ServedOn);
+        || (
+            order.MadeAt < first.IssuedAt ? !(order.ReinspectedOn > BeijingTime.DayOf(first.IssuedAt)) : caseFile.Rectification!.ReinspectedOn <= order.ServedOn
+        );
 
     /// <summary>Adds to the case the orders from its visits that belong to no case yet.</summary>
     /// <param name="notebookId">The notebook of a record that is being sealed in the same commit.</param>

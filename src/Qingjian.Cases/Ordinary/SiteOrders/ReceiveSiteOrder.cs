@@ -105,7 +105,11 @@ internal sealed class ReceiveSiteOrder(
         };
         var proof = await work.Issue("DOC36", _ => ServiceProof.Blocks(order.Cause, order.PartyName, paper, service), agency);
         (paper.Service, order.PaperId) = (service with { ProofPaperId = proof.Id }, paper.Id);
-        if (await db.FindCaseFor(order, ct) is { } caseFile && caseFile.JoinsAutomatically(order) && await work.RunAction<Case, TakeSiteOrder, SiteOrder>(caseFile, order) is null)
+        if (
+            await db.FindCaseFor(order, ct) is { } caseFile
+            && caseFile.JoinsAutomatically(order)
+            && await work.RunAction<Case, TakeSiteOrder, SiteOrder>(caseFile, order) is null
+        )
             (order.State, order.CaseId) = (SiteOrderState.InCase, caseFile.Id);
         await workflow.Commit(order, work);
         return null;
@@ -162,6 +166,8 @@ internal sealed class ReceiveSiteOrder(
 
         // With several acts, the sentence names each act by its number, so the leading 上述 is not compared.
         bool IsCited(OrderWording.Ground ground) =>
-            ground.Paragraphs.Append(ground.Penalty).All(words => ContainsText(request, words.StartsWith("上述", StringComparison.Ordinal) ? words[2..] : words));
+            ground
+                .Paragraphs.Append(ground.Penalty)
+                .All(words => ContainsText(request, words.StartsWith("上述", StringComparison.Ordinal) ? words[2..] : words));
     }
 }

@@ -84,13 +84,13 @@ internal static class SiteOrdersModule
 
     public static void MapSiteOrders(this IEndpointRouteBuilder app)
     {
-        app.MapGroup("/api").MapGet("/field/order-wording", (string? have, OrderWording wording, CancellationToken ct) => wording.Read(have, ct))
+        app.MapGroup("/api")
+            .MapGet("/field/order-wording", (string? have, OrderWording wording, CancellationToken ct) => wording.Read(have, ct))
             .WithTags("field")
             .Requires(Permission.Inspect)
             .WithSummary("手机离线制作责令改正决定书所需的条文和救济途径");
-        app.MapGroup("/api").MapPost("/field/order-number", (NumberSiteOrder.Request request, NumberSiteOrder number, CancellationToken ct) =>
-                number.Handle(request, ct)
-            )
+        app.MapGroup("/api")
+            .MapPost("/field/order-number", (NumberSiteOrder.Request request, NumberSiteOrder number, CancellationToken ct) => number.Handle(request, ct))
             .WithTags("field")
             .Requires(Permission.Inspect)
             .WithSummary("联网时为现场责令改正决定书取本局的文号");

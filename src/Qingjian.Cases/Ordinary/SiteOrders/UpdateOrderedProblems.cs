@@ -34,7 +34,11 @@ internal sealed class UpdateOrderedProblems(MattersDb db, Workflow<Problem> work
         {
             var orderStatus = await LoadOrderStatus(pair.Order, ct) with { Replaces = pair.Replaces };
             if (FollowOrder.GetNextState(pair.Problem, orderStatus) is not null)
-                await workflow.RunOnEach<FollowOrder, FollowOrder.Ordered>([pair.Problem.Id], row => FollowOrder.GetNextState(row, orderStatus) is null ? null : orderStatus, ct);
+                await workflow.RunOnEach<FollowOrder, FollowOrder.Ordered>(
+                    [pair.Problem.Id],
+                    row => FollowOrder.GetNextState(row, orderStatus) is null ? null : orderStatus,
+                    ct
+                );
         }
     }
 

@@ -35,9 +35,9 @@ internal static class ReadSubProcedure
             .ToListAsync(ct);
         var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == id).OrderBy(e => e.Ordinal).ToListAsync(ct);
         return new TrackFile(caseFile.Version, clocks.ConvertAll(ClockLine.Of), papers)
-            {
-                Facts = caseFile.AllFacts(),
-                Evidence = [.. evidence.Select(one => new ReadCase.EvidenceView(one, one.Kind.InChinese(), []))],
-            };
+        {
+            Facts = caseFile.AllFacts(),
+            Evidence = [.. evidence.Select(one => new ReadCase.EvidenceView(one, one.Kind.InChinese(), []))],
+        };
     }
 }

@@ -59,7 +59,14 @@ internal abstract class SubProcedure : IStateful, IOfEnterprise
     /// <summary>Attaches the new sub-procedure to its case.</summary>
     public void Join(Case caseFile, DateTimeOffset at)
     {
-        (CaseId, CaseNumber, PartyName, Division, EnterpriseId, BegunAt) = (caseFile.Id, caseFile.Number, caseFile.Party.Name, caseFile.Division, caseFile.EnterpriseId, at);
+        (CaseId, CaseNumber, PartyName, Division, EnterpriseId, BegunAt) = (
+            caseFile.Id,
+            caseFile.Number,
+            caseFile.Party.Name,
+            caseFile.Division,
+            caseFile.EnterpriseId,
+            at
+        );
         UpdateHandlers(caseFile);
     }
 
@@ -88,7 +95,13 @@ internal abstract class SubProcedure : IStateful, IOfEnterprise
 
     /// <summary>A temporary inbox entry that informs the officers that somebody else ended the sub-procedure: in 退回 if their request was refused, otherwise in
     /// 抄送.</summary>
-    protected InboxEntry NoticeForOfficers(string what, InboxBox box) => EntryForOfficers(what) with { Box = box, Due = null, ShowsUntil = ActedAt + InboxRetention };
+    protected InboxEntry NoticeForOfficers(string what, InboxBox box) =>
+        EntryForOfficers(what) with
+        {
+            Box = box,
+            Due = null,
+            ShowsUntil = ActedAt + InboxRetention,
+        };
 
     /// <summary>An inbox entry for everybody with the permission who does not handle the case.</summary>
     protected InboxEntry EntryForOthers(Permission permission, string step) =>

@@ -18,5 +18,7 @@ internal static class SubProcedureRegistration
         where TServed : EntityAction<T, PaperServed> =>
         services
             .AddWorkflow<MattersDb, T>(stateMachine)
-            .AddSingleton(new TrackKind(stateMachine.Type, typeof(T), (work, procedure, served) => work.RunAction<T, TServed, PaperServed>((T)procedure, served)));
+            .AddSingleton(
+                new TrackKind(stateMachine.Type, typeof(T), (work, procedure, served) => work.RunAction<T, TServed, PaperServed>((T)procedure, served))
+            );
 }

@@ -39,7 +39,12 @@ internal static class ListClocks
         public required EntityLine Thing { get; init; }
     }
 
-    private static readonly ListDefinition<RunningClock, Row> Definition = new("办案期限", Permission.ReadCases, ("deadline.export", "deadline", "list"), WithTabs)
+    private static readonly ListDefinition<RunningClock, Row> Definition = new(
+        "办案期限",
+        Permission.ReadCases,
+        ("deadline.export", "deadline", "list"),
+        WithTabs
+    )
     {
         Texts = [each => each.Thing.Title, each => each.Clock.Name],
         County = each => each.Clock.Division,
@@ -69,7 +74,8 @@ internal static class ListClocks
         clocks.MapGet("/days", CountByDay).Requires(Permission.ReadCases).WithSummary("按日统计将到的办案期限");
     }
 
-    private static Tabbed<RunningClock> WithTabs(ListQuery query, Filter filter, MattersDb db, Clocks clocks) => new(QueryClocks(query, filter, db, clocks), TabsOf(db));
+    private static Tabbed<RunningClock> WithTabs(ListQuery query, Filter filter, MattersDb db, Clocks clocks) =>
+        new(QueryClocks(query, filter, db, clocks), TabsOf(db));
 
     private static async Task<Ok<List<Day>>> CountByDay(
         [AsParameters] ListQuery query,

@@ -50,8 +50,11 @@ internal static class WhatIf
         if (DayBasedRules(table).FirstOrDefault(rule => rule.Key == asked.Key) is not { } limit)
             return Refusal.OfField("what-if-limit", "key", "没有这项期限，请从列表中选择。");
         if (asked.Extensions < 0 || asked.Extensions > ExtensionSteps(limit).Count)
-            return Refusal
-                .OfField("extension-not-listed", "extensions", $"“{limit.Name}”依法最多延长{ExtensionSteps(limit).Count}次（{limit.Source}），请改正次数。");
+            return Refusal.OfField(
+                "extension-not-listed",
+                "extensions",
+                $"“{limit.Name}”依法最多延长{ExtensionSteps(limit).Count}次（{limit.Source}），请改正次数。"
+            );
         if (asked.PausedDays < 0 || asked.PausedDays > (limit.Pauses.Count > 0 ? MaxPausedDays : 0))
             return Refusal.OfField("pause-not-listed", "pausedDays", $"“{limit.Name}”不能扣除{asked.PausedDays}日（{limit.Source}），请改正天数。");
         var mainRequest = new DeadlineRequest(limit.Key, asked.On)

@@ -40,7 +40,11 @@ internal static class OfdText
         var (box, matrix, size, x, y) = (new double[4], new double[6], 0d, 0d, 0d);
         foreach (var xml in ReadElements(package, path))
             if (xml.LocalName == "TextObject")
-                (box, matrix, size) = (ParseNumbers(xml, "Boundary", [0, 0, 0, 0]), ParseNumbers(xml, "CTM", [1, 0, 0, 1, 0, 0]), ParseNumbers(xml, "Size", [4])[0]);
+                (box, matrix, size) = (
+                    ParseNumbers(xml, "Boundary", [0, 0, 0, 0]),
+                    ParseNumbers(xml, "CTM", [1, 0, 0, 1, 0, 0]),
+                    ParseNumbers(xml, "Size", [4])[0]
+                );
             // Slanted text is a watermark or a seal.
             else if (xml.LocalName == "TextCode" && Math.Abs(matrix[1]) < Math.Abs(matrix[0]) / 20)
             {
@@ -93,5 +97,6 @@ internal static class OfdText
             ? Array.ConvertAll(words, ParseNumber)
             : defaults;
 
-    private static double ParseNumber(string word) => double.TryParse(word, CultureInfo.InvariantCulture, out var number) && double.IsFinite(number) ? number : 0;
+    private static double ParseNumber(string word) =>
+        double.TryParse(word, CultureInfo.InvariantCulture, out var number) && double.IsFinite(number) ? number : 0;
 }

@@ -73,7 +73,9 @@ internal static class PaperFileText
             || bytes.AsSpan(0, Math.Min(bytes.Length, 400)).IndexOf("<?mso-application"u8) >= 0
         )
             return OldFormatRefusal;
-        return EncodedText.Read(bytes) is { } text && !text.Contains('\0', StringComparison.Ordinal) ? RequireLegible(StatuteFile.StripTags(text), EmptyRefusal) : Broken;
+        return EncodedText.Read(bytes) is { } text && !text.Contains('\0', StringComparison.Ordinal)
+            ? RequireLegible(StatuteFile.StripTags(text), EmptyRefusal)
+            : Broken;
     }
 
     private static Outcome<string> RequireLegible(Outcome<string> read, Refusal blankRefusal)

@@ -18,15 +18,18 @@ internal static partial class PrintedLines
     public static string JoinPages(IEnumerable<List<PrintedWords>> pages)
     {
         var pageLines = pages.Select(GroupIntoLines).Where(page => page.Count > 0).ToList();
-        var runningHeads = pageLines.SelectMany(page => new[] { page[0].Text, page[^1].Text }.Distinct())
+        var runningHeads = pageLines
+            .SelectMany(page => new[] { page[0].Text, page[^1].Text }.Distinct())
             .CountBy(words => words)
             .Where(each => each.Value > 1)
             .ToDictionary();
-        var lines = pageLines.SelectMany(
+        var lines = pageLines
+            .SelectMany(
                 (page, number) =>
                     page.Where(
                         (line, at) =>
-                            (at > 1 && at < page.Count - 2) || !(PageNumber.IsMatch(line.Text) || (runningHeads.ContainsKey(line.Text) && (number > 0 || at > 1)))
+                            (at > 1 && at < page.Count - 2)
+                            || !(PageNumber.IsMatch(line.Text) || (runningHeads.ContainsKey(line.Text) && (number > 0 || at > 1)))
                     )
             )
             .ToList();

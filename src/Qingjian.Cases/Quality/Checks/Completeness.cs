@@ -67,7 +67,10 @@ internal sealed record Completeness(IReadOnlyList<FileCheck> Checks)
         if (it.Party.ListMissingFields() is [_, ..] missingDetails)
             yield return new($"缺当事人的{string.Join('、', missingDetails)}（行政处罚法第五十九条）", file.PathTo("facts"));
         if (it.Decision is not null && PaperHeading.ListMissingFields(it.Agency, numbersChecked: true) is [var first, ..] missingAgencyDetails)
-            yield return new($"作出决定时没有登记本机关的{string.Join('、', missingAgencyDetails.Select(each => each.Word))}", PaperHeading.PathOf(it.Agency, first.Field));
+            yield return new(
+                $"作出决定时没有登记本机关的{string.Join('、', missingAgencyDetails.Select(each => each.Word))}",
+                PaperHeading.PathOf(it.Agency, first.Field)
+            );
         if (it.LegalReview is { Qualification: null } review)
             yield return new($"法制审核时没有登记{review.ByName}的资格（行政处罚法第五十八条）", $"/papers/{review.PaperId}");
         foreach (var one in it.Violations().Where(one => one.Law is null))
@@ -102,7 +105,10 @@ internal sealed record Completeness(IReadOnlyList<FileCheck> Checks)
     private static IEnumerable<FileFinding> FindUnprovedServices(WholeFile file) =>
         from paper in file.Papers
         where paper.LacksProof()
-        select new FileFinding($"{paper.Title}的送达缺{ServiceProof.DescribeProof(paper.Service!.Method)}（生态环境行政处罚办法第五十九条）", file.PathTo("papers"));
+        select new FileFinding(
+            $"{paper.Title}的送达缺{ServiceProof.DescribeProof(paper.Service!.Method)}（生态环境行政处罚办法第五十九条）",
+            file.PathTo("papers")
+        );
 
     private static IEnumerable<FileFinding> FindUnsignedRecords(WholeFile file)
     {
@@ -122,7 +128,10 @@ internal sealed record Completeness(IReadOnlyList<FileCheck> Checks)
     private static IEnumerable<FileFinding> FindUnknownFactors(WholeFile file) =>
         file
             .RequiredFactors.Where(each => each.Of.Assessment!.Choices.All(choice => choice.FactorId != each.Factor.Id))
-            .Select(each => new FileFinding(file.Case.PrefixViolation(each.Of.Number, $"裁量因素“{each.Factor.Name}”未查明，按最轻一档计算"), file.PathTo("stages")));
+            .Select(each => new FileFinding(
+                file.Case.PrefixViolation(each.Of.Number, $"裁量因素“{each.Factor.Name}”未查明，按最轻一档计算"),
+                file.PathTo("stages")
+            ));
 
     private static IEnumerable<FileFinding> FindConflicts(WholeFile file)
     {

@@ -15,7 +15,12 @@ internal sealed class FileReader(MattersDb db, IWeighing weighing, Rulebook book
 {
     /// <summary>Null for a case that the caller may not see.</summary>
     public async Task<WholeFile?> Read(string caseId, CancellationToken ct) =>
-        await LoadOneFile(caseId, ct) is { } file ? file with { Earlier = await FindEarlierCaseId(caseId, ct) is { } id ? await LoadOneFile(id, ct) : null } : null;
+        await LoadOneFile(caseId, ct) is { } file
+            ? file with
+            {
+                Earlier = await FindEarlierCaseId(caseId, ct) is { } id ? await LoadOneFile(id, ct) : null,
+            }
+            : null;
 
     /// <summary>Id of the case whose penalty decision is among the evidence of this one; null for most.</summary>
     public Task<string?> FindEarlierCaseId(string caseId, CancellationToken ct) =>
@@ -32,11 +37,7 @@ internal sealed class FileReader(MattersDb db, IWeighing weighing, Rulebook book
         if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == caseId, ct) is not { } caseFile)
             return null;
         var (today, owners) = (db.Today, caseFile.ListOwnerIds());
-        var evidence = await db.Set<CaseEvidence>()
-            .AsNoTracking()
-            .Where(e => e.CaseId == caseId && e.Excluded == null)
-            .OrderBy(e => e.Ordinal)
-            .ToListAsync(ct);
+        var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == caseId && e.Excluded == null).OrderBy(e => e.Ordinal).ToListAsync(ct);
         var recordIds = evidence.Where(e => e.Origin == "inspection").Select(e => e.OriginId).ToList();
         var records = await db.Inspections.AsNoTracking().Where(r => recordIds.Contains(r.Id)).OrderBy(r => r.StartedAt).ToListAsync(ct);
         var history = await db.Steps.AsNoTracking().Where(s => owners.Contains(s.ObjectId)).ToListAsync(ct);
@@ -91,7 +92,8 @@ internal sealed class FileReader(MattersDb db, IWeighing weighing, Rulebook book
         var investigating = caseFile.State is CaseState.Filed or CaseState.Investigating;
         if ((investigating ? db.Now : caseFile.Report?.At) is { } at)
             officerActs.AddRange(
-                caseFile.Investigators.Where(role => role.From <= BeijingTime.DayOf(at))
+                caseFile
+                    .Investigators.Where(role => role.From <= BeijingTime.DayOf(at))
                     .Select(role => (role.PersonId, at, investigating ? "调查" : "提交调查报告", $"/cases/{caseFile.Id}#case-facts"))
             );
 

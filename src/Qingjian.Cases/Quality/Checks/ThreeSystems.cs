@@ -39,7 +39,11 @@ internal sealed record SystemKept(string Name, IReadOnlyList<SystemGround> Groun
 internal static class ThreeSystems
 {
     public static IReadOnlyList<SystemKept> AssessAll(WholeFile file) =>
-        [new("执法公示", [.. file.Visits.Select(AssessCertificateShown), AssessPublication(file)]), new("全过程记录", [.. AssessRecording(file)]), new("法制审核", [AssessLegalReview(file)])];
+        [
+            new("执法公示", [.. file.Visits.Select(AssessCertificateShown), AssessPublication(file)]),
+            new("全过程记录", [.. AssessRecording(file)]),
+            new("法制审核", [AssessLegalReview(file)]),
+        ];
 
     private static SystemGround AssessCertificateShown(VisitOnFile visit) =>
         visit.Record.Content.CertificateShownAt is null
@@ -103,7 +107,8 @@ internal static class ThreeSystems
     }
 
     // Revoked for good, or in force but held unlawful: neither stays public (处罚法 art 48).
-    private static UndoneDecision? FindUndoneDecision(Case caseFile) => caseFile.Decision is { } decision ? caseFile.FindUndoing(decision.PaperId) : caseFile.FindFinalRevocation();
+    private static UndoneDecision? FindUndoneDecision(Case caseFile) =>
+        caseFile.Decision is { } decision ? caseFile.FindUndoing(decision.PaperId) : caseFile.FindFinalRevocation();
 
     private static bool HasEnded(Case caseFile) => caseFile.State != CaseState.Filing && !CaseStateMachine.Underway.Contains(caseFile.State);
 }

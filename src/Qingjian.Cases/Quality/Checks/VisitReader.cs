@@ -36,11 +36,16 @@ internal sealed class VisitReader(MattersDb db, RecordingLaw recordings, TrackLa
     private async Task<bool> WasAbsent(Inspection record, CancellationToken ct)
     {
         var (rules, crew) = (tracks.Rules, record.Crew.ConvertAll(member => member.PersonId));
-        var stretches = await ReadTrack.QueryVisibleStretches(db, record.TaskId, watches: true, rules).Where(each => crew.Contains(each.PersonId)).ToListAsync(ct);
+        var stretches = await ReadTrack
+            .QueryVisibleStretches(db, record.TaskId, watches: true, rules)
+            .Where(each => crew.Contains(each.PersonId))
+            .ToListAsync(ct);
         if (stretches.Count == 0)
             return false;
         var tasks = await db.Set<FieldTask>().AsNoTracking().Where(task => task.Id == record.TaskId).ToListAsync(ct);
         return (await fences.LoadFences(tasks, ct)).GetValueOrDefault(record.TaskId) is { } fence
-            && stretches.GroupBy(each => each.PersonId).Any(officerStretches => WasAbsent(record, officerStretches.SelectMany(each => each.DecryptPoints(box)), fence, rules));
+            && stretches
+                .GroupBy(each => each.PersonId)
+                .Any(officerStretches => WasAbsent(record, officerStretches.SelectMany(each => each.DecryptPoints(box)), fence, rules));
     }
 }

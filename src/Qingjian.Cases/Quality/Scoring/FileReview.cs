@@ -71,7 +71,8 @@ internal sealed class FileReview : IStateful<FileReviewState>
     public Refusal? CheckIsHandler(Caller caller) =>
         caller.IsAmong(Handlers) ? null : Refusal.OfCaller("review-not-handler", "评查结果由本案的承办人确认或者提出异议。");
 
-    public InboxSummary DescribeForInbox() => new("file-review", "案卷评查", $"{CaseNumber} {Title}", RoundNumber, State.InChinese(), $"/file-reviews/{Id}", InboxEntries());
+    public InboxSummary DescribeForInbox() =>
+        new("file-review", "案卷评查", $"{CaseNumber} {Title}", RoundNumber, State.InChinese(), $"/file-reviews/{Id}", InboxEntries());
 
     private InboxEntry[] InboxEntries() =>
         State switch

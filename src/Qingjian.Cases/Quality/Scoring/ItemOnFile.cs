@@ -16,7 +16,9 @@ internal sealed record ItemOnFile(SheetItem Item, IReadOnlyList<ItemMaterial> Ma
     {
         List<ItemMaterial> materials =
         [
-            .. file.PapersWithCodes([.. item.Papers]).Skip(item.Repeated ? 1 : 0).Select(paper => new ItemMaterial($"{paper.Title} {paper.Number}".Trim(), paper.Id)),
+            .. file.PapersWithCodes([.. item.Papers])
+                .Skip(item.Repeated ? 1 : 0)
+                .Select(paper => new ItemMaterial($"{paper.Title} {paper.Number}".Trim(), paper.Id)),
             .. ListMaterials(item.Holds, file),
         ];
         return new(

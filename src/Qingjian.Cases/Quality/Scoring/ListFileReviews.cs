@@ -64,7 +64,8 @@ internal static class ListFileReviews
     public static void Map(RouteGroupBuilder reviews) => Definition.Map<Filter>(reviews);
 
     /// <summary>The reviews that the caller may see and that match the query; its date range applies to the day of the draw.</summary>
-    public static IQueryable<FileReview> QueryFiltered(MattersDb db, ListQuery query, string? round) => Definition.ApplyFilters(QueryReviews(db, query, round), query);
+    public static IQueryable<FileReview> QueryFiltered(MattersDb db, ListQuery query, string? round) =>
+        Definition.ApplyFilters(QueryReviews(db, query, round), query);
 
     private static IQueryable<FileReview> QueryReviews(MattersDb db, ListQuery query, string? round) =>
         db.Set<FileReview>().AsNoTracking().Between(query, r => r.DrawnAt).WhereEquals(r => r.RoundId, round);

@@ -29,11 +29,11 @@ internal static class ReadScoreSheet
             return Refusal.NotFound;
         var rules = law.On(BeijingTime.DayOf(review.DrawnAt));
         return new View(
-                $"{rules.Title}，{rules.Document}",
-                ItemOnFile.Of(rules.Body.SheetOf(review.Kind), file),
-                rules.Body.Deductions,
-                rules.Body.Defects,
-                FatalDefects.FindAll(file)
-            );
+            $"{rules.Title}，{rules.Document}",
+            ItemOnFile.Of(rules.Body.SheetOf(review.Kind), file),
+            rules.Body.Deductions,
+            rules.Body.Defects,
+            FatalDefects.FindAll(file)
+        );
     }
 }

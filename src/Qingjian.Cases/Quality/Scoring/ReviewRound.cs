@@ -53,7 +53,9 @@ internal sealed class ReviewRound : IStateful<ReviewRoundState>
             "",
             State.InChinese(),
             $"/review-rounds/{Id}",
-            State == ReviewRoundState.Sealed ? [new InboxEntry("抽取案卷", SealedAt) { Permission = Permission.ScoreFiles, ShowsFrom = BeijingTime.StartOf(ValueOn) }] : []
+            State == ReviewRoundState.Sealed
+                ? [new InboxEntry("抽取案卷", SealedAt) { Permission = Permission.ScoreFiles, ShowsFrom = BeijingTime.StartOf(ValueOn) }]
+                : []
         );
 }
 

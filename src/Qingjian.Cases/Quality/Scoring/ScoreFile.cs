@@ -45,7 +45,17 @@ internal sealed class ScoreFile(FileReader reader, ScoringLaw law) : EntityActio
                 $"{rules.LegalityPoints:0.##} + {rules.FormPoints:0.##} × {pointsGiven:0.##} ÷ {standardPoints:0.##} − {deducted:0.##} = {score:0.##}"
             );
         entity.SetScoring(
-            new(request.Marks, [.. request.Deductions.Distinct().Order()], request.Defects, request.Dismissed, score, working, work.Caller.PersonId, work.Caller.Name, work.Now)
+            new(
+                request.Marks,
+                [.. request.Deductions.Distinct().Order()],
+                request.Defects,
+                request.Dismissed,
+                score,
+                working,
+                work.Caller.PersonId,
+                work.Caller.Name,
+                work.Now
+            )
         );
         entity.ActedAt = work.Now;
         work.AddHistory($"评分：{working}").AddEvidenceDetail(entity.Scoring!);
@@ -69,9 +79,17 @@ internal sealed class ScoreFile(FileReader reader, ScoringLaw law) : EntityActio
     {
         List<DefectReason> listedDefects = [.. request.Defects, .. request.Dismissed];
         if (listedDefects.Find(one => string.IsNullOrWhiteSpace(one.Reason) || one.Reason.Length > MaxTextLength) is { } unexplained)
-            return Refusal.OfField("review-reason", "defects", $"第{unexplained.Ordinal}项重大问题须说明具体理由，不超过{MaxTextLength}个字（评查细则第一部分）。");
+            return Refusal.OfField(
+                "review-reason",
+                "defects",
+                $"第{unexplained.Ordinal}项重大问题须说明具体理由，不超过{MaxTextLength}个字（评查细则第一部分）。"
+            );
         return found.FirstOrDefault(seen => !listedDefects.Exists(one => one.Ordinal == seen.Ordinal)) is { } unaddressed
-            ? Refusal.OfField("review-defect-open", "defects", $"规则发现第{unaddressed.Ordinal}项重大问题：{unaddressed.Sentence}。请认定，或者说明为什么不属于。")
+            ? Refusal.OfField(
+                "review-defect-open",
+                "defects",
+                $"规则发现第{unaddressed.Ordinal}项重大问题：{unaddressed.Sentence}。请认定，或者说明为什么不属于。"
+            )
             : null;
     }
 

@@ -24,7 +24,9 @@ internal static class ScoresByCounty
             .GroupBy(each => new { each.Division, each.Hundredths })
             .Select(same => new Count(same.Key.Division, same.Key.Hundredths, same.Count()))
             .ToListAsync(ct);
-        return TypedResults.Ok(asked.ByCounty(counts, count => count.Division, divisions, (name, area, countyCounts) => BuildRow(name, area, countyCounts, round)));
+        return TypedResults.Ok(
+            asked.ByCounty(counts, count => count.Division, divisions, (name, area, countyCounts) => BuildRow(name, area, countyCounts, round))
+        );
     }
 
     private static Row BuildRow(string name, AreaAndDays area, IReadOnlyList<Count> counts, string? round)

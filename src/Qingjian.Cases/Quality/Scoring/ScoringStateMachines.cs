@@ -12,7 +12,9 @@ internal static class ScoringStateMachines
 
     public static readonly StateMachine<FileReview, FileReviewState> File = new StateMachine<FileReview, FileReviewState>("file-review", "案卷评查")
         .UserAction<ScoreFile, ScoreFile.Request>("score", "评分", Permission.ScoreFiles, From(Waiting).To(Scored))
-        .UserAction<EmptyRequest>("accept", "确认结果", Permission.InvestigateCases, From(Scored).To(Settled), guard: (review, caller) => review.CheckIsHandler(caller))
+        .UserAction<EmptyRequest>("accept", "确认结果", Permission.InvestigateCases, From(Scored).To(Settled), guard: (review, caller) =>
+            review.CheckIsHandler(caller)
+        )
         .UserAction<ObjectToScore, ReasonRequest>("object", "提出异议", Permission.InvestigateCases, From(Scored).To(Objected))
         .UserAction<AnswerObjection, AnswerObjection.Request>("answer", "答复异议", Permission.ScoreFiles, From(Objected).To(Settled).Or(Waiting))
         .SystemAction<LetScoreStand, EmptyRequest>("lapse", "异议期满，结果确定", From(Scored).To(Settled));

@@ -79,7 +79,10 @@ internal static class SealRound
         db.Add(ReviewPool.Of(id, pool, secret, secrets));
         await workflow.Commit(
             round,
-            workflow.BeginCreate(round, "seal", $"封存名单：{cases.Count}卷中抽取{picked}卷", ct).AttachDigest(round.PoolDigest).AddEvidenceDetail(new { round.SecretDigest })
+            workflow
+                .BeginCreate(round, "seal", $"封存名单：{cases.Count}卷中抽取{picked}卷", ct)
+                .AttachDigest(round.PoolDigest)
+                .AddEvidenceDetail(new { round.SecretDigest })
         );
         return new SealedRound(id);
     }

@@ -128,5 +128,6 @@ internal sealed class FineSet(MattersDb db, IWorkplaces workplaces) : IStoredDat
     private static string PathOf(string id, bool onTheSpot) => onTheSpot ? $"/spot-penalties/{id}" : $"/cases/{id}";
 
     private static decimal SumLateFees(string payments, Execution? execution) =>
-        (payments.Length > 0 ? JsonSerializer.Deserialize<List<Payment>>(payments, StoredJson.Options) : execution?.Payments)?.Sum(one => one.LateFee.Yuan) ?? 0;
+        (payments.Length > 0 ? JsonSerializer.Deserialize<List<Payment>>(payments, StoredJson.Options) : execution?.Payments)?.Sum(one => one.LateFee.Yuan)
+        ?? 0;
 }

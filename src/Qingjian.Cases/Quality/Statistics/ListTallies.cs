@@ -97,7 +97,14 @@ internal static class ListTallies
     )
     {
         var rows = await filter.QueryTallies(query, db).ToAll(query, OrdersOf(filter), ViewOf(filter, db), ct);
-        return await sheet.Answer("案件质量明细", query, Columns, rows, new AuditRecord("case.export", "case", "list", $"导出案件质量明细 {rows.Count} 件"), ct);
+        return await sheet.Answer(
+            "案件质量明细",
+            query,
+            Columns,
+            rows,
+            new AuditRecord("case.export", "case", "list", $"导出案件质量明细 {rows.Count} 件"),
+            ct
+        );
     }
 
     private static Orders<CaseTally> OrdersOf(TallyFilter filter)
@@ -117,7 +124,13 @@ internal static class ListTallies
     {
         var step = filter.Step?.Value ?? TimedStep.Whole;
         var days = CaseTally.ColumnOf(step);
-        return t => ToRow(t, db.Set<Case>().Where(caseFile => caseFile.Id == t.Id).Select(caseFile => caseFile.Title).FirstOrDefault(), step, EF.Property<int?>(t, days));
+        return t =>
+            ToRow(
+                t,
+                db.Set<Case>().Where(caseFile => caseFile.Id == t.Id).Select(caseFile => caseFile.Title).FirstOrDefault(),
+                step,
+                EF.Property<int?>(t, days)
+            );
     }
 
     private static Row ToRow(CaseTally t, string? title, TimedStep step, int? days) =>

@@ -30,7 +30,8 @@ internal static class ListUndone
 
     public static void Map(RouteGroupBuilder undone) => Definition.Map<Filter>(undone);
 
-    public static IQueryable<UndoneDecision> QueryFiltered(MattersDb db, ListQuery query, string? ground) => Definition.ApplyFilters(QueryUndone(db, query, ground), query);
+    public static IQueryable<UndoneDecision> QueryFiltered(MattersDb db, ListQuery query, string? ground) =>
+        Definition.ApplyFilters(QueryUndone(db, query, ground), query);
 
     private static IQueryable<UndoneDecision> QueryUndone(MattersDb db, ListQuery query, string? ground) =>
         db.Set<UndoneDecision>().AsNoTracking().Between(query, u => u.UndoneOn).WhereEquals(u => u.Ground, ground);

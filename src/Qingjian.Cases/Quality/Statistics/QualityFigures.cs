@@ -52,7 +52,15 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
         var decided = new TallyFilter().QueryTallies(asked.ToListQuery(), db);
         var (articles, unused) = await LoadArticleUse(asked, decided, ct);
         var (deviations, weighing) = await LoadDeviations(asked, decided, ct);
-        return new(await LoadFilingRows(asked, ct), await LoadStepRows(asked, decided, ct), articles, unused, deviations, weighing, await CountUndoneByGround(asked, ct));
+        return new(
+            await LoadFilingRows(asked, ct),
+            await LoadStepRows(asked, decided, ct),
+            articles,
+            unused,
+            deviations,
+            weighing,
+            await CountUndoneByGround(asked, ct)
+        );
     }
 
     private async Task<List<FilingRow>> LoadFilingRows(AreaAndDays asked, CancellationToken ct)
@@ -197,7 +205,13 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
 
     private async Task<List<Figure>> CountUndoneByGround(AreaAndDays asked, CancellationToken ct) =>
         [
-            .. (await ListUndone.QueryFiltered(db, asked.ToListQuery(), null).GroupBy(u => u.Ground).Select(same => new { same.Key, Cases = same.Count() }).ToListAsync(ct))
+            .. (
+                await ListUndone
+                    .QueryFiltered(db, asked.ToListQuery(), null)
+                    .GroupBy(u => u.Ground)
+                    .Select(same => new { same.Key, Cases = same.Count() })
+                    .ToListAsync(ct)
+            )
                 .OrderByDescending(each => each.Cases)
                 .ThenBy(each => each.Key, StringComparer.Ordinal)
                 .Select(each => new Figure(

@@ -21,9 +21,15 @@ internal abstract class ChiefDecides(CaseServices services, IOfficers officers) 
     {
         var title = (await officers.FindPerson(work.Caller.PersonId, work.Cancellation))?.JobTitle ?? work.Caller.PostTitle;
         if (title.Contains('副', StringComparison.Ordinal) && !request.Presides)
-            return Refusal.OfField("not-chief", "presides", $"您是{title}。涉嫌犯罪移送须由正职负责人或者主持工作的负责人审批（{TransferLaw.CrimeTransferRules}第五条）。");
+            return Refusal.OfField(
+                "not-chief",
+                "presides",
+                $"您是{title}。涉嫌犯罪移送须由正职负责人或者主持工作的负责人审批（{TransferLaw.CrimeTransferRules}第五条）。"
+            );
         var (actionTitle, chief) = (work.Audit.Title, $"{(request.Presides ? "主持工作的负责人" : "正职负责人")}：{work.Caller.Name}");
-        var paper = await work.Issue("DOC44", head => CrimePapers.ApprovalBlocks(work.Case, procedure, $"{actionTitle}。{request.Reason.Trim()}", chief, head.Day));
+        var paper = await work.Issue("DOC44", head =>
+            CrimePapers.ApprovalBlocks(work.Case, procedure, $"{actionTitle}。{request.Reason.Trim()}", chief, head.Day)
+        );
         await work.EndClock("crime_approve", actionTitle);
         work.AddHistory($"{actionTitle} {paper.Number}");
         return null;

@@ -13,7 +13,9 @@ internal static class CrimePapers
     public static IReadOnlyList<Block> ReportBlocks(Case caseFile, CrimeTransfer procedure, IReadOnlyList<CaseEvidence> evidence, DateOnly on) =>
         [
             Head("一、案件来源"),
-            Body($"本案来源于{CaseSources.WordOf(caseFile.SourceCode)}（{caseFile.ClueNumber}），{PaperWords.Of(caseFile.FoundOn)}发现，立案文号{caseFile.Number}。"),
+            Body(
+                $"本案来源于{CaseSources.WordOf(caseFile.SourceCode)}（{caseFile.ClueNumber}），{PaperWords.Of(caseFile.FoundOn)}发现，立案文号{caseFile.Number}。"
+            ),
             Head("二、犯罪嫌疑人基本情况"),
             .. PartyLines(caseFile.Party),
             Body(WithFullStop(procedure.Suspects)),
@@ -36,13 +38,27 @@ internal static class CrimePapers
                 new([new("核实情况", procedure.Facts)], 5),
                 new([new("涉嫌罪名", procedure.Charge)]),
                 new([new("依据", procedure.Basis)], 2),
-                new([new("专案组意见", "建议移送公安机关。", FormatSignature($"专案组：{procedure.Team}", BeijingTime.DayOf(procedure.BegunAt))) { GivenInAct = "propose" }], 3),
+                new(
+                    [
+                        new("专案组意见", "建议移送公安机关。", FormatSignature($"专案组：{procedure.Team}", BeijingTime.DayOf(procedure.BegunAt)))
+                        {
+                            GivenInAct = "propose",
+                        },
+                    ],
+                    3
+                ),
                 new([new("审批意见和理由", opinion, FormatSignature(chief, on)) { SignerId = Field.Actor }], 3),
             ]),
         ];
 
     /// <summary>涉嫌环境犯罪案件移送书 (DOC45) with list and receipt.</summary>
-    public static IReadOnlyList<Block> LetterBlocks(Case caseFile, CrimeTransfer procedure, IReadOnlyList<MaterialLine> lines, DeadlineTable limits, PaperHead head) =>
+    public static IReadOnlyList<Block> LetterBlocks(
+        Case caseFile,
+        CrimeTransfer procedure,
+        IReadOnlyList<MaterialLine> lines,
+        DeadlineTable limits,
+        PaperHead head
+    ) =>
         [
             Flush($"{procedure.Recipient}："),
             Body($"我局在办理{caseFile.Heading()}（{caseFile.Number}）中查明：{WithFullStop(procedure.Facts)}"),

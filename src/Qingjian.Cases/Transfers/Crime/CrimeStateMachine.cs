@@ -21,7 +21,12 @@ internal static class CrimeStateMachine
         .UnderArticle($"{TransferLaw.LinkageMeasures}第六条")
         .UserAction<ReceiveCrimeTransfer, Receiving>("receive", "签收", Permission.AnswerTransfers, From(Delivered).To(Received))
         .UnderArticle($"{TransferLaw.LinkageMeasures}第七条")
-        .UserAction<FileCrime, Replying>("file", "决定立案", Permission.AnswerTransfers, From([.. PoliceDecidingStates, Supervised, CrimeState.Ordered]).To(Filed))
+        .UserAction<FileCrime, Replying>(
+            "file",
+            "决定立案",
+            Permission.AnswerTransfers,
+            From([.. PoliceDecidingStates, Supervised, CrimeState.Ordered]).To(Filed)
+        )
         .UserAction<DeclineCrime, Replying>("decline", "不予立案", Permission.AnswerTransfers, From(PoliceDecidingStates).To(Declined).Or(Upheld))
         .UnderArticle($"{TransferLaw.LinkageMeasures}第九条")
         .UserAction<AskToComplete, Replying>("ask-supplement", "要求补正", Permission.AnswerTransfers, From(Received).To(Supplementing))
@@ -33,8 +38,18 @@ internal static class CrimeStateMachine
         .UnderArticle($"{TransferLaw.LinkageMeasures}第九条、第十条")
         .UserAction<AskToReconsider, ReasonRequest>("reconsider", "申请复议", Permission.InvestigateCases, From(Declined).To(Reconsidering))
         .UnderArticle($"{TransferLaw.LinkageMeasures}第十一条")
-        .UserAction<AskForSupervision, ReasonRequest>("ask-supervision", "建议立案监督", Permission.InvestigateCases, From([.. DeniedStates, .. PoliceDecidingStates]).To(Supervised))
-        .UserAction<OrderFiling, Replying>("order-filing", "通知公安立案", Permission.SuperviseTransfers, From([.. DeniedStates, Supervised]).To(CrimeState.Ordered))
+        .UserAction<AskForSupervision, ReasonRequest>(
+            "ask-supervision",
+            "建议立案监督",
+            Permission.InvestigateCases,
+            From([.. DeniedStates, .. PoliceDecidingStates]).To(Supervised)
+        )
+        .UserAction<OrderFiling, Replying>(
+            "order-filing",
+            "通知公安立案",
+            Permission.SuperviseTransfers,
+            From([.. DeniedStates, Supervised]).To(CrimeState.Ordered)
+        )
         .UserAction<UpholdDenial, Replying>("uphold", "不立案理由成立", Permission.SuperviseTransfers, From(Supervised).To(Returned))
         .UnderArticle($"{TransferLaw.LinkageMeasures}第十二条、第十五条")
         .UserAction<TakeCaseBack, ReasonRequest>("take-back", "接收退回", Permission.InvestigateCases, From(DeniedStates).To(Returned))
@@ -46,6 +61,11 @@ internal static class CrimeStateMachine
         )
         .UserAction<AllowEarlyDecision, Ticked>("allow-decision", "批准先行决定", Permission.DecideCases, From(PendingStates))
         .UnderArticle($"{TransferLaw.LinkageMeasures}第十六条至第十八条")
-        .UserAction<EnterOnPlatform, EnterOnPlatform.Request>("enter", "录入衔接平台", Permission.InvestigateCases, From([.. PendingStates, .. DeniedStates, Returned, Convicted]))
+        .UserAction<EnterOnPlatform, EnterOnPlatform.Request>(
+            "enter",
+            "录入衔接平台",
+            Permission.InvestigateCases,
+            From([.. PendingStates, .. DeniedStates, Returned, Convicted])
+        )
         .UnderArticle($"{TransferLaw.LinkageMeasures}第三十四条");
 }

@@ -190,7 +190,8 @@ internal sealed class CrimeTransfer : Transfer, IStateful<CrimeState>
         ];
 
     // Heads are also informed, because a head ends the case after a conviction.
-    private static InboxEntry[] ToOfficersAndHeads(InboxEntry news) => [news, news with { Permission = Permission.DecideCases, People = [], Except = news.People }];
+    private static InboxEntry[] ToOfficersAndHeads(InboxEntry news) =>
+        [news, news with { Permission = Permission.DecideCases, People = [], Except = news.People }];
 
     // The prosecutor supervises the filing (衔接办法 arts 6, 15), so a copy stays in his inbox until the next step is his own.
     private IEnumerable<InboxEntry> CopyToProsecutor() =>

@@ -6,7 +6,8 @@ namespace Qingjian.Cases.Transfers.Crime;
 /// <summary>移送公安机关 (DOC45, 衔接办法 art 6), with a copy to the procuratorate. From now on both can see the transfer, and the case's decision deadline is
 /// paused.</summary>
 [Issues("DOC45")]
-internal sealed class DeliverCrimeTransfer(CaseServices services, Materials materials) : Deliver<CrimeTransfer, DeliverCrimeTransfer.Request>(services, materials)
+internal sealed class DeliverCrimeTransfer(CaseServices services, Materials materials)
+    : Deliver<CrimeTransfer, DeliverCrimeTransfer.Request>(services, materials)
 {
     internal sealed record Request(
         long Version,

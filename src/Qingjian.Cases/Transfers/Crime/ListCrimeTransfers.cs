@@ -17,7 +17,12 @@ internal static class ListCrimeTransfers
         public DateTimeOffset? DueAt { get; } = procedure.DueAt;
     }
 
-    public static readonly ListDefinition<CrimeTransfer, Row> Definition = new("涉嫌犯罪移送", Permission.ReadTransfers, procedure => procedure.BegunAt, procedure => new Row(procedure))
+    public static readonly ListDefinition<CrimeTransfer, Row> Definition = new(
+        "涉嫌犯罪移送",
+        Permission.ReadTransfers,
+        procedure => procedure.BegunAt,
+        procedure => new Row(procedure)
+    )
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 31),

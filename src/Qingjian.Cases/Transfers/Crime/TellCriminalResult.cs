@@ -29,6 +29,8 @@ internal sealed class TellCriminalResult(CaseServices services, FileStore files)
             (work.Case.ActedAt, work.Case.SentBack) = (work.Now, false);
         work.AddHistory($"{work.Audit.Title}：{request.Result.InChinese()}");
         // A case that was ended for the transfer has nothing left to decide after a conviction.
-        return procedure.State != CrimeState.Returned && work.Case.State == CaseState.Transferred ? TransferGuards.Done : work.ResumeDecisionClock(reply.ToldOn);
+        return procedure.State != CrimeState.Returned && work.Case.State == CaseState.Transferred
+            ? TransferGuards.Done
+            : work.ResumeDecisionClock(reply.ToldOn);
     }
 }

@@ -22,9 +22,25 @@ internal abstract class DecideClaim<TRequest>(CaseServices services) : ByApprove
                     new([new("线索来源", $"{caseFile.Title}（{caseFile.Number}）")], 2),
                     new([new("责任人", procedure.Liable), new("登记日期", PaperWords.Of(BeijingTime.DayOf(procedure.BegunAt)))]),
                     new([new("损害事实", procedure.Harm)], 5),
-                    new([new("初步核查", screening.Text, TransferText.FormatSignature($"承办人：{CaseText.OfficerNames(caseFile)}", screening.On)) { GivenInAct = "screen" }], 5),
+                    new(
+                        [
+                            new("初步核查", screening.Text, TransferText.FormatSignature($"承办人：{CaseText.OfficerNames(caseFile)}", screening.On))
+                            {
+                                GivenInAct = "screen",
+                            },
+                        ],
+                        5
+                    ),
                     new([new("是否启动", actionTitle), new("磋商部门", procedure.Negotiator ?? "无")]),
-                    new([new("审批意见", request.Reason.Trim(), TransferText.FormatSignature($"负责人：{work.Caller.Name}", head.Day)) { SignerId = Field.Actor }], 3),
+                    new(
+                        [
+                            new("审批意见", request.Reason.Trim(), TransferText.FormatSignature($"负责人：{work.Caller.Name}", head.Day))
+                            {
+                                SignerId = Field.Actor,
+                            },
+                        ],
+                        3
+                    ),
                 ]),
             ]
         );

@@ -4,7 +4,8 @@ using Qingjian.Cases.Ordinary.Accounts;
 namespace Qingjian.Cases.Transfers.Damage;
 
 /// <summary>A payment on what is owed.</summary>
-internal sealed class PayDamage(CaseServices services, FileStore files, IReceipts receipts) : DamageAction<PayDamage.Request>(services, files, DamageStep.Payment)
+internal sealed class PayDamage(CaseServices services, FileStore files, IReceipts receipts)
+    : DamageAction<PayDamage.Request>(services, files, DamageStep.Payment)
 {
     internal sealed record Request(
         long Version,

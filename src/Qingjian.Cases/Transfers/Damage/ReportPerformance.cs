@@ -10,7 +10,10 @@ internal sealed class ReportPerformance(CaseServices services, FileStore files) 
             work.CheckIsHandler()
                 ?? (
                     procedure.UnpaidAmount() > Money.Zero
-                        ? Refusal.Of("unpaid", $"赔偿金尚有{PaperWords.FormatFigures(procedure.UnpaidAmount())}元未缴清，不能提请验收（{DamageStateMachine.Rules}）。")
+                        ? Refusal.Of(
+                            "unpaid",
+                            $"赔偿金尚有{PaperWords.FormatFigures(procedure.UnpaidAmount())}元未缴清，不能提请验收（{DamageStateMachine.Rules}）。"
+                        )
                         : null
                 )
         );

@@ -37,7 +37,9 @@ internal abstract class SettleDamage(CaseServices services, FileStore files, Dam
 internal sealed class AgreeOnDamage(CaseServices services, FileStore files) : SettleDamage(services, files, DamageStep.Agreement)
 {
     protected override Task<Refusal?> Guard(DamageClaim procedure, CaseWork work) =>
-        Task.FromResult(work.CheckIsHandler() ?? (procedure.HasStep(DamageStep.Talks) ? null : Refusal.Of("no-talks", $"须先登记磋商（{DamageStateMachine.Code}）。")));
+        Task.FromResult(
+            work.CheckIsHandler() ?? (procedure.HasStep(DamageStep.Talks) ? null : Refusal.Of("no-talks", $"须先登记磋商（{DamageStateMachine.Code}）。"))
+        );
 
     protected override Refusal? HandleNothingOwed(DamageClaim claim) => Refusal.OfField("nothing-agreed", "amount", "协议须载明赔偿金或者修复内容。");
 }

@@ -10,11 +10,14 @@ internal sealed class AnswerDemand(CaseServices services) : ByHandler<TransferDe
 {
     internal sealed record Request(
         long Version,
-        [FormField("其他需要说明的情况", Optional = true, MaxLength = 2000, Hint = "移送的日期、机关和文号会自动写入；逾期移送的写明原因")] string? Remark = null
+        [FormField("其他需要说明的情况", Optional = true, MaxLength = 2000, Hint = "移送的日期、机关和文号会自动写入；逾期移送的写明原因")]
+            string? Remark = null
     ) : IRequest;
 
     public override Refusal? StateRefusal(TransferDemand entity) =>
-        entity.State == DemandState.Open ? Refusal.Of("not-transferred", $"须先将案件移送公安机关，再将执行情况通知检察院（{TransferDemand.Article}）。") : null;
+        entity.State == DemandState.Open
+            ? Refusal.Of("not-transferred", $"须先将案件移送公安机关，再将执行情况通知检察院（{TransferDemand.Article}）。")
+            : null;
 
     protected override async Task<Refusal?> Execute(TransferDemand procedure, Request request, CaseWork work)
     {

@@ -12,7 +12,12 @@ internal static class ListDemands
         public string? TransferId { get; } = procedure.TransferId;
     }
 
-    public static readonly ListDefinition<TransferDemand, Row> Definition = new("检察意见", Permission.ReadTransfers, procedure => procedure.BegunAt, procedure => new Row(procedure))
+    public static readonly ListDefinition<TransferDemand, Row> Definition = new(
+        "检察意见",
+        Permission.ReadTransfers,
+        procedure => procedure.BegunAt,
+        procedure => new Row(procedure)
+    )
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 31),

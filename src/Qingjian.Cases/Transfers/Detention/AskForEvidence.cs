@@ -8,7 +8,10 @@ internal sealed class AskForEvidence(CaseServices services, FileStore files) : R
     protected override async Task<Refusal?> ApplyReply(DetentionTransfer procedure, Replying request, TransferReply reply, CaseWork work)
     {
         if (await work.Clocks.FindLatest(procedure.Id, "detention_supplement", work.Cancellation) is { } window && reply.On > window.DueOn)
-            return Refusal.Of("supplement-late", $"告知补充证据的期限已于{window.Shown}届满，可由公安机关自行调查取证（{TransferLaw.DetentionMeasures}第十三条）。");
+            return Refusal.Of(
+                "supplement-late",
+                $"告知补充证据的期限已于{window.Shown}届满，可由公安机关自行调查取证（{TransferLaw.DetentionMeasures}第十三条）。"
+            );
         await work.EndClock("detention_supplement", "已告知", reply.On);
         return null;
     }

@@ -16,7 +16,8 @@ internal sealed class DetentionMandate(TransferLaw law, CaseLaw causes) : IManda
     public IEnumerable<Mandate> ListMandates(Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today) =>
         caseFile is { Decision: null or { NoPenalty: false }, FirmCaseId: null }
         && !procedures.Any(procedure => procedure is DetentionTransfer || (procedure is CrimeTransfer crime && crime.IsStanding()))
-        && caseFile.PunishedViolations(penalty)
+        && caseFile
+            .PunishedViolations(penalty)
             .Where(one => one.Law is not null || caseFile.Decision is not null)
             .SelectMany(one => law.ListGrounds(one, causes).Where(each => each.Causes is [_, ..]))
             .FirstOrDefault(each => each.Ordered && (!each.AfterOrder || caseFile.HasDefiedOrder()))

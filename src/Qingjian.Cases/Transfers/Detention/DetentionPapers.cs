@@ -31,7 +31,11 @@ internal static class DetentionPapers
                 ),
                 new(
                     [
-                        new("法制机构意见", procedure.LegalOpinion!.Describe(), FormatSignature($"审核人：{procedure.LegalOpinion.By}", procedure.LegalOpinion.On))
+                        new(
+                            "法制机构意见",
+                            procedure.LegalOpinion!.Describe(),
+                            FormatSignature($"审核人：{procedure.LegalOpinion.By}", procedure.LegalOpinion.On)
+                        )
                         {
                             GivenInAct = "check",
                         },
@@ -42,7 +46,13 @@ internal static class DetentionPapers
             ]),
         ];
 
-    public static IReadOnlyList<Block> LetterBlocks(Case caseFile, DetentionTransfer procedure, IReadOnlyList<MaterialLine> lines, DeadlineTable limits, PaperHead head) =>
+    public static IReadOnlyList<Block> LetterBlocks(
+        Case caseFile,
+        DetentionTransfer procedure,
+        IReadOnlyList<MaterialLine> lines,
+        DeadlineTable limits,
+        PaperHead head
+    ) =>
         [
             Flush($"{procedure.Recipient}："),
             Body($"我局在办理{caseFile.Title}（{caseFile.Number}）中查明：{WithFullStop(procedure.Facts)}{DescribeDecision(caseFile)}"),

@@ -7,7 +7,10 @@ namespace Qingjian.Cases.Transfers.Detention;
 /// <summary>By arts 10 to 15 of the 拘留办法, whose times are all working days.</summary>
 internal static class DetentionStateMachine
 {
-    public static readonly StateMachine<DetentionTransfer, DetentionState> Table = new StateMachine<DetentionTransfer, DetentionState>(DetentionTransfer.Type, "行政拘留移送")
+    public static readonly StateMachine<DetentionTransfer, DetentionState> Table = new StateMachine<DetentionTransfer, DetentionState>(
+        DetentionTransfer.Type,
+        "行政拘留移送"
+    )
         .AllOneAtATime("行政拘留移送须逐件办理。")
         .UserAction<CheckDetention, CheckDetention.Request>("check", "法制审核", Permission.LegalReview, From(Proposed).To(Checked).Or(SentBack))
         .UserAction<ResubmitDetention, ResubmitDetention.Request>("resubmit", "补正后再次提请", Permission.InvestigateCases, From(SentBack).To(Proposed))

@@ -8,7 +8,9 @@ namespace Qingjian.Cases.Transfers.Detention;
 internal abstract class HeadDecidesDetention(CaseServices services) : ByApprover<DetentionTransfer, Ticked>(services)
 {
     public override Refusal? StateRefusal(DetentionTransfer entity) =>
-        entity.State == DetentionState.Proposed ? Refusal.Of("not-checked", $"移送审批表尚无法制机构的意见（{TransferLaw.DetentionMeasures}第十条及所附式样）。") : null;
+        entity.State == DetentionState.Proposed
+            ? Refusal.Of("not-checked", $"移送审批表尚无法制机构的意见（{TransferLaw.DetentionMeasures}第十条及所附式样）。")
+            : null;
 
     protected override async Task<Refusal?> Execute(DetentionTransfer procedure, Ticked request, CaseWork work)
     {

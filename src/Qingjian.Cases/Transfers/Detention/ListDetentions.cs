@@ -17,7 +17,12 @@ internal static class ListDetentions
         public int? Days { get; } = procedure.Days;
     }
 
-    public static readonly ListDefinition<DetentionTransfer, Row> Definition = new("行政拘留移送", Permission.ReadTransfers, procedure => procedure.BegunAt, procedure => new Row(procedure))
+    public static readonly ListDefinition<DetentionTransfer, Row> Definition = new(
+        "行政拘留移送",
+        Permission.ReadTransfers,
+        procedure => procedure.BegunAt,
+        procedure => new Row(procedure)
+    )
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 31),

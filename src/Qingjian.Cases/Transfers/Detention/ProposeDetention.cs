@@ -8,7 +8,8 @@ namespace Qingjian.Cases.Transfers.Detention;
 
 /// <summary>提请移送行政拘留: proposes the transfer on a ground of the law in force on the day of the act, if the act is no crime, and normally after the decision
 /// (拘留办法 art 2).</summary>
-internal sealed class ProposeDetention(CaseServices services, TransferLaw law, CaseLaw causes, ICrimeHints hints) : CaseAction<ProposeDetention.Request>(services)
+internal sealed class ProposeDetention(CaseServices services, TransferLaw law, CaseLaw causes, ICrimeHints hints)
+    : CaseAction<ProposeDetention.Request>(services)
 {
     /// <param name="Ground">Code of one of the case's grounds.</param>
     internal sealed record Request(
@@ -93,7 +94,8 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
             },
         ];
 
-    private DetentionGround? FindGround(Case caseFile, Request request) => ListGrounds(law, causes, caseFile).FirstOrDefault(each => each.Code == request.Ground);
+    private DetentionGround? FindGround(Case caseFile, Request request) =>
+        ListGrounds(law, causes, caseFile).FirstOrDefault(each => each.Code == request.Ground);
 
     protected override Task<Refusal?> Execute(CaseWork work, Request request) => Task.FromResult(Propose(work, request));
 
@@ -102,7 +104,10 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
         var caseFile = work.Case;
         var ground = FindGround(caseFile, request)!;
         var (basis, beforeDecision) = (CaseText.FormatArticle(ground.Source), caseFile.Decision is not { NoPenalty: false });
-        List<Violation> groundViolations = [.. caseFile.PunishedViolations(caseFile.Decision?.Penalty).Where(one => law.ListGrounds(one, causes).Any(each => each.Code == ground.Code))];
+        List<Violation> groundViolations =
+        [
+            .. caseFile.PunishedViolations(caseFile.Decision?.Penalty).Where(one => law.ListGrounds(one, causes).Any(each => each.Code == ground.Code)),
+        ];
         var procedure = new DetentionTransfer
         {
             Sender = caseFile.Agency.Name,
@@ -119,20 +124,17 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
     }
 
     private static IEnumerable<DetentionGround> ListGrounds(TransferLaw law, CaseLaw causes, Case caseFile) =>
-        caseFile.PunishedViolations(caseFile.Decision?.Penalty)
+        caseFile
+            .PunishedViolations(caseFile.Decision?.Penalty)
             .SelectMany(one => law.ListGrounds(one, causes))
             .DistinctBy(ground => ground.Code)
             .OrderBy(ground => ground.Causes is [])
             .ThenBy(ground => ground.AfterOrder && !caseFile.HasDefiedOrder());
 
-    private static async Task<Outcome<List<Choice>>> ListChoices(
-        string id,
-        MattersDb db,
-        TransferLaw law,
-        CaseLaw causes,
-        CancellationToken ct
-    ) =>
+    private static async Task<Outcome<List<Choice>>> ListChoices(string id, MattersDb db, TransferLaw law, CaseLaw causes, CancellationToken ct) =>
         await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } caseFile
-            ? ListGrounds(law, causes, caseFile).Select(g => new Choice(g.Code, g.Name, CaseText.FormatArticle(g.Source), g.Detention, g.Causes is not [])).ToList()
+            ? ListGrounds(law, causes, caseFile)
+                .Select(g => new Choice(g.Code, g.Name, CaseText.FormatArticle(g.Source), g.Detention, g.Causes is not []))
+                .ToList()
             : Refusal.NotFound;
 }

@@ -64,7 +64,10 @@ internal static class CrimeHints
                 CrimeMeasure.ProtectedArea when figures.ProtectedArea => AssessToxic(toxic, "位于重点保护区域"),
                 CrimeMeasure.Evasion when causeMatches => AssessToxic(toxic, "案由为逃避监管"),
                 CrimeMeasure.Tonnes when figures.Tonnes is { } tonnes => CompareWithTrigger(trigger, tonnes, "吨", $"危险废物{FormatFigure(tonnes)}吨"),
-                CrimeMeasure.Tonnes when causeMatches => new TriggerResult(HintStanding.Unknown, $"案由涉及危险废物，数量尚未录入；起点为{FormatFigure(trigger.Least)}吨"),
+                CrimeMeasure.Tonnes when causeMatches => new TriggerResult(
+                    HintStanding.Unknown,
+                    $"案由涉及危险废物，数量尚未录入；起点为{FormatFigure(trigger.Least)}吨"
+                ),
                 CrimeMeasure.Times => AssessMultiple(trigger, measurements),
                 CrimeMeasure.Tampering when causeMatches || figures.Tampered => AssessTampering(trigger, facts, figures.Tampered),
                 CrimeMeasure.AgainInAlert when figures.InAlert => AssessRepeat(trigger, facts),
@@ -78,8 +81,14 @@ internal static class CrimeHints
                     HintStanding.Unknown,
                     $"违法所得不少于{FormatFigure(trigger.Least)}元；一年内虚假证明文件的数量是否较大须查明"
                 ),
-                CrimeMeasure.CheatingTools when figures.CheatingTools => new TriggerResult(HintStanding.Reached, "提供了专门用于机动车排放检验作弊的程序、工具"),
-                CrimeMeasure.CheatingTools when causeMatches => new TriggerResult(HintStanding.Unknown, "案由涉及检验作弊装置；是否专门用于机动车排放检验作弊须查明"),
+                CrimeMeasure.CheatingTools when figures.CheatingTools => new TriggerResult(
+                    HintStanding.Reached,
+                    "提供了专门用于机动车排放检验作弊的程序、工具"
+                ),
+                CrimeMeasure.CheatingTools when causeMatches => new TriggerResult(
+                    HintStanding.Unknown,
+                    "案由涉及检验作弊装置；是否专门用于机动车排放检验作弊须查明"
+                ),
                 _ => null,
             }
             where hint is not null
@@ -140,7 +149,12 @@ internal static class CrimeHints
         : null;
 
     private static TriggerResult AssessIntake(CrimeTrigger trigger, decimal hours, bool county) =>
-        CompareWithTrigger(county ? trigger with { Serious = trigger.Least } : trigger, hours, "小时", $"{(county ? "县级城区" : "乡镇")}取水中断{FormatFigure(hours)}小时");
+        CompareWithTrigger(
+            county ? trigger with { Serious = trigger.Least } : trigger,
+            hours,
+            "小时",
+            $"{(county ? "县级城区" : "乡镇")}取水中断{FormatFigure(hours)}小时"
+        );
 
     private static TriggerResult CompareWithTrigger(CrimeTrigger trigger, decimal figure, string unit, string figureText) =>
         trigger.Serious is { } serious && figure >= serious ? new(HintStanding.Serious, $"{figureText} ≥ {FormatFigure(serious)}{unit}（第二条）")

@@ -22,7 +22,10 @@ internal sealed class DismissalInbox(MattersDb db, HintsOfCase hints) : IInboxSo
             return InboxSlice.Empty;
         List<InboxItem> lines = [];
         foreach (var caseFile in await openCases.Where(caseFile => ids.Contains(caseFile.Id)).OrderBy(caseFile => caseFile.ActedAt).ToListAsync(ct))
-            if (CaseSeparation.Check(caseFile.Roles, db.Caller, CaseRoleKind.Decider) is null && await hints.LoadHints(caseFile, ct) is { AwaitsApproval: true } caseHints)
+            if (
+                CaseSeparation.Check(caseFile.Roles, db.Caller, CaseRoleKind.Decider) is null
+                && await hints.LoadHints(caseFile, ct) is { AwaitsApproval: true } caseHints
+            )
                 lines.Add(
                     new(
                         Kind,

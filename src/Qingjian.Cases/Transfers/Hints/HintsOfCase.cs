@@ -56,7 +56,10 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
                 .Select(same => same.MaxBy(hint => (hint.Reached, hint.Standing == HintStanding.Unknown))!),
         ];
         // The general hint is omitted if there is a measured value and it approaches no trigger.
-        if (hints.Count == 0 && caseFile.Violations().FirstOrDefault(one => (one.Number > 1 || firstFacts.Factor is null) && causes.MayBeCrime(one)) is { } risky)
+        if (
+            hints.Count == 0
+            && caseFile.Violations().FirstOrDefault(one => (one.Number > 1 || firstFacts.Factor is null) && causes.MayBeCrime(one)) is { } risky
+        )
             hints.Add(new(GeneralHintCode, risky.ShortName(), "", HintStanding.Unknown, "这类行为可能构成犯罪；涉及的物质、数量、违法所得和后果须查明"));
         var transfers = caseFile.Tracks.Exists(track => track.Type == CrimeTransfer.Type)
             ? await db.Set<CrimeTransfer>().AsNoTracking().Where(each => each.CaseId == caseFile.Id).ToListAsync(ct)
@@ -68,7 +71,10 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
             .Where(hint => hint.Reached || (hint is { Standing: HintStanding.Unknown, Code: not GeneralHintCode } && caseFile.Decision is null))
             .Where(hint => !transfers.Exists(transfer => transfer.Answers(hint)) && approvedDismissal?.Covers(hint) != true)
             .Select(hint => hint.Code);
-        cachedHints = (caseFile.Id, new(rules.Document, hints, check?.Figures, check?.Dismissal, [.. openCodes], SuggestCharge(hints, rules.Body, rules.Document)));
+        cachedHints = (
+            caseFile.Id,
+            new(rules.Document, hints, check?.Figures, check?.Dismissal, [.. openCodes], SuggestCharge(hints, rules.Body, rules.Document))
+        );
         return cachedHints.Value.Hints;
     }
 
@@ -86,7 +92,8 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
                 $"本案有涉嫌犯罪的提示：{working}。承办人认定不涉嫌犯罪，尚未经局领导批准。理由：{Passages.WithFullStop(caseHints.Dismissal!.Reason)}"
             );
         var openText = $"本案有涉嫌犯罪的提示尚未处理：{working}。";
-        var optionsText = $"涉嫌犯罪的，请{(caseFile.State == CaseState.Filing ? "先立案，再" : "")}“提请移送涉嫌犯罪”；不涉嫌的，请“认定不涉嫌犯罪”，报局领导批准。";
+        var optionsText =
+            $"涉嫌犯罪的，请{(caseFile.State == CaseState.Filing ? "先立案，再" : "")}“提请移送涉嫌犯罪”；不涉嫌的，请“认定不涉嫌犯罪”，报局领导批准。";
         return caseHints.OpenHints().Any(hint => hint.Reached) ? new("提请移送涉嫌犯罪", "proposeCrimeTransfer", false, openText + optionsText)
             : caseHints.Figures is null ? new("核对是否涉嫌犯罪", "enterCrimeFigures", false, $"{openText}请先“核对是否涉嫌犯罪”。{optionsText}")
             : new("认定是否涉嫌犯罪", "dismissCrimeHints", false, openText + optionsText);
@@ -96,7 +103,9 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
     private static CrimeCharge? SuggestCharge(List<CrimeHint> hints, CrimeTriggers rules, string document)
     {
         var relevantHints = hints.FindAll(hint => hints.Exists(any => any.Reached) ? hint.Reached : hint.Standing == HintStanding.Unknown);
-        var crimes = rules.Triggers.Where(trigger => relevantHints.Exists(hint => hint.Code == trigger.Code)).GroupBy(trigger => (trigger.Charge, trigger.Article));
+        var crimes = rules
+            .Triggers.Where(trigger => relevantHints.Exists(hint => hint.Code == trigger.Code))
+            .GroupBy(trigger => (trigger.Charge, trigger.Article));
         if (crimes.FirstOrDefault() is not { } crime)
             return null;
         var clauses = string.Join('、', crime.Select(trigger => trigger.Clause).Distinct());

@@ -31,7 +31,9 @@ internal sealed class DeliverReferral(CaseServices services, Materials materials
 
     private static string DescribeRequest(Case caseFile, string step)
     {
-        var referred = (caseFile.Decision?.Penalty ?? caseFile.Notice?.Penalty ?? caseFile.Report?.Proposed)?.Referred?.FirstOrDefault(each => each.Step == step);
+        var referred = (caseFile.Decision?.Penalty ?? caseFile.Notice?.Penalty ?? caseFile.Report?.Proposed)?.Referred?.FirstOrDefault(each =>
+            each.Step == step
+        );
         var decided = caseFile.Decision is { } decision ? $"我局已就其他事项作出行政处罚决定（{decision.Number}）。" : "";
         var lead = decided + (referred is null ? "现" : $"依据{referred.Article}的规定，现");
         return OrderToApprove(step) is { } order ? $"{lead}报请批准对当事人{order}。妥否，请批示。" : $"{lead}{step}，请签收后将回执退回我局。";

@@ -9,7 +9,12 @@ internal static class ListReferrals
         public string? Designation { get; } = procedure.Designation;
     }
 
-    public static readonly ListDefinition<Referral, Row> Definition = new("移送其他机关", Permission.ReadCases, procedure => procedure.BegunAt, procedure => new Row(procedure))
+    public static readonly ListDefinition<Referral, Row> Definition = new(
+        "移送其他机关",
+        Permission.ReadCases,
+        procedure => procedure.BegunAt,
+        procedure => new Row(procedure)
+    )
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 31),

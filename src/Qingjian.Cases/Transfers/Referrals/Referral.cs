@@ -62,7 +62,8 @@ internal sealed class Referral : Transfer, IStateful<ReferralState>
 
     public override InboxSummary DescribeForInbox() => DescribeForInbox(Type, "移送其他机关", State.InChinese(), InboxEntries());
 
-    public override string? DescribeClosingBlocker() => State is Proposed or Approved or Delivered ? $"办完向{Recipient}的移送（现为“{State.InChinese()}”）" : null;
+    public override string? DescribeClosingBlocker() =>
+        State is Proposed or Approved or Delivered ? $"办完向{Recipient}的移送（现为“{State.InChinese()}”）" : null;
 
     private IEnumerable<InboxEntry> InboxEntries() =>
         State switch

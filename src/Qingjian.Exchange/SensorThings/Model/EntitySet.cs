@@ -36,7 +36,8 @@ internal abstract class EntitySet(string name, Func<Network, IEnumerable<object>
     public string IdOf(object entity) => (string)Properties[0].Of(entity)!;
 
     // The first example of the standard orders by ID.
-    public Property? FindProperty(string soughtName) => soughtName is "@iot.id" or "ID" ? Properties[0] : Properties.Find(property => property.Name == soughtName);
+    public Property? FindProperty(string soughtName) =>
+        soughtName is "@iot.id" or "ID" ? Properties[0] : Properties.Find(property => property.Name == soughtName);
 
     public Link? FindLink(string soughtName) => Links.Find(link => link.Name == soughtName);
 }

@@ -61,7 +61,9 @@ internal static class Sensing
         .LinkToMany("Datastreams", (place, _) => Network.StreamsOf(place));
 
     public static readonly EntitySet Observations = new EntitySet<Observation>("Observations", all => all.Streams, observation => observation.Id)
-        .AddProperty(PhenomenonTime, Sort.Time, observation => observation.Measured!.Length > TimeSpan.Zero ? new Stretch(observation.At, observation.At + observation.Measured.Length) : observation.At)
+        .AddProperty(PhenomenonTime, Sort.Time, observation =>
+            observation.Measured!.Length > TimeSpan.Zero ? new Stretch(observation.At, observation.At + observation.Measured.Length) : observation.At
+        )
         .AddProperty("resultTime", Sort.Time, observation => observation.Measured!.Sent?.ReceivedAt.ToOffset(BeijingTime.Offset))
         .AddProperty("result", Sort.Any, observation => observation.Measured!.Value)
         .AddProperty("resultQuality", Sort.Any, observation => observation.Measured!.Sent?.FlagText)

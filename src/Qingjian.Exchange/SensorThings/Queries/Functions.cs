@@ -62,7 +62,8 @@ internal static class Functions
         return new(
             name,
             function.Gives,
-            values => values.Select(Values.SortOf).SequenceEqual(function.Takes) ? function.Work([.. values.Select(value => Values.ToComparable(value)!)]) : null,
+            values =>
+                values.Select(Values.SortOf).SequenceEqual(function.Takes) ? function.Work([.. values.Select(value => Values.ToComparable(value)!)]) : null,
             arguments
         );
     }
@@ -74,7 +75,8 @@ internal static class Functions
 
     private static Function UnaryFunction<T>(string name, Sort takes, Sort gives, Func<T, object> work) => new(name, gives, [takes], all => work((T)all[0]));
 
-    private static Function TimeFunction(string name, Func<DateTimeOffset, decimal> work) => UnaryFunction<DateTimeOffset>(name, Sort.Time, Sort.Number, at => work(at));
+    private static Function TimeFunction(string name, Func<DateTimeOffset, decimal> work) =>
+        UnaryFunction<DateTimeOffset>(name, Sort.Time, Sort.Number, at => work(at));
 
     private static Function TextFunction(string name, Sort gives, Func<string, string, object> work) =>
         new(name, gives, [Sort.Text, Sort.Text], all => work((string)all[0], (string)all[1]));

@@ -85,8 +85,16 @@ internal sealed record Call(string Name, Sort Gives, Func<object?[], object?> Wo
         {
             ("and", [var left, var right]) => left.AllowedStretch(slot).Intersect(right.AllowedStretch(slot)),
             ("or", [var left, var right]) => left.AllowedStretch(slot).SpanWith(right.AllowedStretch(slot)),
-            (_, [Field field, Literal { Value: DateTimeOffset at }]) when field.IsTimeOf(slot) => AllowedStretch(at, Name is "gt" or "ge", Name is "lt" or "le"),
-            (_, [Literal { Value: DateTimeOffset at }, Field field]) when field.IsTimeOf(slot) => AllowedStretch(at, Name is "lt" or "le", Name is "gt" or "ge"),
+            (_, [Field field, Literal { Value: DateTimeOffset at }]) when field.IsTimeOf(slot) => AllowedStretch(
+                at,
+                Name is "gt" or "ge",
+                Name is "lt" or "le"
+            ),
+            (_, [Literal { Value: DateTimeOffset at }, Field field]) when field.IsTimeOf(slot) => AllowedStretch(
+                at,
+                Name is "lt" or "le",
+                Name is "gt" or "ge"
+            ),
             _ => Stretch.Always,
         };
 

@@ -79,7 +79,8 @@ internal sealed class TermParser(string text, EntitySet set, DateTimeOffset now)
             if (currentSet == Sensing.ObservedProperties && name == "unitOfMeasurement")
                 return ParseField(string.Join('/', [.. names[..step], "Datastreams", .. names[step..]]));
             // The standard itself orders observations by Datastreams/id.
-            var link = currentSet.Links.Find(each => each.Name == name || each.TargetName == name) ?? throw UnansweredException.BadRequest($"{currentSet.Name} 没有属性“{name}”");
+            var link = currentSet.Links.Find(each => each.Name == name || each.TargetName == name)
+                ?? throw UnansweredException.BadRequest($"{currentSet.Name} 没有属性“{name}”");
             way = link.Many ? new(SlotOf(new(string.Join('/', names[..(step + 1)]), way, link)), []) : way with { Links = [.. way.Links, link] };
             currentSet = link.Target;
         }

@@ -19,7 +19,8 @@ internal sealed class Finder(Network network, ObservationScan scan, Effort effor
         if (set != Sensing.Observations)
             return candidates.FirstOrDefault(entity => set.IdOf(entity) == id);
         return Observation.Parse(id) is var (stream, at)
-            ? await scan.InTimeOrder([.. candidates.Cast<Datastream>().Where(each => each.Id == stream)], Stretch.At(at), false, 1).FirstOrDefaultAsync(effort.Stop)
+            ? await scan.InTimeOrder([.. candidates.Cast<Datastream>().Where(each => each.Id == stream)], Stretch.At(at), false, 1)
+                .FirstOrDefaultAsync(effort.Stop)
             : null;
     }
 
@@ -65,7 +66,9 @@ internal sealed class Finder(Network network, ObservationScan scan, Effort effor
     }
 
     private static bool WasShown(object entity, Query query) =>
-        query.After is { } after && entity is Observation observation && ObservationScan.Compare((observation.Stream.Id, observation.At), after, query.NewestFirst) <= 0;
+        query.After is { } after
+        && entity is Observation observation
+        && ObservationScan.Compare((observation.Stream.Id, observation.At), after, query.NewestFirst) <= 0;
 
     private object? KeyOf(object entity, Ordering order)
     {

@@ -49,7 +49,12 @@ internal sealed class Presenter(string root, Network network, Finder finder, Eff
             into[$"{name}@iot.count"] = count;
         var rows = new List<Fields>();
         if (query.AsArray)
-            rows.AddRange(found.Page.Cast<Observation>().GroupBy(observation => observation.Stream.Id).Select(observations => ToDataArray([.. observations], query.Select ?? DefaultComponents)));
+            rows.AddRange(
+                found
+                    .Page.Cast<Observation>()
+                    .GroupBy(observation => observation.Stream.Id)
+                    .Select(observations => ToDataArray([.. observations], query.Select ?? DefaultComponents))
+            );
         else
             foreach (var entity in found.Page)
                 rows.Add(references ? PresentReference(query.Set, entity) : await PresentEntity(entity, query));
@@ -64,7 +69,9 @@ internal sealed class Presenter(string root, Network network, Finder finder, Eff
             ["Datastream@iot.navigationLink"] = AddressOf(Sensing.Datastreams, observations[0].Stream),
             ["components"] = components,
             ["dataArray@iot.count"] = observations.Count,
-            ["dataArray"] = observations.ConvertAll(observation => components.ConvertAll(name => Values.ToJsonValue(Sensing.Observations.FindProperty(name)!.Of(observation)))),
+            ["dataArray"] = observations.ConvertAll(observation =>
+                components.ConvertAll(name => Values.ToJsonValue(Sensing.Observations.FindProperty(name)!.Of(observation)))
+            ),
         };
 
     // The next page of observations continues after the last one, so a late page costs no more than the first, and newly arrived values shift nothing.
@@ -80,5 +87,6 @@ internal sealed class Presenter(string root, Network network, Finder finder, Eff
 
     private static string EscapeForUrl(string text) => Uri.EscapeDataString(text).Replace("%24", "$", StringComparison.Ordinal);
 
-    private string AddressOf(EntitySet set, object entity) => $"{root}/{set.Name}('{EscapeForUrl(set.IdOf(entity).Replace("'", "''", StringComparison.Ordinal))}')";
+    private string AddressOf(EntitySet set, object entity) =>
+        $"{root}/{set.Name}('{EscapeForUrl(set.IdOf(entity).Replace("'", "''", StringComparison.Ordinal))}')";
 }

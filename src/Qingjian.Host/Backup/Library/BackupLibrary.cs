@@ -42,7 +42,9 @@ internal sealed partial class BackupLibrary : IDisposable
 
     /// <summary>The fingerprint of the key that encrypts a library, or the library of a point; null for any other folder.</summary>
     public static string? FingerprintAt(string path) =>
-        Path.Combine(FolderOf(path), HeadFileName) is var file && File.Exists(file) && KnownHead().Match(File.ReadAllText(file)).Groups[2] is { Success: true } key
+        Path.Combine(FolderOf(path), HeadFileName) is var file
+        && File.Exists(file)
+        && KnownHead().Match(File.ReadAllText(file)).Groups[2] is { Success: true } key
             ? key.Value
             : null;
 
@@ -72,7 +74,8 @@ internal sealed partial class BackupLibrary : IDisposable
         }
         if (ReadHead(folder) != BuildHead(envelope))
             throw new DataFolderException($"{folder} 里的备份与现在的密钥不符。换了密钥或者刚开始加密的，请把这个目录改名留存，备份会从头开始。");
-        var lockFile = Disk.TryLockFile(Path.Combine(folder, "lock")) ?? throw new DataFolderException($"另一个程序正在写 {folder}。请让每个系统使用自己的备份目录。");
+        var lockFile = Disk.TryLockFile(Path.Combine(folder, "lock"))
+            ?? throw new DataFolderException($"另一个程序正在写 {folder}。请让每个系统使用自己的备份目录。");
         return new(folder, envelope, lockFile);
     }
 

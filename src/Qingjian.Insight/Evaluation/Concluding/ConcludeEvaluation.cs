@@ -17,7 +17,15 @@ internal static class ConcludeEvaluation
 
     internal sealed record Concluded(string Id);
 
-    public static async Task<Outcome<Concluded>> Handle([Validated] Request request, InsightDb db, Workflow<ConcludedEvaluation> workflow, IDivisions divisions, AreaOffices offices, IServiceScopeFactory scopes, CancellationToken ct)
+    public static async Task<Outcome<Concluded>> Handle(
+        [Validated] Request request,
+        InsightDb db,
+        Workflow<ConcludedEvaluation> workflow,
+        IDivisions divisions,
+        AreaOffices offices,
+        IServiceScopeFactory scopes,
+        CancellationToken ct
+    )
     {
         if (
             !new AskedExtent(request.Division, request.From, request.To, null, request.Period is { } period ? new(period) : null)

@@ -48,7 +48,9 @@ internal sealed class ConcludedEvaluation : IStateful<EvaluationState>
             ConcludedByName,
             State.InChinese(),
             $"/evaluations/{Id}",
-            State == EvaluationState.Concluded ? [new InboxEntry("交办改进事项", ConcludedAt) { Permission = Permission.ApproveReports, People = [ConcludedBy] }] : []
+            State == EvaluationState.Concluded
+                ? [new InboxEntry("交办改进事项", ConcludedAt) { Permission = Permission.ApproveReports, People = [ConcludedBy] }]
+                : []
         );
 }
 

@@ -71,7 +71,14 @@ internal static class EvaluationPaper
             .. from level in sheet.Sources
             where level.Cases.Rows > 0
             from share in level.Shares
-            select new[] { level.Name, share.Name, Gauge.FormatNumber(share.Cases.Value), Gauge.FormatNumber(share.Percent), Gauge.FormatNumber(share.Reference) },
+            select new[]
+            {
+                level.Name,
+                share.Name,
+                Gauge.FormatNumber(share.Cases.Value),
+                Gauge.FormatNumber(share.Percent),
+                Gauge.FormatNumber(share.Reference),
+            },
         ];
         var hasReference = sheet.Reference is not "";
         return

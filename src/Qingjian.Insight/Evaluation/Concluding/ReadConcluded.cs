@@ -42,16 +42,10 @@ internal static class ReadConcluded
         await Find(id, db, ct) is var (_, sheet) ? sheet : Refusal.NotFound;
 
     private static async Task<Outcome<List<ReadImprovements.Row>>> ListImprovements(string id, InsightDb db, CancellationToken ct) =>
-        await db.Set<ConcludedEvaluation>().AnyAsync(one => one.Id == id, ct)
-            ? await ReadImprovements.ListForEvaluation(id, db, ct)
-            : Refusal.NotFound;
+        await db.Set<ConcludedEvaluation>().AnyAsync(one => one.Id == id, ct) ? await ReadImprovements.ListForEvaluation(id, db, ct) : Refusal.NotFound;
 
-    private static async Task<Outcome<FileStreamHttpResult>> Export(
-        string id,
-        [AsParameters] SheetRequest request,
-        InsightDb db,
-        CancellationToken ct
-    ) => await Find(id, db, ct) is var (evaluation, sheet) ? await SheetLines.Export(sheet, TitleOf(evaluation), id, request, ct) : Refusal.NotFound;
+    private static async Task<Outcome<FileStreamHttpResult>> Export(string id, [AsParameters] SheetRequest request, InsightDb db, CancellationToken ct) =>
+        await Find(id, db, ct) is var (evaluation, sheet) ? await SheetLines.Export(sheet, TitleOf(evaluation), id, request, ct) : Refusal.NotFound;
 
     private static async Task<Outcome<FileContentHttpResult>> DownloadPaper(string id, InsightDb db, AuditTrail auditTrail, CancellationToken ct)
     {

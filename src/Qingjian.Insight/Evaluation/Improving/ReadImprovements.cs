@@ -56,15 +56,12 @@ internal static class ReadImprovements
     private static async Task<Ok<IEnumerable<Owner>>> ListOwners(IPersonnel personnel, IPostHolders holders, CancellationToken ct)
     {
         var (present, withAccess) = (await personnel.ListPresent(ct), await holders.ListHolders(Permission.ReadReports, ct));
-        return TypedResults.Ok(present.Where(person => withAccess.ContainsKey(person.Id)).Select(person => new Owner(person.Id, person.Name, person.Organisation)));
+        return TypedResults.Ok(
+            present.Where(person => withAccess.ContainsKey(person.Id)).Select(person => new Owner(person.Id, person.Name, person.Organisation))
+        );
     }
 
-    private static async Task<Outcome<TakenFigure>> GetFigure(
-        string id,
-        InsightDb db,
-        ImprovementFigures figures,
-        CancellationToken ct
-    ) =>
+    private static async Task<Outcome<TakenFigure>> GetFigure(string id, InsightDb db, ImprovementFigures figures, CancellationToken ct) =>
         await db.Set<Improvement>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) switch
         {
             null => Refusal.NotFound,

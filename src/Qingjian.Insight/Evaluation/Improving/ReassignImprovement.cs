@@ -2,9 +2,12 @@ namespace Qingjian.Insight.Evaluation.Improving;
 
 internal sealed class ReassignImprovement(IPersonnel personnel, IPostHolders holders) : EntityAction<Improvement, ReassignImprovement.Request>
 {
-    internal sealed record Request(long Version, [FormField("责任人")] string OwnerId, [FormField("完成期限")] DateOnly DueOn, [FormField("理由", MaxLength = 500)] string Reason)
-        : IRequest,
-            IHasReason;
+    internal sealed record Request(
+        long Version,
+        [FormField("责任人")] string OwnerId,
+        [FormField("完成期限")] DateOnly DueOn,
+        [FormField("理由", MaxLength = 500)] string Reason
+    ) : IRequest, IHasReason;
 
     public override Task<Refusal?> Guard(Improvement entity, UnitOfWork work) => Task.FromResult(entity.CheckMayJudge(work.Caller));
 

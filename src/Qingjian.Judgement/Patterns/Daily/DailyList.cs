@@ -76,7 +76,8 @@ public static class DailyList
     /// <param name="savedKeys">The list on which somebody has worked today. Its matters keep their places, decided or not, so the list can be finished.</param>
     public static IReadOnlyList<string> Choose(IEnumerable<DailyCandidate> matters, IReadOnlyList<string> savedKeys) =>
         [
-            .. savedKeys.Union(
+            .. savedKeys
+                .Union(
                     matters
                         .Where(matter => matter.Stage.NeedsDecision())
                         // A fault that the plant has explained, and that has not continued, is not listed a second time.

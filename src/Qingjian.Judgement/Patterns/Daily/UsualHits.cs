@@ -34,7 +34,8 @@ public sealed record UsualHits(IReadOnlyList<UsualHit> Hits, bool MayBeClue)
         );
 
     /// <summary>Whether a hit is of an accepted kind and not clearly graver.</summary>
-    public bool Covers(PatternHit hit) => Hits.Any(usual => IsLike(usual, hit) && hit.Score <= usual.Score + ScoreTolerance && !IsDeeper(hit.FellTo, usual.FellTo));
+    public bool Covers(PatternHit hit) =>
+        Hits.Any(usual => IsLike(usual, hit) && hit.Score <= usual.Score + ScoreTolerance && !IsDeeper(hit.FellTo, usual.FellTo));
 
     /// <summary>Whether a fall ends more than a third below an earlier one. A score cannot tell, because it stops at 1.</summary>
     public static bool IsDeeper(decimal? level, decimal? earlier) => earlier > 0 && level < earlier / 3 * 2;

@@ -39,12 +39,22 @@ internal sealed class Forecast
             }
         }
         double[] RecentErrorSizes(int hours) => Array.ConvertAll(Robust.MeansBefore(sizes, hours, 2), size => double.IsNaN(size) ? usualError : size);
-        Widths = Robust.Regress(sizes, [RecentErrorSizes(5), RecentErrorSizes(Day), MeanErrorByHour(sizes, today), roundingStep, peerJumps, peerEffect, missingPeerEffect], today, rounds: 1).Fitted;
+        Widths = Robust
+            .Regress(
+                sizes,
+                [RecentErrorSizes(5), RecentErrorSizes(Day), MeanErrorByHour(sizes, today), roundingStep, peerJumps, peerEffect, missingPeerEffect],
+                today,
+                rounds: 1
+            )
+            .Fitted;
 
         var scores = new double[today];
         for (var at = 0; at < count; at++)
         {
-            Widths[at] = Math.Max(Math.Max(Widths[at], missingPeerEffect[at]), Math.Max(roundingStep[at] / 2, MinWidthShare * Math.Max(usualError, peerEffect[at])));
+            Widths[at] = Math.Max(
+                Math.Max(Widths[at], missingPeerEffect[at]),
+                Math.Max(roundingStep[at] / 2, MinWidthShare * Math.Max(usualError, peerEffect[at]))
+            );
             if (at < today)
                 scores[at] = Errors[at] / Widths[at];
         }
@@ -67,7 +77,8 @@ internal sealed class Forecast
     internal double Usual { get; }
 
     /// <summary>The share of a level step that still shows as forecast error the given number of hours later.</summary>
-    internal double RemainingShare(int hours) => hours < 0 ? 0 : 1 - (hours >= 1 ? slopes[0] : 0) - (hours >= 2 ? slopes[1] : 0) - slopes[2] * Math.Min(hours, Day) / Day;
+    internal double RemainingShare(int hours) =>
+        hours < 0 ? 0 : 1 - (hours >= 1 ? slopes[0] : 0) - (hours >= 2 ? slopes[1] : 0) - slopes[2] * Math.Min(hours, Day) / Day;
 
     /// <summary>Mean error of some hours in widths, no hour counting more than four; about 0.75 as a rule, and 1 where there is none.</summary>
     internal double Restlessness(int from, int until)

@@ -87,7 +87,8 @@ internal sealed class Habit
     internal double ValueOf(double level) => level / Course.PerUnit ?? (double.IsNaN(offset) ? level : Math.Max(0, Math.Exp(level) - offset));
 
     /// <summary>One step of the instrument around a value, as a difference of levels.</summary>
-    internal double StepAsLevel(double value) => Resolution * Course.PerUnit ?? (double.IsNaN(offset) ? Resolution : Resolution / (Math.Max(value, 0) + offset));
+    internal double StepAsLevel(double value) =>
+        Resolution * Course.PerUnit ?? (double.IsNaN(offset) ? Resolution : Resolution / (Math.Max(value, 0) + offset));
 
     /// <summary>The difference between two levels as a share of the greater. A value near zero counts as close to its double.</summary>
     internal double RelativeDifference(double one, double other) =>

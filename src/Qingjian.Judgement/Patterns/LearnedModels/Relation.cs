@@ -70,7 +70,8 @@ internal sealed class Relation
     /// <summary>The value predicted for one hour from the other factors and the time of day.</summary>
     internal double ExpectedForHour(int at) => Habit.ValueOf(Habit.Levels[at] - Residuals[at], at);
 
-    private double MedianResidual(int at) => Residuals.AsSpan(at + 1 - Hours, Hours) is var day && Robust.CountKnown(day) * 3 >= Hours ? Robust.Median(day) : double.NaN;
+    private double MedianResidual(int at) =>
+        Residuals.AsSpan(at + 1 - Hours, Hours) is var day && Robust.CountKnown(day) * 3 >= Hours ? Robust.Median(day) : double.NaN;
 
     private double[] FitResiduals(double[] trainingLevels, int trainingEnd)
     {

@@ -36,10 +36,17 @@ internal sealed record Shift(int From, int? Until, double Size, double Evidence)
         var hours = new List<(double Error, double Echo)>();
         for (var at = from; at < Math.Min(errors.Length, (until ?? from) + echoes); at++)
             if (!double.IsNaN(errors[at]))
-                hours.Add((errors[at] / widths[at], (forecast.RemainingShare(at - from) - (until is { } back ? forecast.RemainingShare(at - back) : 0)) / widths[at]));
+                hours.Add(
+                    (errors[at] / widths[at], (forecast.RemainingShare(at - from) - (until is { } back ? forecast.RemainingShare(at - back) : 0)) / widths[at])
+                );
         var size = hours.Sum(hour => hour.Error * hour.Echo) / hours.Sum(hour => hour.Echo * hour.Echo);
         // Large errors that remain after removing the shift indicate a volatile plant, so they scale the evidence down.
         var residualScale = Math.Max(1, 1.25 * hours.Average(hour => Math.Abs(hour.Error - size * hour.Echo)));
-        return new(from, until, size, hours.Sum(hour => Robust.Surprise(hour.Error / residualScale) - Robust.Surprise((hour.Error - size * hour.Echo) / residualScale)));
+        return new(
+            from,
+            until,
+            size,
+            hours.Sum(hour => Robust.Surprise(hour.Error / residualScale) - Robust.Surprise((hour.Error - size * hour.Echo) / residualScale))
+        );
     }
 }

@@ -44,14 +44,17 @@ internal sealed class Baseline
     {
         if (FindTrainingEnd(habit) is not { } trainingEnd)
             return [];
-        bool Covers(Habit other, Range hours) => 1.5 * Robust.CountKnown(other.Course.Values.AsSpan(hours)) >= Robust.CountKnown(habit.Course.Values.AsSpan(hours));
+        bool Covers(Habit other, Range hours) =>
+            1.5 * Robust.CountKnown(other.Course.Values.AsSpan(hours)) >= Robust.CountKnown(habit.Course.Values.AsSpan(hours));
         static bool IsOperating(Habit other) => Course.IsOperating(other.Course.Factor);
         var present = all.Where(other => Covers(other, ..trainingEnd) && Covers(other, trainingEnd..)).ToList();
         var peers = habit.ChoosePeers(present, each => each.Levels);
         var againstAll = new Baseline(habit, peers, trainingEnd, 1);
         if (IsOperating(habit))
             return habit.Course.Factor == Course.WaterFlow && peers.Count > 0 && againstAll.IsWellExplained() ? [againstAll] : [];
-        return peers.TrueForAll(IsOperating) ? [againstAll] : [againstAll, new(habit, habit.ChoosePeers(present.Where(IsOperating), each => each.Levels), trainingEnd, OperatingOnlyWeight)];
+        return peers.TrueForAll(IsOperating)
+            ? [againstAll]
+            : [againstAll, new(habit, habit.ChoosePeers(present.Where(IsOperating), each => each.Levels), trainingEnd, OperatingOnlyWeight)];
     }
 
     /// <summary>Median of some hours; NaN unless a fifth of them have a value.</summary>

@@ -40,12 +40,20 @@ internal sealed class LastingShift
             errors[at] = filled[at] - errors[at];
         stepResponse =
         [
-            .. Enumerable.Range(0, filled.Length - learnt).Select(after => 1 - LagWindows.Select((hours, n) => slopes[n] * Math.Min(after, hours) / hours).Sum()),
+            .. Enumerable
+                .Range(0, filled.Length - learnt)
+                .Select(after => 1 - LagWindows.Select((hours, n) => slopes[n] * Math.Min(after, hours) / hours).Sum()),
         ];
 
         // Long gaps would pass for calm hours. A plant that has become restless is judged by its last days.
-        double[] errorsWithoutGaps = [.. Robust.MeansBefore(residuals, Habit.LongestGap - 1, 0).Zip(errors, (mean, error) => double.IsNaN(mean) ? mean : error)];
-        noise = Math.Max(Robust.DistanceQuantile(errorsWithoutGaps.AsSpan(0, learnt), 0.9) / 1.64, Robust.DistanceQuantile(errorsWithoutGaps.AsSpan(^(5 * Day)..), 0.8) / 1.28);
+        double[] errorsWithoutGaps =
+        [
+            .. Robust.MeansBefore(residuals, Habit.LongestGap - 1, 0).Zip(errors, (mean, error) => double.IsNaN(mean) ? mean : error),
+        ];
+        noise = Math.Max(
+            Robust.DistanceQuantile(errorsWithoutGaps.AsSpan(0, learnt), 0.9) / 1.64,
+            Robust.DistanceQuantile(errorsWithoutGaps.AsSpan(^(5 * Day)..), 0.8) / 1.28
+        );
     }
 
     internal static IEnumerable<PatternHit> FindHits(Baseline baseline, Pattern pattern)

@@ -24,7 +24,9 @@ internal static class LostPeaks
         double[] values = [.. course.Values.Zip(habit.Levels, (value, level) => double.IsNaN(level) ? level : value)];
         var min = Math.Max(WindowStep, 0.75 * hours * Robust.CountKnown(values) / end);
         double QuantileUntil(int until, double share) =>
-            until >= hours && values.AsSpan(until - hours, hours) is var window && Robust.CountKnown(window) >= min ? Robust.Quantile(window, share) : double.NaN;
+            until >= hours && values.AsSpan(until - hours, hours) is var window && Robust.CountKnown(window) >= min
+                ? Robust.Quantile(window, share)
+                : double.NaN;
         double LogPeakHeight(int until)
         {
             var middle = QuantileUntil(until, MiddleQuantile);
@@ -32,7 +34,10 @@ internal static class LostPeaks
         }
 
         double[] past = [.. Enumerable.Range(1, learnt / WindowStep).Select(n => LogPeakHeight(n * WindowStep))];
-        var (usual, until) = (Robust.Median(past), end - WindowStep > habit.Today && LogPeakHeight(end - WindowStep) < LogPeakHeight(end) ? end - WindowStep : end);
+        var (usual, until) = (
+            Robust.Median(past),
+            end - WindowStep > habit.Today && LogPeakHeight(end - WindowStep) < LogPeakHeight(end) ? end - WindowStep : end
+        );
         var z = (usual - LogPeakHeight(until)) / double.Hypot(usual - Robust.Quantile(past, 0.16), MinWidth);
         // Calm days that the outlet has had before are usual, however rare.
         z = Math.Min(z, 2 + (Robust.Quantile(past, 0.05) - LogPeakHeight(until)) / MinWidth / 2);

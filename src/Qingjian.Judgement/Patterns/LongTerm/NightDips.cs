@@ -28,7 +28,10 @@ internal static class NightDips
         var (habit, course, first) = (baseline.Habit, baseline.Habit.Course, pattern.Count("night_from") - Day);
         var (nights, trainingNights, min) = (habit.Today / Day + 1, baseline.Learnt / Day, pattern.Count("days"));
         var means = Robust.MeansBefore(residuals, reach, 1);
-        var edges = Enumerable.Range(first, pattern.Count("night_until") + 1 - first).Select(hour => MeasureEdges(means, hour, reach, nights, trainingNights)).ToList();
+        var edges = Enumerable
+            .Range(first, pattern.Count("night_until") + 1 - first)
+            .Select(hour => MeasureEdges(means, hour, reach, nights, trainingNights))
+            .ToList();
         var widths = EstimateWidths(edges, trainingNights);
         var (best, wander, hit) = ((double)pattern["z"], (double)pattern["wander"], (PatternHit?)null);
         for (var count = min; count <= nights - trainingNights; count++)
@@ -75,7 +78,9 @@ internal static class NightDips
     }
 
     private static double[] MeasureEdges(double[] means, int hour, int reach, int nights, int trainingNights) =>
-        SubtractUsual(nights, trainingNights, midnight => midnight + hour is >= 0 and var at && at + reach < means.Length ? means[at + reach] - means[at] : double.NaN);
+        SubtractUsual(nights, trainingNights, midnight =>
+            midnight + hour is >= 0 and var at && at + reach < means.Length ? means[at + reach] - means[at] : double.NaN
+        );
 
     private static double[] MeasureDepths(double[] levels, int from, int until, int nights, int trainingNights) =>
         SubtractUsual(nights, trainingNights, at =>

@@ -22,7 +22,14 @@ internal static class RandomNumbers
         var usual = Robust.Median(past);
         var z = (usual - now) / double.Hypot(usual - Robust.Quantile(past, 0.16), MinWidth);
         return Robust.CountKnown(past) >= MinWindows && z >= (double)pattern["z"]
-            ? course.BuildHit(pattern, end - hours, end, z, pattern["z"], $"{hours}小时内前后两个数值的相关系数只有{FormatCorrelation(now)}，以往一般为{FormatCorrelation(usual)}")
+            ? course.BuildHit(
+                pattern,
+                end - hours,
+                end,
+                z,
+                pattern["z"],
+                $"{hours}小时内前后两个数值的相关系数只有{FormatCorrelation(now)}，以往一般为{FormatCorrelation(usual)}"
+            )
             : null;
     }
 

@@ -11,7 +11,10 @@ internal static class Circumstances
         // pH is limited on both sides.
         if (rule.Scoring is null || course is null or { Factor: Course.Acidity })
             return hit with { Falls = null, FellTo = null };
-        if (hit is { Falls: true, FellTo: null } && Robust.Quantile(course.Between(course.IndexOf(hit.From), course.IndexOf(hit.To)), 0.5) is >= 0 and var level)
+        if (
+            hit is { Falls: true, FellTo: null }
+            && Robust.Quantile(course.Between(course.IndexOf(hit.From), course.IndexOf(hit.To)), 0.5) is >= 0 and var level
+        )
             hit = hit with { FellTo = Robust.ToStoredDecimal(level) };
         if (course.Series.Limit is not (> 0 and var limit))
             return hit;

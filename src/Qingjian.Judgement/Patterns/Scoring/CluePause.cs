@@ -29,12 +29,18 @@ public static class CluePause
         {
             if (ScoreMatters.Of(newHits, now, rule) is not [var newMatter, ..] || !newMatter.IsClue(rule))
                 continue;
-            var earlier = recentClues.SelectMany(clue => ScoreMatters.Of(HitsWhenRaised(clue, newHits.Key), clue.At, rule)).Where(each => each.Cause == newMatter.Cause).ToList();
+            var earlier = recentClues
+                .SelectMany(clue => ScoreMatters.Of(HitsWhenRaised(clue, newHits.Key), clue.At, rule))
+                .Where(each => each.Cause == newMatter.Cause)
+                .ToList();
             if (earlier.Count == 0)
                 return "与上一条线索的因子或者现象不同";
             // Squaring the distance of a score from 1 corresponds to doubling the evidence.
             var remainder = 1 - earlier.Max(each => each.Score);
-            if (1 - newMatter.Score <= remainder * remainder || UsualHits.IsDeeper(newHits.Min(hit => hit.FellTo), earlier.SelectMany(each => each.Hits).Min(hit => hit.FellTo)))
+            if (
+                1 - newMatter.Score <= remainder * remainder
+                || UsualHits.IsDeeper(newHits.Min(hit => hit.FellTo), earlier.SelectMany(each => each.Hits).Min(hit => hit.FellTo))
+            )
                 return "比上一条线索严重得多";
         }
         return null;

@@ -96,7 +96,8 @@ public static class ScoreMatters
     private static IEnumerable<DateTime> DaysOf(PatternHit hit) =>
         Enumerable.Range(0, Math.Max(1, (int)Math.Round((hit.To - hit.From).TotalDays))).Select(back => hit.To.AddTicks(-1).Date.AddDays(-back));
 
-    private static List<PatternHit> MergeStretches(List<PatternHit> hits) => FindPatterns.MergeTouching(hits.Select(hit => hit with { Code = "", Factor = "" }));
+    private static List<PatternHit> MergeStretches(List<PatternHit> hits) =>
+        FindPatterns.MergeTouching(hits.Select(hit => hit with { Code = "", Factor = "" }));
 
     private static int CountHours(List<PatternHit> hits) => (int)Math.Ceiling(MergeStretches(hits).Sum(hit => (hit.To - hit.From).TotalHours));
 

@@ -77,7 +77,10 @@ internal sealed class Witnesses(IReadOnlyList<FactorSeries> factors, HashSet<Dat
         bool IsUnusuallyLowFor(Signal load)
         {
             var now = MedianDuring(load);
-            double[] atSimilarLoad = [.. past.Zip(load.Between(since, hit.From), (value, then) => Math.Abs(then - now) <= LoadTolerance * now ? value : double.NaN)];
+            double[] atSimilarLoad =
+            [
+                .. past.Zip(load.Between(since, hit.From), (value, then) => Math.Abs(then - now) <= LoadTolerance * now ? value : double.NaN),
+            ];
             return Robust.CountKnown(atSimilarLoad) >= MinHours && level < Robust.Quantile(atSimilarLoad, LowestQuantile);
         }
 

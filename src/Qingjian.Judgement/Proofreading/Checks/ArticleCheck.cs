@@ -77,7 +77,9 @@ internal static class ArticleCheck
     private static void ReportNoPenalty(Proof proof, ChargeInLaw charge)
     {
         var cited = charge.Penalty.InChinese();
-        var leftOutEntry = proof.Catalogue.LeftOut.FirstOrDefault(left => CitationMatching.ParsePlaces(left.Article).Any(place => charge.Penalty.Any(place.Agrees)));
+        var leftOutEntry = proof.Catalogue.LeftOut.FirstOrDefault(left =>
+            CitationMatching.ParsePlaces(left.Article).Any(place => charge.Penalty.Any(place.Agrees))
+        );
         var correctPenalties = charge
             .OfLaws.Where(each => each.Duty.Any(place => charge.Duty.Any(place.Agrees)))
             .Select(each => each.Penalty[0])
@@ -122,7 +124,10 @@ internal static class ArticleCheck
             older.Contains(row.Key)
             || (codes.Contains(row.Code) && !charge.Penalty.Any(place => row.LawArticle.StartsWith(place.Law, StringComparison.Ordinal)))
         );
-        if (charge.OfPlaces.Exists(each => each.Duty.Count == 0 || IsCited(each.Duty)) || relatedRows.Any(row => IsCited(CitationMatching.ParsePlaces(row.LawArticle))))
+        if (
+            charge.OfPlaces.Exists(each => each.Duty.Count == 0 || IsCited(each.Duty))
+            || relatedRows.Any(row => IsCited(CitationMatching.ParsePlaces(row.LawArticle)))
+        )
         {
             proof.AddCompared(Point);
             return;

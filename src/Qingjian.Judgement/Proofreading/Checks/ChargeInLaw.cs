@@ -42,7 +42,11 @@ internal sealed class ChargeInLaw
         );
         // One article fines noise far lower than water and air, under the same duty.
         OfPlaces = FilterByFirstMatch(OfPlaces, each => each.Row.Element != "noise" || proof.Text.Has("噪声"));
-        Meant = FilterByFirstMatch(OfPlaces, each => each.Duty.Any(place => Duty.Any(place.Agrees)), each => each.Duty.Any(place => Duty.Any(place.SameArticle)));
+        Meant = FilterByFirstMatch(
+            OfPlaces,
+            each => each.Duty.Any(place => Duty.Any(place.Agrees)),
+            each => each.Duty.Any(place => Duty.Any(place.SameArticle))
+        );
     }
 
     public ReadCharge Read { get; }

@@ -11,7 +11,9 @@ internal static class HearingCheck
     public static void Run(Proof proof)
     {
         var (reading, at) = (proof.Reading, proof.IsDecision ? proof.Text.SentenceAt(proof.Scan.Operative.Start).Start : proof.Scan.Operative.End);
-        var statementSentence = proof.Text.Sentences.LastOrDefault(each => each.Value.Contains("申辩", StringComparison.Ordinal) && each.Value.TrimEnd().EndsWith('。'));
+        var statementSentence = proof.Text.Sentences.LastOrDefault(each =>
+            each.Value.Contains("申辩", StringComparison.Ordinal) && each.Value.TrimEnd().EndsWith('。')
+        );
         if (proof.IsDecision && statementSentence is null && reading.ToldOn is null && !proof.Text.Has("告知"))
             proof.AddMissing(
                 new("notice-untold", FindingGrade.Doubt, "没有写事先告知的情况", "请查案卷中有无事先告知书和送达回证；没有告知的，不得作出处罚决定。")

@@ -83,7 +83,8 @@ internal sealed partial class ChargeReader(FlatText text, IReadOnlyList<CitedPla
         // A paper may repeat its articles when it sums up.
         var distinct = charges
             .Where(
-                (charge, at) => oneActPerDuty || charge.Fine is not null || !charges.Where((other, place) => place != at && Repeats(charge, other, place > at)).Any()
+                (charge, at) =>
+                    oneActPerDuty || charge.Fine is not null || !charges.Where((other, place) => place != at && Repeats(charge, other, place > at)).Any()
             )
             .ToList();
         return distinct is [var only] ? [only with { Fine = null }] : [.. distinct.Take(SecondReader.MaxCharges)];
@@ -125,7 +126,10 @@ internal sealed partial class ChargeReader(FlatText text, IReadOnlyList<CitedPla
             return Role.None;
         var sentence = text.SentenceAt(each.Start);
         // A comparison of old and new law names articles on which nothing rests.
-        if (LawComparisonWords.Match(sentence.Value) is { Success: true } compared && (!operative.HasOperativeWords(sentence.Value) || each.Start < sentence.Start + compared.Index))
+        if (
+            LawComparisonWords.Match(sentence.Value) is { Success: true } compared
+            && (!operative.HasOperativeWords(sentence.Value) || each.Start < sentence.Start + compared.Index)
+        )
             return Role.None;
         var lead = LeadingWord.Match(text.Before(each.Start, 600));
         if (lead.Groups["duty"].Success)

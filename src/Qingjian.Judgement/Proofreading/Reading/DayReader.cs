@@ -121,7 +121,8 @@ internal sealed partial class DayReader
     public Found<DateOnly>? FindNoticeDay() => All.Where(IsNoticeDay).MaxBy(day => day.Value);
 
     /// <summary>The ends of the acts where the paper states them as such, in their order.</summary>
-    public List<Found<DateOnly>> StatedActs() => All.FindAll(day => StatedAct.IsMatch(text.Before(day.Start, 24)) && !RangeSeparator.IsMatch(text.After(day.End, 1)));
+    public List<Found<DateOnly>> StatedActs() =>
+        All.FindAll(day => StatedAct.IsMatch(text.Before(day.Start, 24)) && !RangeSeparator.IsMatch(text.After(day.End, 1)));
 
     /// <summary>The last day of the act, if the facts show one other than the inspection day, and whether they say that the act ended then.</summary>
     public (Found<DateOnly> Day, bool Ended)? FindActEnd(int before, Found<DateOnly>? inspected)
@@ -148,7 +149,9 @@ internal sealed partial class DayReader
 
         // Facts also tell the history of a plant, so an earlier day counts only with words of a violation.
         bool IsOver(Found<DateOnly> day) =>
-            (CompletedWords.IsMatch(ClauseAfter(day)) || ViolationWords.IsMatch(ClauseAfter(day))) && !HasContinued(day, end) && !LastingWords.IsMatch(text.Plain, day.End);
+            (CompletedWords.IsMatch(ClauseAfter(day)) || ViolationWords.IsMatch(ClauseAfter(day)))
+            && !HasContinued(day, end)
+            && !LastingWords.IsMatch(text.Plain, day.End);
     }
 
     /// <summary>A text with its days such as 2026.6.3 and 2026-06-03 in the form that is read.</summary>

@@ -107,7 +107,8 @@ internal sealed partial class FlatText
     /// <summary>The position in the original text that follows the character before a position.</summary>
     public int ToOriginalPosition(int position) => position == 0 ? 0 : origins[position - 1] + (Plain[position - 1] == '\n' ? 0 : 1);
 
-    private static bool IsContinued(string line, string next) => line.Length >= ShortestFullLine && !ParagraphEnd.IsMatch(line) && !ParagraphStart.IsMatch(next);
+    private static bool IsContinued(string line, string next) =>
+        line.Length >= ShortestFullLine && !ParagraphEnd.IsMatch(line) && !ParagraphStart.IsMatch(next);
 
     // The indexes of the characters to keep. One space stays between two numbers, which would otherwise merge.
     private static List<int> KeptIndexes(string line)

@@ -110,7 +110,8 @@ internal sealed partial class OperativePart
     private List<string> KindsIn(int start, int end) =>
         [
             .. FurtherPenalty.Known.Where(known =>
-                text.Plain.IndexOf(known, start, end - start, StringComparison.Ordinal) is >= 0 and var at && !ConditionalWords.IsMatch(text.Before(at, 30, "。;\n"))
+                text.Plain.IndexOf(known, start, end - start, StringComparison.Ordinal) is >= 0 and var at
+                && !ConditionalWords.IsMatch(text.Before(at, 30, "。;\n"))
             ),
         ];
 }

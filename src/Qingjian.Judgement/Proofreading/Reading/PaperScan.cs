@@ -98,7 +98,9 @@ internal sealed partial class PaperScan
         var (reader, statedActDays) = (new ChargeReader(Text, Cited, Operative, Amounts), Days.StatedActs());
         var inspected = Note(nameof(PaperReading.FoundOn), Days.FindInspectionDay(reader.FirstDuty));
         var act = statedActDays.Count > 0 ? (statedActDays.MaxBy(day => day.Value)!, true) : Days.FindActEnd(reader.FirstDuty, inspected);
-        var charges = reader.Read(statedActDays).ConvertAll(charge => charge with { ActOn = charge.ActOn ?? act?.Day.Value, ActInferred = act?.Ended == false });
+        var charges = reader
+            .Read(statedActDays)
+            .ConvertAll(charge => charge with { ActOn = charge.ActOn ?? act?.Day.Value, ActInferred = act?.Ended == false });
         var total = Operative.Fines.FindLast(each => each.Value.IsTotal);
         var listed = Operative.ListSingleFines();
         var chargeFines = charges.Select(charge => charge.Fine).OfType<decimal>().ToList();

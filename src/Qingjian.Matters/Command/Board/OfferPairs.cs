@@ -43,7 +43,8 @@ internal static class OfferPairs
         var offers = new List<(int Level, Pair Pair)>();
         // Officers from the same draw are paired together, whatever their units.
         foreach (
-            var unit in candidates.Where(each => neededDevices.Count == 0 || neededDevices.Intersect(deviceSkills[each.PersonId]).Any())
+            var unit in candidates
+                .Where(each => neededDevices.Count == 0 || neededDevices.Intersect(deviceSkills[each.PersonId]).Any())
                 .GroupBy(each => task?.DrawId ?? each.OrganisationId)
         )
         {

@@ -33,8 +33,12 @@ internal static class ReadBoard
     private static async Task<Ok<Answer>> Handle(MattersDb db, Sites sites, FreeOfficers free, IPersonnel personnel, CancellationToken ct)
     {
         var area = db.Caller.Division;
-        var waitingTasks = db.Tasks.AsNoTracking().InDivision(area).Where(t => t.State == TaskState.Initiated || t.State == TaskState.Triaged || t.State == TaskState.Returned);
-        var tasks = await waitingTasks.OrderByDescending(t => t.Priority == TaskPriority.Critical || (t.Alert && t.Priority == TaskPriority.Urgent))
+        var waitingTasks = db
+            .Tasks.AsNoTracking()
+            .InDivision(area)
+            .Where(t => t.State == TaskState.Initiated || t.State == TaskState.Triaged || t.State == TaskState.Returned);
+        var tasks = await waitingTasks
+            .OrderByDescending(t => t.Priority == TaskPriority.Critical || (t.Alert && t.Priority == TaskPriority.Urgent))
             .ThenByDescending(t => t.Priority == TaskPriority.Urgent || t.Alert)
             .ThenBy(t => t.StepDue == null)
             .ThenBy(t => t.StepDue)

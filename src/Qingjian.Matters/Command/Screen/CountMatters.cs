@@ -14,7 +14,8 @@ internal static class CountMatters
 
     internal sealed record Answer(Tally Tasks, Tally Late, Tally Complaints, Tally Unaccepted, Tally Out, Tally OnSite, IReadOnlyList<Party> Crews);
 
-    public static void Map(RouteGroupBuilder screen) => screen.MapGet("/matters", Handle).Requires(Permission.ReadCases).WithSummary("驾驶舱：线索、任务和信访");
+    public static void Map(RouteGroupBuilder screen) =>
+        screen.MapGet("/matters", Handle).Requires(Permission.ReadCases).WithSummary("驾驶舱：线索、任务和信访");
 
     private static async Task<Ok<Answer>> Handle(MattersDb db, Sites sites, CancellationToken ct)
     {

@@ -2,9 +2,12 @@ namespace Qingjian.Matters.Command.Sessions;
 
 internal sealed class ChangeResolution(Attendees attendees) : EntityAction<Resolution, ChangeResolution.Request>
 {
-    internal sealed record Request(long Version, [FormField("负责人")] string OwnerId, [FormField("完成期限")] DateOnly DueOn, [FormField("理由", MaxLength = 500)] string Reason)
-        : IRequest,
-            IHasReason;
+    internal sealed record Request(
+        long Version,
+        [FormField("负责人")] string OwnerId,
+        [FormField("完成期限")] DateOnly DueOn,
+        [FormField("理由", MaxLength = 500)] string Reason
+    ) : IRequest, IHasReason;
 
     public override async Task<Refusal?> Execute(Resolution entity, Request request, UnitOfWork work)
     {

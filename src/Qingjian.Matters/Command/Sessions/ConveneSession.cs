@@ -29,7 +29,14 @@ internal static class ConveneSession
             ? Refusal.Of("session-sealed", "这项任务属于保密的专案，会商记录全局可见，不能在这里记录；请记入专案。")
             : null;
 
-    private static async Task<Outcome<Convened>> Handle([Validated] Request request, MattersDb db, ISources sources, Attendees attendees, Workflow<JointSession> workflow, CancellationToken ct)
+    private static async Task<Outcome<Convened>> Handle(
+        [Validated] Request request,
+        MattersDb db,
+        ISources sources,
+        Attendees attendees,
+        Workflow<JointSession> workflow,
+        CancellationToken ct
+    )
     {
         if (request.HeldAt > db.Now)
             return Refusal.OfField("session-time", "heldAt", "会商时间不能晚于现在。");

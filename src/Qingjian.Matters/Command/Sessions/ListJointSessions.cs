@@ -66,6 +66,15 @@ internal static class ListJointSessions
             .Tasks.Where(t => ids.Contains(t.Id))
             .Select(t => new { t.Id, t.State })
             .ToDictionaryAsync(t => t.Id, t => (TaskState?)t.State, ct);
-        return resolutions.ConvertAll(r => new Progress(r.Id, r.State, r.Owner, r.DueOn, r.Result, r.TaskId, r.TaskNumber, visits.GetValueOrDefault(r.TaskId ?? "")));
+        return resolutions.ConvertAll(r => new Progress(
+            r.Id,
+            r.State,
+            r.Owner,
+            r.DueOn,
+            r.Result,
+            r.TaskId,
+            r.TaskNumber,
+            visits.GetValueOrDefault(r.TaskId ?? "")
+        ));
     }
 }

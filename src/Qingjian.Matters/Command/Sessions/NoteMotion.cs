@@ -17,7 +17,11 @@ internal sealed class NoteMotion(Attendees attendees, ISources sources, IListing
             return why;
         if (request.Visit && await CheckVisitPossible(entity, work.Cancellation) is { } obstacle)
             return Refusal.OfField("resolution-visit", "visit", obstacle);
-        entity.Motions = [.. entity.Motions, new(NewId.Make(), request.Text.Trim(), owner.PersonId, $"{owner.Name}（{owner.Unit}）", request.DueOn, request.Visit)];
+        entity.Motions =
+        [
+            .. entity.Motions,
+            new(NewId.Make(), request.Text.Trim(), owner.PersonId, $"{owner.Name}（{owner.Unit}）", request.DueOn, request.Visit),
+        ];
         entity.UpdateGuests();
         work.AddHistory($"记录议定事项，由{owner.Name}负责");
         return null;

@@ -2,8 +2,11 @@ namespace Qingjian.Matters.Command.Sessions;
 
 internal sealed class NoteRemark : EntityAction<JointSession, NoteRemark.Request>
 {
-    internal sealed record Request(long Version, [FormField("发言人", Picker = Picker.Person, MaxLength = 60)] string Speaker, [FormField("发言要点", MaxLength = 2000)] string Text)
-        : IRequest;
+    internal sealed record Request(
+        long Version,
+        [FormField("发言人", Picker = Picker.Person, MaxLength = 60)] string Speaker,
+        [FormField("发言要点", MaxLength = 2000)] string Text
+    ) : IRequest;
 
     public override Task<Refusal?> Execute(JointSession entity, Request request, UnitOfWork work)
     {

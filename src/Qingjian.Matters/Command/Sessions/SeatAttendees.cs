@@ -4,5 +4,6 @@ internal sealed class SeatAttendees(Attendees attendees) : EntityAction<JointSes
 {
     internal sealed record Request(long Version, IReadOnlyList<string> People, [FormField<JointSession>(Optional = true)] string? Others = null) : IRequest;
 
-    public override Task<Refusal?> Execute(JointSession entity, Request request, UnitOfWork work) => attendees.SetAttendees(entity, request.People, request.Others, work.Cancellation);
+    public override Task<Refusal?> Execute(JointSession entity, Request request, UnitOfWork work) =>
+        attendees.SetAttendees(entity, request.People, request.Others, work.Cancellation);
 }

@@ -7,7 +7,8 @@ internal sealed class StrikeLine : EntityAction<JointSession, StrikeLine.Request
 
     public override Task<Refusal?> Execute(JointSession entity, Request request, UnitOfWork work)
     {
-        var text = entity.Remarks.FirstOrDefault(each => each.Id == request.LineId)?.Text ?? entity.Motions.FirstOrDefault(each => each.Id == request.LineId)?.Text;
+        var text = entity.Remarks.FirstOrDefault(each => each.Id == request.LineId)?.Text
+            ?? entity.Motions.FirstOrDefault(each => each.Id == request.LineId)?.Text;
         if (text is null)
             return Task.FromResult<Refusal?>(Refusal.Of("session-line", "记录里没有这一条，请刷新后再看。"));
         entity.Remarks = [.. entity.Remarks.Where(each => each.Id != request.LineId)];

@@ -12,7 +12,8 @@ internal static class ProposeReward
 
     internal sealed record Proposed(string Id, Money Amount, string Working);
 
-    public static void Map(RouteGroupBuilder complaints) => complaints.MapPost("/{id}/reward", Handle).Requires(Permission.TriageClues).WithSummary("提请举报奖励");
+    public static void Map(RouteGroupBuilder complaints) =>
+        complaints.MapPost("/{id}/reward", Handle).Requires(Permission.TriageClues).WithSummary("提请举报奖励");
 
     private static async Task<Outcome<Proposed>> Handle(
         string id,

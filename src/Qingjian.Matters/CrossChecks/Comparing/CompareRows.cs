@@ -213,7 +213,8 @@ internal sealed partial class CompareRows(CrossCheck check, CrossStore store, Co
     {
         var kept = fields
             .Where(each =>
-                StandardFields.Contains(each.Key) || (!each.Key.StartsWith(PartnerPrefix, StringComparison.Ordinal) && neededFieldsText.Contains(each.Key, StringComparison.Ordinal))
+                StandardFields.Contains(each.Key)
+                || (!each.Key.StartsWith(PartnerPrefix, StringComparison.Ordinal) && neededFieldsText.Contains(each.Key, StringComparison.Ordinal))
             )
             .ToList();
         return new(
@@ -222,7 +223,8 @@ internal sealed partial class CompareRows(CrossCheck check, CrossStore store, Co
         );
     }
 
-    private Fields FieldsWithAlias(Relation rows, string alias) => rows.Kinds.ToDictionary(each => each.Key, each => new Term($"{alias}.{Column(each.Key)}", each.Value));
+    private Fields FieldsWithAlias(Relation rows, string alias) =>
+        rows.Kinds.ToDictionary(each => each.Key, each => new Term($"{alias}.{Column(each.Key)}", each.Value));
 
     private void AddComputedFields(Fields fields, IReadOnlyDictionary<string, string>? formulas)
     {

@@ -32,7 +32,9 @@ internal sealed class Coverage(IReadOnlyList<CrossBatch> batches, DateOnly today
         var stretches = new List<(string Area, int From, int Until)>();
         foreach (var area in BatchesOf(table).Select(batch => DivisionScope.Prefix(batch.Area)).Distinct())
         foreach (
-            var batch in BatchesOf(table).Where(batch => area.StartsWith(DivisionScope.Prefix(batch.Area), StringComparison.Ordinal)).OrderBy(batch => batch.From)
+            var batch in BatchesOf(table)
+                .Where(batch => area.StartsWith(DivisionScope.Prefix(batch.Area), StringComparison.Ordinal))
+                .OrderBy(batch => batch.From)
         )
             if (stretches is [.., var last] && last.Area == area && batch.From.DayNumber <= last.Until + 1)
                 stretches[^1] = last with { Until = Math.Max(last.Until, batch.Until.DayNumber) };

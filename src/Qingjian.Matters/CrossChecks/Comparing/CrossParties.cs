@@ -33,12 +33,15 @@ internal sealed class CrossParties(MattersDb db, ISources sources, IEntries entr
         foreach (var same in names)
         {
             var name = same.First();
-            var code = name.Code.Length == 0 && name.Account.Length == 0 && codesByStem[Owners.Stem(name.Name)].Distinct().ToList() is [var only] ? only : name.Code;
+            var code =
+                name.Code.Length == 0 && name.Account.Length == 0 && codesByStem[Owners.Stem(name.Name)].Distinct().ToList() is [var only] ? only : name.Code;
             var found = (code.Length > 0 && owners.FindByText(code) is [_, ..] plants ? plants : owners.FindByText(name.Name))
                 .Where(each => name.Account.Length == 0)
                 .ToList();
             var exact = found.Find(each => UserInput.NameKey(each.Name) == UserInput.NameKey(name.Name)) ?? found.FirstOrDefault();
-            var aliasSourceId = exact is null ? aliases.GetValueOrDefault(name.Id) ?? same.Select(each => each.SourceId).FirstOrDefault(id => id is not null) : null;
+            var aliasSourceId = exact is null
+                ? aliases.GetValueOrDefault(name.Id) ?? same.Select(each => each.SourceId).FirstOrDefault(id => id is not null)
+                : null;
             var source = exact ?? (aliasSourceId is null ? null : byId.GetValueOrDefault(aliasSourceId) ?? await sources.FindEnterprise(aliasSourceId, ct));
             var key = CrossRow.Digest(code.Length > 0 ? code : $"{Owners.Stem(name.Name)} {name.Account}");
             var party = source is not null ? ToParty(source) : byKey.GetValueOrDefault(key) ?? (byKey[key] = new(key, name.Name, name.Area, null, null));

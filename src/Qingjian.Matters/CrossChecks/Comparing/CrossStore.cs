@@ -58,7 +58,9 @@ internal sealed class CrossStore(DbConnection connection, DbTransaction transact
     /// <summary>Creates a temporary table with the column <c>rowid</c>, which numbers the rows in the given order. SQLite does so by itself, several times
     /// quicker than a window function.</summary>
     public Task<string> CreateNumberedTable(string columns, string from, string order) =>
-        CreateTempTable(IsPostgres ? $"SELECT {columns}, row_number() OVER (ORDER BY {order}) AS rowid FROM {from}" : $"SELECT {columns} FROM {from} ORDER BY {order}");
+        CreateTempTable(
+            IsPostgres ? $"SELECT {columns}, row_number() OVER (ORDER BY {order}) AS rowid FROM {from}" : $"SELECT {columns} FROM {from} ORDER BY {order}"
+        );
 
     /// <summary>Runs the work and then drops the tables that it created, even if it fails.</summary>
     public async Task<T> RunIsolated<T>(Func<Task<T>> work)

@@ -116,7 +116,12 @@ internal sealed partial class Formula
             ("连", [var one, var other]) => new($"({TextSql(one)} || ' ' || {TextSql(other)})", CrossKind.Text),
             ("距离", [_, _, _, _]) => new(DistanceSql(arguments.ConvertAll(NumberSql)), CrossKind.Number),
             ("截至", [var table]) => coverage.LastDay(TableOf(table)),
-            ("覆盖", [var table, var from, var until]) => coverage.CoversCondition(TableOf(table), findField("区划")!.Value.Sql, NumberSql(from), NumberSql(until)),
+            ("覆盖", [var table, var from, var until]) => coverage.CoversCondition(
+                TableOf(table),
+                findField("区划")!.Value.Sql,
+                NumberSql(from),
+                NumberSql(until)
+            ),
             _ => throw new FormatException($"没有“{name}”这种算法，或者它的参数不对。"),
         };
 

@@ -19,7 +19,8 @@ internal sealed partial class HitWords(CrossCheck check, CrossFinding finding, L
     public static string FieldsOf(CrossFinding finding) =>
         string.Join(' ', Placeholder().Matches(finding.Sentence + finding.Figure).Select(each => each.Value).Concat(finding.Chart));
 
-    public static string DescribeRule(CrossCheck check) => Placeholder().Replace(check.Rule, placeholder => FormatTolerance(check, placeholder.Groups["field"].Value) ?? placeholder.Value);
+    public static string DescribeRule(CrossCheck check) =>
+        Placeholder().Replace(check.Rule, placeholder => FormatTolerance(check, placeholder.Groups["field"].Value) ?? placeholder.Value);
 
     public string Fill(string text) =>
         Placeholder()
@@ -34,7 +35,8 @@ internal sealed partial class HitWords(CrossCheck check, CrossFinding finding, L
                     "" => FormatTolerance(check, name) ?? placeholder.Value,
                     "个数" => $"{values.Distinct().Count()}",
                     _ when values.Count == 0 => "（未填）",
-                    "列举" => string.Join('、', values.Select(value => FormatValue(value, kind)).Distinct().Take(3)) + (values.Distinct().Count() > 3 ? "等" : ""),
+                    "列举" => string.Join('、', values.Select(value => FormatValue(value, kind)).Distinct().Take(3))
+                        + (values.Distinct().Count() > 3 ? "等" : ""),
                     "合计" => FormatValue(values.Cast<double>().Sum(), kind),
                     _ => FormatValue(how == "最小" ? values.Min() : values.Max(), kind),
                 };

@@ -88,7 +88,12 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
             .Select(hit => new SourceDoubt(hit.Title, hit.Sentence, CrossHit.PagePrefix + hit.Id))
             .ToListAsync(ct);
 
-    private static async Task<Outcome<FileContentHttpResult>> Download([ById<MattersDb>] CrossHit hit, HitRows rows, AuditTrail auditTrail, CancellationToken ct)
+    private static async Task<Outcome<FileContentHttpResult>> Download(
+        [ById<MattersDb>] CrossHit hit,
+        HitRows rows,
+        AuditTrail auditTrail,
+        CancellationToken ct
+    )
     {
         await auditTrail.Record(new AuditRecord("cross-hit.export", "cross-hit", hit.Id, $"导出{hit.Party}的比对表"), ct);
         return TypedResults.File(HitRows.ToWorkbook(hit, await rows.Load(hit, int.MaxValue, ct)), XlsxBook.MediaType, $"比对表-{hit.CheckCode}.xlsx");
@@ -108,21 +113,21 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
             select $"{table.Name}：{string.Join('、', tableBatches.Select(batch => divisions.NameOf(batch.Area)).Distinct())}，{tableBatches.Min(batch => batch.From):O}至{tableBatches.Max(batch => batch.Until):O}"
                 + (leftOutRows > 0 ? $"，有{leftOutRows}行没有导入" : "");
         return new Detail(
-                read.Sheets,
-                hit.Proof.Rows.Count,
-                read.Gone,
-                hit.Proof.Drawn,
-                hit.Proof.Bars,
-                [.. searched],
-                hit.EnterpriseId is null && read.Place is null ? [.. (await sources.LoadOwners(ct)).FindSimilar(hit.Party).Select(each => each.Name)] : [],
-                check?.Explanations ?? [],
-                check?.NextStep ?? "",
-                [.. (check?.Causes ?? []).SelectMany(cause => ListOffences(cause, hit)).Distinct()],
-                hit.LastDay < db.Today.AddYears(-2),
-                read.Place?.Longitude,
-                read.Place?.Latitude,
-                read.Place is { } place ? await ListNeighbours(place, ct) : []
-            );
+            read.Sheets,
+            hit.Proof.Rows.Count,
+            read.Gone,
+            hit.Proof.Drawn,
+            hit.Proof.Bars,
+            [.. searched],
+            hit.EnterpriseId is null && read.Place is null ? [.. (await sources.LoadOwners(ct)).FindSimilar(hit.Party).Select(each => each.Name)] : [],
+            check?.Explanations ?? [],
+            check?.NextStep ?? "",
+            [.. (check?.Causes ?? []).SelectMany(cause => ListOffences(cause, hit)).Distinct()],
+            hit.LastDay < db.Today.AddYears(-2),
+            read.Place?.Longitude,
+            read.Place?.Latitude,
+            read.Place is { } place ? await ListNeighbours(place, ct) : []
+        );
     }
 
     // The day of the act chooses the law.

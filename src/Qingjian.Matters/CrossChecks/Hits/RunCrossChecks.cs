@@ -65,7 +65,10 @@ internal sealed class RunCrossChecks(MattersDb db, CrossLaw law, Workflow<CrossH
             db.ChangeTracker.Clear();
             var run = await db.FindAsync<CrossRun>([one.Check.Id], ct) ?? db.Add(new CrossRun { Id = one.Check.Id }).Entity;
             (run.Basis, run.RanAt, run.Unjudged, run.Failure) = (basisOf(one), db.Now, found?.Unjudged ?? 0, why?.Message);
-            await db.Commit(new AuditRecord("cross-check.run", "cross-check", run.Id, $"比对“{one.Check.Title}”：{why?.Message ?? $"{found!.Hits.Count}条"}"), ct);
+            await db.Commit(
+                new AuditRecord("cross-check.run", "cross-check", run.Id, $"比对“{one.Check.Title}”：{why?.Message ?? $"{found!.Hits.Count}条"}"),
+                ct
+            );
         }
         live.Raise("cross-hits");
     }
@@ -76,7 +79,11 @@ internal sealed class RunCrossChecks(MattersDb db, CrossLaw law, Workflow<CrossH
         var storedHits = await db.Set<CrossHit>().AsNoTracking().Where(hit => hit.CheckCode == check.Id).ToDictionaryAsync(hit => hit.Id, ct);
         var byId = found.ToDictionary(hit => hit.Id);
         var gone = storedHits.Values.Where(hit => !byId.ContainsKey(hit.Id)).ToList();
-        await workflow.RunOnEach<LapseCrossHit, EmptyRequest>(gone.Where(hit => hit.State == CrossHitState.Open).Select(hit => hit.Id), hit => new(hit.Version), ct);
+        await workflow.RunOnEach<LapseCrossHit, EmptyRequest>(
+            gone.Where(hit => hit.State == CrossHitState.Open).Select(hit => hit.Id),
+            hit => new(hit.Version),
+            ct
+        );
         if (!tablesAreFresh)
             return;
         var clueIds = storedHits.Values.Select(hit => hit.ClueId).OfType<string>().ToList();

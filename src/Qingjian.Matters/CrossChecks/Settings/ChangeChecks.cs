@@ -39,13 +39,7 @@ internal static class ChangeChecks
                 .ToList()
         );
 
-    private static async Task<Outcome<Tried>> Try(
-        Request request,
-        MattersDb db,
-        CrossLaw law,
-        IServiceScopeFactory scopes,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Tried>> Try(Request request, MattersDb db, CrossLaw law, IServiceScopeFactory scopes, CancellationToken ct)
     {
         var coverage = await Coverage.Read(db, ct);
         if (!(await ResolveCheck(request, db, law, ct)).Try(out var check, out var why))
@@ -81,7 +75,10 @@ internal static class ChangeChecks
         );
         var title = $"{(request.Paused ? "停用" : "修改")}比对“{check.Title}”";
         await db.Commit(
-            new AuditRecord("cross-check.change", "cross-check", check.Id, title).AddEvidence("config", new { rule = HitWords.DescribeRule(check), request.Paused }),
+            new AuditRecord("cross-check.change", "cross-check", check.Id, title).AddEvidence(
+                "config",
+                new { rule = HitWords.DescribeRule(check), request.Paused }
+            ),
             ct
         );
         return new Saved(check.Id);

@@ -114,7 +114,8 @@ internal sealed record OwnCheck(
             [new("结果", $"{Table}里有{{行数}}行符合“{title}”", "{行数}行")]
         )
         {
-            Rule = $"本局自建：{Table}{(SecondTable is null ? "" : $"对照{SecondTable}")}，{Shape.InChinese()}。{string.Join('，', Where.Concat(Keep).Select(DescribeCondition))}",
+            Rule =
+                $"本局自建：{Table}{(SecondTable is null ? "" : $"对照{SecondTable}")}，{Shape.InChinese()}。{string.Join('，', Where.Concat(Keep).Select(DescribeCondition))}",
             NextStep = UserInput.Text(NextStep),
             Reopens = true,
         };

@@ -85,7 +85,14 @@ internal static partial class CrossTables
         if (row.Values["采样开始"] is null || people.Count + instruments.Count() == 0)
             yield return [];
 
-        static Dictionary<string, object?> ToPresenceRow((string Key, string Word) one, object from, object to, double inLaboratory, object? east, object? north) =>
+        static Dictionary<string, object?> ToPresenceRow(
+            (string Key, string Word) one,
+            object from,
+            object to,
+            double inLaboratory,
+            object? east,
+            object? north
+        ) =>
             new()
             {
                 ["人或仪器"] = one.Key,

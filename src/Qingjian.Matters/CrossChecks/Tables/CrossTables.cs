@@ -407,7 +407,11 @@ internal static partial class CrossTables
             Identifies = true,
         },
         Clock("采样结束", "采样结束时间", "采样日期"),
-        new("采样人员", CrossKind.Text, row => string.Join('、', row.People("采样人员").Select(CrossCells.MaskName))) { Also = "采样人", Hint = "姓名不保存。" },
+        new("采样人员", CrossKind.Text, row => string.Join('、', row.People("采样人员").Select(CrossCells.MaskName)))
+        {
+            Also = "采样人",
+            Hint = "姓名不保存。",
+        },
         Code("仪器编号", "采样仪器编号 设备编号"),
         Clock("交样时间", "样品交接时间 接样时间", "采样日期"),
         PeriodStartDay("分析日期", "分析时间"),
@@ -476,7 +480,23 @@ internal static partial class CrossTables
     public static readonly CrossTable Sources = new("sources", "污染源档案", "", Derived("名称", CrossKind.Text));
 
     public static IReadOnlyList<CrossTable> Imported { get; } =
-    [Manifests, Declarations, Licences, CrossProvinceApprovals, Approvals, Projects, Acceptances, Permits, Registrations, Usage, Tax, Stops, VehicleTests, Samples, Patches];
+    [
+        Manifests,
+        Declarations,
+        Licences,
+        CrossProvinceApprovals,
+        Approvals,
+        Projects,
+        Acceptances,
+        Permits,
+        Registrations,
+        Usage,
+        Tax,
+        Stops,
+        VehicleTests,
+        Samples,
+        Patches,
+    ];
 
     public static IReadOnlyList<CrossTable> All { get; } = [.. Imported, LicensedCodes, Presences, Sources];
 

@@ -10,10 +10,34 @@ internal static class CalendarTable
         MaxHeaderRows = 10;
 
     private static readonly string[] DateHeadings = ["date", "日期", "时间", "day"];
-    private static readonly string[] KindHeadings = ["is_workday", "isworkday", "workday", "kind", "type", "是否工作日", "是否上班", "类型", "安排", "状态", "班休"];
+    private static readonly string[] KindHeadings =
+    [
+        "is_workday",
+        "isworkday",
+        "workday",
+        "kind",
+        "type",
+        "是否工作日",
+        "是否上班",
+        "类型",
+        "安排",
+        "状态",
+        "班休",
+    ];
 
     // Headings of columns in which a yes means a day off.
-    private static readonly string[] DayOffHeadings = ["isoffday", "is_off_day", "offday", "is_holiday", "isholiday", "是否放假", "是否休息", "是否节假日", "是否休息日"];
+    private static readonly string[] DayOffHeadings =
+    [
+        "isoffday",
+        "is_off_day",
+        "offday",
+        "is_holiday",
+        "isholiday",
+        "是否放假",
+        "是否休息",
+        "是否节假日",
+        "是否休息日",
+    ];
     private static readonly string[] NameHeadings = ["name", "source", "名称", "节日", "说明", "备注", "节假日名称"];
 
     /// <summary>The named days, in order; refused with the places that cannot be read.</summary>
@@ -36,7 +60,9 @@ internal static class CalendarTable
         {
             var (date, kind, off, name) = (Column(head, DateHeadings), Column(head, KindHeadings), Column(head, DayOffHeadings), Column(head, NameHeadings));
             if (date >= 0 && (kind >= 0 || off >= 0))
-                return ParseDays(rows.Skip(at + 1).Select(row => ($"第{row.Number}行", row.Cell(date), row.Cell(kind >= 0 ? kind : off), kind < 0, row.Cell(name))));
+                return ParseDays(
+                    rows.Skip(at + 1).Select(row => ($"第{row.Number}行", row.Cell(date), row.Cell(kind >= 0 ? kind : off), kind < 0, row.Cell(name)))
+                );
         }
         return Refusal.OfField(
             "calendar-columns",

@@ -48,14 +48,13 @@ internal static class LoadCalendarYear
     )
     {
         if (string.IsNullOrWhiteSpace(request.Document))
-            return Refusal
-                .OfField(
-                    "document-missing",
-                    "document",
-                    request.Provisional
-                        ? "请写明暂定日历怎样得出，例如：按周末和固定日期的节日推算。"
-                        : "请写明放假安排的通知，例如：国务院办公厅关于2027年部分节假日安排的通知。"
-                );
+            return Refusal.OfField(
+                "document-missing",
+                "document",
+                request.Provisional
+                    ? "请写明暂定日历怎样得出，例如：按周末和固定日期的节日推算。"
+                    : "请写明放假安排的通知，例如：国务院办公厅关于2027年部分节假日安排的通知。"
+            );
         if (
             !CalendarTable.Read(request.File ?? Encoding.UTF8.GetBytes(request.Text ?? "")).Try(out var days, out var why)
             || !CalendarText.Write(days, request.Provisional, request.Document.Trim()).Try(out var written, out why)
@@ -68,8 +67,11 @@ internal static class LoadCalendarYear
         try
         {
             if (request.Provisional && law.Book.Calendar.Years.FirstOrDefault(each => each.Year == year) is { Provisional: false })
-                return Refusal
-                    .OfField("calendar-published", "provisional", $"{year}年已经载入正式的工作日历，不能用暂定日历替换；安排有变动的，请按新的通知载入。");
+                return Refusal.OfField(
+                    "calendar-published",
+                    "provisional",
+                    $"{year}年已经载入正式的工作日历，不能用暂定日历替换；安排有变动的，请按新的通知载入。"
+                );
             if (!law.TryWithFiles(file).Try(out var book, out why))
                 return why;
 
@@ -95,11 +97,17 @@ internal static class LoadCalendarYear
                     LoadedAt = earlier.Select(at => at.AddMilliseconds(1)).Append(db.Now).Max(),
                 }
             );
-            var audit = new AuditRecord("calendar.load", "calendar", $"{year}", $"载入{year}年{(request.Provisional ? "暂定" : "")}工作日历，重算期限 {moved.Count} 项")
+            var audit = new AuditRecord(
+                "calendar.load",
+                "calendar",
+                $"{year}",
+                $"载入{year}年{(request.Provisional ? "暂定" : "")}工作日历，重算期限 {moved.Count} 项"
+            )
             {
                 Reason = request.Document.Trim(),
             };
-            audit.AddEvidence(
+            audit
+                .AddEvidence(
                     "config",
                     new
                     {

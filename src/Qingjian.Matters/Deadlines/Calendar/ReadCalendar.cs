@@ -34,9 +34,13 @@ internal static class ReadCalendar
             return Refusal.NotFound;
         var view = View(found, law, await ListLoadings(db, year, ct));
         return new YearFile(
-                view,
-                [.. DaysOfYear(year).Select(day => (Day: day, On: calendar.FindDay(day)!.Value)).Select(each => new DayView(each.Day, each.On.IsWorkday, each.On.Name))]
-            );
+            view,
+            [
+                .. DaysOfYear(year)
+                    .Select(day => (Day: day, On: calendar.FindDay(day)!.Value))
+                    .Select(each => new DayView(each.Day, each.On.IsWorkday, each.On.Name)),
+            ]
+        );
     }
 
     private static YearView View(Judgement.Deadlines.CalendarYear year, ILawInForce law, ILookup<int, CalendarYearRow> loadings) =>
@@ -49,14 +53,11 @@ internal static class ReadCalendar
             [.. loadings[year.Year].Select(row => new Loading(row.LoadedAt, row.LoadedByName, row.Provisional, row.Document, row.Sha256, row.Moved))]
         );
 
-    private static IEnumerable<DateOnly> DaysOfYear(int year) => Enumerable.Range(0, DateTime.IsLeapYear(year) ? 366 : 365).Select(new DateOnly(year, 1, 1).AddDays);
+    private static IEnumerable<DateOnly> DaysOfYear(int year) =>
+        Enumerable.Range(0, DateTime.IsLeapYear(year) ? 366 : 365).Select(new DateOnly(year, 1, 1).AddDays);
 
     private static async Task<ILookup<int, CalendarYearRow>> ListLoadings(MattersDb db, int? year, CancellationToken ct) =>
         (
-            await db.Set<CalendarYearRow>()
-                .AsNoTracking()
-                .Where(row => year == null || row.Year == year)
-                .OrderByDescending(row => row.LoadedAt)
-                .ToListAsync(ct)
+            await db.Set<CalendarYearRow>().AsNoTracking().Where(row => year == null || row.Year == year).OrderByDescending(row => row.LoadedAt).ToListAsync(ct)
         ).ToLookup(row => row.Year);
 }

@@ -121,7 +121,9 @@ internal sealed partial class AnswerCheck
                 .Mentions.OfType<MentionedAmount>()
                 .Where(each => !ofFile || IsFine(answer, amount) == IsFine(source, each))
                 .FirstOrDefault(each => amount.IsConfirmedBy(each) || ((amount.From is null || amount.To is null) && source[each] == answer[amount])),
-            MentionedTime time => source.Mentions.OfType<MentionedTime>().FirstOrDefault(each => time.IsConfirmedBy(each, ofFile ? YearBefore(each, source) : null)),
+            MentionedTime time => source
+                .Mentions.OfType<MentionedTime>()
+                .FirstOrDefault(each => time.IsConfirmedBy(each, ofFile ? YearBefore(each, source) : null)),
             { Kind: MentionKind.Number } => source.Mentions.FirstOrDefault(each => each.Kind == mention.Kind && SameNumber(answer[mention], source[each])),
             { Kind: MentionKind.Name } when IsBlankOrCutShort(answer[mention]) => null,
             _ => FindWords(answer[mention], source, mention.Kind),

@@ -22,7 +22,8 @@ internal static partial class Attribution
         }
         return [];
 
-        bool AreListedTogether(CitedLaw one, CitedLaw next) => one.End <= next.Start && answer.Plain[one.End..next.Start] is "、" or "和" or "及" or "以及" or "与";
+        bool AreListedTogether(CitedLaw one, CitedLaw next) =>
+            one.End <= next.Start && answer.Plain[one.End..next.Start] is "、" or "和" or "及" or "以及" or "与";
     }
 
     [GeneratedRegex(@"\G(?<=违反了?)")]

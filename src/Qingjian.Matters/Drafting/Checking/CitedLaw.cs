@@ -50,7 +50,10 @@ internal sealed partial record CitedLaw(int Start, int End, string Law, IReadOnl
             return (from + same.Index, LastOfKind(same.Groups["name"].Value, earlier));
         if (LawName.Match(text[from..at]).Groups["name"] is not { Success: true } name)
             // 裁量基准第33条 is no article of the law that was last named.
-            return (at, !places.Value.Contains('条', StringComparison.Ordinal) || ContinuesLastLaw.IsMatch(text.AsSpan(from..at)) ? laws.LastOrDefault() ?? "" : "");
+            return (
+                at,
+                !places.Value.Contains('条', StringComparison.Ordinal) || ContinuesLastLaw.IsMatch(text.AsSpan(from..at)) ? laws.LastOrDefault() ?? "" : ""
+            );
         List<int> cuts = [0, .. NameLeadIn.Matches(name.Value).Select(lead => lead.Index + lead.Length)];
         var cut = cuts.FirstOrDefault(each => statutes.Versions(name.Value[each..]).Any(), cuts[^1]);
         return (from + name.Index + cut, statutes.NameOf(name.Value[cut..]));

@@ -9,7 +9,8 @@ internal sealed partial record MentionedTime(int Start, int End, int? Year, int?
     private const string PartOfDay = "(?<period>凌晨|早上|上午|中午|下午|傍晚|晚上|夜间|夜里|晚)";
 
     public static IEnumerable<MentionedTime> FindDates(string text) =>
-        Date.Matches(text).Select(at => new MentionedTime(at.Index, at.Index + at.Length, ReadGroup(at, "year"), ReadGroup(at, "month"), ReadGroup(at, "day"), null, null));
+        Date.Matches(text)
+            .Select(at => new MentionedTime(at.Index, at.Index + at.Length, ReadGroup(at, "year"), ReadGroup(at, "month"), ReadGroup(at, "day"), null, null));
 
     public static IEnumerable<MentionedTime> FindClockTimes(string text) =>
         from match in Clock.Matches(text)

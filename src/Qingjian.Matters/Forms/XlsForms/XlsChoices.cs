@@ -30,14 +30,18 @@ internal sealed record XlsChoices(IReadOnlyList<(string Name, string Answer)> Op
             : new([.. Options.Select((option, at) => (option.Name, yesNoNames[at]!))]);
     }
 
-    public string? FindAnswer(string name) => Options.Where(option => option.Name == UserInput.ToHalfWidth(name)).Select(option => option.Answer).FirstOrDefault();
+    public string? FindAnswer(string name) =>
+        Options.Where(option => option.Name == UserInput.ToHalfWidth(name)).Select(option => option.Answer).FirstOrDefault();
 
     private static XlsChoices ReadList(IEnumerable<XlsRow> rows)
     {
         var (options, labels) = (new List<(string Name, string Answer)>(), new HashSet<string>());
         foreach (var row in rows)
         {
-            var (name, label) = (UserInput.ToHalfWidth(row.TextOrNull("name") ?? row.Text("label")), UserInput.Line(row.TextOrNull("label") ?? row.Text("name")));
+            var (name, label) = (
+                UserInput.ToHalfWidth(row.TextOrNull("name") ?? row.Text("label")),
+                UserInput.Line(row.TextOrNull("label") ?? row.Text("name"))
+            );
             if (label.Length == 0 || options.Contains((name, label)))
                 continue;
             if (!labels.Add(label))

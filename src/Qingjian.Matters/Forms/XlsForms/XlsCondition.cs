@@ -23,7 +23,9 @@ internal sealed partial class XlsCondition
     {
         // Operators are converted to half width. Quoted text is kept unchanged and marked by one leading straight quote.
         tokens = new(
-            QuotedPattern().Split(text).SelectMany((part, at) => at % 2 == 1 ? ["'" + part[1..^1]] : TokenPattern().Matches(UserInput.ToHalfWidth(part)).Select(word => word.Value))
+            QuotedPattern()
+                .Split(text)
+                .SelectMany((part, at) => at % 2 == 1 ? ["'" + part[1..^1]] : TokenPattern().Matches(UserInput.ToHalfWidth(part)).Select(word => word.Value))
         );
         this.findQuestion = findQuestion;
     }

@@ -19,7 +19,9 @@ internal sealed record XlsForm(FormDefinition Form, IReadOnlyList<string> Remark
         if (!SheetReader.ReadAll(content).Try(out var tables, out var why))
             return why;
         SheetTable? Table(string name) => tables.Find(table => NormaliseKeyword(table.Name) == name && table.Rows.Count > 0);
-        var survey = Table("survey") ?? Table("问卷") ?? tables.Find(table => table.Rows.Take(5).Any(row => row.Cells.Any(cell => NormaliseKeyword(cell) == "type")));
+        var survey = Table("survey")
+            ?? Table("问卷")
+            ?? tables.Find(table => table.Rows.Take(5).Any(row => row.Cells.Any(cell => NormaliseKeyword(cell) == "type")));
         var (choices, settings) = (Table("choices") ?? Table("choices and columns") ?? Table("选项"), Table("settings"));
         if (survey is null)
             return Refusal.Of("xlsform-sheets", "文件里没有写着问题的survey工作表。请下载一份现有的清单，在它上面修改，或者直接在页面上新建清单。");

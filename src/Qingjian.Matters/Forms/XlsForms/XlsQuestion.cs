@@ -101,7 +101,9 @@ internal static partial class XlsQuestion
         var value = row.TextOrNull("says_value")?.Replace('｛', '{').Replace('｝', '}').Replace("{ }", "{}", StringComparison.Ordinal);
         if ((yes ?? no ?? value) is null)
             return null;
-        var at = Array.FindIndex(XlsWords.Parts, each => each.Word == part || NormaliseKeyword(each.Part.ToString()) == NormaliseKeyword(part ?? nameof(RecordPart.Other)));
+        var at = Array.FindIndex(XlsWords.Parts, each =>
+            each.Word == part || NormaliseKeyword(each.Part.ToString()) == NormaliseKeyword(part ?? nameof(RecordPart.Other))
+        );
         if (at < 0)
             row.Remark("says_part", $"笔录没有“{part}”这一部分，语句写入“其他”。");
         return new(at < 0 ? RecordPart.Other : XlsWords.Parts[at].Part, yes, no, value);

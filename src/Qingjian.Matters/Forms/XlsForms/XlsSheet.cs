@@ -17,14 +17,18 @@ internal sealed partial class XlsSheet
     {
         (this.remarks, name) = (remarks, table.Name.Trim());
         // When finding the heading row, the standard's own column names outweigh a row of Chinese names above or below them.
-        var headerRow = table.Rows.Take(5).MaxBy(row => row.Cells.Where(cell => knownColumns.Contains(Heading.Of(cell).Name)).Sum(cell => cell[0] < 128 ? 10 : 1))!;
+        var headerRow = table
+            .Rows.Take(5)
+            .MaxBy(row => row.Cells.Where(cell => knownColumns.Contains(Heading.Of(cell).Name)).Sum(cell => cell[0] < 128 ? 10 : 1))!;
         var dataRows = table.Rows.Where(row => row.Number > headerRow.Number).ToList();
         Rows = [.. dataRows.Select(row => new XlsRow(this, row))];
         if (headerRow.Number != table.Rows[0].Number)
             remarks.Add($"{name}表：列名在第{headerRow.Number}行，它上面的行没有读取。");
         var allColumns = Enumerable
             .Range(0, dataRows.Append(headerRow).Max(row => row.Cells.Count))
-            .Select(at => (At: at, Head: Heading.Of(headerRow.Cell(at)), Filled: dataRows.Where(row => row.Cell(at).Length > 0).Select(row => row.Number).ToList()))
+            .Select(at =>
+                (At: at, Head: Heading.Of(headerRow.Cell(at)), Filled: dataRows.Where(row => row.Cell(at).Length > 0).Select(row => row.Number).ToList())
+            )
             .OrderBy(column => column.Filled.Count == 0)
             .ThenBy(column => column.Head.Rank);
         foreach (var (at, head, filledRows) in allColumns)
@@ -107,7 +111,8 @@ internal sealed partial class XlsSheet
         public string? TextOrNull(string column) => Text(column) is { Length: > 0 } text ? text : null;
 
         /// <summary>Several codes in one cell, in half width.</summary>
-        public IReadOnlyList<string> ReadList(string column) => [.. SeparatorPattern().Split(UserInput.ToHalfWidth(Text(column))).Where(each => each.Length > 0).Distinct()];
+        public IReadOnlyList<string> ReadList(string column) =>
+            [.. SeparatorPattern().Split(UserInput.ToHalfWidth(Text(column))).Where(each => each.Length > 0).Distinct()];
 
         /// <summary>Yes or no; empty is no.</summary>
         public bool Flag(string column)

@@ -198,7 +198,9 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
             row.Remark(column, "文字里不能带入别的答案，改成了那道题的名称，请核对。");
         return ReferencePattern()
             .Replace(text, found =>
-                knownQuestions.GetValueOrDefault(found.Groups[1].Value)?.Question.Question is { Length: <= 40 } label ? $"〔{label}〕" : $"〔{found.Groups[1].Value}〕"
+                knownQuestions.GetValueOrDefault(found.Groups[1].Value)?.Question.Question is { Length: <= 40 } label
+                    ? $"〔{label}〕"
+                    : $"〔{found.Groups[1].Value}〕"
             );
     }
 

@@ -95,7 +95,8 @@ internal sealed partial class ArticleSplitter
         var layout = Layout.Detect(mainDrafts);
         List<StatuteArticle> articles =
         [
-            .. mainDrafts.Select(each => new StatuteArticle(each.Number, each.Label, each.Heading, BuildParagraphs(each, layout, doubtfulLabels)))
+            .. mainDrafts
+                .Select(each => new StatuteArticle(each.Number, each.Label, each.Heading, BuildParagraphs(each, layout, doubtfulLabels)))
                 .OrderBy(each => each.Number)
                 .ThenBy(each => each.InsertionIndex()),
         ];
@@ -152,7 +153,9 @@ internal sealed partial class ArticleSplitter
         if (number == 0)
             return false;
         var isNextNumber = number == (drafts.Count == 0 ? 0 : drafts[^1].Number) + (mark.Groups["inserted"].Success ? 0 : 1);
-        return mark.Groups["blank"].Success && rest.Length > 0 ? isNextNumber || !midSentence : (!midSentence || (isNextNumber && afterNote)) && !MentionSuffix.IsMatch(rest);
+        return mark.Groups["blank"].Success && rest.Length > 0
+            ? isNextNumber || !midSentence
+            : (!midSentence || (isNextNumber && afterNote)) && !MentionSuffix.IsMatch(rest);
     }
 
     // If the numbering restarts at 1, the file contains several texts, such as a decision to amend before the law, or a table of contents that lists articles.
@@ -200,7 +203,9 @@ internal sealed partial class ArticleSplitter
     }
 
     private static bool SkipsAnItem(StatuteArticle article) =>
-        StatuteParagraph.SplitArticle(article).Any(each => each.Items.Where((item, at) => ParseNumber(StatuteParagraph.ItemMark.Match(item).Value[1..^1]) != at + 1).Any());
+        StatuteParagraph
+            .SplitArticle(article)
+            .Any(each => each.Items.Where((item, at) => ParseNumber(StatuteParagraph.ItemMark.Match(item).Value[1..^1]) != at + 1).Any());
 
     private static string RemoveSpaces(string text) => text.Replace(" ", "", StringComparison.Ordinal);
 

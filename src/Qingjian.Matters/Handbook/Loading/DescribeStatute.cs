@@ -26,7 +26,8 @@ internal sealed class DescribeStatute(Statutes statutes, IInstallationArea area)
             return Task.FromResult<Refusal?>(why);
         var title = StatuteNames.StripBrackets(request.Title);
         // If the name was derived from the old title, it is derived again from the new title.
-        var nameOrTitle = UserInput.Text(request.Name) is { Length: > 0 } typed && (typed != entity.Name || typed != statutes.NameOf(entity.Title)) ? typed : title;
+        var nameOrTitle =
+            UserInput.Text(request.Name) is { Length: > 0 } typed && (typed != entity.Name || typed != statutes.NameOf(entity.Title)) ? typed : title;
         if (statutes.NameOf(nameOrTitle) is not { Length: > 0 } name || title.Length == 0)
             return Task.FromResult<Refusal?>(Refusal.OfField("statute-name", "title", "请填写法规的全称。"));
         (entity.Title, entity.Name, entity.FirstDay, entity.LastDay, entity.Whole) = (title, name, request.FirstDay, request.LastDay, request.Whole);

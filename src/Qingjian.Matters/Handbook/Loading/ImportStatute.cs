@@ -53,7 +53,10 @@ internal sealed class ImportStatute(MattersDb db, Workflow<StatuteText> workflow
             whole && !head.Ends ? "最后几条里没有“自×年×月×日起施行”，文件可能不完整，请核对最后一条。" : null,
         ];
         text.SetArticles(parsed.Articles, db.Caller, db.Now).Remarks = [.. remarks.OfType<string>(), .. parsed.Remarks];
-        await workflow.Commit(text, workflow.BeginCreate(text, "upload", $"导入{storedFile.Name}，共{text.ArticleCount}条", ct).AttachDigest(storedFile.Sha256));
+        await workflow.Commit(
+            text,
+            workflow.BeginCreate(text, "upload", $"导入{storedFile.Name}，共{text.ArticleCount}条", ct).AttachDigest(storedFile.Sha256)
+        );
         return new ImportResult(text.Id, text.Title, text.ArticleCount, text.ListFaults());
     }
 
@@ -77,7 +80,10 @@ internal sealed class ImportStatute(MattersDb db, Workflow<StatuteText> workflow
             LastDay = ListKnownPeriods(name).Find(each => each.First == day).Last,
             Remarks = parsed.Remarks,
         }.SetArticles(parsed.Articles, db.Caller, db.Now);
-        await workflow.Commit(text, workflow.BeginCreate(text, "paste", $"录入{StatuteText.FormatFirstFew([.. parsed.Articles.Select(each => each.Label)])}", ct));
+        await workflow.Commit(
+            text,
+            workflow.BeginCreate(text, "paste", $"录入{StatuteText.FormatFirstFew([.. parsed.Articles.Select(each => each.Label)])}", ct)
+        );
         return new ImportResult(text.Id, text.Title, text.ArticleCount, text.ListFaults());
     }
 

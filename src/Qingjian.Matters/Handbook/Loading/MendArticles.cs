@@ -5,7 +5,12 @@ internal sealed class MendArticles(IInstallationArea area) : StatuteAct<MendArti
 {
     internal sealed record Request(
         long Version,
-        [FormField("正确的条文", Optional = true, MaxLength = ImportStatute.MaxPasteLength, Hint = "每条以“第×条”开头，每款、每项各占一行。替换条号相同的条文，没有的补入")]
+        [FormField(
+            "正确的条文",
+            Optional = true,
+            MaxLength = ImportStatute.MaxPasteLength,
+            Hint = "每条以“第×条”开头，每款、每项各占一行。替换条号相同的条文，没有的补入"
+        )]
             string? Text = null,
         [FormField("要删去的条", Optional = true, Example = "例如：第5条、第九条之一")] string? Remove = null
     ) : IRequest;
@@ -35,10 +40,15 @@ internal sealed class MendArticles(IInstallationArea area) : StatuteAct<MendArti
         if (articles.Count == 0)
             return Refusal.OfField("statute-article", "remove", "不能删去全部条文。这个文本不要了，请撤回。");
         entity.SetArticles(articles, work.Caller, work.Now).Remarks = [.. entity.Remarks, .. parsed.Remarks];
-        string[] historyParts = [pastedLabels.Count > 0 ? $"改正{StatuteText.FormatFirstFew(pastedLabels)}" : "", removedLabels.Count > 0 ? $"删去{StatuteText.FormatFirstFew(removedLabels)}" : ""];
+        string[] historyParts =
+        [
+            pastedLabels.Count > 0 ? $"改正{StatuteText.FormatFirstFew(pastedLabels)}" : "",
+            removedLabels.Count > 0 ? $"删去{StatuteText.FormatFirstFew(removedLabels)}" : "",
+        ];
         work.AddHistory(string.Join('，', historyParts.Where(each => each.Length > 0)));
         return null;
 
-        string FindHeading(int? number) => entity.Articles.LastOrDefault(each => each.Number == number || (entity.Whole && each.Number < number))?.Heading ?? "";
+        string FindHeading(int? number) =>
+            entity.Articles.LastOrDefault(each => each.Number == number || (entity.Whole && each.Number < number))?.Heading ?? "";
     }
 }

@@ -101,15 +101,15 @@ internal static class ShowStatuteTexts
             ? CatalogueCheck.CheckCatalogue(new(statutes.All.Append(text.AsStatute(day))), causes, db.Today, text.Name)
             : null;
         return new Preview(
-                text.Articles,
-                text.ListFaults(),
-                [.. ListWarnings(text, versions, check), .. text.Remarks],
-                old?.InForceFrom,
-                changes,
-                newArticles.Count(each => !oldArticles.Contains(each.Key)),
-                check?.Differences ?? [],
-                null
-            );
+            text.Articles,
+            text.ListFaults(),
+            [.. ListWarnings(text, versions, check), .. text.Remarks],
+            old?.InForceFrom,
+            changes,
+            newArticles.Count(each => !oldArticles.Contains(each.Key)),
+            check?.Differences ?? [],
+            null
+        );
     }
 
     // A wrong name or day causes no visible error, because the text is just never quoted. These warnings point it out.

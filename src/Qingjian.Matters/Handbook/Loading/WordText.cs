@@ -49,7 +49,8 @@ internal sealed class WordText
                 AppendText(block, text.Append(word.NextListLabel(block)));
             else if (targets.TryGetValue(AttributeValue(block, "id") ?? "", out var target))
             {
-                var chunk = FindEntry(target is ['/', .. var rooted] ? rooted : $"word/{target}") ?? throw new InvalidDataException("A wrapped part is missing.");
+                var chunk = FindEntry(target is ['/', .. var rooted] ? rooted : $"word/{target}")
+                    ?? throw new InvalidDataException("A wrapped part is missing.");
                 // An empty part counts against the limit too; otherwise a file could refer to it endlessly.
                 if ((bytesLeft -= Math.Max(chunk.Length, MaxUnpacked / 200)) < 0 || ReadEmbeddedPart(chunk) is not { } page)
                     return null;
@@ -135,7 +136,11 @@ internal sealed class WordText
         for (var step = 0; step < 10 && styleId is not null && styles.TryGetValue(styleId, out var style); step++)
         {
             var styleNumbering = Child(Child(style, "pPr"), "numPr");
-            (listId, depth, styleId) = (listId ?? AttributeValue(Child(styleNumbering, "numId")), depth ?? AttributeValue(Child(styleNumbering, "ilvl")), AttributeValue(Child(style, "basedOn")));
+            (listId, depth, styleId) = (
+                listId ?? AttributeValue(Child(styleNumbering, "numId")),
+                depth ?? AttributeValue(Child(styleNumbering, "ilvl")),
+                AttributeValue(Child(style, "basedOn"))
+            );
         }
         var level = ParseInteger(depth) ?? 0;
         if (listId is null || level > 8 || !lists.TryGetValue(listId, out var list) || AttributeValue(Child(list, "abstractNumId")) is not { } patternId)
@@ -151,10 +156,15 @@ internal sealed class WordText
         if (AttributeValue(Child(FindLevel(level), "numFmt")) == "bullet" || AttributeValue(Child(FindLevel(level), "lvlText")) is not { Length: <= 40 } label)
             return "";
         for (var each = 0; each <= level; each++)
-            label = label.Replace($"%{each + 1}", FormatNumber(count[each] ?? GetStartValue(each), AttributeValue(Child(FindLevel(each), "numFmt"))), StringComparison.Ordinal);
+            label = label.Replace(
+                $"%{each + 1}",
+                FormatNumber(count[each] ?? GetStartValue(each), AttributeValue(Child(FindLevel(each), "numFmt"))),
+                StringComparison.Ordinal
+            );
         return $"{label} ";
 
-        XElement? FindLevel(int at) => Child(FindLevelChild(list, "lvlOverride", at), "lvl") ?? FindLevelChild(patterns.GetValueOrDefault(patternId), "lvl", at);
+        XElement? FindLevel(int at) =>
+            Child(FindLevelChild(list, "lvlOverride", at), "lvl") ?? FindLevelChild(patterns.GetValueOrDefault(patternId), "lvl", at);
 
         int GetStartValue(int at) => ParseInteger(AttributeValue(Child(FindLevel(at), "start"))) ?? 0;
     }
@@ -177,7 +187,8 @@ internal sealed class WordText
     private static XElement? FindLevelChild(XElement? parent, string name, int level) =>
         parent?.Elements().Take(30).FirstOrDefault(each => each.Name.LocalName == name && ParseInteger(AttributeValue(each, "ilvl")) == level);
 
-    private static string? AttributeValue(XElement? element, string name = "val") => element?.Attributes().FirstOrDefault(each => each.Name.LocalName == name)?.Value;
+    private static string? AttributeValue(XElement? element, string name = "val") =>
+        element?.Attributes().FirstOrDefault(each => each.Name.LocalName == name)?.Value;
 
     private static int? ParseInteger(string? text) => ushort.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
 }

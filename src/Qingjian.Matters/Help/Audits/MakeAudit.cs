@@ -9,7 +9,12 @@ internal static class MakeAudit
     /// <param name="Answers">At most one for each question.</param>
     /// <param name="MendBy">Needed where a problem was found.</param>
     /// <param name="EnterpriseId">Needed only if the caller has access to several enterprises.</param>
-    internal sealed record Request(string FormId, IReadOnlyList<FormAnswer> Answers, [SignerLabel("整改期限")] DateOnly? MendBy = null, string? EnterpriseId = null);
+    internal sealed record Request(
+        string FormId,
+        IReadOnlyList<FormAnswer> Answers,
+        [SignerLabel("整改期限")] DateOnly? MendBy = null,
+        string? EnterpriseId = null
+    );
 
     internal sealed record CreatedAudit(string Id, AuditState State, int Problems);
 
@@ -67,7 +72,10 @@ internal static class MakeAudit
             MadeAt = db.Now,
             State = problems.Count > 0 ? AuditState.Open : AuditState.Clean,
         };
-        await workflow.Commit(audit, workflow.BeginCreate(audit, "make", problems.Count > 0 ? $"提交自查，发现{problems.Count}个问题" : "提交自查，没有发现问题", ct));
+        await workflow.Commit(
+            audit,
+            workflow.BeginCreate(audit, "make", problems.Count > 0 ? $"提交自查，发现{problems.Count}个问题" : "提交自查，没有发现问题", ct)
+        );
         return new CreatedAudit(audit.Id, audit.State, problems.Count);
     }
 

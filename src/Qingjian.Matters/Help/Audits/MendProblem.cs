@@ -7,7 +7,8 @@ internal sealed class MendProblem(FileStore files) : EntityAction<SelfAudit, Men
     /// <param name="ItemId">The question whose answer was no.</param>
     /// <param name="Mended">What was done.</param>
     /// <param name="FileIds">Photos and papers.</param>
-    internal sealed record Request(long Version, string ItemId, [SignerLabel("整改情况")] string Mended, [SignerLabel("附件")] IReadOnlyList<string> FileIds) : IRequest;
+    internal sealed record Request(long Version, string ItemId, [SignerLabel("整改情况")] string Mended, [SignerLabel("附件")] IReadOnlyList<string> FileIds)
+        : IRequest;
 
     public override async Task<Refusal?> Execute(SelfAudit entity, Request request, UnitOfWork work)
     {
@@ -18,7 +19,10 @@ internal sealed class MendProblem(FileStore files) : EntityAction<SelfAudit, Men
         var attached = request.FileIds.Distinct().ToList();
         if ((await files.Find(attached, work.Cancellation)).Count != attached.Count)
             return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再提交。");
-        entity.Problems = [.. entity.Problems.Select(each => each == problem ? each with { Mended = description, MendedAt = work.Now, FileIds = attached } : each)];
+        entity.Problems =
+        [
+            .. entity.Problems.Select(each => each == problem ? each with { Mended = description, MendedAt = work.Now, FileIds = attached } : each),
+        ];
         if (entity.Problems.All(each => each.Mended is not null))
             entity.State = AuditState.Mended;
         work.AddHistory($"整改“{problem.Question}”").WithReason(description);

@@ -70,10 +70,8 @@ internal sealed class SelfAudit : IStateful<AuditState>, IOfEnterprise
 /// <summary>The workflow of a self-check, from its submission until the last problem is rectified.</summary>
 internal static class AuditStateMachine
 {
-    public static readonly StateMachine<SelfAudit, AuditState> Table = new StateMachine<SelfAudit, AuditState>("self-audit", "企业自查").UserAction<MendProblem, MendProblem.Request>(
-        "mend",
-        "登记整改",
-        Permission.AnswerOrders,
-        Transition.From(AuditState.Open).Or(AuditState.Mended)
-    );
+    public static readonly StateMachine<SelfAudit, AuditState> Table = new StateMachine<SelfAudit, AuditState>("self-audit", "企业自查").UserAction<
+        MendProblem,
+        MendProblem.Request
+    >("mend", "登记整改", Permission.AnswerOrders, Transition.From(AuditState.Open).Or(AuditState.Mended));
 }

@@ -28,7 +28,14 @@ internal static class PublishLesson
         lessons.MapGet("/{id}/files/{fileId}", DownloadFile).Requires(Permission.ReadOrders).WithSummary("下载企业培训的材料");
     }
 
-    private static async Task<Outcome<Published>> Handle([Validated] Request request, MattersDb db, Workflow<Lesson> workflow, ISources sources, FileStore files, CancellationToken ct)
+    private static async Task<Outcome<Published>> Handle(
+        [Validated] Request request,
+        MattersDb db,
+        Workflow<Lesson> workflow,
+        ISources sources,
+        FileStore files,
+        CancellationToken ct
+    )
     {
         var attached = request.FileIds.Distinct().ToList();
         if ((await files.Find(attached, ct)).Count != attached.Count)
@@ -39,14 +46,13 @@ internal static class PublishLesson
             .Where(firm => request.Industries.Count == 0 || request.Industries.Any(code => firm.Industry.StartsWith(code, StringComparison.Ordinal)))
             .ToList();
         if (firms.Count is 0 or > MaxEnterprises)
-            return Refusal
-                .OfField(
-                    "lesson-for",
-                    "industries",
-                    firms.Count == 0
-                        ? "管辖范围内没有符合条件的在产企业，请改选行业或者标签。"
-                        : $"符合条件的在产企业有{firms.Count}家，一次最多{MaxEnterprises}家，请按行业或者标签分批发布。"
-                );
+            return Refusal.OfField(
+                "lesson-for",
+                "industries",
+                firms.Count == 0
+                    ? "管辖范围内没有符合条件的在产企业，请改选行业或者标签。"
+                    : $"符合条件的在产企业有{firms.Count}家，一次最多{MaxEnterprises}家，请按行业或者标签分批发布。"
+            );
         var lessons = firms.ConvertAll(firm => new Lesson
         {
             Id = NewId.Make(),

@@ -16,11 +16,19 @@ internal static class AskForHelp
 
     internal sealed record Begun(string Id, DateTimeOffset DueAt);
 
-    public static void Map(RouteGroupBuilder requests) => requests.MapPost("/own", Handle).Requires(Permission.AnswerOrders).WithSummary("企业提出咨询或预约帮扶");
+    public static void Map(RouteGroupBuilder requests) =>
+        requests.MapPost("/own", Handle).Requires(Permission.AnswerOrders).WithSummary("企业提出咨询或预约帮扶");
 
     public static void SetDue(HelpRequest help, Rulebook book) => help.DueAt = book.Calendar.DueAfter(help.AskedAt, AnswerDays);
 
-    private static async Task<Outcome<Begun>> Handle([Validated] Request request, MattersDb db, Workflow<HelpRequest> workflow, ISources sources, Rulebook book, CancellationToken ct)
+    private static async Task<Outcome<Begun>> Handle(
+        [Validated] Request request,
+        MattersDb db,
+        Workflow<HelpRequest> workflow,
+        ISources sources,
+        Rulebook book,
+        CancellationToken ct
+    )
     {
         if (db.Caller.ResolveEnterprise(request.EnterpriseId) is not { } id || await sources.FindEnterprise(id, ct) is not { } firm)
             return Refusal.OfField("help-enterprise", "enterpriseId", "请先在页面上方选定一家企业，再提出咨询。");

@@ -30,7 +30,10 @@ internal sealed class FollowAlert(MattersDb db, AlertsInForce alerts, BeginAlert
         foreach (var task in releasedTasks)
         {
             clock.SwitchAlert(task, alert: false, db.Now);
-            await workflow.Commit(task, workflow.BeginChange(task, "calm", $"战时解除（{message.Title}）：优先级恢复为{task.Priority.InChinese()}，恢复平时时限", ct));
+            await workflow.Commit(
+                task,
+                workflow.BeginChange(task, "calm", $"战时解除（{message.Title}）：优先级恢复为{task.Priority.InChinese()}，恢复平时时限", ct)
+            );
         }
         await begin.HurryOpenTasks(message.Title, ct);
     }
@@ -67,7 +70,8 @@ internal static class AlertedTasks
     /// <param name="Items">The tasks that are due first.</param>
     internal sealed record Found(int Total, IReadOnlyList<Row> Items);
 
-    public static void Map(RouteGroupBuilder alerts) => alerts.MapGet("/{id}/tasks", ListTasks).Requires(Permission.ReadClues).WithSummary("战时涉及的在办任务");
+    public static void Map(RouteGroupBuilder alerts) =>
+        alerts.MapGet("/{id}/tasks", ListTasks).Requires(Permission.ReadClues).WithSummary("战时涉及的在办任务");
 
     public static IQueryable<FieldTask> FilterByAlert(IQueryable<FieldTask> tasks, MattersDb db, AlertChanged scope)
     {
@@ -89,7 +93,9 @@ internal static class AlertedTasks
                     return null;
                 if (label is not null && !await correction.Get<MattersDb>().Segments.AnyAsync(each => each.Name == label, correction.Work.Cancellation))
                     return Refusal.OfField("alert-label", "label", "没有企业带这个标签，请核对名称。");
-                correction.Work.Publish(new AlertChanged(alert.Title, alert.Division, correction.Was(each => each.Element), correction.Was(each => each.Label)));
+                correction.Work.Publish(
+                    new AlertChanged(alert.Title, alert.Division, correction.Was(each => each.Element), correction.Was(each => each.Label))
+                );
                 correction.NoteConsequence("在办任务", "不再涉及的恢复平时的优先级和时限，新涉及的转入战时");
                 return null;
             });

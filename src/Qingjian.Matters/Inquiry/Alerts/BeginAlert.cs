@@ -5,12 +5,10 @@ namespace Qingjian.Matters.Inquiry.Alerts;
 
 internal static class AlertStateMachine
 {
-    public static readonly StateMachine<AlertMode, AlertState> Table = new StateMachine<AlertMode, AlertState>("alert-mode", "战时").UserAction<LiftAlert, ReasonRequest>(
-        "lift",
-        "解除",
-        Permission.TriageClues,
-        From(AlertState.On).To(AlertState.Lifted)
-    );
+    public static readonly StateMachine<AlertMode, AlertState> Table = new StateMachine<AlertMode, AlertState>("alert-mode", "战时").UserAction<
+        LiftAlert,
+        ReasonRequest
+    >("lift", "解除", Permission.TriageClues, From(AlertState.On).To(AlertState.Lifted));
 }
 
 /// <summary>进入战时: open tasks that the alert covers get the shorter time limits at once, and new tasks get them when they begin.</summary>

@@ -7,7 +7,8 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal sealed class CloseOrderOfMatter(IOrders orders) : IHandle<MatterEnded>
 {
     // A refusal is not an error: an order that was never upheld (or is already closed) stays in the state that Monitoring gave it.
-    public Task HandleEvent(MatterEnded message, CancellationToken ct) => orders.CloseOrder(message.OrderId, message.Result, message.Path, message.Established, ct);
+    public Task HandleEvent(MatterEnded message, CancellationToken ct) =>
+        orders.CloseOrder(message.OrderId, message.Result, message.Path, message.Established, ct);
 }
 
 /// <summary>The sentence with which the order of a clue is closed.</summary>

@@ -39,7 +39,8 @@ internal static class ClueLedger
         );
 
         Task<List<StateCount>> Count(IQueryable<Clue> clueQuery) =>
-            clueQuery.GroupBy(clue => new
+            clueQuery
+                .GroupBy(clue => new
                 {
                     clue.SourceCode,
                     clue.SourceSubcode,
@@ -48,6 +49,7 @@ internal static class ClueLedger
                 .Select(grouped => new StateCount(grouped.Key.SourceCode, grouped.Key.SourceSubcode, grouped.Key.State, grouped.Count()))
                 .ToListAsync(ct);
 
-        static int SumStates(IEnumerable<StateCount> grouped, params ClueState[] states) => grouped.Where(each => states.Contains(each.State)).Sum(each => each.Count);
+        static int SumStates(IEnumerable<StateCount> grouped, params ClueState[] states) =>
+            grouped.Where(each => states.Contains(each.State)).Sum(each => each.Count);
     }
 }

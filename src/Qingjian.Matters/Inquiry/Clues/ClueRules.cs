@@ -13,7 +13,12 @@ internal sealed class ClueRules(MattersDb db, InquiryLaw law, IDivisions divisio
     /// <param name="registeredAt">When the clue is or was entered.</param>
     public Rule<NewClue>[] BuildRules(DateTimeOffset registeredAt) =>
         [
-            CreateRule("sourceCode", "来源在线索来源表里", it => !law.Sources(db.Today).HasSource(it.SourceCode, it.SourceSubcode), "来源不在线索来源表里，请重新选择。"),
+            CreateRule(
+                "sourceCode",
+                "来源在线索来源表里",
+                it => !law.Sources(db.Today).HasSource(it.SourceCode, it.SourceSubcode),
+                "来源不在线索来源表里，请重新选择。"
+            ),
             CreateRule("sourceCode", "网格员上报本人巡查发现或者群众反映的问题", IsOfAnotherPost, "这种来源的线索由执法人员登记。请选择日常检查或者群众举报。"),
             CreateRule("element", "有环境要素", it => law.Sources(db.Today).Elements.All(each => each.Code != it.Element), "请选择环境要素。"),
             CreateRule("foundAt", "发现时间不晚于登记时间", it => it.FoundAt > registeredAt, "发现时间不能晚于登记时间。"),
@@ -48,7 +53,9 @@ internal sealed class ClueRules(MattersDb db, InquiryLaw law, IDivisions divisio
     private static bool HasHalfPosition(NewClue it) => (it.Longitude, it.Latitude) is not ((null, null) or (>= -180 and <= 180, >= -90 and <= 90));
 
     private bool IsOfAnotherPost(NewClue it) =>
-        law.Sources(db.Today) is var all && all.HasSource(it.SourceCode, it.SourceSubcode) && !all.FilterForCaller(db.Caller).HasSource(it.SourceCode, it.SourceSubcode);
+        law.Sources(db.Today) is var all
+        && all.HasSource(it.SourceCode, it.SourceSubcode)
+        && !all.FilterForCaller(db.Caller).HasSource(it.SourceCode, it.SourceSubcode);
 
     private bool IsOutsideArea(NewClue it) => it.EnterpriseId is null && !it.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
 

@@ -80,7 +80,12 @@ internal static class ClueStateMachine
         .SystemAction<AddToClue, AddToClue.FurtherComplaint>("add", "并入举报", From(Open))
         .SystemAction<NameSource, NameSource.As>("name-source", "建立污染源档案", From(Enum.GetValues<ClueState>()))
         .SystemAction<LookAtReporter, ReasonRequest>("reveal", "查看举报人", From(Enum.GetValues<ClueState>()))
-        .UserAction<ReplyToClue, ReplyToClue.Request>("reply", "记录答复", Permission.TriageClues, From(Unfounded, Dismissed, Transferred, Filed, NotFiled, Punished))
+        .UserAction<ReplyToClue, ReplyToClue.Request>(
+            "reply",
+            "记录答复",
+            Permission.TriageClues,
+            From(Unfounded, Dismissed, Transferred, Filed, NotFiled, Punished)
+        )
         .UserAction<ExtendFiling, ReasonRequest>("extend-filing", "延长立案期限", Permission.ApproveFiling, From(Open))
         .SystemAction<WithdrawClue, EmptyRequest>("withdraw", "终止核查", From(Registered, Verified, Inspecting).To(Dismissed))
         .SystemAction<DropTask, DropTask.Dropped>("drop-task", "撤销任务", From(Inspecting).To(Verified))

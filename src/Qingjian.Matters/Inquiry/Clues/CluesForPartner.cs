@@ -40,7 +40,26 @@ internal sealed class CluesForPartner(
     public string Subject => "跨区域线索";
 
     public IEnumerable<string> Fields =>
-        [Number, Kind, Target, Letter, Code, Place, Longitude, Latitude, Element, Found, Content, Findings, Reason, Due, Attached, TheirNumber, Received, Outcome];
+        [
+            Number,
+            Kind,
+            Target,
+            Letter,
+            Code,
+            Place,
+            Longitude,
+            Latitude,
+            Element,
+            Found,
+            Content,
+            Findings,
+            Reason,
+            Due,
+            Attached,
+            TheirNumber,
+            Received,
+            Outcome,
+        ];
 
     /// <summary>Builds the <see cref="Clue.ParcelKey"/> of the clue that has this number at the partner.</summary>
     public static string KeyOf(Partner partner, string number) => $"{partner.Area} {number}";
@@ -98,7 +117,10 @@ internal sealed class CluesForPartner(
                 [Findings] = await informants.MaskInformants(clue, clue.Findings, ct),
                 [Reason] = await informants.MaskInformants(clue, clue.Opinion, ct),
                 [Due] = clue.TransferOutcomeBy,
-                [Attached] = string.Join('、', sentFiles.Select(file => file.Name).Concat(withheldCount > 0 ? [$"另有{withheldCount}个过大或者涉及举报人，没有附上"] : [])),
+                [Attached] = string.Join(
+                    '、',
+                    sentFiles.Select(file => file.Name).Concat(withheldCount > 0 ? [$"另有{withheldCount}个过大或者涉及举报人，没有附上"] : [])
+                ),
             },
             sentFiles.ConvertAll(file => new AttachedFile(file.Id, file.Size))
         );
@@ -106,7 +128,11 @@ internal sealed class CluesForPartner(
 
     private async Task<string> DescribeOutcome(Clue clue, CancellationToken ct)
     {
-        string?[] parts = [clue.FilingDone is null ? null : $"线索{clue.Number}{clue.State.InChinese()}", await informants.MaskInformants(clue, clue.Reply, ct)];
+        string?[] parts =
+        [
+            clue.FilingDone is null ? null : $"线索{clue.Number}{clue.State.InChinese()}",
+            await informants.MaskInformants(clue, clue.Reply, ct),
+        ];
         return string.Join('：', parts.OfType<string>());
     }
 

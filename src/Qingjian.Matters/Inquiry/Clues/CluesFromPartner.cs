@@ -31,7 +31,12 @@ internal sealed class CluesFromPartner(
         if (Cell(message, Kind) == Handed)
         {
             var work = clue is null
-                ? workflow.BeginCreate(clue = await CreateClue(message, ct), "register", $"收到{message.From.Name}用交换包移送的线索{Cell(message, Number)}", ct)
+                ? workflow.BeginCreate(
+                    clue = await CreateClue(message, ct),
+                    "register",
+                    $"收到{message.From.Name}用交换包移送的线索{Cell(message, Number)}",
+                    ct
+                )
                 : workflow.BeginChange(clue, "sent-again", $"{message.From.Name}重新发来这条线索，请核对有没有更正", ct);
             foreach (var file in await files.FindNamed(message.FileIds, ct))
                 work.Audit.AttachFile(file.Id, file.Sha256, file.Size);
@@ -91,7 +96,8 @@ internal sealed class CluesFromPartner(
     private static DateOnly? ReadDay(PartnerRow row, string heading) =>
         DateOnly.TryParseExact(Cell(row, heading), "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day : null;
 
-    private static double? ReadDegrees(PartnerRow row, string heading) => UserInput.ReadDegrees(Cell(row, heading)).Try(out var degrees, out _) ? degrees : null;
+    private static double? ReadDegrees(PartnerRow row, string heading) =>
+        UserInput.ReadDegrees(Cell(row, heading)).Try(out var degrees, out _) ? degrees : null;
 }
 
 /// <summary>Records from the partner's parcel that the partner received the clue, or what the result was. A later result replaces an earlier one.</summary>

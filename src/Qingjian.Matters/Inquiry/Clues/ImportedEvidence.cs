@@ -17,7 +17,9 @@ internal sealed class ImportedEvidence(IExceedances exceedances, IImportedReadin
             : [];
         if (ids.Count == 0 || await files.FindNamed(ids, ct) is not [_, ..] storedFiles)
             return clue;
-        var names = string.Concat(storedFiles.Take(MaxNamesShown).Select(file => $"“{file.Name}”")) + (storedFiles.Count > MaxNamesShown ? $"等{storedFiles.Count}个文件" : "");
+        var names =
+            string.Concat(storedFiles.Take(MaxNamesShown).Select(file => $"“{file.Name}”"))
+            + (storedFiles.Count > MaxNamesShown ? $"等{storedFiles.Count}个文件" : "");
         return clue with { Content = $"{clue.Content}{FilesSentencePrefix}{names}。", FileIds = [.. clue.FileIds, .. storedFiles.Select(file => file.Id)] };
     }
 }
@@ -46,7 +48,10 @@ internal sealed class FollowWithdrawnVerdict(MattersDb db, IExceedances exceedan
                     ct
                 );
             else
-                await workflow.Commit(clue, workflow.BeginChange(clue, "rejudged", $"导入的数据已经更正或者撤销，这项判定不再成立：{withdrawnCard.Sentence}", ct));
+                await workflow.Commit(
+                    clue,
+                    workflow.BeginChange(clue, "rejudged", $"导入的数据已经更正或者撤销，这项判定不再成立：{withdrawnCard.Sentence}", ct)
+                );
         }
     }
 }

@@ -73,9 +73,6 @@ internal static class InformantSeal
         var me = db.Caller.PersonId;
         return db
             .Tasks.IgnoreQueryFilters()
-            .AnyAsync(
-                task => (task.LeadPersonId == me || task.SecondPersonId == me) && db.Clues.Any(clue => clue.Id == clueId && clue.TaskId == task.Id),
-                ct
-            );
+            .AnyAsync(task => (task.LeadPersonId == me || task.SecondPersonId == me) && db.Clues.Any(clue => clue.Id == clueId && clue.TaskId == task.Id), ct);
     }
 }

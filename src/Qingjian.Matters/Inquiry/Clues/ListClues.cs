@@ -117,7 +117,9 @@ internal static class ListClues
             rows = rows.Where(c => c.FilingDone == null && c.FilingDue != null && ClueStateMachine.Open.Contains(c.State));
         var today = db.Today;
         return filter.Overdue
-            ? rows.Where(c => (c.FilingDone == null && c.FilingDue < today && ClueStateMachine.Open.Contains(c.State)) || (c.AnsweredOn == null && c.AnswerBy < today))
+            ? rows.Where(c =>
+                (c.FilingDone == null && c.FilingDue < today && ClueStateMachine.Open.Contains(c.State)) || (c.AnsweredOn == null && c.AnswerBy < today)
+            )
             : rows;
     }
 

@@ -58,7 +58,12 @@ internal static class ListTransfers
         DateTimeOffset RegisteredAt
     );
 
-    private static readonly ListDefinition<Clue, Row> Definition = new("部门移送台账", Permission.ReadClues, ("clue-transfer.export", "clue", "list"), QueryClues)
+    private static readonly ListDefinition<Clue, Row> Definition = new(
+        "部门移送台账",
+        Permission.ReadClues,
+        ("clue-transfer.export", "clue", "list"),
+        QueryClues
+    )
     {
         ToRows = View,
         Topic = "clues",

@@ -103,7 +103,17 @@ internal static class ReadClue
         clues.MapGet("/{id}/filing-clock", ExplainDeadline).Requires(Permission.ReadOwnReports).WithSummary("线索的立案期限是怎样算出的");
     }
 
-    private static async Task<Outcome<ClueFile>> Handle([ById<MattersDb>] Clue clue, MattersDb db, InquiryLaw law, FilingClock clock, IDivisions divisions, IPatrols patrols, FileStore files, Workflow<Clue> workflow, CancellationToken ct)
+    private static async Task<Outcome<ClueFile>> Handle(
+        [ById<MattersDb>] Clue clue,
+        MattersDb db,
+        InquiryLaw law,
+        FilingClock clock,
+        IDivisions divisions,
+        IPatrols patrols,
+        FileStore files,
+        Workflow<Clue> workflow,
+        CancellationToken ct
+    )
     {
         var thread = await db
             .Clues.AsNoTracking()

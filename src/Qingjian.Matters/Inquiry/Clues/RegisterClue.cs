@@ -78,7 +78,10 @@ internal static class RegisterClue
             OutletName = outlet is null ? null : $"{outlet.Code} {outlet.Name}",
             Target = enterprise?.Name ?? request.Target?.Trim() ?? "",
             Division = enterprise?.Division ?? request.Division ?? "",
-            Place = enterprise is not null && string.IsNullOrWhiteSpace(request.Place) ? RaisedClues.DescribePlace(enterprise, outlet) : request.Place?.Trim() ?? "",
+            Place =
+                enterprise is not null && string.IsNullOrWhiteSpace(request.Place)
+                    ? RaisedClues.DescribePlace(enterprise, outlet)
+                    : request.Place?.Trim() ?? "",
             Longitude = request.Longitude,
             Latitude = request.Latitude,
             Element = request.Element,

@@ -19,26 +19,18 @@ internal static class RegisterForLabel
 
     public static void Map(RouteGroupBuilder clues) => clues.MapPost("/for-label", Handle).Requires(Permission.RegisterClues).WithSummary("按标签批量登记线索");
 
-    private static async Task<Outcome<Answer>> Handle(
-        Request request,
-        MattersDb db,
-        ISources sources,
-        ClueRules rules,
-        EnterClue entry,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Answer>> Handle(Request request, MattersDb db, ISources sources, ClueRules rules, EnterClue entry, CancellationToken ct)
     {
         var labelledIds = await db.Segments.Where(m => m.Name == request.Label).Select(m => m.EnterpriseId).ToHashSetAsync(ct);
         var enterprises = (await sources.AllEnterprises(ct)).Where(e => labelledIds.Contains(e.Id) && e.State == EnterpriseState.Operating).ToList();
         if (enterprises.Count is 0 or > MaxClues)
-            return Refusal
-                .OfField(
-                    "label-sources",
-                    "label",
-                    enterprises.Count == 0
-                        ? "管辖范围内没有在产企业带这个标签，请选择其他标签。"
-                        : $"带这个标签的在产企业有{enterprises.Count}家，一次最多{MaxClues}家，请用条件更窄的标签。"
-                );
+            return Refusal.OfField(
+                "label-sources",
+                "label",
+                enterprises.Count == 0
+                    ? "管辖范围内没有在产企业带这个标签，请选择其他标签。"
+                    : $"带这个标签的在产企业有{enterprises.Count}家，一次最多{MaxClues}家，请用条件更窄的标签。"
+            );
 
         var clues = new List<NewClue>();
         foreach (var source in enterprises)

@@ -2,7 +2,8 @@ namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>移送: the clue belongs to another authority.</summary>
 [Issues("CLUEMOVE")]
-internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOfficers officers, IUnits units, EnterClue entry) : EntityAction<Clue, TransferClue.Request>
+internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOfficers officers, IUnits units, EnterClue entry)
+    : EntityAction<Clue, TransferClue.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="To">The authority that receives it.</param>
@@ -56,7 +57,11 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
         entity.TransferOutcomeBy = limits.TransferOutcomeDays is { } outcomeDays ? work.Today.AddDays(outcomeDays) : null;
         var unit = (await units.LoadBook(work.Cancellation)).Find(entity.TransferredTo, entity.Division);
         var to = unit?.Name ?? entity.TransferredTo!;
-        var letter = await work.Issue("CLUEMOVE", head => ClueLetters.BuildTransferLetter(entity, to, replaces, work.Caller.Name, head), correctsId: replaces?.Id);
+        var letter = await work.Issue(
+            "CLUEMOVE",
+            head => ClueLetters.BuildTransferLetter(entity, to, replaces, work.Caller.Name, head),
+            correctsId: replaces?.Id
+        );
         if ((await officers.ListAgencies(work.Cancellation)).FirstOrDefault(each => each.Id == unit?.Id) is { } agency && agency.Division != entity.Division)
             await Deliver(entity, agency, letter.Number, work);
     }

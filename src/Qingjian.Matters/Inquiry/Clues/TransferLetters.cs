@@ -4,9 +4,11 @@ namespace Qingjian.Matters.Inquiry.Clues;
 [Issues("CLUEMOVE")]
 internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue transfer) : EntityAction<Clue, RedirectClue.Request>
 {
-    internal sealed record Request(long Version, [FormField("改送给", MaxLength = 60, Picker = Picker.Unit)] string To, [FormField("更正的理由", MaxLength = 500)] string Reason)
-        : IRequest,
-            IHasReason;
+    internal sealed record Request(
+        long Version,
+        [FormField("改送给", MaxLength = 60, Picker = Picker.Unit)] string To,
+        [FormField("更正的理由", MaxLength = 500)] string Reason
+    ) : IRequest, IHasReason;
 
     public override Task<bool> IsOffered(Clue entity, UnitOfWork work) => Task.FromResult(entity.TransferOutcome is null);
 
@@ -162,7 +164,8 @@ internal sealed class AnswerLetter : EntityAction<Clue, AnswerLetter.Request>
         entity.AnsweredOn ??= work.Today;
         if (entity is { SourceCode: Clue.FromAbove } or { ParcelKey: not null })
             entity.RecordReply(request.Outcome, work);
-        await work.AddHistory($"函复{entity.SentBy}").Issue("CLUEREPLY", head => ClueLetters.BuildAnswerLetter(entity, request.Outcome, work.Caller.Name, head));
+        await work.AddHistory($"函复{entity.SentBy}")
+            .Issue("CLUEREPLY", head => ClueLetters.BuildAnswerLetter(entity, request.Outcome, work.Caller.Name, head));
         return null;
     }
 }
@@ -173,7 +176,10 @@ internal static class LetterChanges
     public static readonly Refusal NothingChanged = Refusal.Of("transfer-same", "没有改动任何一项。");
 
     public static string Describe(params (string Label, object? Was, object? Now)[] fields) =>
-        string.Join("；", fields.Where(field => !Equals(field.Was, field.Now)).Select(field => $"{field.Label}由“{FormatValue(field.Was)}”改为“{FormatValue(field.Now)}”"));
+        string.Join(
+            "；",
+            fields.Where(field => !Equals(field.Was, field.Now)).Select(field => $"{field.Label}由“{FormatValue(field.Was)}”改为“{FormatValue(field.Now)}”")
+        );
 
     private static string FormatValue(object? value) => value is DateOnly day ? PaperWords.Of(day) : value as string ?? "空";
 }

@@ -13,7 +13,8 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
 
     internal sealed record Answer(string TaskId, string TaskNumber);
 
-    public static void Map(RouteGroupBuilder clues) => clues.MapPost("/{id}/verify", Handle).Requires(Permission.TriageClues).WithSummary("核实线索，生成或并入任务");
+    public static void Map(RouteGroupBuilder clues) =>
+        clues.MapPost("/{id}/verify", Handle).Requires(Permission.TriageClues).WithSummary("核实线索，生成或并入任务");
 
     private static async Task<Outcome<Answer>> Handle(string id, Request request, MattersDb db, Workflow<Clue> workflow, CancellationToken ct)
     {
@@ -31,7 +32,9 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
             return Refusal.OfField("opinion-missing", "opinion", "请写明处理意见，例如：情况具体，建议现场核查。");
         var joins = !string.IsNullOrEmpty(request.JoinTaskId);
         // The person who verifies need not be a head of the planned visit that the clue joins.
-        var task = joins ? await db.Tasks.EvenWithheld().FirstOrDefaultAsync(each => each.Id == request.JoinTaskId, work.Cancellation) : await maker.FromClue(entity, work.Cancellation);
+        var task = joins
+            ? await db.Tasks.EvenWithheld().FirstOrDefaultAsync(each => each.Id == request.JoinTaskId, work.Cancellation)
+            : await maker.FromClue(entity, work.Cancellation);
         var duplicates = await db.FindDuplicates(entity, work.Cancellation);
         if (task is null || (task.ThreadId != entity.ThreadId && !duplicates.Exists(other => other.TaskId == task.Id)))
             return Refusal.OfField("other-thread", "joinTaskId", "只能并入同一对象的任务，请刷新后重新选择。");

@@ -34,7 +34,15 @@ internal static class AddPhoto
         records.MapDelete("/{id}/photos/{photo}", Remove).Requires(Permission.Inspect).WithSummary("从笔录中移除照片");
     }
 
-    private static async Task<Outcome<Answer>> Add([ById<MattersDb>] Inspection record, Request request, MattersDb db, FileStore files, MarkedCopies copies, PhotoDecoders decoders, CancellationToken ct)
+    private static async Task<Outcome<Answer>> Add(
+        [ById<MattersDb>] Inspection record,
+        Request request,
+        MattersDb db,
+        FileStore files,
+        MarkedCopies copies,
+        PhotoDecoders decoders,
+        CancellationToken ct
+    )
     {
         if ((record.CheckOpen() ?? record.CheckCrewMember(db.Caller)) is { } closed)
             return closed;
@@ -52,7 +60,13 @@ internal static class AddPhoto
         var displayCopy = FileKinds.IsInlineImage(file!.Type) ? file : stored.SingleOrDefault(each => each.Id == request.ShownFileId);
         if (displayCopy is not null && FileKinds.IsInlineImage(displayCopy.Type) && !decoders.Has(displayCopy.Type))
             displayCopy = null;
-        if (displayCopy is not null && !(await copies.SaveMarkedCopy(displayCopy, BuildWatermarkLines(request, place, db.Caller.Name, facts), record.Division, ct)).Try(out displayCopy, out broken))
+        if (
+            displayCopy is not null
+            && !(await copies.SaveMarkedCopy(displayCopy, BuildWatermarkLines(request, place, db.Caller.Name, facts), record.Division, ct)).Try(
+                out displayCopy,
+                out broken
+            )
+        )
             return RefuseUnreadable(broken);
         var photo = new InspectionPhoto
         {
@@ -100,7 +114,10 @@ internal static class AddPhoto
         db.Remove(removedPhoto);
         var droppedSignatures = DraftRecord.DropStaleSignatures(record, photos.Where(p => p != removedPhoto));
         BumpVersion(db, record);
-        await db.Commit(new AuditRecord("inspection.photo-out", "inspection", record.Id, $"笔录 {record.Number} 移出照片：{removedPhoto.Subject}（原件和存证保留）"), ct);
+        await db.Commit(
+            new AuditRecord("inspection.photo-out", "inspection", record.Id, $"笔录 {record.Number} 移出照片：{removedPhoto.Subject}（原件和存证保留）"),
+            ct
+        );
         return new Answer(photo, record.Version, droppedSignatures);
     }
 
@@ -115,7 +132,8 @@ internal static class AddPhoto
         static string FormatTime(DateTimeOffset at) => BeijingTime.ClockOf(at).ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);
         static string? FormatPosition(double? east, double? north) =>
             east is null || north is null ? null : string.Create(CultureInfo.InvariantCulture, $"经度 {east:0.000000}　纬度 {north:0.000000}");
-        var embeddedTime = facts.MadeAt is { } made && (made - request.TakenAt).Duration() > TimeSpan.FromMinutes(2) ? $"（照片自带时间 {FormatTime(made)}）" : "";
+        var embeddedTime =
+            facts.MadeAt is { } made && (made - request.TakenAt).Duration() > TimeSpan.FromMinutes(2) ? $"（照片自带时间 {FormatTime(made)}）" : "";
         var position = FormatPosition(facts.Longitude, facts.Latitude) is { } embeddedPosition
             ? $"{embeddedPosition}（照片自带）"
             : FormatPosition(request.Longitude, request.Latitude) ?? "没有定位";

@@ -10,15 +10,10 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : EntityActio
 
     internal sealed record Answer(string Id, int Ordinal, string Sha256);
 
-    public static void Map(RouteGroupBuilder records) => records.MapPost("/{id}/amendments", Handle).Requires(Permission.Inspect).WithSummary("补正已封存的笔录");
+    public static void Map(RouteGroupBuilder records) =>
+        records.MapPost("/{id}/amendments", Handle).Requires(Permission.Inspect).WithSummary("补正已封存的笔录");
 
-    private static async Task<Outcome<Answer>> Handle(
-        string id,
-        Request request,
-        MattersDb db,
-        Workflow<Inspection> workflow,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Answer>> Handle(string id, Request request, MattersDb db, Workflow<Inspection> workflow, CancellationToken ct)
     {
         if (!(await workflow.RunForUser<AmendInspection, Request>(id, request, ct)).Try(out _, out var problem))
             return problem;
@@ -87,7 +82,9 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : EntityActio
             Sha256 = RecordText.Digest(digestInput),
         };
         db.Add(amendment);
-        work.AddHistory($"补正笔录（第 {ordinal} 次）").AttachDigest(amendment.Sha256).Audit.AddEvidence("evidence.add", amendment.Sha256, Encoding.UTF8.GetByteCount(digestInput));
+        work.AddHistory($"补正笔录（第 {ordinal} 次）")
+            .AttachDigest(amendment.Sha256)
+            .Audit.AddEvidence("evidence.add", amendment.Sha256, Encoding.UTF8.GetByteCount(digestInput));
         return null;
     }
 }

@@ -4,7 +4,8 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>到达现场 as reported by a phone, perhaps days later: the record gets its number now, and the phone continues writing it.</summary>
-internal sealed class ArriveByPhone(MattersDb db, IOfficers officers, BlankRecord blank, VisitApproval approval) : EntityAction<FieldTask, ArriveByPhone.Arrival>
+internal sealed class ArriveByPhone(MattersDb db, IOfficers officers, BlankRecord blank, VisitApproval approval)
+    : EntityAction<FieldTask, ArriveByPhone.Arrival>
 {
     /// <summary>States in which the two officers are expected on site.</summary>
     public static readonly TaskState[] ExpectedStates = [TaskState.Dispatched, TaskState.Accepted, TaskState.Rework];
@@ -46,7 +47,9 @@ internal sealed class ArriveByPhone(MattersDb db, IOfficers officers, BlankRecor
         var record = await CreateRecord(entity, request, work);
         (entity.Crew, entity.LeadPersonId, entity.SecondPersonId) = ([.. request.Crew], request.Crew[0].PersonId, request.Crew[1].PersonId);
         (entity.ArrivedAt, entity.InspectionId) = (record.StartedAt, record.Id);
-        work.AddHistory($"到达现场：{string.Join("、", request.Crew.Select(member => member.Name))}（手机记录于 {BeijingTime.ClockOf(request.At):MM-dd HH:mm}）");
+        work.AddHistory(
+            $"到达现场：{string.Join("、", request.Crew.Select(member => member.Name))}（手机记录于 {BeijingTime.ClockOf(request.At):MM-dd HH:mm}）"
+        );
         return null;
     }
 

@@ -39,6 +39,12 @@ internal sealed class CombinedChecklist(ChecklistsInForce checklists, InquiryLaw
             return extraQuestions.Count == 0 ? null : (new("matters", "现场检查表", $"{catalogue.From:yyyy-MM-dd}", [], extraQuestions), catalogue.Sha256);
         return extraQuestions.Count == 0
             ? (form, digest)
-            : (form with { Items = [.. form.Items, .. extraQuestions] }, Convert.ToHexStringLower(SHA256.HashData(Encoding.ASCII.GetBytes(digest + catalogue.Sha256))));
+            : (
+                form with
+                {
+                    Items = [.. form.Items, .. extraQuestions],
+                },
+                Convert.ToHexStringLower(SHA256.HashData(Encoding.ASCII.GetBytes(digest + catalogue.Sha256)))
+            );
     }
 }

@@ -32,7 +32,13 @@ internal static class InspectionStateMachine
             SignInspection.BuildAnswer,
             path: "signatures"
         )
-        .UserAction<SealInspection, SealInspection.Request, SealInspection.Answer>("seal", "封存", Permission.Inspect, From(Draft).To(Sealed), SealInspection.BuildAnswer)
+        .UserAction<SealInspection, SealInspection.Request, SealInspection.Answer>(
+            "seal",
+            "封存",
+            Permission.Inspect,
+            From(Draft).To(Sealed),
+            SealInspection.BuildAnswer
+        )
         .UserAction<DiscardInspection, ReasonRequest>("discard", "作废", Permission.Inspect, From(Draft).To(Discarded))
         .SystemAction<SealFromPhone, SealFromPhone.SignedRecord>("seal-signed", "封存", From(Draft).To(Sealed))
         .SystemAction<ContinueInOffice, PhoneRecord>("continue", "转到电脑续写", From(Draft))

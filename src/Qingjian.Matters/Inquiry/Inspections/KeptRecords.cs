@@ -58,7 +58,11 @@ internal sealed class KeptRecords(MattersDb db) : IKeptEvidence
                 path.StartsWith(PhotoPath, StringComparison.Ordinal)
                 && path[PhotoPath.Length..].Split('.') is [var at, var field]
                 && int.TryParse(at, out var index)
-                    ? new IntegrityFault($"matters_inspection_photo/{sealedJson["record"]!["photos"]![index]!["id"]}", subject, $"照片与封存的笔录不同：{field}")
+                    ? new IntegrityFault(
+                        $"matters_inspection_photo/{sealedJson["record"]!["photos"]![index]!["id"]}",
+                        subject,
+                        $"照片与封存的笔录不同：{field}"
+                    )
                     : new IntegrityFault(place, subject, $"笔录与封存时不同：{path}")
             );
     }

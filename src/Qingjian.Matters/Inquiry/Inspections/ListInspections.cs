@@ -29,7 +29,12 @@ internal static class ListInspections
         public bool Unreadable { get; init; }
     }
 
-    private static readonly ListDefinition<Inspection, Row> Definition = new("检查笔录", Permission.ReadClues, ("inspection.export", "inspection", "list"), QueryRecords)
+    private static readonly ListDefinition<Inspection, Row> Definition = new(
+        "检查笔录",
+        Permission.ReadClues,
+        ("inspection.export", "inspection", "list"),
+        QueryRecords
+    )
     {
         ToRows = Views,
         ExportReads = r => new
@@ -67,7 +72,11 @@ internal static class ListInspections
         ["crew"] = new("执法人员", 21),
         ["startedAt"] = new("开始时间"),
         ["endedAt"] = new("结束时间") { EmptyText = "未结束" },
-        ["found"] = new("检查结果", r => new ColouredLabel(r.Unreadable ? EncryptedAttribute.Unreadable : DescribeResult(r.Found), r.Found == true ? Tone.Bad : Tone.Plain), 20)
+        ["found"] = new(
+            "检查结果",
+            r => new ColouredLabel(r.Unreadable ? EncryptedAttribute.Unreadable : DescribeResult(r.Found), r.Found == true ? Tone.Bad : Tone.Plain),
+            20
+        )
         {
             As = CellKind.State,
         },

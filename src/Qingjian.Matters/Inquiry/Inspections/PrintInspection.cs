@@ -18,12 +18,8 @@ internal static class PrintInspection
         records.MapGet("/{id}/text", ShowText).Requires(Permission.ReadClues).WithSummary("检查笔录的正文");
     }
 
-    private static async Task<Outcome<ReadPaper.PaperSheet>> ShowText(
-        string id,
-        MattersDb db,
-        PrintedRecord printed,
-        CancellationToken ct
-    ) => await Find(id, db, ct) is { } record ? ReadPaper.PaperSheet.Of(await printed.Read(record, ct)) : Refusal.NotFound;
+    private static async Task<Outcome<ReadPaper.PaperSheet>> ShowText(string id, MattersDb db, PrintedRecord printed, CancellationToken ct) =>
+        await Find(id, db, ct) is { } record ? ReadPaper.PaperSheet.Of(await printed.Read(record, ct)) : Refusal.NotFound;
 
     private static async Task<Inspection?> Find(string id, MattersDb db, CancellationToken ct)
     {
@@ -33,13 +29,8 @@ internal static class PrintInspection
         return record;
     }
 
-    private static Task<Outcome<FileContentHttpResult>> Handle(
-        string id,
-        MattersDb db,
-        PrintedRecord printed,
-        AuditTrail auditTrail,
-        CancellationToken ct
-    ) => Download(id, db, printed, null, auditTrail, ct);
+    private static Task<Outcome<FileContentHttpResult>> Handle(string id, MattersDb db, PrintedRecord printed, AuditTrail auditTrail, CancellationToken ct) =>
+        Download(id, db, printed, null, auditTrail, ct);
 
     private static Task<Outcome<FileContentHttpResult>> DownloadPdf(
         string id,

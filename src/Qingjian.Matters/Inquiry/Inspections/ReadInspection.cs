@@ -77,7 +77,13 @@ internal static class ReadInspection
 
     public static void Map(RouteGroupBuilder records) => records.MapGet("/{id}", Handle).Requires(Permission.ReadClues).WithSummary("检查笔录详情");
 
-    private static async Task<Outcome<RecordFile>> Handle([ById<MattersDb>] Inspection r, MattersDb db, IDivisions divisions, Workflow<Inspection> workflow, CancellationToken ct)
+    private static async Task<Outcome<RecordFile>> Handle(
+        [ById<MattersDb>] Inspection r,
+        MattersDb db,
+        IDivisions divisions,
+        Workflow<Inspection> workflow,
+        CancellationToken ct
+    )
     {
         var photos = await db.LoadPhotos(r.Id, ct);
         var amendments = await db.Set<InspectionAmendment>()
@@ -96,55 +102,55 @@ internal static class ReadInspection
         var steps = await db.Steps.AsNoTracking().ToHistory([r.Id]).ToListAsync(ct);
         var next = await workflow.NextActions(r, ct);
         return new RecordFile(
-                r.Id,
-                r.Number,
-                r.State,
-                r.Version,
-                r.TaskId,
-                task ?? "无",
-                r.ClueId,
-                r.EnterpriseId,
-                r.Target,
-                r.Division,
-                divisions.NameOf(r.Division),
-                r.Crew,
-                r.StartedAt,
-                r.EndedAt,
-                r.Content.MaskFor(db.Caller),
-                r.Checklist,
-                r.ChecklistSha256,
-                [.. r.Signatures.Select(s => new SignatureView(s.Role, s.PersonId, s.Name, s.FileId, s.Refused, s.Reason, s.Witness, s.At))],
-                [
-                    .. photos.Select(p => new PhotoView(
-                        p.Id,
-                        p.FileId,
-                        p.Sha256,
-                        p.Name,
-                        p.Subject,
-                        p.Proves,
-                        p.Place,
-                        p.Longitude,
-                        p.Latitude,
-                        p.Accuracy,
-                        p.TakenAt,
-                        p.TakenByName,
-                        p.ItemId
-                    )
-                    {
-                        ShownFileId = p.ShownFileId ?? p.FileId,
-                    }),
-                ],
-                amendments,
-                sources,
-                r.SealedAt,
-                r.Sha256,
-                r.DiscardReason,
-                steps,
-                !r.OnPhone && next.Any(each => each.Act == "sign"),
-                next.Any(each => each.Act == "amend"),
-                next,
-                r.NotebookId is not null,
-                r.OnPhone
-            );
+            r.Id,
+            r.Number,
+            r.State,
+            r.Version,
+            r.TaskId,
+            task ?? "无",
+            r.ClueId,
+            r.EnterpriseId,
+            r.Target,
+            r.Division,
+            divisions.NameOf(r.Division),
+            r.Crew,
+            r.StartedAt,
+            r.EndedAt,
+            r.Content.MaskFor(db.Caller),
+            r.Checklist,
+            r.ChecklistSha256,
+            [.. r.Signatures.Select(s => new SignatureView(s.Role, s.PersonId, s.Name, s.FileId, s.Refused, s.Reason, s.Witness, s.At))],
+            [
+                .. photos.Select(p => new PhotoView(
+                    p.Id,
+                    p.FileId,
+                    p.Sha256,
+                    p.Name,
+                    p.Subject,
+                    p.Proves,
+                    p.Place,
+                    p.Longitude,
+                    p.Latitude,
+                    p.Accuracy,
+                    p.TakenAt,
+                    p.TakenByName,
+                    p.ItemId
+                )
+                {
+                    ShownFileId = p.ShownFileId ?? p.FileId,
+                }),
+            ],
+            amendments,
+            sources,
+            r.SealedAt,
+            r.Sha256,
+            r.DiscardReason,
+            steps,
+            !r.OnPhone && next.Any(each => each.Act == "sign"),
+            next.Any(each => each.Act == "amend"),
+            next,
+            r.NotebookId is not null,
+            r.OnPhone
+        );
     }
 }

@@ -42,7 +42,10 @@ internal static class RecordPaper
         yield return new Form([
             new([new("检查时间", $"{FormatTime(record.StartedAt)} 至 {(record.EndedAt is { } end ? FormatTime(end) : "未结束")}")]),
             new([new("检查地点", c.Place)], 2),
-            .. BuildPartyRows(c).Select(row => row.Where(cell => cell.Value.Trim().Length > 0).ToList()).Where(row => row.Count > 0).Select(row => new FormRow(row)),
+            .. BuildPartyRows(c)
+                .Select(row => row.Where(cell => cell.Value.Trim().Length > 0).ToList())
+                .Where(row => row.Count > 0)
+                .Select(row => new FormRow(row)),
             new([new("检查人", string.Join("\n", record.Crew.Select(o => $"{o.Name}（执法证号：{o.Certificate}）{o.Unit}")))], 2),
             new([new("记录人", string.Join("、", record.Crew.Where(o => o.PersonId == (record.SealedBy ?? record.LeadPersonId)).Select(o => o.Name)))]),
         ]);
@@ -111,14 +114,18 @@ internal static class RecordPaper
         if (c.Measurements.Count > 0)
             yield return (
                 "现场测量",
-                c.Measurements.Select(m => Body($"{m.Point}，{m.Item}：{m.Value} {m.Unit}（{m.Method}，{FormatTime(m.At)}）{m.Gauging?.CheckCalibration(m.At)}"))
+                c.Measurements.Select(m =>
+                    Body($"{m.Point}，{m.Item}：{m.Value} {m.Unit}（{m.Method}，{FormatTime(m.At)}）{m.Gauging?.CheckCalibration(m.At)}")
+                )
             );
         if (c.Samples is [_, ..])
             yield return ("样品", c.Samples.Select(s => Body($"{s.Point}，{FormatTime(s.At)}采样，样品编号{s.Bottle}，封条号{s.Seal}，测定{s.Factors}。")));
         if (c.PutRight is [_, ..])
             yield return (
                 "当场改正",
-                c.PutRight.Select(p => Body($"{p.What.TrimEnd('。')}。{FormatTime(p.At)}改正，改正前后的照片摘要 {ShortenDigest(p.Before)}、{ShortenDigest(p.After)}。"))
+                c.PutRight.Select(p =>
+                    Body($"{p.What.TrimEnd('。')}。{FormatTime(p.At)}改正，改正前后的照片摘要 {ShortenDigest(p.Before)}、{ShortenDigest(p.After)}。")
+                )
             );
         if (photos.Count > 0)
             yield return (
@@ -133,7 +140,8 @@ internal static class RecordPaper
         foreach (var interview in c.Interviews)
             yield return (
                 $"询问{interview.Person}（{TextOr(interview.Duty, "职务未登记")}）",
-                interview.Rows.Select(row => Body($"问：{row.Asked}\n答：{row.Answered}"))
+                interview
+                    .Rows.Select(row => Body($"问：{row.Asked}\n答：{row.Answered}"))
                     .Prepend(Body($"{FormatOptionalTime(interview.From)}至{FormatOptionalTime(interview.To)}，{interview.Place}。已告知权利义务。"))
             );
     }
@@ -158,7 +166,11 @@ internal static class RecordPaper
         }
     }
 
-    private static IEnumerable<Block> BuildClosing(Inspection record, IReadOnlyList<InspectionAmendment> amendments, IReadOnlyDictionary<string, byte[]> pictures)
+    private static IEnumerable<Block> BuildClosing(
+        Inspection record,
+        IReadOnlyList<InspectionAmendment> amendments,
+        IReadOnlyDictionary<string, byte[]> pictures
+    )
     {
         yield return new Paragraph("（以下空白）", ParagraphKind.Flush);
         foreach (var signature in record.Signatures)

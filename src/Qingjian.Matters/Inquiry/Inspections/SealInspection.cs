@@ -17,28 +17,39 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : EntityA
         SealCheck.AsRefusal([.. SealCheck.CheckLateInterviews(record)])
     );
 
-    public static void Map(RouteGroupBuilder records) => records.MapGet("/{id}/check", Check).Requires(Permission.ReadClues).WithSummary("检查笔录是否具备封存条件");
+    public static void Map(RouteGroupBuilder records) =>
+        records.MapGet("/{id}/check", Check).Requires(Permission.ReadClues).WithSummary("检查笔录是否具备封存条件");
 
     private static async Task<Outcome<Readiness>> Check(string id, MattersDb db, CancellationToken ct) =>
         await db.Inspections.AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, ct) is not { } record
             ? Refusal.NotFound
             : new Readiness(
-                    record.State == InspectionState.Draft
-                        ? [.. SealCheck.ListFaults(record, await db.LoadPhotos(id, ct), db.Now), .. SealCheck.CheckLateInterviews(record)]
-                        : []
-                );
+                record.State == InspectionState.Draft
+                    ? [.. SealCheck.ListFaults(record, await db.LoadPhotos(id, ct), db.Now), .. SealCheck.CheckLateInterviews(record)]
+                    : []
+            );
 
     public override Refusal? StateRefusal(Inspection entity) => entity.CheckOpen();
 
-    public override async Task<Refusal?> Guard(Inspection entity, UnitOfWork work) => entity.CheckCrewMember(work.Caller) ?? entity.CheckOpen() ?? await CheckSealable(entity, work);
+    public override async Task<Refusal?> Guard(Inspection entity, UnitOfWork work) =>
+        entity.CheckCrewMember(work.Caller) ?? entity.CheckOpen() ?? await CheckSealable(entity, work);
 
     /// <summary>Checks the conditions for sealing that apply whoever seals the record.</summary>
     public async Task<Refusal?> CheckSealable(Inspection entity, UnitOfWork work) =>
         SealCheck.AsRefusal(SealCheck.ListFaults(entity, await db.LoadPhotos(entity.Id, work.Cancellation), work.Now))
         ?? await CheckQualifications(entity, work.Cancellation)
-        ?? await OnePlaceAtATime.CheckNoOverlap(db, entity.Id, entity.LeadPersonId, entity.SecondPersonId, entity.StartedAt, entity.EndedAt!.Value, work.Cancellation);
+        ?? await OnePlaceAtATime.CheckNoOverlap(
+            db,
+            entity.Id,
+            entity.LeadPersonId,
+            entity.SecondPersonId,
+            entity.StartedAt,
+            entity.EndedAt!.Value,
+            work.Cancellation
+        );
 
-    public override async Task<Refusal?> Execute(Inspection entity, Request request, UnitOfWork work) => await work.Check([InterviewTimesRule], entity) ?? await Seal(entity, work);
+    public override async Task<Refusal?> Execute(Inspection entity, Request request, UnitOfWork work) =>
+        await work.Check([InterviewTimesRule], entity) ?? await Seal(entity, work);
 
     /// <summary>Seals a record that has passed the checks.</summary>
     public async Task<Refusal?> Seal(Inspection entity, UnitOfWork work)
@@ -50,7 +61,9 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : EntityA
         var historyText = entity.Crew.Any(officer => work.Caller.Is(officer.PersonId))
             ? "封存现场检查笔录"
             : $"{string.Join('、', entity.Crew.Select(officer => officer.Name))}在现场签字的检查笔录入卷封存";
-        work.AddHistory(historyText).AttachDigest(entity.Sha256).Audit.AddEvidence("evidence.add", entity.Sha256, Encoding.UTF8.GetByteCount(entity.SealedText));
+        work.AddHistory(historyText)
+            .AttachDigest(entity.Sha256)
+            .Audit.AddEvidence("evidence.add", entity.Sha256, Encoding.UTF8.GetByteCount(entity.SealedText));
         var task = await db.Tasks.SingleAsync(task => task.Id == entity.TaskId, work.Cancellation);
         await RegisterNotice(entity, work);
         // A record that was accepted in addition to the task's own record sends no feedback to the task.

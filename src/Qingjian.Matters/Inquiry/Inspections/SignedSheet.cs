@@ -46,7 +46,10 @@ internal sealed record SignedSheet(
     /// <summary>Builds the sheet's blocks. Identity and telephone numbers appear as in <paramref name="shown"/>, where they may be masked.</summary>
     public IEnumerable<Block> BuildBlocks(RecordContent shown)
     {
-        var replacements = ListPersonalNumbers(Content).Zip(ListPersonalNumbers(shown)).Where(pair => pair.First.Length > 0 && pair.First != pair.Second).ToList();
+        var replacements = ListPersonalNumbers(Content)
+            .Zip(ListPersonalNumbers(shown))
+            .Where(pair => pair.First.Length > 0 && pair.First != pair.Second)
+            .ToList();
         yield return new Form([.. Head.Select(row => new FormRow([.. row.Select(cell => new Field(cell.Label, MaskNumbers(cell.Value)))]))]);
         foreach (var part in Parts)
         {

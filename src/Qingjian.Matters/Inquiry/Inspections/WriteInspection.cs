@@ -9,7 +9,13 @@ internal static class WriteInspection
 
     public static void Map(RouteGroupBuilder records) => records.MapPut("/{id}", Handle).Requires(Permission.Inspect).WithSummary("填写检查笔录");
 
-    private static async Task<Outcome<Answer>> Handle([ById<MattersDb>(ChecksVersion = true)] Inspection record, Request request, MattersDb db, InquiryLaw law, CancellationToken ct)
+    private static async Task<Outcome<Answer>> Handle(
+        [ById<MattersDb>(ChecksVersion = true)] Inspection record,
+        Request request,
+        MattersDb db,
+        InquiryLaw law,
+        CancellationToken ct
+    )
     {
         if ((record.CheckOpen() ?? record.CheckCrewMember(db.Caller)) is { } closed)
             return closed;
@@ -23,7 +29,12 @@ internal static class WriteInspection
         (record.StartedAt, record.EndedAt, record.Content) = (request.StartedAt, request.EndedAt, request.Content.Normalised());
         var dropped = DraftRecord.DropStaleSignatures(record, await db.LoadPhotos(record.Id, ct));
         await db.Commit(
-            new AuditRecord("inspection.write", "inspection", record.Id, dropped > 0 ? $"修改笔录 {record.Number}，原签名 {dropped} 个失效" : $"填写笔录 {record.Number}"),
+            new AuditRecord(
+                "inspection.write",
+                "inspection",
+                record.Id,
+                dropped > 0 ? $"修改笔录 {record.Number}，原签名 {dropped} 个失效" : $"填写笔录 {record.Number}"
+            ),
             ct
         );
         return new Answer(record.Version, dropped);

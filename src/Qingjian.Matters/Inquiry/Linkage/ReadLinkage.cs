@@ -126,7 +126,12 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
                 .GroupBy(name)
                 .OrderByDescending(grouped => grouped.Count())
                 .ThenBy(grouped => grouped.Key, StringComparer.Ordinal)
-                .Select(grouped => new Part(grouped.Key, grouped.Count(), grouped.Count(task => TaskStateMachine.Ended.Contains(task.State)), grouped.Count(task => task.Found == true))),
+                .Select(grouped => new Part(
+                    grouped.Key,
+                    grouped.Count(),
+                    grouped.Count(task => TaskStateMachine.Ended.Contains(task.State)),
+                    grouped.Count(task => task.Found == true)
+                )),
         ];
 
     private static async Task<FileContentHttpResult> DownloadPaper(
@@ -145,7 +150,9 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
         [
             new Form([
                 new([new("时间", $"{PaperWords.Of(summary.From)}至{PaperWords.Of(summary.Until)}{await db.DescribeEarlyDays(summary.From, ct)}")]),
-                new([new("任务", $"发起{summary.Tasks}件，办结{summary.Ended}件，到现场{summary.Visited}次，查实{summary.Found}件，返工{summary.Reworked}件。")]),
+                new([
+                    new("任务", $"发起{summary.Tasks}件，办结{summary.Ended}件，到现场{summary.Visited}次，查实{summary.Found}件，返工{summary.Reworked}件。"),
+                ]),
                 new([
                     new(
                         "快速反应",
@@ -158,11 +165,18 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
                 new([
                     new(
                         "各环节用时",
-                        string.Join("\n", summary.Steps.Select(step => $"{step.WaitsFor}：一般{step.Median:0.#}小时，限{step.Limit:0.#}小时，超时{step.Late}件"))
+                        string.Join(
+                            "\n",
+                            summary.Steps.Select(step => $"{step.WaitsFor}：一般{step.Median:0.#}小时，限{step.Limit:0.#}小时，超时{step.Late}件")
+                        )
                     ),
                 ]),
-                new([new("各区县", string.Join("\n", summary.Counties.Select(each => $"{each.Name}：{each.Tasks}件，办结{each.Ended}件，查实{each.Found}件")))]),
-                new([new("各要素", string.Join("\n", summary.Elements.Select(each => $"{each.Name}：{each.Tasks}件，办结{each.Ended}件，查实{each.Found}件")))]),
+                new([
+                    new("各区县", string.Join("\n", summary.Counties.Select(each => $"{each.Name}：{each.Tasks}件，办结{each.Ended}件，查实{each.Found}件"))),
+                ]),
+                new([
+                    new("各要素", string.Join("\n", summary.Elements.Select(each => $"{each.Name}：{each.Tasks}件，办结{each.Ended}件，查实{each.Found}件"))),
+                ]),
                 new([new("普法", summary.Outreach == 0 ? "没有检查中普法的记录。" : $"检查中普法{summary.Outreach}人次。")]),
             ]),
         ];

@@ -26,7 +26,13 @@ internal static class AskForMaterial
             AskedAt = db.Now,
         };
 
-    private static async Task<Outcome<Asked>> Handle([Validated] Request request, MattersDb db, ISources sources, Workflow<MaterialRequest> workflow, CancellationToken ct)
+    private static async Task<Outcome<Asked>> Handle(
+        [Validated] Request request,
+        MattersDb db,
+        ISources sources,
+        Workflow<MaterialRequest> workflow,
+        CancellationToken ct
+    )
     {
         if (await sources.FindEnterprise(request.EnterpriseId, ct) is not { } firm)
             return Refusal.OfField("material-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。");
@@ -39,7 +45,8 @@ internal static class AskForMaterial
 /// <summary>提交材料 by the enterprise.</summary>
 internal sealed class GiveMaterial(FileStore files) : EntityAction<MaterialRequest, GiveMaterial.Request>
 {
-    internal sealed record Request(long Version, [FormField("说明", MaxLength = 1000)] string Answer, [FormField("材料")] IReadOnlyList<string> FileIds) : IRequest;
+    internal sealed record Request(long Version, [FormField("说明", MaxLength = 1000)] string Answer, [FormField("材料")] IReadOnlyList<string> FileIds)
+        : IRequest;
 
     public override async Task<Refusal?> Execute(MaterialRequest entity, Request request, UnitOfWork work)
     {

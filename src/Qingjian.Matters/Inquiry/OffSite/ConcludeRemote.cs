@@ -5,7 +5,8 @@ namespace Qingjian.Matters.Inquiry.OffSite;
 
 /// <summary>作出结论: what was looked at is frozen into the record; a suspicion becomes a clue.</summary>
 [Issues("REMOTE")]
-internal sealed class ConcludeRemote(MattersDb db, OffSiteData offSiteData, ISources sources, EnterClue entry) : EntityAction<RemoteCheck, ConcludeRemote.Request>
+internal sealed class ConcludeRemote(MattersDb db, OffSiteData offSiteData, ISources sources, EnterClue entry)
+    : EntityAction<RemoteCheck, ConcludeRemote.Request>
 {
     internal sealed record Request(
         long Version,
@@ -15,7 +16,12 @@ internal sealed class ConcludeRemote(MattersDb db, OffSiteData offSiteData, ISou
 
     public override async Task<Refusal?> Execute(RemoteCheck entity, Request request, UnitOfWork work)
     {
-        (entity.Seen, entity.Findings, entity.DoneBy, entity.DoneAt) = (await offSiteData.ListLines(entity, work.Cancellation), request.Findings.Trim(), work.Caller.Name, work.Now);
+        (entity.Seen, entity.Findings, entity.DoneBy, entity.DoneAt) = (
+            await offSiteData.ListLines(entity, work.Cancellation),
+            request.Findings.Trim(),
+            work.Caller.Name,
+            work.Now
+        );
         if (request.Visit)
         {
             entity.State = RemoteState.Suspect;
@@ -49,7 +55,11 @@ internal sealed class ConcludeRemote(MattersDb db, OffSiteData offSiteData, ISou
                 new("检查事项", entity.Matter),
                 new("调取的内容", string.Join("\n", entity.Seen)),
                 new("核查情况", entity.Findings),
-                new("结论", request.Visit ? "存在疑点，建议到现场检查。" : "未发现问题，不到现场检查。", $"检查人：{work.Caller.Name}\n{PaperWords.Of(work.Today)}")
+                new(
+                    "结论",
+                    request.Visit ? "存在疑点，建议到现场检查。" : "未发现问题，不到现场检查。",
+                    $"检查人：{work.Caller.Name}\n{PaperWords.Of(work.Today)}"
+                )
                 {
                     SignerId = Field.Actor,
                 },

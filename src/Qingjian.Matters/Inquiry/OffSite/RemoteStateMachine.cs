@@ -9,7 +9,10 @@ internal static class RemoteStateMachine
         ConcludeRemote.Request
     >("conclude", "作出结论", Permission.Inspect, From(RemoteState.Looking).To(RemoteState.Clean).Or(RemoteState.Suspect));
 
-    public static readonly StateMachine<MaterialRequest, MaterialState> Materials = new StateMachine<MaterialRequest, MaterialState>("material-request", "调取材料")
+    public static readonly StateMachine<MaterialRequest, MaterialState> Materials = new StateMachine<MaterialRequest, MaterialState>(
+        "material-request",
+        "调取材料"
+    )
         .UserAction<GiveMaterial, GiveMaterial.Request>("give", "提交材料", Permission.AnswerOrders, From(MaterialState.Asked).To(MaterialState.Given))
         .UserAction<ReasonRequest>("withdraw", "撤回", Permission.CheckOrders, From(MaterialState.Asked).To(MaterialState.Withdrawn));
 }

@@ -18,7 +18,10 @@ internal static class Handouts
         var materialsById = await db.Set<OutreachMaterial>().AsNoTracking().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, ct);
         if (materialsById.Count < handed.Count || handed.Any(each => each.Copies is < 0 or > MaxCopies))
             return Refusal.OfField("outreach-materials", "materials", $"请从材料库中选择材料，每种一次，份数不超过{MaxCopies}。");
-        if (materialsById.Values.FirstOrDefault(each => each.State != OutreachMaterialState.InUse && !oldHandouts.Exists(one => one.MaterialId == each.Id)) is { } retired)
+        if (
+            materialsById.Values.FirstOrDefault(each => each.State != OutreachMaterialState.InUse && !oldHandouts.Exists(one => one.MaterialId == each.Id)) is
+            { } retired
+        )
             return Refusal.OfField("outreach-materials", "materials", $"《{retired.Title}》已经停用，请另选材料。");
         db.RemoveRange(oldHandouts);
         foreach (var each in handed)

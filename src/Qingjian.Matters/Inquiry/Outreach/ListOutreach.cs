@@ -35,7 +35,12 @@ internal static class ListOutreach
         IReadOnlyList<HandedMaterial>? Materials = null
     );
 
-    private static readonly ListDefinition<FieldTask, Row> Definition = new("普法记录", Permission.ReadClues, ("outreach.export", "list", "outreach"), QueryVisits)
+    private static readonly ListDefinition<FieldTask, Row> Definition = new(
+        "普法记录",
+        Permission.ReadClues,
+        ("outreach.export", "list", "outreach"),
+        QueryVisits
+    )
     {
         ToRows = Rows,
         Topic = "tasks",
@@ -92,7 +97,13 @@ internal static class ListOutreach
         ));
     }
 
-    private static async Task<Ok<Totals>> ShowTotals([AsParameters] ListQuery query, string? material, MattersDb db, IEnterpriseNames names, CancellationToken ct)
+    private static async Task<Ok<Totals>> ShowTotals(
+        [AsParameters] ListQuery query,
+        string? material,
+        MattersDb db,
+        IEnterpriseNames names,
+        CancellationToken ct
+    )
     {
         var visits = Definition.ApplyFilters(QueryVisits(db, new(material)), await query.WithRenamed(names, ct));
         var copies = db.Set<OutreachHandout>().Where(each => visits.Any(task => task.Id == each.TaskId)).WhereEquals(each => each.MaterialId, material);
@@ -106,13 +117,7 @@ internal static class ListOutreach
         );
     }
 
-    private static async Task<Refusal?> Correct(
-        string id,
-        Request request,
-        MattersDb db,
-        Workflow<FieldTask> workflow,
-        CancellationToken ct
-    )
+    private static async Task<Refusal?> Correct(string id, Request request, MattersDb db, Workflow<FieldTask> workflow, CancellationToken ct)
     {
         if (await db.Tasks.SingleOrDefaultAsync(each => each.Id == id && each.Outreach != null, ct) is not { } task)
             return Refusal.NotFound;

@@ -13,13 +13,7 @@ internal static class AddMaterial
 
     internal sealed record Added(string Id);
 
-    public static async Task<Outcome<Added>> Handle(
-        Request request,
-        MattersDb db,
-        FileStore files,
-        Workflow<OutreachMaterial> workflow,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Added>> Handle(Request request, MattersDb db, FileStore files, Workflow<OutreachMaterial> workflow, CancellationToken ct)
     {
         if ((FormFields.Validate(request) ?? await files.CheckFileIds(request.FileIds, ct)) is { } fault)
             return fault;
@@ -39,7 +33,10 @@ internal static class AddMaterial
             MadeBy = db.Caller.Name,
             MadeAt = db.Now,
         };
-        await workflow.Commit(material, workflow.BeginCreate(material, "add", material.Copies > 0 ? $"登记普法材料，入库{material.Copies}份" : "登记普法材料", ct));
+        await workflow.Commit(
+            material,
+            workflow.BeginCreate(material, "add", material.Copies > 0 ? $"登记普法材料，入库{material.Copies}份" : "登记普法材料", ct)
+        );
         return new Added(material.Id);
     }
 }

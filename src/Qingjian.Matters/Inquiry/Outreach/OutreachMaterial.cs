@@ -75,8 +75,14 @@ internal static class OutreachMaterialStateMachine
     )
         .UserAction<RestockMaterial, RestockMaterial.Request>("restock", "入库", Permission.HandleTasks, InUse)
         .UserAction<EditMaterial, EditMaterial.Request>("edit", "修改", Permission.HandleTasks, InUse)
-        .UserAction<ReasonRequest>("retire", "停用", Permission.HandleTasks, InUse.To(OutreachMaterialState.Retired), (material, caller) => material.CheckMaintainer(caller))
-        .UserAction<ReasonRequest>("restore", "恢复使用", Permission.HandleTasks, Transition.From(OutreachMaterialState.Retired).To(OutreachMaterialState.InUse), (material, caller) =>
+        .UserAction<ReasonRequest>("retire", "停用", Permission.HandleTasks, InUse.To(OutreachMaterialState.Retired), (material, caller) =>
             material.CheckMaintainer(caller)
+        )
+        .UserAction<ReasonRequest>(
+            "restore",
+            "恢复使用",
+            Permission.HandleTasks,
+            Transition.From(OutreachMaterialState.Retired).To(OutreachMaterialState.InUse),
+            (material, caller) => material.CheckMaintainer(caller)
         );
 }

@@ -64,7 +64,9 @@ internal static class OutreachModule
         var materials = app.MapGroup("/api/outreach-materials").WithTags("tasks");
         materials.MapPost("/", AddMaterial.Handle).Requires(Permission.HandleTasks).WithSummary("登记普法材料");
         materials.MapList(OutreachMaterialStateMachine.Table, Definition);
-        materials.MapDetails(Permission.ReadClues, (OutreachMaterial m) => new Material(m.Id, m.Title, m.Kind, m.Summary, m.FileIds, m.Copies, m.MadeBy, m.State));
+        materials.MapDetails(Permission.ReadClues, (OutreachMaterial m) =>
+            new Material(m.Id, m.Title, m.Kind, m.Summary, m.FileIds, m.Copies, m.MadeBy, m.State)
+        );
         materials.MapWorkflow(OutreachMaterialStateMachine.Table);
     }
 

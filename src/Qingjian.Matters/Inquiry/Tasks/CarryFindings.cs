@@ -17,7 +17,9 @@ internal static class CarryFindings
         var findings = ToFindings(task, visit);
         foreach (var clue in await db.Clues.Where(clue => clue.TaskId == task.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Cancellation))
         {
-            var transition = visit.Found ? work.RunAction<Clue, ConfirmClue, Findings>(clue, findings) : work.RunAction<Clue, ClearClue, Findings>(clue, findings);
+            var transition = visit.Found
+                ? work.RunAction<Clue, ConfirmClue, Findings>(clue, findings)
+                : work.RunAction<Clue, ClearClue, Findings>(clue, findings);
             if (await transition is { } why)
                 return why;
         }

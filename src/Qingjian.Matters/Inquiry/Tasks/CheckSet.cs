@@ -48,7 +48,8 @@ internal sealed partial class CheckSet(MattersDb db, InquiryLaw law, IWorkplaces
 
     public override DatasetModel Model => Metadata;
 
-    protected override Expression<Func<FieldTask, bool>> CountedTasks => task => task.InspectionId != null || concludedChecks.Any(check => check.TaskId == task.Id);
+    protected override Expression<Func<FieldTask, bool>> CountedTasks =>
+        task => task.InspectionId != null || concludedChecks.Any(check => check.TaskId == task.Id);
 
     public override async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {

@@ -7,7 +7,9 @@ internal static class Crew
 {
     /// <summary>A refusal when the caller is not one of the two.</summary>
     public static Refusal? NotOfCrew(this FieldTask task, Caller caller) =>
-        task.HasCrewMember(caller) ? null : Refusal.OfCaller("not-of-crew", $"这项任务派给了{string.Join("、", task.Crew.Select(c => c.Name))}，只能由他们办理。");
+        task.HasCrewMember(caller)
+            ? null
+            : Refusal.OfCaller("not-of-crew", $"这项任务派给了{string.Join("、", task.Crew.Select(c => c.Name))}，只能由他们办理。");
 
     /// <summary>Matches tasks whose officers are on site, or are due to go on that day.</summary>
     public static Expression<Func<FieldTask, bool>> IsOutOn(DateOnly day) =>

@@ -46,6 +46,8 @@ internal sealed class CrewFitness(IAssignmentBars bars, IDeviceSkills skills, IP
         if (db.CheckNow([RecordWriterRule], (await holders.ListUnableToWrite(ct)).IsSupersetOf(people)) is { } unable)
             return unable;
         var uncoveredDevices = task.Devices.Where(device => !people.Exists(person => skillsByPerson[person].Contains(device.Code))).ToList();
-        return uncoveredDevices.Count == 0 ? null : Refusal.OfField("device-unqualified", "second", $"两人都{DescribeMissingSkills(uncoveredDevices)}，请更换一人。");
+        return uncoveredDevices.Count == 0
+            ? null
+            : Refusal.OfField("device-unqualified", "second", $"两人都{DescribeMissingSkills(uncoveredDevices)}，请更换一人。");
     }
 }

@@ -13,12 +13,7 @@ internal static class DeclareInterest
         recusals.MapPost("/{id}/end", End).Requires(Permission.HandleTasks).WithSummary("结束回避");
     }
 
-    private static async Task<Outcome<Created<ListRecusals.Row>>> Declare(
-        Request request,
-        MattersDb db,
-        ISources sources,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Created<ListRecusals.Row>>> Declare(Request request, MattersDb db, ISources sources, CancellationToken ct)
     {
         if (string.IsNullOrWhiteSpace(request.Reason))
             return Refusal.OfField("reason-missing", "reason", "请写明利害关系，例如：近亲属在该单位任职。");

@@ -39,7 +39,9 @@ internal sealed class DispatchTask(
 
     private Rule<(FieldTask Task, UnitOfWork Work)>[] Rules =>
         [
-            rules.NotExempt.For<(FieldTask Task, UnitOfWork Work)>(it => (it.Task.FollowsUp ? null : it.Task.EnterpriseId, it.Task.Target, it.Work.Cancellation)),
+            rules.NotExempt.For<(FieldTask Task, UnitOfWork Work)>(it =>
+                (it.Task.FollowsUp ? null : it.Task.EnterpriseId, it.Task.Target, it.Work.Cancellation)
+            ),
             .. TaskRules.StepRules,
         ];
 
@@ -86,7 +88,8 @@ internal sealed class DispatchTask(
             UserInput.Text(request.Partners) is { Length: > 0 } others ? others : null,
             UserInput.Text(request.Samplers) is { Length: > 0 } team ? team : null
         );
-        return fitness.SetDevices(entity, request.Devices) ?? await AssignCrew(entity, request.Lead, request.Second, request.VisitOn, request.Instruction, work);
+        return fitness.SetDevices(entity, request.Devices)
+            ?? await AssignCrew(entity, request.Lead, request.Second, request.VisitOn, request.Instruction, work);
     }
 
     /// <summary>Names the two officers and approves their visit.</summary>
@@ -134,7 +137,12 @@ internal sealed class DispatchTask(
     // 行政检查审批表 (DOC02).
     private async Task<Refusal?> IssueApproval(FieldTask task, UnitOfWork work)
     {
-        var clues = await db.Clues.AsNoTracking().Where(c => c.TaskId == task.Id).OrderBy(c => c.RegisteredAt).Select(c => c.Number).ToListAsync(work.Cancellation);
+        var clues = await db
+            .Clues.AsNoTracking()
+            .Where(c => c.TaskId == task.Id)
+            .OrderBy(c => c.RegisteredAt)
+            .Select(c => c.Number)
+            .ToListAsync(work.Cancellation);
         // Includes any clue that the same commit adds to the task.
         clues = [.. clues.Union(db.Clues.Local.Where(c => c.TaskId == task.Id).Select(c => c.Number))];
         var legalPower = VisitNotice.CiteInspectionPower(book, task.VisitOn!.Value);
@@ -183,7 +191,8 @@ internal sealed class DispatchTask(
             work.AskHeadToApprove(approval, BeijingTime.EndOf(task.VisitOn!.Value));
         await work.Issue(
             "DOC03",
-            head => VisitNotice.BuildBlocks(task, legalPower, frequency, law.Matters(work.Today).Body.ListByCodes(task.Matters).Select(each => each.Name), head),
+            head =>
+                VisitNotice.BuildBlocks(task, legalPower, frequency, law.Matters(work.Today).Body.ListByCodes(task.Matters).Select(each => each.Name), head),
             number: book.PaperOn("DOC03", work.Today).NumberWord is null ? approval.Number : null
         );
         work.AttachDigest(approval.DocxSha256);

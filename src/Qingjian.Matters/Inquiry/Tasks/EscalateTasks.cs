@@ -11,9 +11,14 @@ internal sealed class EscalateTasks(MattersDb db, InquiryLaw law, Workflow<Field
             .Tasks.AsNoTracking()
             .Where(task => task.StepDue != null && !TaskStateMachine.Ended.Contains(task.State) && task.Escalated < highestMark)
             .ToListAsync(ct);
-        await workflow.RunOnEach<EscalateTask, EscalateTask.Escalation>(open.Where(task => FindEscalation(task) is not null).Select(task => task.Id), FindEscalation, ct);
+        await workflow.RunOnEach<EscalateTask, EscalateTask.Escalation>(
+            open.Where(task => FindEscalation(task) is not null).Select(task => task.Id),
+            FindEscalation,
+            ct
+        );
 
-        EscalateTask.Escalation? FindEscalation(FieldTask task) => FindReachedMark(task, law.Steps(BeijingTime.DayOf(task.StepSince)).Body, now) is { } percent ? new(percent) : null;
+        EscalateTask.Escalation? FindEscalation(FieldTask task) =>
+            FindReachedMark(task, law.Steps(BeijingTime.DayOf(task.StepSince)).Body, now) is { } percent ? new(percent) : null;
     }
 
     /// <summary>Pure: the highest mark newly reached, or null.</summary>

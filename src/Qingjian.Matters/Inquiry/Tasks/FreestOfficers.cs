@@ -27,7 +27,9 @@ internal sealed class FreestOfficers(MattersDb db, IOfficers officers, IPostHold
             .. from each in available
             let officerTasks = openTasks.FindAll(task => task.LeadPersonId == each.PersonId || task.SecondPersonId == each.PersonId)
             let busy = officerTasks.Count(task => task.VisitOn == day)
-            orderby inspectorIds.Contains(each.PersonId) descending, db.Caller.Is(each.PersonId), isLocalUnit[each.OrganisationId] descending, busy, officerTasks.Count
+            orderby inspectorIds.Contains(each.PersonId) descending, db.Caller.Is(each.PersonId), isLocalUnit[
+                each.OrganisationId
+            ] descending, busy, officerTasks.Count
             select (each, busy),
         ];
     }
@@ -43,7 +45,9 @@ internal sealed class FreestOfficers(MattersDb db, IOfficers officers, IPostHold
     )
     {
         var earlier = new List<string>();
-        foreach (var (officer, _) in (await Rank(available, task.Division, day, ct)).OrderByDescending(each => each.Officer.OrganisationId == task.OrganisationId))
+        foreach (
+            var (officer, _) in (await Rank(available, task.Division, day, ct)).OrderByDescending(each => each.Officer.OrganisationId == task.OrganisationId)
+        )
         {
             if (await db.IsSealedFrom(task.Id, officer.PersonId, ct))
                 continue;

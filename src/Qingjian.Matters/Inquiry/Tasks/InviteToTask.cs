@@ -21,7 +21,11 @@ internal sealed class InviteToTask(MattersDb db, IOfficers officers) : EntityAct
             return Refusal.OfField("companion-unknown", "personId", "请从列表中选择：本市在岗、没有申报回避、还不在这项任务里的人员。");
         if (await db.IsSealedFrom(entity.Id, person.PersonId, work.Cancellation))
             return Refusal.OfField("not-member", "personId", $"这项任务属于保密的专案，请先把{person.Name}加入专案组。");
-        entity.Companions = [.. entity.Companions, new(person.PersonId, person.Name, person.Organisation.ShortName, person.Organisation.Division, request.Joining)];
+        entity.Companions =
+        [
+            .. entity.Companions,
+            new(person.PersonId, person.Name, person.Organisation.ShortName, person.Organisation.Division, request.Joining),
+        ];
         entity.Guests = NameList.Of(entity.Companions.Where(each => !each.FromElsewhere).Select(each => each.PersonId));
         work.AddHistory($"{request.Joining.InChinese()}：{person.Organisation.ShortName}{person.Name}");
         return null;

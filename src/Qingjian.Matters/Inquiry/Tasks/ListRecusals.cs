@@ -17,7 +17,12 @@ internal static class ListRecusals
         bool Mine
     );
 
-    private static readonly ListDefinition<Recusal, Row> Definition = new("回避申报", Permission.HandleTasks, ("recusal.export", "recusal", "list"), QueryRecusals)
+    private static readonly ListDefinition<Recusal, Row> Definition = new(
+        "回避申报",
+        Permission.HandleTasks,
+        ("recusal.export", "recusal", "list"),
+        QueryRecusals
+    )
     {
         ToRows = View,
         Texts = [r => r.Target, r => r.PersonName, r => r.Reason],
@@ -25,7 +30,10 @@ internal static class ListRecusals
         Sort = "-declaredAt",
         ["target"] = new("企业", 31),
         ["personName"] = new("人员", 16),
-        ["state"] = new("状态", r => r.EndedAt is null ? new ColouredLabel("有效", Tone.Accent) : new ColouredLabel("已解除", Tone.Paused)) { As = CellKind.State },
+        ["state"] = new("状态", r => r.EndedAt is null ? new ColouredLabel("有效", Tone.Accent) : new ColouredLabel("已解除", Tone.Paused))
+        {
+            As = CellKind.State,
+        },
         ["reason"] = new("利害关系", 29),
         ["declaredAt"] = new("申报时间"),
         ["endedAt"] = new("解除时间") { EmptyText = "未解除" },

@@ -58,7 +58,8 @@ internal static class ListVisits
         var keyUnits = await sources.ListKeyUnitIds(ct);
         return
         [
-            .. dispatchedVisits.Concat(completedVisits)
+            .. dispatchedVisits
+                .Concat(completedVisits)
                 .GroupBy(visit => visit.EnterpriseId)
                 .Select(visits => new Row(
                     visits.Key,

@@ -45,8 +45,12 @@ internal sealed class MatterSheet(InquiryLaw law, IDivisions divisions, TimeProv
     public IRuleRows Begin(string id, DateOnly from, Cells first) =>
         new Rows(law.Matters(Today).Body, Elements, law.SourceKinds(Today), [.. divisions.IndustryCodes.Where(code => char.IsAsciiDigit(code[0]))]);
 
-    private sealed class Rows(MatterCatalogue currentCatalogue, List<(string Word, string Value)> elements, IReadOnlyList<SourceKind> kinds, HashSet<string> industries)
-        : IRuleRows
+    private sealed class Rows(
+        MatterCatalogue currentCatalogue,
+        List<(string Word, string Value)> elements,
+        IReadOnlyList<SourceKind> kinds,
+        HashSet<string> industries
+    ) : IRuleRows
     {
         private readonly List<EnforcementMatter> matters = [];
 
@@ -82,7 +86,8 @@ internal sealed class MatterSheet(InquiryLaw law, IDivisions divisions, TimeProv
                     codes,
                     (int)Math.Clamp(percent, 0, 100),
                     questions.ConvertAll(text =>
-                        existingMatter?.Form.FirstOrDefault(each => each.Question == text) ?? new($"{code}-{ShortHash(text)}", text, AnswerType.YesNoNa, Key: true)
+                        existingMatter?.Form.FirstOrDefault(each => each.Question == text)
+                        ?? new($"{code}-{ShortHash(text)}", text, AnswerType.YesNoNa, Key: true)
                     )
                 )
                 {

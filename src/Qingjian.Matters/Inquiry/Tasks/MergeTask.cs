@@ -6,7 +6,8 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// visit.</summary>
 internal sealed class MergeTask(MattersDb db) : EntityAction<FieldTask, MergeTask.Request>
 {
-    internal sealed record Request(long Version, [FormField("一并检查的任务", Hint = "填任务编号；这家企业其他待派发的任务列在页面上")] string Number) : IRequest;
+    internal sealed record Request(long Version, [FormField("一并检查的任务", Hint = "填任务编号；这家企业其他待派发的任务列在页面上")] string Number)
+        : IRequest;
 
     public override Task<bool> IsOffered(FieldTask entity, UnitOfWork work) => QueryMergeable(entity).AnyAsync(work.Cancellation);
 

@@ -3,8 +3,10 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>登记协同情况: what a partner found, or what the sampling team took. The record of the two officers stays theirs.</summary>
 internal sealed class NoteOnTask : EntityAction<FieldTask, NoteOnTask.Request>
 {
-    internal sealed record Request(long Version, [FormField("情况", MaxLength = 2000, Hint = "协同检查的写查了什么、发现什么；采样的写点位、因子、样品编号")] string Note)
-        : IRequest;
+    internal sealed record Request(
+        long Version,
+        [FormField("情况", MaxLength = 2000, Hint = "协同检查的写查了什么、发现什么；采样的写点位、因子、样品编号")] string Note
+    ) : IRequest;
 
     private static readonly Rule<(FieldTask Task, UnitOfWork Work)>[] Rules =
     [

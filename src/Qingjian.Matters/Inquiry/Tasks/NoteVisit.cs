@@ -6,7 +6,8 @@ internal sealed class NoteVisit(MattersDb db) : EntityAction<FieldTask, NoteVisi
     internal sealed record Request(
         long Version,
         [FormField("政府平台的检查码", MaxLength = 100, Optional = true, Hint = "在当地政府的行政检查平台上为这次检查领的码")] string? OfficialCode = null,
-        [FormField("联合检查的部门", MaxLength = 200, Optional = true, Picker = Picker.Units, Hint = "同一次入企、各查各的事项的其他部门")] string? JointWith = null
+        [FormField("联合检查的部门", MaxLength = 200, Optional = true, Picker = Picker.Units, Hint = "同一次入企、各查各的事项的其他部门")]
+            string? JointWith = null
     ) : IRequest;
 
     public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) =>
@@ -14,14 +15,20 @@ internal sealed class NoteVisit(MattersDb db) : EntityAction<FieldTask, NoteVisi
 
     public override async Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
-        var (code, joint) = (UserInput.Optional(UserInput.ToHalfWidth(UserInput.TextOrEmpty(request.OfficialCode))), UserInput.Optional(UserInput.Line(UserInput.TextOrEmpty(request.JointWith))));
+        var (code, joint) = (
+            UserInput.Optional(UserInput.ToHalfWidth(UserInput.TextOrEmpty(request.OfficialCode))),
+            UserInput.Optional(UserInput.Line(UserInput.TextOrEmpty(request.JointWith)))
+        );
         if ((code, joint) == (entity.OfficialCode, entity.JointWith))
             return Refusal.Of("visit-same", "没有改动任何一项。");
         if (code is not null)
             await db.ClaimUnique(["visit code", code], work.Cancellation);
         if (
             code is not null
-            && await db.Tasks.Where(other => other.OfficialCode == code && other.Id != entity.Id).Select(other => other.Number).FirstOrDefaultAsync(work.Cancellation)
+            && await db
+                .Tasks.Where(other => other.OfficialCode == code && other.Id != entity.Id)
+                .Select(other => other.Number)
+                .FirstOrDefaultAsync(work.Cancellation)
                 is { } otherTaskNumber
         )
             return Refusal.OfField("visit-code-used", "officialCode", $"这个检查码已经登记在{otherTaskNumber}上，请核对。");

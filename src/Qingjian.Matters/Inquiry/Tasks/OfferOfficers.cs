@@ -42,7 +42,17 @@ internal static class OfferOfficers
         tasks.MapGet("/{id}/officers", Handle).Requires(Permission.DispatchTasks).WithSummary("可以派给任务的执法人员");
 
     // Devices are comma-separated codes, or "none" for no device. If they are omitted, the task's devices are used.
-    private static async Task<Outcome<Offers>> Handle([ById<MattersDb>] FieldTask task, MattersDb db, IOfficers officers, VisitBudget budget, IDeviceSkills skills, FreestOfficers freest, CancellationToken ct, DateOnly? on = null, string? devices = null)
+    private static async Task<Outcome<Offers>> Handle(
+        [ById<MattersDb>] FieldTask task,
+        MattersDb db,
+        IOfficers officers,
+        VisitBudget budget,
+        IDeviceSkills skills,
+        FreestOfficers freest,
+        CancellationToken ct,
+        DateOnly? on = null,
+        string? devices = null
+    )
     {
         var day = on ?? db.Today;
         var at = DispatchTask.CertificateCheckTime(day, db.Now);
@@ -57,35 +67,36 @@ internal static class OfferOfficers
             .Where(t => t.VisitOn == day && t.Id != task.Id && !TaskStateMachine.Ended.Contains(t.State))
             .Select(t => new { t.LeadPersonId, t.SecondPersonId })
             .ToListAsync(ct);
-        bool CanWorkAllDevices(string lead, string second) => neededDevices.All(device => skillsByPerson[lead].Contains(device.Code) || skillsByPerson[second].Contains(device.Code));
+        bool CanWorkAllDevices(string lead, string second) =>
+            neededDevices.All(device => skillsByPerson[lead].Contains(device.Code) || skillsByPerson[second].Contains(device.Code));
         return new Offers(
-                day,
-                [
-                    .. byAbility[true]
-                        .Select(o => new Offer(
-                            o.PersonId,
-                            o.Name,
-                            o.OrganisationName,
-                            o.JobTitle,
-                            o.CertificateNumber,
-                            o.CertificateTo,
-                            planned.Count(t => t.LeadPersonId == o.PersonId || t.SecondPersonId == o.PersonId),
-                            [.. skillsByPerson[o.PersonId]]
-                        )),
-                ],
-                [
-                    .. qualified.Where(o => recused.ContainsKey(o.PersonId)).Select(o => new Exclusion(o.Name, $"已申报回避：{recused[o.PersonId]}")),
-                    .. (await officers.ListUnqualified(task.Division, at, ct)).Where(one => one.Barred).Select(one => new Exclusion(one.Name, one.Reason)),
-                    .. byAbility[false].Select(o => new Exclusion(o.Name, CrewFitness.DescribeMissingSkills(neededDevices))),
-                ],
-                task.DrawnCrew,
-                await budget.CountVisits(task, day, ct),
-                [
-                    .. skills
-                        .Kinds.Select(kind => new Device(kind.Code, kind.Name, skillsByPerson.Count(deviceCodes => deviceCodes.Contains(kind.Code))))
-                        .OrderBy(kind => kind.Officers == 0),
-                ],
-                task.DrawnCrew.Count > 0 ? [] : await freest.ProposePair(task, [.. byAbility[true]], day, CanWorkAllDevices, ct)
-            );
+            day,
+            [
+                .. byAbility[true]
+                    .Select(o => new Offer(
+                        o.PersonId,
+                        o.Name,
+                        o.OrganisationName,
+                        o.JobTitle,
+                        o.CertificateNumber,
+                        o.CertificateTo,
+                        planned.Count(t => t.LeadPersonId == o.PersonId || t.SecondPersonId == o.PersonId),
+                        [.. skillsByPerson[o.PersonId]]
+                    )),
+            ],
+            [
+                .. qualified.Where(o => recused.ContainsKey(o.PersonId)).Select(o => new Exclusion(o.Name, $"已申报回避：{recused[o.PersonId]}")),
+                .. (await officers.ListUnqualified(task.Division, at, ct)).Where(one => one.Barred).Select(one => new Exclusion(one.Name, one.Reason)),
+                .. byAbility[false].Select(o => new Exclusion(o.Name, CrewFitness.DescribeMissingSkills(neededDevices))),
+            ],
+            task.DrawnCrew,
+            await budget.CountVisits(task, day, ct),
+            [
+                .. skills
+                    .Kinds.Select(kind => new Device(kind.Code, kind.Name, skillsByPerson.Count(deviceCodes => deviceCodes.Contains(kind.Code))))
+                    .OrderBy(kind => kind.Officers == 0),
+            ],
+            task.DrawnCrew.Count > 0 ? [] : await freest.ProposePair(task, [.. byAbility[true]], day, CanWorkAllDevices, ct)
+        );
     }
 }

@@ -25,9 +25,14 @@ internal static class PlanCheck
     private static Rule<Plan>[] Rules(TaskRules rules, ClueSources clueSources, CancellationToken ct) =>
         [
             TaskRules.Operating.For<Plan>(it => it.Source),
-            new("check-element", "有环境要素", "", it => clueSources.Elements.All(each => each.Code != it.Ask.Element), "请选择环境要素。") { Field = "element" },
+            new("check-element", "有环境要素", "", it => clueSources.Elements.All(each => each.Code != it.Ask.Element), "请选择环境要素。")
+            {
+                Field = "element",
+            },
             rules.KnownMatters.For<Plan>(it => it.Ask.Matters),
-            new("check-matter", "写明检查事项", "", it => FormFields.CheckValue(FormFieldAttribute.Of(typeof(FieldTask), nameof(FieldTask.Facts)), it.Ask.Matter, null))
+            new("check-matter", "写明检查事项", "", it =>
+                FormFields.CheckValue(FormFieldAttribute.Of(typeof(FieldTask), nameof(FieldTask.Facts)), it.Ask.Matter, null)
+            )
             {
                 Field = "matter",
             },

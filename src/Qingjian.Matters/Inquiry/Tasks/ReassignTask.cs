@@ -21,7 +21,10 @@ internal sealed class ReassignTask(DispatchTask dispatch, CrewFitness fitness, T
         if (sameCrew && (request.VisitOn ?? entity.VisitOn) == entity.VisitOn)
             return Refusal.OfField("same-officers", "second", "承办人和检查日期都没有变化，请选择要换上的人员，或者另选一天。");
         var (previousCrew, previousDay) = (string.Join("、", entity.Crew.Select(member => member.Name)), entity.VisitOn);
-        if ((fitness.SetDevices(entity, request.Devices) ?? await dispatch.AssignCrew(entity, request.Lead, request.Second, request.VisitOn, null, work)) is { } why)
+        if (
+            (fitness.SetDevices(entity, request.Devices) ?? await dispatch.AssignCrew(entity, request.Lead, request.Second, request.VisitOn, null, work)) is
+            { } why
+        )
             return why;
         // The state does not change, so the clock is restarted here to give the new crew, or the new day, its own time to accept.
         if (entity.State == TaskState.Dispatched)

@@ -12,7 +12,11 @@ internal sealed class RecusalInbox(MattersDb db) : IInboxSource
 
     public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Permission.DispatchTasks) || await db.ListStandingRecusals(enterpriseId: null, ct) is not { Count: > 0 } recusals)
+        if (
+            box != InboxBox.Todo
+            || !db.Caller.May(Permission.DispatchTasks)
+            || await db.ListStandingRecusals(enterpriseId: null, ct) is not { Count: > 0 } recusals
+        )
             return InboxSlice.Empty;
         var (firms, people) = (recusals.ConvertAll(each => each.Row.EnterpriseId), recusals.ConvertAll(each => each.PersonId));
         var tasks = await db

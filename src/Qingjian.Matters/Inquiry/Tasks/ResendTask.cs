@@ -20,7 +20,15 @@ internal sealed class ResendTask(MattersDb db, IOfficers officers, DispatchTask 
             work.AddHistory($"更正后重新派发：{string.Join("、", entity.Crew.Select(member => member.Name))}");
             return null;
         }
-        var crew = await DispatchTask.ValidateCrew(officers, db, entity, request.Lead, request.Second, DispatchTask.CertificateCheckTime(request.Day, work.Now), work.Cancellation);
+        var crew = await DispatchTask.ValidateCrew(
+            officers,
+            db,
+            entity,
+            request.Lead,
+            request.Second,
+            DispatchTask.CertificateCheckTime(request.Day, work.Now),
+            work.Cancellation
+        );
         if (!crew.Try(out var members, out var why))
             return why;
         (entity.Crew, entity.LeadPersonId, entity.SecondPersonId, entity.VisitOn) = ([.. members], request.Lead, request.Second, request.Day);

@@ -10,7 +10,8 @@ internal sealed class RetimeTasks(MattersDb db, TaskClock clock, Workflow<FieldT
             .Where(task => task.StepDue != null && !TaskStateMachine.Ended.Contains(task.State) && (task.VisitOn != null || task.DrawId != null))
             .ToListAsync(ct);
         var early = copies.Where(IsEarly).ToDictionary(task => task.Id, task => task.Version);
-        return await workflow.RunOnEach<RetimeTask, EmptyRequest>(early.Keys, task => task.Version == early[task.Id] ? new(task.Version) : null, ct) == early.Count;
+        return await workflow.RunOnEach<RetimeTask, EmptyRequest>(early.Keys, task => task.Version == early[task.Id] ? new(task.Version) : null, ct)
+            == early.Count;
     }
 
     private bool IsEarly(FieldTask copy)

@@ -25,10 +25,6 @@ internal sealed class SourceDoubts(IEnumerable<ISourceDoubts> providers)
         return all;
     }
 
-    private static async Task<Outcome<List<SourceDoubt>>> Read(
-        string id,
-        ISources sources,
-        SourceDoubts doubts,
-        CancellationToken ct
-    ) => await sources.FindEnterprise(id, ct) is null ? Refusal.NotFound : await doubts.ListAll(id, ct);
+    private static async Task<Outcome<List<SourceDoubt>>> Read(string id, ISources sources, SourceDoubts doubts, CancellationToken ct) =>
+        await sources.FindEnterprise(id, ct) is null ? Refusal.NotFound : await doubts.ListAll(id, ct);
 }

@@ -15,7 +15,9 @@ internal sealed class TaskClock(InquiryLaw law, Rulebook? book = null)
         // The visit itself has its checklist, and its two officers are chosen by name.
         var step = task.State is TaskState.Accepted or TaskState.OnSite or TaskState.Remote or TaskState.Rework ? null : limits.FindStep(task.State);
         task.StepRoles = step?.Roles ?? [];
-        task.StepForm = step?.Form is [_, ..] questions ? new(step.State, $"{step.WaitsFor}表", "", [], [.. questions.Select(each => each.ToFormQuestion(""))]) : null;
+        task.StepForm = step?.Form is [_, ..] questions
+            ? new(step.State, $"{step.WaitsFor}表", "", [], [.. questions.Select(each => each.ToFormQuestion(""))])
+            : null;
         var due = limits.CalculateDue(task.State, task.Priority, task.Alert, task.GetClockStart());
         // Findings are reviewed in the office. Outside an alert that time limit does not end on a day of rest, but at the same hour of the next working day.
         if (task is { State: TaskState.Feedback or TaskState.Verified, Alert: false } && due is { } end && book is not null)

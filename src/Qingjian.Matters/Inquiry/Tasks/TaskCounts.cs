@@ -14,7 +14,9 @@ internal static class TaskCounts
         if (SharedAnswers.Asker is not { Division: var area })
             return await GroupTasks(rows, now).ToListAsync(ct);
         var closed = rows.EvenWithheld().Where(t => t.State == TaskState.Closed && t.StepDue == null && t.MergedInto == null && t.Division.StartsWith(area));
-        var rest = rows.Where(t => NotClosedStates.Contains(t.State) || t.StepDue != null || t.MergedInto != null || (t.Guests != "" && !t.Division.StartsWith(area)));
+        var rest = rows.Where(t =>
+            NotClosedStates.Contains(t.State) || t.StepDue != null || t.MergedInto != null || (t.Guests != "" && !t.Division.StartsWith(area))
+        );
         return [.. await GroupTasks(closed, DateTimeOffset.UnixEpoch).SharedInOwnArea(TaskState.Closed, ct), .. await GroupTasks(rest, now).ToListAsync(ct)];
     }
 

@@ -3,7 +3,9 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>The rules that a task must meet when it is planned, triaged, dispatched or corrected, and who may take its steps.</summary>
 internal sealed class TaskRules(MattersDb db, ISources sources, IListings listings, InquiryLaw law)
 {
-    public static readonly Rule<(FieldTask Task, UnitOfWork Work)> OfCrew = new("not-of-crew", "由任务的承办人办理", "", it => it.Task.NotOfCrew(it.Work.Caller));
+    public static readonly Rule<(FieldTask Task, UnitOfWork Work)> OfCrew = new("not-of-crew", "由任务的承办人办理", "", it =>
+        it.Task.NotOfCrew(it.Work.Caller)
+    );
 
     public static readonly Rule<(FieldTask Task, UnitOfWork Work)> NotOwn = new("own-task", "不由任务的承办人核验、退回、办结或者延期", "", it =>
         it.Task.HasCrewMember(it.Work.Caller) ? "您是这项任务的承办人，不能核验、退回、办结或者延长自己的任务，请由其他人员办理。" : null
@@ -42,7 +44,9 @@ internal sealed class TaskRules(MattersDb db, ISources sources, IListings listin
 
     public Rule<IReadOnlyList<string>?> KnownMatters =>
         new("check-matters", "检查事项在事项目录里", "", codes =>
-            codes is not null && law.Matters(db.Today).Body.ListByCodes(codes).Count() < codes.Distinct().Count() ? "事项目录里没有所选的事项，请刷新后重新选择。" : null
+            codes is not null && law.Matters(db.Today).Body.ListByCodes(codes).Count() < codes.Distinct().Count()
+                ? "事项目录里没有所选的事项，请刷新后重新选择。"
+                : null
         )
         {
             Field = "matters",

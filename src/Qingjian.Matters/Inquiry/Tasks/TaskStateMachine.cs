@@ -105,11 +105,21 @@ internal static class TaskStateMachine
         .UserAction<SendBackTask, ReasonRequest>("sendBack", "退回返工", Permission.TriageClues, From(Feedback).To(Rework), path: "send-back")
         .UserAction<ReturnTask, ReasonRequest>("return", "退回", Permission.HandleTasks, From(Dispatched, TaskState.Accepted).To(Returned))
         .UserAction<FindNobodyIn, ReasonRequest>("nobody-in", "上门无人", Permission.HandleTasks, From(TaskState.Accepted).To(Returned))
-        .UserAction<TransferTask, TransferTask.Request>("transfer", "转办", Permission.DispatchTasks, From(Triaged, Dispatched, TaskState.Accepted, Returned).To(Triaged))
+        .UserAction<TransferTask, TransferTask.Request>(
+            "transfer",
+            "转办",
+            Permission.DispatchTasks,
+            From(Triaged, Dispatched, TaskState.Accepted, Returned).To(Triaged)
+        )
         .UserAction<ExtendTask, ExtendTask.Request>("extend", "延期", Permission.DispatchTasks, From(Triaged, Dispatched, TaskState.Accepted, OnSite, Rework))
         .UserAction<UrgeTask, ReasonRequest>("urge", "督办", Permission.TriageClues, From(Running))
         .UserAction<DismissTask, ReasonRequest>("dismiss", "撤销", Permission.TriageClues, From(Initiated, Triaged, Returned).To(Dismissed))
-        .UserAction<FillStepForm, FillStepForm.Request>("fill", "填写环节表单", Permission.ReadClues, From(Initiated, Triaged, Returned, Dispatched, Feedback, Verified))
+        .UserAction<FillStepForm, FillStepForm.Request>(
+            "fill",
+            "填写环节表单",
+            Permission.ReadClues,
+            From(Initiated, Triaged, Returned, Dispatched, Feedback, Verified)
+        )
         .UserAction<InviteToTask, InviteToTask.Request>("invite", "协同或抄送", Permission.DispatchTasks, From(Running))
         .UserAction<NoteOnTask, NoteOnTask.Request>("note", "登记协同情况", Permission.RegisterClues, From(OnSite, Feedback, Verified, Rework))
         .ForGuests()

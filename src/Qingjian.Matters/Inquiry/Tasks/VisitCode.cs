@@ -65,15 +65,15 @@ internal static class VisitCode
             return refusal;
         var approval = (await system.GetRequiredService<MattersDb>().Papers(task.Id, ct)).LastOrDefault(paper => paper.Code == "DOC02");
         return new VisitDetails(
-                (await system.GetRequiredService<IOfficers>().FindCovering(task.Division, OrganisationKind.Bureau, ct))?.Name ?? task.Crew[0].Unit,
-                task.Target,
-                task.ClueId is null && task.ProblemId is null ? "按计划检查遵守生态环境法律法规的情况" : "按线索核实生态环境问题",
-                task.VisitOn!.Value,
-                [.. task.Crew.Select(each => new Visitor(each.Name, each.Certificate, each.Unit))],
-                approval?.Number,
-                task.FeedbackAt is not null,
-                task.Rating
-            );
+            (await system.GetRequiredService<IOfficers>().FindCovering(task.Division, OrganisationKind.Bureau, ct))?.Name ?? task.Crew[0].Unit,
+            task.Target,
+            task.ClueId is null && task.ProblemId is null ? "按计划检查遵守生态环境法律法规的情况" : "按线索核实生态环境问题",
+            task.VisitOn!.Value,
+            [.. task.Crew.Select(each => new Visitor(each.Name, each.Certificate, each.Unit))],
+            approval?.Number,
+            task.FeedbackAt is not null,
+            task.Rating
+        );
     }
 
     private static async Task<Refusal?> Rate(string code, [Validated] RateVisit.Request request, IServiceScopeFactory scopes, CancellationToken ct)

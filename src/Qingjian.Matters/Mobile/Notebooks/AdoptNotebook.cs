@@ -7,9 +7,11 @@ namespace Qingjian.Matters.Mobile.Notebooks;
 /// stored beside it. The legal requirements on a record cannot be overridden.</summary>
 internal sealed class AdoptNotebook(MattersDb db, FileNotebook filing, ArriveByPhone arriving) : EntityAction<Notebook, ReasonRequest>
 {
-    public override async Task<Refusal?> Guard(Notebook entity, UnitOfWork work) => entity.Writes ? FileNotebook.CheckSigned(await ParsedNotebook.Load(db, entity, work.Cancellation)) : null;
+    public override async Task<Refusal?> Guard(Notebook entity, UnitOfWork work) =>
+        entity.Writes ? FileNotebook.CheckSigned(await ParsedNotebook.Load(db, entity, work.Cancellation)) : null;
 
-    public override Task<Refusal?> Execute(Notebook entity, ReasonRequest request, UnitOfWork work) => db.RunAsDoneBy(entity.GetWriter(), () => Adopt(entity, work));
+    public override Task<Refusal?> Execute(Notebook entity, ReasonRequest request, UnitOfWork work) =>
+        db.RunAsDoneBy(entity.GetWriter(), () => Adopt(entity, work));
 
     private async Task<Refusal?> Adopt(Notebook entity, UnitOfWork work)
     {

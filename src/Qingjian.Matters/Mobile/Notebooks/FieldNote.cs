@@ -51,7 +51,15 @@ internal sealed record FieldNote(int N, string Prev, DateTimeOffset At, FieldNot
     /// <param name="Division">Code of the county; empty where the phone cannot tell.</param>
     /// <param name="SecondId">The second officer, once the two have begun to inspect.</param>
     /// <param name="Urgency">Why that could not wait.</param>
-    internal sealed record SightingDetails(string Division, string? EnterpriseId, string Element, string Matter, string? SecondId, string Urgency, bool ByGridWorker);
+    internal sealed record SightingDetails(
+        string Division,
+        string? EnterpriseId,
+        string Element,
+        string Matter,
+        string? SecondId,
+        string Urgency,
+        bool ByGridWorker
+    );
 
     /// <param name="Size">Bytes.</param>
     /// <param name="Sha256">The digest of the whole file, computed before it was stored.</param>

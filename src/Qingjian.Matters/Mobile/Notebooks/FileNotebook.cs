@@ -10,7 +10,8 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
     /// <param name="Hindrance">Why its record could not be begun.</param>
     internal sealed record Whole(Refusal? Hindrance);
 
-    public override Task<Refusal?> Execute(Notebook entity, Whole request, UnitOfWork work) => db.RunAsDoneBy(entity.GetWriter(), () => FileIntoRecord(entity, request, work));
+    public override Task<Refusal?> Execute(Notebook entity, Whole request, UnitOfWork work) =>
+        db.RunAsDoneBy(entity.GetWriter(), () => FileIntoRecord(entity, request, work));
 
     private async Task<Refusal?> FileIntoRecord(Notebook entity, Whole request, UnitOfWork work)
     {

@@ -9,7 +9,12 @@ internal static class NotebookStateMachine
     public static readonly StateMachine<Notebook, NotebookState> Table = new StateMachine<Notebook, NotebookState>("notebook", "现场记录")
         .UserAction<AdoptNotebook, ReasonRequest>("adopt", "采用入卷", Permission.DispatchTasks, From(Parked).To(Filed))
         .UserAction<ReasonRequest>("set-aside", "留存不入卷", Permission.DispatchTasks, From(Parked).To(SetAside))
-        .UserAction<TakeOverNotebook, ReasonRequest>("take-over", "转到电脑续写", Permission.Inspect, From(Recording, Submitted, Parked, SetAside).To(TakenOver))
+        .UserAction<TakeOverNotebook, ReasonRequest>(
+            "take-over",
+            "转到电脑续写",
+            Permission.Inspect,
+            From(Recording, Submitted, Parked, SetAside).To(TakenOver)
+        )
         .SystemAction<CloseNotebook, CloseNotebook.Closing>("close", "现场结束", From(Recording, TakenOver).To(Submitted))
         .SystemAction<FileNotebook, FileNotebook.Whole>("file", "入卷", From(Recording, Submitted, TakenOver).To(Filed).Or(SetAside, Unapproved, Reported))
         .SystemAction<AdoptNotebook, ReasonRequest>("file-approved", "入卷", From(Unapproved).To(Filed))

@@ -36,7 +36,9 @@ internal static class OpenNotebook
     )
     {
         if (await intake.Find(id, ct) is { } existingBook)
-            return existingBook.WrappedKey == cover.Key ? await intake.BuildStatus(existingBook, await intake.BeginRecord(existingBook, ct), ct) : RefuseInvalidCover();
+            return existingBook.WrappedKey == cover.Key
+                ? await intake.BuildStatus(existingBook, await intake.BeginRecord(existingBook, ct), ct)
+                : RefuseInvalidCover();
         var phone = await db.Set<Phone>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == cover.PhoneId, ct);
         if (phone is null || !Intake.MayCarry(db.Caller, phone.PersonId) || await db.Set<Notebook>().IgnoreQueryFilters().AnyAsync(book => book.Id == id, ct))
             return Refusal
@@ -50,7 +52,11 @@ internal static class OpenNotebook
             || !phone.HasSigned($"{id}\n{(cover.Writes ? "writes" : "assists")}\n{cover.OrderSeal}\n{cover.Key}", cover.Signature)
             || !Convert.TryFromBase64String(cover.Key, wrapped, out var length)
             || installation.Unwrap(wrapped[..length]) is not { Length: 32 }
-            || await (cover.OrderSeal == $"{SightingSealPrefix}{cover.Order}" ? ResolveSighting(id, cover, phone, owner, db, ct) : ResolveOrder(cover, owner, installation, db, ct))
+            || await (
+                cover.OrderSeal == $"{SightingSealPrefix}{cover.Order}"
+                    ? ResolveSighting(id, cover, phone, owner, db, ct)
+                    : ResolveOrder(cover, owner, installation, db, ct)
+            )
                 is not { } purpose
         )
             return RefuseInvalidCover();

@@ -10,7 +10,10 @@ internal sealed class ParkNotebook(MattersDb db, Intake intake) : EntityAction<N
         (entity.Closed, entity.CompleteAt, entity.Obstacle) = (true, entity.CompleteAt ?? work.Now, request.Reason);
         // Without an end the record would keep both officers from beginning another.
         if (await intake.FindRecord(entity, work.Cancellation) is { OnPhone: true, EndedAt: null } record)
-            record.EndedAt = (await ParsedNotebook.Load(db, entity, work.Cancellation)).Notes[^1].At is var last && last > record.StartedAt && last < work.Now ? last : work.Now;
+            record.EndedAt =
+                (await ParsedNotebook.Load(db, entity, work.Cancellation)).Notes[^1].At is var last && last > record.StartedAt && last < work.Now
+                    ? last
+                    : work.Now;
         work.AttachDigest(entity.Head);
         return null;
     }

@@ -73,9 +73,7 @@ internal sealed class ReadProgress(MattersDb db, ISources sources, IOfficers off
             .WithSummary("任务的现场进展");
 
     private async Task<Outcome<Progress>> Handle(string taskId, CancellationToken ct) =>
-        await db.Tasks.AsNoTracking().FirstOrDefaultAsync(task => task.Id == taskId, ct) is { } found
-            ? await BuildProgress(found, ct)
-            : Refusal.NotFound;
+        await db.Tasks.AsNoTracking().FirstOrDefaultAsync(task => task.Id == taskId, ct) is { } found ? await BuildProgress(found, ct) : Refusal.NotFound;
 
     public async Task<Progress> BuildProgress(FieldTask task, CancellationToken ct)
     {
@@ -95,7 +93,10 @@ internal sealed class ReadProgress(MattersDb db, ISources sources, IOfficers off
         var (books, exhibits, readings) = (new List<Book>(), new List<Exhibit>(), new List<GaugedReading>());
         foreach (var parsed in notebooks)
         {
-            var certificateWarning = (await officers.MayEnforceAt(parsed.Book.PersonId, parsed.Arrival?.At ?? db.Now, parsed.Book.Division, ct)).Try(out _, out _)
+            var certificateWarning = (await officers.MayEnforceAt(parsed.Book.PersonId, parsed.Arrival?.At ?? db.Now, parsed.Book.Division, ct)).Try(
+                out _,
+                out _
+            )
                 ? null
                 : "记录人当日没有有效的执法证";
             var coveredNotes = sheets
@@ -108,7 +109,9 @@ internal sealed class ReadProgress(MattersDb db, ISources sources, IOfficers off
                     parsed,
                     parsed.Book.Writes || sheets.Count == 0
                         ? 0
-                        : parsed.Notes.Count(note => note.N > coveredNotes && (note.Answer is not null || note.Exhibit is { Medium: not ExhibitMedium.Signature }))
+                        : parsed.Notes.Count(note =>
+                            note.N > coveredNotes && (note.Answer is not null || note.Exhibit is { Medium: not ExhibitMedium.Signature })
+                        )
                 )
             );
             exhibits.AddRange(
@@ -157,7 +160,13 @@ internal sealed class ReadProgress(MattersDb db, ISources sources, IOfficers off
         );
     }
 
-    private async Task<List<Exhibit>> ListExhibits(ParsedNotebook parsed, Coordinates? site, string? certificateWarning, Func<FieldNote, bool> covered, CancellationToken ct)
+    private async Task<List<Exhibit>> ListExhibits(
+        ParsedNotebook parsed,
+        Coordinates? site,
+        string? certificateWarning,
+        Func<FieldNote, bool> covered,
+        CancellationToken ct
+    )
     {
         var stored = (await files.Find([.. parsed.Files.Values.Select(file => file.StoredId).OfType<string>()], ct)).ToDictionary(file => file.Id);
         var form = parsed.Form;
@@ -195,7 +204,11 @@ internal sealed class ReadProgress(MattersDb db, ISources sources, IOfficers off
                 row.ReceivedAt,
                 file.ReceivedAt,
                 covered(note),
-                [.. oddities.Concat(new[] { file.Fault, certificateWarning, row.CarriedBy is { } carrier ? $"由{carrier}从导出文件收入" : null }.OfType<string>())]
+                [
+                    .. oddities.Concat(
+                        new[] { file.Fault, certificateWarning, row.CarriedBy is { } carrier ? $"由{carrier}从导出文件收入" : null }.OfType<string>()
+                    ),
+                ]
             ),
             .. from file in parsed.Files.Values
             where file.Remnant is not null

@@ -16,7 +16,11 @@ internal sealed class SketchSheets(MattersDb db, FileStore files) : IRecordSketc
         if (record.Sheet is null || await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == record.NotebookId, ct) is not { } book)
             return [];
         var (parsed, signedExhibits, sheets) = (await ParsedNotebook.Load(db, book, ct), SignedSheet.Read(record.Sheet).Exhibits, new List<RecordSheet>());
-        foreach (var note in parsed.Exhibits.Where(each => each.Exhibit!.ItemId == SketchItemId && signedExhibits.Any(listed => listed.FileId == each.Exhibit.FileId)))
+        foreach (
+            var note in parsed.Exhibits.Where(each =>
+                each.Exhibit!.ItemId == SketchItemId && signedExhibits.Any(listed => listed.FileId == each.Exhibit.FileId)
+            )
+        )
         {
             if (await files.FindNamed([parsed.Files[note.Exhibit!.FileId].StoredId ?? ""], ct) is not [{ Type: "image/png", Size: <= MaxBytes } stored])
                 continue;

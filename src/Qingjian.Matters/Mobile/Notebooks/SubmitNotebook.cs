@@ -20,7 +20,8 @@ internal static class SubmitNotebook
     /// feeds.</param>
     internal sealed record Receipt(string NotebookId, string Last, long LogIndex, DateTimeOffset At, string Signature);
 
-    public static void Map(RouteGroupBuilder books) => books.MapPut("/{id}/submission", Handle).Requires(Permission.RegisterClues).WithSummary("手机提交现场记录");
+    public static void Map(RouteGroupBuilder books) =>
+        books.MapPut("/{id}/submission", Handle).Requires(Permission.RegisterClues).WithSummary("手机提交现场记录");
 
     private static async Task<Outcome<Answer>> Handle(
         string id,

@@ -51,7 +51,15 @@ internal static class TakeFile
 
     // Called before the first part and after the last. It runs to completion even if the connection drops, so that a film need not be read a second time.
     [Signals("notebooks")]
-    private static async Task<Outcome<Progress>> JoinParts(string id, string file, MattersDb db, Intake intake, FileParts parts, FileStore store, MarkedCopies copies)
+    private static async Task<Outcome<Progress>> JoinParts(
+        string id,
+        string file,
+        MattersDb db,
+        Intake intake,
+        FileParts parts,
+        FileStore store,
+        MarkedCopies copies
+    )
     {
         var ct = CancellationToken.None;
         if (await Find(id, file, db, intake, ct) is not var (book, row))
@@ -78,7 +86,11 @@ internal static class TakeFile
         (row.StoredId, row.Sha256, row.ReceivedAt) = (stored.Id, note is null ? stored.Sha256 : row.Sha256, db.Now);
         if (!store.Examine(stored).Try(out _, out var unreadable))
             row.Fault = unreadable.Message;
-        else if (note is not null && medium == ExhibitMedium.Photo && (await copies.SaveMarkedCopy(stored, BuildWatermarkLines(book, note), stored.Division, ct)).Try(out var copy, out _))
+        else if (
+            note is not null
+            && medium == ExhibitMedium.Photo
+            && (await copies.SaveMarkedCopy(stored, BuildWatermarkLines(book, note), stored.Division, ct)).Try(out var copy, out _)
+        )
             row.ShownId = copy.Id;
         await db.Commit(new AuditRecord("notebook.file", "notebook", id, $"{book.DescribeForInbox().Title} 传来{medium.InChinese()} {stored.Name}"), ct);
         parts.Delete(id + file);

@@ -33,16 +33,10 @@ internal static class TakeNotes
 
     internal sealed record Answer(IReadOnlyList<Reply> Replies, Intake.NotebookStatus Standing);
 
-    public static void Map(RouteGroupBuilder books) => books.MapPost("/{id}/notes", Handle).Requires(Permission.RegisterClues).WithSummary("手机上传现场记录的条目");
+    public static void Map(RouteGroupBuilder books) =>
+        books.MapPost("/{id}/notes", Handle).Requires(Permission.RegisterClues).WithSummary("手机上传现场记录的条目");
 
-    private static async Task<Outcome<Answer>> Handle(
-        string id,
-        Request request,
-        MattersDb db,
-        Intake intake,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Answer>> Handle(string id, Request request, MattersDb db, Intake intake, LiveSignals live, CancellationToken ct)
     {
         if (await intake.Find(id, ct) is not { } book)
             return Refusal.NotFound;

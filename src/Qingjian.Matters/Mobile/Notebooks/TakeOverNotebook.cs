@@ -8,7 +8,9 @@ internal sealed class TakeOverNotebook(MattersDb db, Intake intake) : EntityActi
     public override async Task<bool> IsOffered(Notebook entity, UnitOfWork work) => await FindPhoneDraft(entity, work) is not null;
 
     public override async Task<Refusal?> Guard(Notebook entity, UnitOfWork work) =>
-        await FindPhoneDraft(entity, work) is { } record ? record.CheckCrewMember(work.Caller) : Refusal.Of("notebook-no-record", "这份记录没有正在制作的笔录，不用转。");
+        await FindPhoneDraft(entity, work) is { } record
+            ? record.CheckCrewMember(work.Caller)
+            : Refusal.Of("notebook-no-record", "这份记录没有正在制作的笔录，不用转。");
 
     public override async Task<Refusal?> Execute(Notebook entity, ReasonRequest request, UnitOfWork work)
     {

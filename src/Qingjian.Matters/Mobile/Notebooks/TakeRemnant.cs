@@ -16,14 +16,7 @@ internal static class TakeRemnant
     public static void Map(RouteGroupBuilder books) =>
         books.MapPut("/{id}/files/{file}/remnant", Handle).Requires(Permission.RegisterClues).WithSummary("登记手机密钥丢失时残留的文件");
 
-    private static async Task<Refusal?> Handle(
-        string id,
-        string file,
-        Request request,
-        MattersDb db,
-        Intake intake,
-        CancellationToken ct
-    )
+    private static async Task<Refusal?> Handle(string id, string file, Request request, MattersDb db, Intake intake, CancellationToken ct)
     {
         if (await intake.Find(id, ct) is not { } book || !OpenNotebook.IsId(file))
             return Refusal.NotFound;

@@ -92,7 +92,12 @@ internal sealed class SiteData(ISources sources, ISourceRules rules, IStations s
         return ends[^1] is { } upper ? new(ends.Count > 1 ? ends[0] : null, upper, period, limit.Period != LimitPeriod.Day, limit.Source) : null;
     }
 
-    private IEnumerable<(DateTimeOffset Time, FactorReading Factor)> ListReadings(string outletId, PeriodKind kind, DateTimeOffset since, DateTimeOffset until) =>
+    private IEnumerable<(DateTimeOffset Time, FactorReading Factor)> ListReadings(
+        string outletId,
+        PeriodKind kind,
+        DateTimeOffset since,
+        DateTimeOffset until
+    ) =>
         from station in stations.ListForOutlet(outletId)
         from reading in readings.Of(station.Mn, kind, since, until)
         from factor in reading.Factors

@@ -12,13 +12,7 @@ internal static class EnrolPhone
 
     public static void Map(RouteGroupBuilder phones) => phones.MapPost("/", Handle).Requires(Permission.RegisterClues).WithSummary("登记执法手机");
 
-    private static async Task<Outcome<Enrolled>> Handle(
-        Request request,
-        MattersDb db,
-        InstallationKeys keys,
-        Workflow<Phone> workflow,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Enrolled>> Handle(Request request, MattersDb db, InstallationKeys keys, Workflow<Phone> workflow, CancellationToken ct)
     {
         if (!db.Caller.May(Permission.Inspect) && !db.Caller.OnlyReports)
             return Refusal.Of("phone-not-needed", "只有执法人员和网格员登记手机。您的岗位联网使用即可。");

@@ -9,7 +9,8 @@ namespace Qingjian.Matters.Mobile.Sightings;
 /// back: the paper shows when the officers began, when they reported and when it was approved.
 /// </summary>
 [Issues("DOC02")]
-internal sealed class ApproveSighting(MattersDb db, TakeSighting sightings, SightedClue clues, MakeTask maker, Rulebook law) : EntityAction<Sighting, EmptyRequest>
+internal sealed class ApproveSighting(MattersDb db, TakeSighting sightings, SightedClue clues, MakeTask maker, Rulebook law)
+    : EntityAction<Sighting, EmptyRequest>
 {
     public override async Task<Refusal?> Guard(Sighting entity, UnitOfWork work)
     {

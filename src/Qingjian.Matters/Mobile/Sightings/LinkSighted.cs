@@ -8,8 +8,10 @@ namespace Qingjian.Matters.Mobile.Sightings;
 /// text changes.</summary>
 internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue cases) : EntityAction<Sighting, LinkSighted.Request>
 {
-    internal sealed record Request(long Version, [FormField("企业", Optional = true, Hint = "原来关联错了、又没有它的档案的，留空")] string? EnterpriseId = null)
-        : IRequest;
+    internal sealed record Request(
+        long Version,
+        [FormField("企业", Optional = true, Hint = "原来关联错了、又没有它的档案的，留空")] string? EnterpriseId = null
+    ) : IRequest;
 
     public override async Task<Refusal?> Guard(Sighting entity, UnitOfWork work) =>
         entity.CheckMayRegister(work.Caller)
@@ -45,7 +47,8 @@ internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue c
         var tasks = await db
             .Tasks.EvenWithheld()
             .Where(task =>
-                task.ClueId == clue.Id || (task.EnterpriseId == oldEnterpriseId && (task.Id == clue.TaskId || (task.CaseId != null && task.CaseId == clue.CaseId)))
+                task.ClueId == clue.Id
+                || (task.EnterpriseId == oldEnterpriseId && (task.Id == clue.TaskId || (task.CaseId != null && task.CaseId == clue.CaseId)))
             )
             .ToListAsync(ct);
         var ids = tasks.ConvertAll(task => task.Id);

@@ -139,13 +139,13 @@ internal static class ListSightings
             select (File: parsed.Files[note.Exhibit!.FileId], Name: caption?.Subject ?? note.Exhibit.Medium.InChinese())
         ).ToList();
         return new Material(
-                [.. files.Where(each => each.File.StoredId is not null).Select(each => new Shot(each.File.StoredId!, each.File.ShownId, each.Name))],
-                files.Count(each => each.File.StoredId is null),
-                parsed.Signatures.Any() && parsed.Abandoned is null && db.Caller.HeadsVisits ? parsed.Sheet?.Parts ?? [] : [],
-                (await intake.FindRecord(book, ct))?.Id,
-                book.Obstacle,
-                sighting.EnterpriseId is null ? await FindCandidates(sighting, sources, ct) : []
-            );
+            [.. files.Where(each => each.File.StoredId is not null).Select(each => new Shot(each.File.StoredId!, each.File.ShownId, each.Name))],
+            files.Count(each => each.File.StoredId is null),
+            parsed.Signatures.Any() && parsed.Abandoned is null && db.Caller.HeadsVisits ? parsed.Sheet?.Parts ?? [] : [],
+            (await intake.FindRecord(book, ct))?.Id,
+            book.Obstacle,
+            sighting.EnterpriseId is null ? await FindCandidates(sighting, sources, ct) : []
+        );
     }
 
     private static async Task<List<Candidate>> FindCandidates(Sighting sighting, ISources sources, CancellationToken ct)

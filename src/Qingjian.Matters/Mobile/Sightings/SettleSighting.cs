@@ -21,7 +21,10 @@ internal sealed class SettleSighting(MattersDb db, Intake intake, TakeSighting s
         var sighting = await sightings.SyncSighting(book, ended: true, ct);
         if (book.State != NotebookState.Unapproved || sighting?.State != SightingState.Approved)
             return;
-        if ((await intake.CheckPhoneNotLost(book, ct) ?? await workflow.Run<AdoptNotebook, ReasonRequest>(book, new(book.Version, "已补办审批"), ct)) is not { } why)
+        if (
+            (await intake.CheckPhoneNotLost(book, ct) ?? await workflow.Run<AdoptNotebook, ReasonRequest>(book, new(book.Version, "已补办审批"), ct))
+            is not { } why
+        )
             return;
         // With a record begun, its officers can finish it in the office pages.
         await intake.BeginRecord(await LoadNotebook(), ct);

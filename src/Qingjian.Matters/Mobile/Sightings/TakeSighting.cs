@@ -132,7 +132,10 @@ internal sealed class TakeSighting(
                 (record.Crew, record.SecondPersonId) = ([.. crew], second.PersonId);
         }
         const string unknown = "名册上没有的人";
-        await workflow.Commit(sighting, workflow.BeginChange(sighting, "second", $"同行的执法人员由{previousName ?? unknown}更正为{sighting.SecondName ?? unknown}", ct));
+        await workflow.Commit(
+            sighting,
+            workflow.BeginChange(sighting, "second", $"同行的执法人员由{previousName ?? unknown}更正为{sighting.SecondName ?? unknown}", ct)
+        );
     }
 
     private async Task UpdateParty(Sighting sighting, ParsedNotebook parsed, CancellationToken ct)
@@ -158,7 +161,8 @@ internal sealed class TakeSighting(
         && await sources.FindEnterprise(pickedEnterpriseId, ct) is { } firm
         && new[] { firm.Name, firm.PartyName, firm.LegalRepresentative }.All(name => UserInput.NameKey(name) != UserInput.NameKey(sighting.PartyName));
 
-    private static int FindLastPartyNote(ParsedNotebook parsed) => parsed.Notes.LastOrDefault(note => note.Write is { } fields && PartyFields.Any(fields.ContainsKey))?.N ?? 0;
+    private static int FindLastPartyNote(ParsedNotebook parsed) =>
+        parsed.Notes.LastOrDefault(note => note.Write is { } fields && PartyFields.Any(fields.ContainsKey))?.N ?? 0;
 
     private static int MaxLengthOf(string property) => FormFieldAttribute.Of(typeof(Sighting), property).MaxLength;
 

@@ -90,7 +90,10 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
             .. from outlet in open
             let watchingConditions = conditions.FindAll(condition => Watches(condition.Scope, condition.Division, outlet, industries))
             where !watchingConditions.TrueForAll(condition => IsResting(condition, outlet.Id))
-            select new WatchedOutlet(outlet, watchingConditions.ConvertAll(condition => WithStartState(condition, standings.GetValueOrDefault((condition.Id, outlet.Id))))),
+            select new WatchedOutlet(
+                outlet,
+                watchingConditions.ConvertAll(condition => WithStartState(condition, standings.GetValueOrDefault((condition.Id, outlet.Id))))
+            ),
         ];
 
         bool IsResting(AlarmCondition condition, string outlet) =>
@@ -157,7 +160,10 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         CancellationToken ct
     ) =>
         scopes.Any(scope => scope.Industries.Count > 0)
-            ? (await sources.LoadEnterprises([.. outlets.Select(outlet => outlet.EnterpriseId)], ct)).ToDictionary(each => each.Key, each => each.Value.Industry)
+            ? (await sources.LoadEnterprises([.. outlets.Select(outlet => outlet.EnterpriseId)], ct)).ToDictionary(
+                each => each.Key,
+                each => each.Value.Industry
+            )
             : new Dictionary<string, string>();
 
     private static AlarmState GetStartState(AlarmCondition condition, AlarmStanding? standing, DateTime now) =>
@@ -238,7 +244,8 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         if (level is null || each.Kind is not (AlarmEventKind.Raised or AlarmEventKind.Again))
             return step;
         var factor = level.When.Leaves().FirstOrDefault(term => term.Factor.Length > 0)?.Factor;
-        audit.Publish(
+        audit
+            .Publish(
                 new AlarmConditionRaised(step.Id, condition.Id, row.OutletId, $"{level.Name}：{condition.Name}", each.Say, level.Colour, step.At)
                 {
                     Factor = factor,

@@ -16,9 +16,7 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock
     public static void Map(RouteGroupBuilder conditions)
     {
         conditions
-            .MapPost("/", async Task<Outcome<SavedCondition>> (ConditionForm form, KeepCondition act, CancellationToken ct) =>
-                (await act.Create(form, ct))
-            )
+            .MapPost("/", async Task<Outcome<SavedCondition>> (ConditionForm form, KeepCondition act, CancellationToken ct) => (await act.Create(form, ct)))
             .Requires(Permission.ManageMonitors)
             .WithSummary("设置报警条件");
         conditions
@@ -28,18 +26,14 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock
             .Requires(Permission.ManageMonitors)
             .WithSummary("修改报警条件");
         conditions
-            .MapPost(
-                "/{id}/enable",
-                async Task<Outcome<SavedCondition>> (string id, Switching request, KeepCondition act, CancellationToken ct) =>
-                    await act.Switch(id, request, true, ct)
+            .MapPost("/{id}/enable", async Task<Outcome<SavedCondition>> (string id, Switching request, KeepCondition act, CancellationToken ct) =>
+                await act.Switch(id, request, true, ct)
             )
             .Requires(Permission.ManageMonitors)
             .WithSummary("启用报警条件");
         conditions
-            .MapPost(
-                "/{id}/disable",
-                async Task<Outcome<SavedCondition>> (string id, Switching request, KeepCondition act, CancellationToken ct) =>
-                    await act.Switch(id, request, false, ct)
+            .MapPost("/{id}/disable", async Task<Outcome<SavedCondition>> (string id, Switching request, KeepCondition act, CancellationToken ct) =>
+                await act.Switch(id, request, false, ct)
             )
             .Requires(Permission.ManageMonitors)
             .WithSummary("停用报警条件");

@@ -20,7 +20,12 @@ internal static class ListConditions
         long Version
     );
 
-    private static readonly ListDefinition<AlarmCondition, Row> Definition = new("报警条件", Permission.ReadDuty, ("alarm.export", "list", "alarm-conditions"), QueryConditions)
+    private static readonly ListDefinition<AlarmCondition, Row> Definition = new(
+        "报警条件",
+        Permission.ReadDuty,
+        ("alarm.export", "list", "alarm-conditions"),
+        QueryConditions
+    )
     {
         Topic = "alarm-conditions",
         ToRows = Views,

@@ -46,23 +46,21 @@ internal static class ReadCondition
             .ToListAsync(ct);
         var outlets = condition.Scope.OutletIds.Count == 0 ? null : await sources.LoadOutlets([.. condition.Scope.OutletIds], ct);
         return new File(
-                (await ListConditions.Views([condition], db, ct))[0],
-                condition.Scope,
-                condition.Rule,
-                outlets is null
-                    ? []
-                    : [.. outlets.Values.Select(outlet => $"{outlet.EnterpriseName} {outlet.Code} {outlet.Name}").Order(StringComparer.Ordinal)],
-                [
-                    .. changes.Select(change => new ChangeView(
-                        change.By,
-                        change.Post,
-                        change.At,
-                        change.Reason,
-                        change.Before is { } before ? DescribeWording(before) : null,
-                        DescribeWording(change.After)
-                    )),
-                ]
-            );
+            (await ListConditions.Views([condition], db, ct))[0],
+            condition.Scope,
+            condition.Rule,
+            outlets is null ? [] : [.. outlets.Values.Select(outlet => $"{outlet.EnterpriseName} {outlet.Code} {outlet.Name}").Order(StringComparer.Ordinal)],
+            [
+                .. changes.Select(change => new ChangeView(
+                    change.By,
+                    change.Post,
+                    change.At,
+                    change.Reason,
+                    change.Before is { } before ? DescribeWording(before) : null,
+                    DescribeWording(change.After)
+                )),
+            ]
+        );
     }
 
     private static string DescribeWording(AlarmWording wording) =>

@@ -26,7 +26,11 @@ internal sealed class SeedConditions(MonitoringDb db, KeepCondition keep)
             "废气小时值逼近限值",
             air,
             new(
-                [new("提示", "blue", AnyMainFactorAbove(80, 70), 0, 60), new("预警", "yellow", AnyMainFactorAbove(90, 80), 0, 60), new("报警", "orange", AnyMainFactorAbove(100, 95), 120, 60)],
+                [
+                    new("提示", "blue", AnyMainFactorAbove(80, 70), 0, 60),
+                    new("预警", "yellow", AnyMainFactorAbove(90, 80), 0, 60),
+                    new("报警", "orange", AnyMainFactorAbove(100, 95), 120, 60),
+                ],
                 new(360, 4),
                 null
             ),

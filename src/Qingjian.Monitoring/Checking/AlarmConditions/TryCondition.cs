@@ -60,12 +60,11 @@ internal static class TryCondition
         var shortest = request.Rule.Leaves().Select(leaf => leaf.Period).Distinct().MinBy(period => DaysKept(period, kept.Value));
         var earliest = now.Date.AddDays(-DaysKept(shortest, kept.Value));
         if (from < earliest)
-            return Refusal
-                .OfField(
-                    "try-from",
-                    "from",
-                    $"条件用到的{ReadSource.DescribeKind(GatherFeed.KindOf(shortest))}从{earliest:yyyy年M月d日}起才有，请选择这一天或者以后的日期。"
-                );
+            return Refusal.OfField(
+                "try-from",
+                "from",
+                $"条件用到的{ReadSource.DescribeKind(GatherFeed.KindOf(shortest))}从{earliest:yyyy年M月d日}起才有，请选择这一天或者以后的日期。"
+            );
         var trial = new ConditionTrial(NewId.Make(), db.Caller, request.Scope, request.Rule, from, now);
         await trials.Enqueue(trial, ct);
         await auditTrail.Record(new AuditRecord("alarm.try", "alarm-condition", "try", $"试算报警条件：{from:yyyy-MM-dd HH:mm}起的数据"), ct);

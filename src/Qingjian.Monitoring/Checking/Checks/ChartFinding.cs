@@ -48,12 +48,10 @@ internal sealed class ChartFinding(
 
     public static void Map(RouteGroupBuilder findings) =>
         findings
-            .MapGet(
-                "/{id}/charts",
-                async Task<Outcome<IReadOnlyList<Chart>>> (string id, MonitoringDb db, ChartFinding draw, CancellationToken ct) =>
-                    await db.Findings.AsNoTracking().FirstOrDefaultAsync(finding => finding.Id == id, ct) is { } finding
-                        ? await draw.BuildCharts(finding, ct)
-                        : Refusal.NotFound
+            .MapGet("/{id}/charts", async Task<Outcome<IReadOnlyList<Chart>>> (string id, MonitoringDb db, ChartFinding draw, CancellationToken ct) =>
+                await db.Findings.AsNoTracking().FirstOrDefaultAsync(finding => finding.Id == id, ct) is { } finding
+                    ? await draw.BuildCharts(finding, ct)
+                    : Refusal.NotFound
             )
             .Requires(Permission.ReadClues)
             .WithSummary("异常发现的图表");
@@ -211,7 +209,9 @@ internal sealed class ChartFinding(
             .ToListAsync(ct);
         var start = new DateTimeOffset(from.UtcTicks / bucket.Ticks * bucket.Ticks, TimeSpan.Zero);
         // Counts real-time values, which cannot be resent later to hide a silence.
-        var countByBucket = ListReadings(outletId, PeriodKind.Realtime, start, until).CountBy(reading => (reading.Time.UtcTicks - start.UtcTicks) / bucket.Ticks).ToDictionary();
+        var countByBucket = ListReadings(outletId, PeriodKind.Realtime, start, until)
+            .CountBy(reading => (reading.Time.UtcTicks - start.UtcTicks) / bucket.Ticks)
+            .ToDictionary();
         var points = new List<Point>();
         for (var at = 0L; countByBucket.Count > 0 && start + bucket * at < until; at++)
             points.Add(new((start + bucket * at).ToOffset(BeijingTime.Offset), countByBucket.GetValueOrDefault(at)));

@@ -71,7 +71,8 @@ internal sealed record CheckEntry(
 /// gateway's reasons for refusal and the reasons of verdicts. Nothing is listed that is not checked.</summary>
 internal static class CheckCatalogue
 {
-    public static IReadOnlyList<CheckEntry> ListEntries(Rulebook book) => [.. ListPatternChecks(book), .. ListMarkChecks(book), .. ListPacketChecks(), .. ListRefusalChecks(), .. VerdictEntries.ListEntries(book)];
+    public static IReadOnlyList<CheckEntry> ListEntries(Rulebook book) =>
+        [.. ListPatternChecks(book), .. ListMarkChecks(book), .. ListPacketChecks(), .. ListRefusalChecks(), .. VerdictEntries.ListEntries(book)];
 
     /// <summary>A check in the newest version that knows it.</summary>
     public static Pattern? FindNewestPattern(Rulebook book, string code) =>

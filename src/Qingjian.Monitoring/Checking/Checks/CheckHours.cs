@@ -71,7 +71,11 @@ internal sealed class CheckHours(
         foreach (var outlet in spans.GroupBy(span => span.OutletId))
         {
             var days = outlet.SelectMany(span => Enumerable.Range(span.FirstDay.DayNumber, span.LastDay.DayNumber - span.FirstDay.DayNumber + 1));
-            var consecutiveRuns = days.Where(day => day <= lastClosedDay.DayNumber).Distinct().Order().Index().GroupBy(each => each.Item - each.Index, each => each.Item);
+            var consecutiveRuns = days.Where(day => day <= lastClosedDay.DayNumber)
+                .Distinct()
+                .Order()
+                .Index()
+                .GroupBy(each => each.Item - each.Index, each => each.Item);
             foreach (var some in consecutiveRuns.SelectMany(run => run.Chunk(DaysAtOnce)))
                 await Check(new Dictionary<string, DateOnly> { [outlet.Key] = DateOnly.FromDayNumber(some[0]) }, DateOnly.FromDayNumber(some[^1]), ct);
         }
@@ -94,7 +98,15 @@ internal sealed class CheckHours(
                 await damaged.RunUntilDamaged(async () =>
                 {
                     var (gathered, hits) = await look.RunChecks(duty, from, to, [.. stops[outlet]], ruleOfDays, ct);
-                    await keep.StoreHits(duty.Outlet, [.. hits, .. await across.FindHits(gathered, from, to, ruleOfDays, ct)], ruleOfDays, from, to, IsNightlyCheck, ct);
+                    await keep.StoreHits(
+                        duty.Outlet,
+                        [.. hits, .. await across.FindHits(gathered, from, to, ruleOfDays, ct)],
+                        ruleOfDays,
+                        from,
+                        to,
+                        IsNightlyCheck,
+                        ct
+                    );
                 });
             await suspect.RaiseIfDue(duty.Outlet, ct);
         }
@@ -137,7 +149,12 @@ internal sealed class CheckHours(
             foreach (var change in changes)
             {
                 var day = BeijingTime.DayOf(change.Time);
-                if (change.Kind != PeriodKind.Hour || day > lastClosedDay || !(change.Late || change.Revised.Count > 0) || stations.Find(change.Mn) is not { } station)
+                if (
+                    change.Kind != PeriodKind.Hour
+                    || day > lastClosedDay
+                    || !(change.Late || change.Revised.Count > 0)
+                    || stations.Find(change.Mn) is not { } station
+                )
                     continue;
                 foreach (var binding in station.Bindings.Where(binding => binding.IsValidOn(day)))
                     if (!touched.TryGetValue(binding.OutletId, out var first) || day < first)

@@ -76,7 +76,13 @@ internal sealed class CheckMinutes(
         }
     }
 
-    private static List<MinuteSeries> BuildSeries(Station station, StationBinding binding, OutletDuties duty, List<Reading> minutes, List<Reading> realtimeReadings)
+    private static List<MinuteSeries> BuildSeries(
+        Station station,
+        StationBinding binding,
+        OutletDuties duty,
+        List<Reading> minutes,
+        List<Reading> realtimeReadings
+    )
     {
         var series = new List<MinuteSeries>();
         foreach (var factor in duty.Factors.Where(factor => binding.Codes.Count == 0 || binding.Codes.Contains(factor.Code)))

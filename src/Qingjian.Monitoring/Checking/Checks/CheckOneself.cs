@@ -81,21 +81,21 @@ internal static class CheckOneself
             : hits.Count == 0 ? $"按{checkCount}项核查检查了{hours}小时的数据，没有发现问题。"
             : $"按{checkCount}项核查检查了{hours}小时的数据，有{hits.Count}项需要说明或者改正。";
         return new Answer(
-                $"{duties.Outlet.Code} {duties.Outlet.Name}",
-                duties.Outlet.EnterpriseName,
-                from,
-                to,
-                checkCount,
-                hours,
-                sentence,
-                rule.Rule.Title,
-                [
-                    .. hits.OrderByDescending(hit => rule.Find(hit.Code)!.Severity)
-                        .ThenByDescending(hit => hit.Score)
-                        .ThenBy(hit => hit.From)
-                        .Select(hit => ToLine(hit, rule.Find(hit.Code)!, db.Caller.KnowsThresholds)),
-                ]
-            );
+            $"{duties.Outlet.Code} {duties.Outlet.Name}",
+            duties.Outlet.EnterpriseName,
+            from,
+            to,
+            checkCount,
+            hours,
+            sentence,
+            rule.Rule.Title,
+            [
+                .. hits.OrderByDescending(hit => rule.Find(hit.Code)!.Severity)
+                    .ThenByDescending(hit => hit.Score)
+                    .ThenBy(hit => hit.From)
+                    .Select(hit => ToLine(hit, rule.Find(hit.Code)!, db.Caller.KnowsThresholds)),
+            ]
+        );
     }
 
     private static Line ToLine(PatternHit hit, Pattern check, bool showFigures) =>

@@ -17,7 +17,8 @@ internal sealed class FindingsInOutages(MonitoringDb db, OutageRecounts recounts
                 var (from, until) = (BeijingTime.StartOf(days[0]), BeijingTime.EndOf(days[^1]));
                 var overlapping = db.Findings.Where(finding => finding.ToAt > from && finding.FromAt <= until);
                 await EndSilences(await overlapping.Where(finding => finding.Code == SilentLineCode && finding.GoneAt == null).ToListAsync(ct), ct);
-                var found = await overlapping.Where(finding => HourCheckCodes.Contains(finding.Code))
+                var found = await overlapping
+                    .Where(finding => HourCheckCodes.Contains(finding.Code))
                     .Select(finding => new { finding.OutletId, finding.FromAt })
                     .ToListAsync(ct);
                 await check(found.GroupBy(each => each.OutletId).ToDictionary(own => own.Key, own => BeijingTime.DayOf(own.Min(each => each.FromAt))));
@@ -31,7 +32,9 @@ internal sealed class FindingsInOutages(MonitoringDb db, OutageRecounts recounts
     {
         var ourFault = await OurFault.Read(db, ct);
         var gone = findings.FindAll(each =>
-            Enumerable.Range(0, Math.Max(1, (int)(each.ToAt - each.FromAt).TotalHours)).All(hour => ourFault.FindOutageOfHour(each.FromAt.AddHours(hour)) is not null)
+            Enumerable
+                .Range(0, Math.Max(1, (int)(each.ToAt - each.FromAt).TotalHours))
+                .All(hour => ourFault.FindOutageOfHour(each.FromAt.AddHours(hour)) is not null)
         );
         if (gone.Count > 0)
         {

@@ -93,7 +93,12 @@ internal sealed partial class GatherBeside(MonitoringDb db, IReadings readings, 
         );
     }
 
-    private (List<DeviceParameter> Told, List<DateTime> Openings) ReadLoggerReports(IReadOnlyList<Station> outletStations, string outletId, DateTimeOffset from, DateTimeOffset until)
+    private (List<DeviceParameter> Told, List<DateTime> Openings) ReadLoggerReports(
+        IReadOnlyList<Station> outletStations,
+        string outletId,
+        DateTimeOffset from,
+        DateTimeOffset until
+    )
     {
         var (reported, openings) = (new List<DeviceParameter>(), new List<DateTime>());
         foreach (var station in outletStations)

@@ -71,7 +71,10 @@ internal sealed class GatherPower(MonitoringDb db, MeterPower power, ISources so
 
         var first = from > until.AddDays(-MaxDays) ? from : until.AddDays(-MaxDays);
         var history = power.ReadPower(treatment, BeijingTime.InstantOf(first.AddDays(-BaselineDays)), BeijingTime.InstantOf(until), rule);
-        return new(CombinedPower.SumHourlyEnergy([.. treatment.Select(meter => history[meter.Id])], BeijingTime.ClockOf, rule), BuildLinkedPower(groups, first, until, rule));
+        return new(
+            CombinedPower.SumHourlyEnergy([.. treatment.Select(meter => history[meter.Id])], BeijingTime.ClockOf, rule),
+            BuildLinkedPower(groups, first, until, rule)
+        );
     }
 
     /// <summary>kWh by hour of the production that belongs to an outlet; empty without such meters.</summary>
@@ -98,7 +101,9 @@ internal sealed class GatherPower(MonitoringDb db, MeterPower power, ISources so
         if (meters.Count == 0)
             return ([], []);
         var isOnlyOutlet = (await sources.OutletsOf(outlet.EnterpriseId, ct)).Count(each => !each.Closed) == 1;
-        var treatment = meters.Where(meter => meter.Kind == MeterKind.Treatment && (meter.OutletId == outlet.Id || (meter.OutletId is null && isOnlyOutlet))).ToList();
+        var treatment = meters
+            .Where(meter => meter.Kind == MeterKind.Treatment && (meter.OutletId == outlet.Id || (meter.OutletId is null && isOnlyOutlet)))
+            .ToList();
         return (treatment.Count == 0 ? [] : await LoadMeterGroups(outlet, meters, treatment, ct), treatment);
     }
 

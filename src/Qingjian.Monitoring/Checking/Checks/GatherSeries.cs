@@ -233,14 +233,21 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
         DateTime from,
         DateTime until
     ) =>
-        from station in outletStations.OrderByDescending(station => station.Bindings.Any(binding => binding.OutletId == outletId && binding.Record))
+        from station in outletStations
+            .OrderByDescending(station => station.Bindings.Any(binding => binding.OutletId == outletId && binding.Record))
             .ThenBy(station => station.Mn, StringComparer.Ordinal)
         from reading in readings.Of(station.Mn, kind, BeijingTime.InstantOf(@from), BeijingTime.InstantOf(until))
         let binding = station.Bindings.FirstOrDefault(each => each.OutletId == outletId && each.IsValidOn(BeijingTime.DayOf(reading.Time)))
         where binding != null
         select (station, reading, binding);
 
-    private Dictionary<(DateTime, string), Minutes> SummariseMinutes(IReadOnlyList<Station> outletStations, string outletId, DateTime from, DateTime until, OutletLaw? law)
+    private Dictionary<(DateTime, string), Minutes> SummariseMinutes(
+        IReadOnlyList<Station> outletStations,
+        string outletId,
+        DateTime from,
+        DateTime until,
+        OutletLaw? law
+    )
     {
         var all = new Dictionary<(DateTime, string), Minutes>();
         var validFlags = law?.Rules.Validity.ValidFlags;
@@ -262,7 +269,10 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
                     continue;
                 minuteStats.Valid += interval;
                 (minuteStats.Sum, minuteStats.Count) = (minuteStats.Sum + value, minuteStats.Count + 1);
-                (minuteStats.Low, minuteStats.High) = (minuteStats.Low is { } low ? Math.Min(low, value) : value, minuteStats.High is { } high ? Math.Max(high, value) : value);
+                (minuteStats.Low, minuteStats.High) = (
+                    minuteStats.Low is { } low ? Math.Min(low, value) : value,
+                    minuteStats.High is { } high ? Math.Max(high, value) : value
+                );
             }
         }
         return all;

@@ -74,7 +74,12 @@ internal sealed class KeepFindings(MonitoringDb db, Rulebook book, LiveSignals l
             }
         if (newCount + changedCount == 0)
             return 0;
-        var audit = new AuditRecord("check.find", "outlet", outlet.Id, $"{outlet.EnterpriseName} {outlet.Code} 数据核查：新发现{newCount}项，更新{changedCount}项");
+        var audit = new AuditRecord(
+            "check.find",
+            "outlet",
+            outlet.Id,
+            $"{outlet.EnterpriseName} {outlet.Code} 数据核查：新发现{newCount}项，更新{changedCount}项"
+        );
         var triggers = book.TriggersOn(BeijingTime.DayOf(now));
         foreach (var entry in db.ChangeTracker.Entries<CheckFinding>().Where(entry => entry.State == EntityState.Added))
             audit.PublishFinding(entry.Entity, rule, triggers);
@@ -110,7 +115,14 @@ internal sealed class KeepFindings(MonitoringDb db, Rulebook book, LiveSignals l
         return true;
     }
 
-    private static CheckFinding BuildFinding(SourceOutlet outlet, PatternHit hit, PatternRule rule, DateTimeOffset start, DateTimeOffset end, DateTimeOffset now)
+    private static CheckFinding BuildFinding(
+        SourceOutlet outlet,
+        PatternHit hit,
+        PatternRule rule,
+        DateTimeOffset start,
+        DateTimeOffset end,
+        DateTimeOffset now
+    )
     {
         var check = rule.Find(hit.Code)!;
         return new CheckFinding

@@ -42,7 +42,12 @@ internal static class ListFindings
         string? SetAsideReason
     );
 
-    private static readonly ListDefinition<CheckFinding, Row> Definition = new("异常发现", Permission.ReadClues, ("finding.export", "list", "findings"), QueryFindings)
+    private static readonly ListDefinition<CheckFinding, Row> Definition = new(
+        "异常发现",
+        Permission.ReadClues,
+        ("finding.export", "list", "findings"),
+        QueryFindings
+    )
     {
         Topic = "findings",
         County = f => f.Division,

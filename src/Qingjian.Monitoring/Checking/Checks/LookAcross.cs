@@ -67,7 +67,9 @@ internal sealed class LookAcross(GatherSeries gather, ISources sources, IEntries
     {
         if (firms.TryGetValue(day, out var known))
             return known;
-        var maintenanceEntries = (await entries.ListValid("third-party", null, null, day, ct)).Where(entry => entry.Answers.GetValueOrDefault("service") == Maintenance);
+        var maintenanceEntries = (await entries.ListValid("third-party", null, null, day, ct)).Where(entry =>
+            entry.Answers.GetValueOrDefault("service") == Maintenance
+        );
         var registered = await bodies.LoadIdsByName(ct);
         var outlets = (await sources.MonitoredDuties(day, ct)).Values.ToLookup(duties => duties.Outlet.EnterpriseId);
         return firms[day] = [

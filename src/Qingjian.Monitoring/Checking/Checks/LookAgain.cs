@@ -54,7 +54,9 @@ internal sealed class LookAgain(MonitoringDb db, ISources sources, GatherSeries 
         if (LookAcross.Codes.Any(codes.Contains))
             hits = [.. hits, .. await across.FindHits(gathered, from, until, rule, ct)];
         List<PatternHit> requestedHits = [.. hits.Where(hit => codes.Contains(hit.Code))];
-        return requestedHits.Count > 0 || gathered.Factors.Any(factor => factor.Hours.Any(hour => hour.Start >= from && hour.Value is not null)) ? requestedHits : null;
+        return requestedHits.Count > 0 || gathered.Factors.Any(factor => factor.Hours.Any(hour => hour.Start >= from && hour.Value is not null))
+            ? requestedHits
+            : null;
     }
 
     /// <summary>The picture of what the finding's model saw; null for checks that have no picture of their own.</summary>

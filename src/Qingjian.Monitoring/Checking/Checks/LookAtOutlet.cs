@@ -32,7 +32,13 @@ internal sealed class LookAtOutlet(GatherSeries gather, GatherBeside beside, Gat
         var (electricity, besideData) = (await power.LoadPower(duties.Outlet, from, until, ct), await beside.Load(duties, gathered, until, ct));
         excused ??= await outages.LoadExcusedHours(ct);
         besideData = besideData with { Silences = [.. besideData.Silences.Where(since => !excused.Touches(since))] };
-        gathered = gathered with { Factors = [.. gathered.Factors.Select(series => excused.MarkExcused(duties.Outlet.Id, besideData.WithDetectionLimit(electricity.WithPower(series))))] };
+        gathered = gathered with
+        {
+            Factors =
+            [
+                .. gathered.Factors.Select(series => excused.MarkExcused(duties.Outlet.Id, besideData.WithDetectionLimit(electricity.WithPower(series)))),
+            ],
+        };
         var hits = FindPatterns.FindHits(gathered.Factors, from, rule);
         var others = besideData
             .FindHits(gathered.Factors, hits, rule)

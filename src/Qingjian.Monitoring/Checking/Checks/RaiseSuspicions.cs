@@ -34,16 +34,24 @@ internal sealed class RaiseSuspicions(MonitoringDb db, GatherMorning gather, Rul
             return;
         var withdrawnFindingIds = byWithdrawn[true].SelectMany(each => each.FindingIds).ToHashSet();
         var due = (await gather.ListMatters(outlet.Id, ct))
-            .Where(matter => clueCauses.Contains(matter.Scored.Cause.Code) && matter.Scored.IsClue(rule) && (rule.Scoring is null || HoldsByItsOwnVersion(matter)))
             .Where(matter =>
-                matter is { Paused: false, Stage: not (MorningStage.Clue or MorningStage.Normal) } && !matter.Findings.TrueForAll(f => withdrawnFindingIds.Contains(f.Id))
+                clueCauses.Contains(matter.Scored.Cause.Code) && matter.Scored.IsClue(rule) && (rule.Scoring is null || HoldsByItsOwnVersion(matter))
+            )
+            .Where(matter =>
+                matter is { Paused: false, Stage: not (MorningStage.Clue or MorningStage.Normal) }
+                && !matter.Findings.TrueForAll(f => withdrawnFindingIds.Contains(f.Id))
             )
             .MaxBy(matter => matter.Scored.Score);
         // An import may add weeks of past data at once and may be withdrawn, so in that case a person creates the clue from the morning list.
         if (
             due is not null
             && (
-                await imported.ListJudgedFiles(outlet.Id, BeijingTime.DayOf(due.Findings.Min(f => f.FromAt)), BeijingTime.DayOf(due.Findings.Max(f => f.ToAt)), ct)
+                await imported.ListJudgedFiles(
+                    outlet.Id,
+                    BeijingTime.DayOf(due.Findings.Min(f => f.FromAt)),
+                    BeijingTime.DayOf(due.Findings.Max(f => f.ToAt)),
+                    ct
+                )
             ).Count == 0
         )
             await RaiseClue(outlet, due, null, null, ct);

@@ -102,66 +102,66 @@ internal static class ReadFinding
             .OrderByDescending(each => each.ToldAt)
             .FirstOrDefaultAsync(ct);
         return new FindingFile(
-                f.Id,
-                f.Version,
-                f.Code,
-                f.Name,
-                f.Severity,
-                f.EnterpriseId!,
-                f.EnterpriseName,
-                f.OutletId,
-                f.OutletName,
-                f.Factor,
-                f.FactorName,
-                f.FromAt,
-                f.ToAt,
-                f.Statistic,
-                f.Threshold,
-                f.Score,
-                f.Weight,
-                f.Say,
-                check?.Means ?? "",
-                check?.Cure ?? "",
-                check?.Source ?? "",
-                check is null ? "" : CheckWords.DescribeThresholds(check.Numbers),
-                findingRule?.Rule.Title ?? "规则已不在库中",
-                f.RuleDigest,
-                f.FoundAt,
-                f.LookedAt,
-                f.GoneAt,
-                f.SetAsideAt,
-                f.SetAsideBy,
-                f.SetAsideReason,
-                matter?.Score ?? 0m,
-                rule?.ClueFrom ?? 0m,
-                findingRule?.ScoreDays ?? 0,
-                [
-                    .. others
-                        .Where(other => other.Id != f.Id)
-                        .Take(50)
-                        .Select(other => new OtherFinding(
-                            other.Id,
-                            other.Code,
-                            other.Name,
-                            other.FactorName,
-                            other.FromAt,
-                            other.ToAt,
-                            other.Score,
-                            Math.Round(other.Weight * other.Score, 4),
-                            other.Say,
-                            counted.Contains(other)
-                        )),
-                ],
-                suspicion is null ? null : new ReportedClue(suspicion.ToldAt, suspicion.Score, suspicion.FileId),
-                db.Caller.May(Permission.ReviewData)
-            )
-            {
-                Reasons = matter?.Reasons ?? [],
-                Method = check?.Method ?? "",
-                // Innocent causes are the same whichever version found it.
-                Innocent = CheckCatalogue.FindNewestPattern(book, f.Code)?.Innocent ?? [],
-                RuleSince = LookAgain.FindRuleVersion(f, book)?.Rule.InForceFrom,
-                MayReplay = LookAgain.CanReplay(f, book),
-            };
+            f.Id,
+            f.Version,
+            f.Code,
+            f.Name,
+            f.Severity,
+            f.EnterpriseId!,
+            f.EnterpriseName,
+            f.OutletId,
+            f.OutletName,
+            f.Factor,
+            f.FactorName,
+            f.FromAt,
+            f.ToAt,
+            f.Statistic,
+            f.Threshold,
+            f.Score,
+            f.Weight,
+            f.Say,
+            check?.Means ?? "",
+            check?.Cure ?? "",
+            check?.Source ?? "",
+            check is null ? "" : CheckWords.DescribeThresholds(check.Numbers),
+            findingRule?.Rule.Title ?? "规则已不在库中",
+            f.RuleDigest,
+            f.FoundAt,
+            f.LookedAt,
+            f.GoneAt,
+            f.SetAsideAt,
+            f.SetAsideBy,
+            f.SetAsideReason,
+            matter?.Score ?? 0m,
+            rule?.ClueFrom ?? 0m,
+            findingRule?.ScoreDays ?? 0,
+            [
+                .. others
+                    .Where(other => other.Id != f.Id)
+                    .Take(50)
+                    .Select(other => new OtherFinding(
+                        other.Id,
+                        other.Code,
+                        other.Name,
+                        other.FactorName,
+                        other.FromAt,
+                        other.ToAt,
+                        other.Score,
+                        Math.Round(other.Weight * other.Score, 4),
+                        other.Say,
+                        counted.Contains(other)
+                    )),
+            ],
+            suspicion is null ? null : new ReportedClue(suspicion.ToldAt, suspicion.Score, suspicion.FileId),
+            db.Caller.May(Permission.ReviewData)
+        )
+        {
+            Reasons = matter?.Reasons ?? [],
+            Method = check?.Method ?? "",
+            // Innocent causes are the same whichever version found it.
+            Innocent = CheckCatalogue.FindNewestPattern(book, f.Code)?.Innocent ?? [],
+            RuleSince = LookAgain.FindRuleVersion(f, book)?.Rule.InForceFrom,
+            MayReplay = LookAgain.CanReplay(f, book),
+        };
     }
 }

@@ -13,7 +13,12 @@ internal static class ReplayFinding
     public static void Map(RouteGroupBuilder findings) =>
         findings.MapGet("/{id}/replay", Handle).Requires(Permission.ReadClues).WithSummary("按原始数据复算异常发现");
 
-    private static async Task<Outcome<Replayed>> Handle([ById<MonitoringDb>] CheckFinding kept, Rulebook book, IServiceScopeFactory scopes, CancellationToken ct)
+    private static async Task<Outcome<Replayed>> Handle(
+        [ById<MonitoringDb>] CheckFinding kept,
+        Rulebook book,
+        IServiceScopeFactory scopes,
+        CancellationToken ct
+    )
     {
         if (!LookAgain.CanReplay(kept, book))
             return Refusal.Of("no-replay", "只有按小时数据得出、规则版本仍在库中的发现可以复算；请直接查看它的数据。");

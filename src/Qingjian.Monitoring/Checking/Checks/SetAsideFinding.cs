@@ -39,13 +39,8 @@ internal static class SetAsideFinding
             .WithSummary("恢复多项已搁置的异常发现");
     }
 
-    private static Task<Outcome<DecideEach.Answer>> HandleBatch(
-        BatchRequest request,
-        bool aside,
-        MonitoringDb db,
-        LiveSignals live,
-        CancellationToken ct
-    ) => DecideEach.DecideAll(request.Ids, async id =>
+    private static Task<Outcome<DecideEach.Answer>> HandleBatch(BatchRequest request, bool aside, MonitoringDb db, LiveSignals live, CancellationToken ct) =>
+        DecideEach.DecideAll(request.Ids, async id =>
         {
             if (await db.Findings.FirstOrDefaultAsync(finding => finding.Id == id, ct) is not { } finding)
                 return DecideEach.Missing;
@@ -55,14 +50,7 @@ internal static class SetAsideFinding
             return null;
         });
 
-    private static async Task<Outcome<Changed>> Handle(
-        string id,
-        Request request,
-        bool aside,
-        MonitoringDb db,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Changed>> Handle(string id, Request request, bool aside, MonitoringDb db, LiveSignals live, CancellationToken ct)
     {
         if (await db.Findings.FirstOrDefaultAsync(finding => finding.Id == id, ct) is not { } finding)
             return Refusal.NotFound;

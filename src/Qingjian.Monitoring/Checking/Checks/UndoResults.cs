@@ -17,7 +17,9 @@ internal sealed class UndoResults(MonitoringDb db) : UndoRule
         var (outlets, since) = (records.Select(each => each.As<ManualResult>().OutletId).Distinct().ToList(), records[0].At);
         var findings = await db.Set<CheckFinding>()
             .AsNoTracking()
-            .Where(each => each.Code == ManualCheckCode && outlets.Contains(each.OutletId) && each.LookedAt >= since && each.GoneAt == null && each.SetAsideAt == null)
+            .Where(each =>
+                each.Code == ManualCheckCode && outlets.Contains(each.OutletId) && each.LookedAt >= since && each.GoneAt == null && each.SetAsideAt == null
+            )
             .ToListAsync(ct);
         foreach (var (record, result) in records.Select(each => (each, each.As<ManualResult>())))
             if (

@@ -11,7 +11,9 @@ namespace Qingjian.Monitoring.Checking.Checks;
 internal static class VerdictEntries
 {
     public static IEnumerable<CheckEntry> ListEntries(Rulebook book) =>
-        JudgedReason.Everything.Where(reason => CheckWords.Verdicts.ContainsKey(reason.Code)).Select(reason => BuildEntry(reason, [.. ListLaws(book, reason.Code)]));
+        JudgedReason
+            .Everything.Where(reason => CheckWords.Verdicts.ContainsKey(reason.Code))
+            .Select(reason => BuildEntry(reason, [.. ListLaws(book, reason.Code)]));
 
     private static CheckEntry BuildEntry(JudgedReason reason, IReadOnlyList<(Rule Rule, string Says)> laws)
     {
@@ -43,7 +45,9 @@ internal static class VerdictEntries
             ),
             "upkeep-beyond" => DescribeFurnaceRules(book, rule => UpkeepHours(rule) is { } hours ? $"一季度超过{hours}小时" : null),
             "upkeep-warning" => DescribeFurnaceRules(book, rule =>
-                UpkeepHours(rule) is { } hours ? $"一季度越过{hours}小时的{string.Join('、', rule.QuotaWarn.Where(share => share < 1).Select(FormatPercent))}" : null
+                UpkeepHours(rule) is { } hours
+                    ? $"一季度越过{hours}小时的{string.Join('、', rule.QuotaWarn.Where(share => share < 1).Select(FormatPercent))}"
+                    : null
             ),
             "unmarked" or "mark-late" => ListVersions(book, "marks")
                 .SelectMany(day =>

@@ -21,5 +21,9 @@ internal static class FeedbackModule
             .AddScoped<IConduct, HitConduct>();
 
     public static void MapFeedback(this IEndpointRouteBuilder app) =>
-        app.MapGroup("/api/model-tuning").WithTags("checks").MapPost("/", TuneModels.Handle).Requires(Permission.ReviewData).WithSummary("起草模型权重和阈值的调整");
+        app.MapGroup("/api/model-tuning")
+            .WithTags("checks")
+            .MapPost("/", TuneModels.Handle)
+            .Requires(Permission.ReviewData)
+            .WithSummary("起草模型权重和阈值的调整");
 }

@@ -78,7 +78,10 @@ internal sealed class ModelHits(MonitoringDb db, ISources sources, UnvisitedMatt
         var spells = await db.LoadSpells(null, before, ct);
         var hitsByOutlet = hits.ToLookup(each => each.OutletId, each => ApplyDecisions(each.OutletId, each.Hit));
         var outlets = await sources.LoadOutlets([.. hitsByOutlet.Select(same => same.Key)], ct);
-        return [.. outlets.Values.Select(outlet => new OutletPast(outlet, new(hitsByOutlet[outlet.Id], automaticClues[outlet.Id], since, until, rule.ScoreDays)))];
+        return
+        [
+            .. outlets.Values.Select(outlet => new OutletPast(outlet, new(hitsByOutlet[outlet.Id], automaticClues[outlet.Id], since, until, rule.ScoreDays))),
+        ];
 
         // No setting undoes what a person decided: a hit stops counting when he makes a clue of its outlet or accepts it as usual.
         PastHit ApplyDecisions(string outlet, PastHit hit)

@@ -24,7 +24,13 @@ internal static class TuneModels
         decimal? Budget = null
     );
 
-    public static async Task<Outcome<ProposeDraft.Proposed>> Handle([Validated] Request request, MonitoringDb db, LawInForce law, Workflow<RuleDraft> workflow, CancellationToken ct)
+    public static async Task<Outcome<ProposeDraft.Proposed>> Handle(
+        [Validated] Request request,
+        MonitoringDb db,
+        LawInForce law,
+        Workflow<RuleDraft> workflow,
+        CancellationToken ct
+    )
     {
         var (today, newest) = (db.Today, law.Book.PatternVersions[^1]);
         // Each version restates the whole rule, so a version dated between two others, or drafted alongside a second draft, would be silently overwritten.
@@ -87,7 +93,8 @@ internal static class TuneModels
         foreach (var (check, name, threshold, now) in OwnThresholds.ListChanged(was, tuned))
         {
             bool IsOfThisCheck(JsonNode? item) => item!["code"]!.GetValue<string>() == check.Code;
-            file["patterns"]!.AsArray().Single(IsOfThisCheck)![name] = threshold.Decimals == 0 ? (int)now : (JsonNode)now.ToString("0.###", CultureInfo.InvariantCulture);
+            file["patterns"]!.AsArray().Single(IsOfThisCheck)![name] =
+                threshold.Decimals == 0 ? (int)now : (JsonNode)now.ToString("0.###", CultureInfo.InvariantCulture);
             // The check's examples were calculated for the old threshold, so they are removed.
             file["examples"]?.AsArray().RemoveAll(IsOfThisCheck);
         }

@@ -34,7 +34,12 @@ internal static class ListInterventions
         string? Path
     );
 
-    private static readonly ListDefinition<Intervention, Row> Definition = new("干预留痕", Permission.ReadEvidence, ("intervention.export", "list", "interventions"), ListTraces)
+    private static readonly ListDefinition<Intervention, Row> Definition = new(
+        "干预留痕",
+        Permission.ReadEvidence,
+        ("intervention.export", "list", "interventions"),
+        ListTraces
+    )
     {
         ToRows = View,
         Texts = [i => i.What, i => i.Person, i => i.EnterpriseName, i => i.OutletName, i => i.Reason],

@@ -22,7 +22,11 @@ internal sealed class ReadMarkTraces(MonitoringDb db)
             .Marks.AsNoTracking()
             .Where(mark => mark.OrderId != "" && mark.AcceptedBy != "" && mark.AcceptedAt >= from && mark.AcceptedAt < until && !ids.Contains(mark.Id))
             .ToListAsync(ct);
-        return [.. steps.Where(step => marks.ContainsKey(step.ObjectId)).Select(step => FromStep(step, marks[step.ObjectId])), .. marksFromAnswers.Select(FromAnsweredMark)];
+        return
+        [
+            .. steps.Where(step => marks.ContainsKey(step.ObjectId)).Select(step => FromStep(step, marks[step.ObjectId])),
+            .. marksFromAnswers.Select(FromAnsweredMark),
+        ];
     }
 
     private static Intervention FromAnsweredMark(Mark mark) =>

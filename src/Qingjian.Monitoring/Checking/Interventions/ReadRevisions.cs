@@ -70,7 +70,8 @@ internal sealed class ReadRevisions(MonitoringDb db, IReadings readings, Visible
             return null;
         var binding = station.OutletOf(pairs[0].Old.Code, BeijingTime.DayOf(before.Time));
         var flagOnly = pairs.All(pair => Value(pair.Old) == Value(pair.New!));
-        var hidExceedance = binding is not null && pairs.Any(pair => formerExceedances.Contains((binding.OutletId, pair.Old.Code, before.Time.ToUniversalTime())));
+        var hidExceedance =
+            binding is not null && pairs.Any(pair => formerExceedances.Contains((binding.OutletId, pair.Old.Code, before.Time.ToUniversalTime())));
         var wasLowered = pairs.Any(pair => Value(pair.New!) < Value(pair.Old) || (pair.Old.FlagText == "N" && pair.New!.FlagText != "N"));
         return new(
             $"revision-{station.Mn}-{before.Time:yyyyMMddHH}-{after.Revision}-{at.ToUnixTimeMilliseconds()}",

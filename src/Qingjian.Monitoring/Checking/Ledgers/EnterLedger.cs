@@ -103,10 +103,12 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
         db.Add(row);
         return (
             row,
-            new AuditRecord("ledger.enter", "ledger", row.Id, $"填报台账：{row.EnterpriseName} {row.OutletName} {row.Day:yyyy-MM-dd} {row.Figures.InChinese}").AddEvidence(
-                "case.step",
-                BuildEvidence(row)
-            )
+            new AuditRecord(
+                "ledger.enter",
+                "ledger",
+                row.Id,
+                $"填报台账：{row.EnterpriseName} {row.OutletName} {row.Day:yyyy-MM-dd} {row.Figures.InChinese}"
+            ).AddEvidence("case.step", BuildEvidence(row))
         );
     }
 

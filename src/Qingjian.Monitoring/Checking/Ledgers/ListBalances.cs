@@ -29,7 +29,12 @@ internal static class ListBalances
         DateTimeOffset CountedAt
     );
 
-    private static readonly ListDefinition<BalanceDay, Row> Definition = new("物料衡算", Permission.ReadVerdicts, ("balance.export", "balance", "list"), QueryBalances)
+    private static readonly ListDefinition<BalanceDay, Row> Definition = new(
+        "物料衡算",
+        Permission.ReadVerdicts,
+        ("balance.export", "balance", "list"),
+        QueryBalances
+    )
     {
         ToRows = View,
         Topic = "ledgers",

@@ -32,7 +32,12 @@ internal static class ListLedgers
         string? Say
     );
 
-    private static readonly ListDefinition<LedgerDay, Row> Definition = new("生产台账", Permission.ReadReadings, ("ledger.export", "ledger", "list"), QueryLedgers)
+    private static readonly ListDefinition<LedgerDay, Row> Definition = new(
+        "生产台账",
+        Permission.ReadReadings,
+        ("ledger.export", "ledger", "list"),
+        QueryLedgers
+    )
     {
         Topic = "ledgers",
         ToRows = Views,

@@ -136,7 +136,10 @@ internal sealed class RunBalances(
         }
         if (changed > 0)
         {
-            await db.Commit(new AuditRecord("balance.count", "balance", NewId.Make(), $"物料衡算 {day:yyyy-MM-dd}：{results.Count}个排放口，{changed}条变化"), ct);
+            await db.Commit(
+                new AuditRecord("balance.count", "balance", NewId.Make(), $"物料衡算 {day:yyyy-MM-dd}：{results.Count}个排放口，{changed}条变化"),
+                ct
+            );
             live.Raise("ledgers");
         }
         db.ChangeTracker.Clear();

@@ -42,7 +42,8 @@ internal sealed class SeedLedgers(MonitoringDb db, ISources sources, IStations s
                 stack,
                 today,
                 at,
-                (day, ripple) => day < DoubtfulDays && at == stacks.Count - 2 ? BuildCoalFigures(stack.Sulfur * 10m, ripple) : BuildCoalFigures(stack.Sulfur, ripple),
+                (day, ripple) =>
+                    day < DoubtfulDays && at == stacks.Count - 2 ? BuildCoalFigures(stack.Sulfur * 10m, ripple) : BuildCoalFigures(stack.Sulfur, ripple),
                 ct
             );
         foreach (var (works, at) in usual.Where(each => each.Medium == Medium.Water).Take(WorksCount).Select((works, at) => (works, at)))

@@ -36,9 +36,10 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
     {
         ledgers.MapGet("/inlets", List).Requires(Permission.ReadReadings).WithSummary("排放口对应的进水口");
         ledgers
-            .MapPost("/inlets", async Task<Refusal?> (Request request, SetInlet act, CancellationToken ct) => (
-                    await act.Set(request, ct)
-                ).Try(out _, out var why)
+            .MapPost("/inlets", async Task<Refusal?> (Request request, SetInlet act, CancellationToken ct) => (await act.Set(request, ct)).Try(
+                    out _,
+                    out var why
+                )
                     ? null
                 : why.Code == "outlet-unknown" ? Refusal.NotFound
                 : why)
@@ -46,13 +47,7 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
             .WithSummary("登记进水口");
     }
 
-    private static async Task<Outcome<OutletInlets>> List(
-        string outletId,
-        MonitoringDb db,
-        ISources sources,
-        IStations stations,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<OutletInlets>> List(string outletId, MonitoringDb db, ISources sources, IStations stations, CancellationToken ct)
     {
         if (await sources.FindOutlet(outletId, ct) is not { } outlet)
             return Refusal.NotFound;
@@ -63,25 +58,25 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
             .ThenByDescending(each => each.SetAt)
             .ToListAsync(ct);
         return new OutletInlets(
-                [
-                    .. lines.Select(each => new Line(
-                        each.Id,
-                        each.FromOn,
-                        each.Mn,
-                        each.Mn is { } mn ? stations.Find(mn)?.Name : null,
-                        each.Note,
-                        each.SetBy,
-                        each.SetAt,
-                        each.SupersededAt
-                    )),
-                ],
-                [
-                    .. stations
-                        .All.Where(each => CanBeInlet(each, outlet))
-                        .OrderBy(each => each.Mn, StringComparer.Ordinal)
-                        .Select(each => new Logger(each.Mn, each.Name)),
-                ]
-            );
+            [
+                .. lines.Select(each => new Line(
+                    each.Id,
+                    each.FromOn,
+                    each.Mn,
+                    each.Mn is { } mn ? stations.Find(mn)?.Name : null,
+                    each.Note,
+                    each.SetBy,
+                    each.SetAt,
+                    each.SupersededAt
+                )),
+            ],
+            [
+                .. stations
+                    .All.Where(each => CanBeInlet(each, outlet))
+                    .OrderBy(each => each.Mn, StringComparer.Ordinal)
+                    .Select(each => new Logger(each.Mn, each.Name)),
+            ]
+        );
     }
 
     public async Task<Outcome<string>> Set(Request request, CancellationToken ct)

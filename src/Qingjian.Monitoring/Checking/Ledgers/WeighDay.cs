@@ -124,7 +124,8 @@ internal static class WeighDay
     private static int CountDueHours(IReadOnlyList<HourItem>? items) => items?.Count(item => item.State != AmountState.Stopped) ?? 24;
 
     // The valid hours required, as for a daily mean: a fixed number, or a share of the hours due.
-    private static int CountNeededHours(MeanRule means, int due) => means.DayHours is { } hours ? Math.Min(hours, due) : (int)Math.Ceiling((means.DayShare ?? 1m) * due);
+    private static int CountNeededHours(MeanRule means, int due) =>
+        means.DayHours is { } hours ? Math.Min(hours, due) : (int)Math.Ceiling((means.DayShare ?? 1m) * due);
 
     private static decimal? CalculateMean(IReadOnlyList<HourItem> demand, IReadOnlyList<HourItem>? water, int neededHours)
     {

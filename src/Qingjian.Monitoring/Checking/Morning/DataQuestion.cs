@@ -85,7 +85,12 @@ internal sealed class DataQuestion : IStateful<DataQuestionState>, IOfEnterprise
 internal static class DataQuestionStateMachine
 {
     public static readonly StateMachine<DataQuestion, DataQuestionState> Table = new StateMachine<DataQuestion, DataQuestionState>("data-question", "数据问询")
-        .UserAction<AnswerQuestion, AnswerQuestion.Request>("answer", "答复", Permission.AnswerOrders, Transition.From(DataQuestionState.Asked).To(DataQuestionState.Answered))
+        .UserAction<AnswerQuestion, AnswerQuestion.Request>(
+            "answer",
+            "答复",
+            Permission.AnswerOrders,
+            Transition.From(DataQuestionState.Asked).To(DataQuestionState.Answered)
+        )
         .UserAction<ReasonRequest>("withdraw", "撤回", Permission.ReviewData, Transition.From(DataQuestionState.Asked).To(DataQuestionState.Withdrawn));
 }
 

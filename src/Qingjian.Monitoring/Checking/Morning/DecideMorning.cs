@@ -99,8 +99,7 @@ internal sealed class DecideMorning(
         var (cause, now) = (matter.Scored.Cause.Code, db.Now);
         if (
             matter.Question is { AnsweredAt: null }
-            || await db.Set<DataQuestion>()
-                .AnyAsync(q => q.OutletId == outlet.Id && q.Code == cause && q.State == DataQuestionState.Asked && q.DueAt > now, ct)
+            || await db.Set<DataQuestion>().AnyAsync(q => q.OutletId == outlet.Id && q.Code == cause && q.State == DataQuestionState.Asked && q.DueAt > now, ct)
         )
             return Refusal.Of("morning-asked", "已经问过，企业还没有答复。请等候答复，或者转线索。");
         var question = new DataQuestion

@@ -37,7 +37,9 @@ internal sealed class GatherMorning(MonitoringDb db, Rulebook book, IAnomalyClue
                 continue;
             var (earlier, now) = (raised[matter.Leading.OutletId].Select(each => each.Clue).ToList(), BeijingTime.ClockOf(db.Now));
             var pauseEndReason = CluePause.DescribeException(earlier, matter.Scored, now, rule);
-            var hasOpenClue = pauseEndReason is null && visitTimes[same.Key].Any(visit => visit is not { } over || !same.Any(f => f.Counts && PlantAnswers.GoesOnAfter(f, over)));
+            var hasOpenClue =
+                pauseEndReason is null
+                && visitTimes[same.Key].Any(visit => visit is not { } over || !same.Any(f => f.Counts && PlantAnswers.GoesOnAfter(f, over)));
             if ((pauseEndReason ?? (!hasOpenClue && visitTimes.Contains(same.Key) ? "现场检查之后仍在出现" : null)) is { } reason)
                 matter = matter with { Scored = matter.Scored with { Reasons = [.. matter.Scored.Reasons, reason] } };
             matter = matter with { Paused = CluePause.IsPaused(earlier, matter.Scored, now, rule) };

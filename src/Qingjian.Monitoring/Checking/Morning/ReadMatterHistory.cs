@@ -34,11 +34,11 @@ internal static class ReadMatterHistory
             .Select(s => new Decision(s.DecidedAt, s.DecidedBy, s.LastDay, s.Reason, s.EndedAt))
             .ToListAsync(ct);
         return new Answer(
-                outlet,
-                GatherMorning.RecurrenceDays,
-                [.. matterFindings.OrderBy(f => f.FromAt).Select(f => new MorningHit(f.Id, f.Factor, f.FromAt, f.ToAt))],
-                [.. questions.Where(q => q.AskedAt < until).OrderByDescending(q => q.AskedAt)],
-                decisions
-            );
+            outlet,
+            GatherMorning.RecurrenceDays,
+            [.. matterFindings.OrderBy(f => f.FromAt).Select(f => new MorningHit(f.Id, f.Factor, f.FromAt, f.ToAt))],
+            [.. questions.Where(q => q.AskedAt < until).OrderByDescending(q => q.AskedAt)],
+            decisions
+        );
     }
 }

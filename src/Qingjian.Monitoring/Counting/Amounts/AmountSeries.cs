@@ -172,8 +172,13 @@ internal static class AmountSeries
             .OrderByDescending(each => each.FromOn)
             .FirstOrDefaultAsync(ct);
         var rule = book.SubstitutionOn(outlet.Medium, day);
-        var standIns = rule is null ? [] : Substitute.CalculateStandIns(outlet.Medium, factor, HoursOfFactor(factor), HoursOfFactor(flow), rule, passedChecks[factor]).ToDictionary(each => each.Start);
-        var lines = dayAmount.ParseHours()
+        var standIns = rule is null
+            ? []
+            : Substitute
+                .CalculateStandIns(outlet.Medium, factor, HoursOfFactor(factor), HoursOfFactor(flow), rule, passedChecks[factor])
+                .ToDictionary(each => each.Start);
+        var lines = dayAmount
+            .ParseHours()
             .Select(
                 (item, hour) =>
                 {
@@ -183,21 +188,22 @@ internal static class AmountSeries
                 }
             );
         return new Hours(
-                outletId,
-                $"{outlet.Code} {outlet.Name}",
-                outlet.EnterpriseName,
-                factor,
-                book.FactorOn(factor, day)?.Name ?? factor,
-                day,
-                [.. lines],
-                rule?.Rule.Document ?? "",
-                rule?.Rule.Clause ?? "",
-                rule?.Rule.Trust.Word() ?? "",
-                dayAmount.Why,
-                dayAmount.CountedAt,
-                outlet.Medium == Medium.Air ? new FlowVolumes(basis, new Dictionary<string, string>()).Word : null
-            );
+            outletId,
+            $"{outlet.Code} {outlet.Name}",
+            outlet.EnterpriseName,
+            factor,
+            book.FactorOn(factor, day)?.Name ?? factor,
+            day,
+            [.. lines],
+            rule?.Rule.Document ?? "",
+            rule?.Rule.Clause ?? "",
+            rule?.Rule.Trust.Word() ?? "",
+            dayAmount.Why,
+            dayAmount.CountedAt,
+            outlet.Medium == Medium.Air ? new FlowVolumes(basis, new Dictionary<string, string>()).Word : null
+        );
 
-        List<(DateOnly, IReadOnlyList<HourItem>)> HoursOfFactor(string code) => [.. rows.Where(row => row.Factor == code).Select(row => (row.Day, row.ParseHours()))];
+        List<(DateOnly, IReadOnlyList<HourItem>)> HoursOfFactor(string code) =>
+            [.. rows.Where(row => row.Factor == code).Select(row => (row.Day, row.ParseHours()))];
     }
 }

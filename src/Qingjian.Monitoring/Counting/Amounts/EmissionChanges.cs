@@ -30,7 +30,9 @@ internal sealed class EmissionChanges(MonitoringDb db) : IEmissionChanges
             var before = hours.FindAll(hour => hour.At.AddHours(1) <= from);
             var during = hours.FindAll(hour => hour.At >= from && hour.At.AddHours(1) <= until);
             if (before.Count >= MinBaselineHours && during.Count > 0)
-                outletChanges.Add(new(series.Key.EnterpriseId!, series.Key.Factor, before.Average(hour => hour.Kg) * during.Count, during.Sum(hour => hour.Kg)));
+                outletChanges.Add(
+                    new(series.Key.EnterpriseId!, series.Key.Factor, before.Average(hour => hour.Kg) * during.Count, during.Sum(hour => hour.Kg))
+                );
         }
         return
         [

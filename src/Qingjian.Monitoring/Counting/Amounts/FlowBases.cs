@@ -26,7 +26,10 @@ internal sealed class FlowBases(MonitoringDb db, ISources sources) : IFlowBases
         var duties = await sources.DutiesOf(outletId, db.Today, ct);
         var units = duties?.Factors.ToDictionary(factor => factor.Code, factor => factor.Unit) ?? [];
         return (hour, volume) =>
-            new FlowVolumes(bases.Where(basis => basis.FromOn <= BeijingTime.DayOf(hour.Time)).MaxBy(basis => basis.FromOn), units).ToDryStandard(volume, hour.Find);
+            new FlowVolumes(bases.Where(basis => basis.FromOn <= BeijingTime.DayOf(hour.Time)).MaxBy(basis => basis.FromOn), units).ToDryStandard(
+                volume,
+                hour.Find
+            );
     }
 
     private IQueryable<FlowBasis> CurrentBases => db.Set<FlowBasis>().AsNoTracking().Where(basis => basis.SupersededAt == null);

@@ -58,7 +58,12 @@ internal sealed record FlowVolumes(FlowBasis? Basis, IReadOnlyDictionary<string,
             : DryStandard.ConvertVolume(
                 given,
                 Basis.State,
-                new(ValidValue(Temperature, readingOf), ValueInPascal(Atmosphere, readingOf) ?? Basis.AtmosphericPa, ValueInPascal(Gauge, readingOf), ValidValue(Moisture, readingOf) / 100m)
+                new(
+                    ValidValue(Temperature, readingOf),
+                    ValueInPascal(Atmosphere, readingOf) ?? Basis.AtmosphericPa,
+                    ValueInPascal(Gauge, readingOf),
+                    ValidValue(Moisture, readingOf) / 100m
+                )
             );
 
     private static decimal? ValidValue(string code, Func<string, FactorReading?> readingOf) =>

@@ -13,7 +13,12 @@ internal static class ListAmounts
     /// <param name="Until">Last day of the year that counts; the last with results when absent.</param>
     internal sealed record Filter(Word<RateLevel>? Level = null, int? Year = null, string? Factor = null, string? EnterpriseId = null, DateOnly? Until = null);
 
-    private static readonly ListDefinition<AmountRow, AmountRow> Definition = new("排放量", Permission.ReadReadings, ("amount.export", "list", "amounts"), ListRows)
+    private static readonly ListDefinition<AmountRow, AmountRow> Definition = new(
+        "排放量",
+        Permission.ReadReadings,
+        ("amount.export", "list", "amounts"),
+        ListRows
+    )
     {
         Topic = "amounts",
         Head = (ListQuery query, Filter filter, MonitoringDb db) => new ExportHead($"{filter.Year ?? db.Today.Year}年排放量", query.Scope),

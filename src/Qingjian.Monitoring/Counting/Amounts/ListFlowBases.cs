@@ -8,7 +8,12 @@ internal static class ListFlowBases
     /// <param name="FromOn">Null where it has always been so.</param>
     internal sealed record Row(string Id, string Name, string EnterpriseName, string Division, string? Basis, DateOnly? FromOn, string? Note, string? SetBy);
 
-    private static readonly ListDefinition<Row, Row> Definition = new("流量基准", Permission.ReadReadings, ("flow-basis.export", "list", "flow-bases"), ListRows)
+    private static readonly ListDefinition<Row, Row> Definition = new(
+        "流量基准",
+        Permission.ReadReadings,
+        ("flow-basis.export", "list", "flow-bases"),
+        ListRows
+    )
     {
         Topic = "amounts",
         IsSelectable = true,

@@ -46,15 +46,16 @@ internal sealed class CloseMeans(
         {
             var ids = dutyBatch.Select(duty => duty.Outlet.Id).ToList();
             var decisionsOf = await judge.LoadDecisions(ids, day, ct);
-            var storedMeans = (await db.DayMeans.Where(row => ids.Contains(row.OutletId) && row.Day == day && row.SupersededAt == null).ToListAsync(ct)).ToLookup(
-                row => row.OutletId
-            );
+            var storedMeans = (
+                await db.DayMeans.Where(row => ids.Contains(row.OutletId) && row.Day == day && row.SupersededAt == null).ToListAsync(ct)
+            ).ToLookup(row => row.OutletId);
             var changed = 0;
             foreach (var duty in dutyBatch)
             {
                 if (damaged.ReadOrNull(() => measure.CalculateMeans(duty, decisionsOf(duty.Outlet.Id))) is not { } factorMeans)
                     continue;
-                var rows = factorMeans.Select(means => (Means: means, Row: Row(duty, means, why)))
+                var rows = factorMeans
+                    .Select(means => (Means: means, Row: Row(duty, means, why)))
                     .Where(each => each.Row.Value is not null || each.Row.Sent is not null || each.Means.Hours.Any(hour => hour.Mean is not null))
                     .ToDictionary(each => each.Row.Factor, each => each.Row);
                 // A stored mean is superseded when its values disappear, as when an import is undone.
@@ -68,7 +69,10 @@ internal sealed class CloseMeans(
             }
             if (changed > 0)
             {
-                await db.Commit(new AuditRecord("mean.count", "mean", NewId.Make(), $"均值计算（{why}）：{day:yyyy-MM-dd}，{dutyBatch.Length}个排放口，{changed}条"), ct);
+                await db.Commit(
+                    new AuditRecord("mean.count", "mean", NewId.Make(), $"均值计算（{why}）：{day:yyyy-MM-dd}，{dutyBatch.Length}个排放口，{changed}条"),
+                    ct
+                );
                 live.Raise("readings");
             }
             db.ChangeTracker.Clear();

@@ -51,7 +51,9 @@ internal sealed class MeasureMeans(Rulebook book, IReadings readings, GatherHour
         [
             .. duty.Factors.Select(factor =>
             {
-                var means = HourMeansOf(factor.Code).Select((mean, hour) => ConvertByOxygen(mean, factor.Code, oxygen[hour], duty.Outlet.ReferenceOxygen, rules)).ToList();
+                var means = HourMeansOf(factor.Code)
+                    .Select((mean, hour) => ConvertByOxygen(mean, factor.Code, oxygen[hour], duty.Outlet.ReferenceOxygen, rules))
+                    .ToList();
                 var sentHours = sent.GetValueOrDefault(factor.Code) ?? [];
                 var hours = means.Select((mean, hour) => CompareWithSent(RoundMean(mean, factor), sentHours.GetValueOrDefault(hour), rule)).ToList();
                 var (mean, madeHours) = factor.Code == Acidity ? (null, 0) : DayMeanOf(factor.Code, means, sentHours);
@@ -125,7 +127,11 @@ internal sealed class MeasureMeans(Rulebook book, IReadings readings, GatherHour
             : mean;
 
     private static HourMean CompareWithSent(ComputedMean? mean, HourValue? sentHours, MeanRule rule) =>
-        new(mean, sentHours?.Avg, mean is not null && sentHours is { Avg: { } sent, IsAnalysis: false } && mean.Valid && mean.DiffersFrom(sent, LastDigitStep(sent), rule));
+        new(
+            mean,
+            sentHours?.Avg,
+            mean is not null && sentHours is { Avg: { } sent, IsAnalysis: false } && mean.Valid && mean.DiffersFrom(sent, LastDigitStep(sent), rule)
+        );
 
     // Intermediate values keep two decimals more than are shown.
     private static ComputedMean? RoundMean(ComputedMean? mean, OutletFactor factor) =>

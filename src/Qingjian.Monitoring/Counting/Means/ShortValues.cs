@@ -29,7 +29,14 @@ internal sealed class ShortValues(IReadings readings)
     /// <param name="until">Full hour, exclusive.</param>
     /// <param name="rule">The rule in force.</param>
     /// <param name="recomputeAll">Works out every minute from its instants, sent or not.</param>
-    public Dictionary<string, List<MinuteRecord>> LoadMinutes(Station station, StationBinding binding, DateTime from, DateTime until, MeanRule rule, bool recomputeAll = false)
+    public Dictionary<string, List<MinuteRecord>> LoadMinutes(
+        Station station,
+        StationBinding binding,
+        DateTime from,
+        DateTime until,
+        MeanRule rule,
+        bool recomputeAll = false
+    )
     {
         var found = new Dictionary<string, List<MinuteRecord>>(StringComparer.Ordinal);
         var interval = Math.Clamp((int)station.MinInterval.TotalMinutes, 1, 60);
@@ -101,7 +108,12 @@ internal sealed class ShortValues(IReadings readings)
             .GroupBy(each => (each.Start, each.Factor.Code));
         foreach (var slot in slots.Where(slot => !sent.Contains(slot.Key)))
         {
-            var mean = MeanOf.Minute([.. slot.Select(each => new ShortValue(each.Factor.Value, each.Factor.Flag, each.Factor.Converted))], interval, dueCount, rule);
+            var mean = MeanOf.Minute(
+                [.. slot.Select(each => new ShortValue(each.Factor.Value, each.Factor.Flag, each.Factor.Converted))],
+                interval,
+                dueCount,
+                rule
+            );
             // Too few instants give no minute value, and the hour is calculated without that minute.
             if (recomputeAll || mean.Valid)
                 addRecord(slot.Key.Code, new(slot.Key.Start, interval, new(mean.Value, mean.Flag, mean.Converted), mean));

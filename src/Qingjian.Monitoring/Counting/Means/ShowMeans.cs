@@ -90,24 +90,24 @@ internal static class ShowMeans
                 ? BuildMinutePoints(duty, from, to, rule, gather, shorter)
                 : await LoadDayPoints(duty, kind, from, to, rule, sources, db, measure, judge, ct);
         return new Answer(
-                kind,
-                kind.Value switch
-                {
-                    PeriodKind.Minute => "瞬时值",
-                    PeriodKind.Hour => rule.HourMinutes is null ? "有效分钟值" : "有效分钟",
-                    _ => "有效小时",
-                },
-                rule.Rule.Document,
-                rule.Rule.TrustInChinese(),
-                [
-                    .. duty.Factors.Select(factor => new FactorPoints(
-                        factor.Code,
-                        ReadSource.NameOf(factor.Code),
-                        factor.Unit,
-                        points.GetValueOrDefault(factor.Code) ?? []
-                    )),
-                ]
-            );
+            kind,
+            kind.Value switch
+            {
+                PeriodKind.Minute => "瞬时值",
+                PeriodKind.Hour => rule.HourMinutes is null ? "有效分钟值" : "有效分钟",
+                _ => "有效小时",
+            },
+            rule.Rule.Document,
+            rule.Rule.TrustInChinese(),
+            [
+                .. duty.Factors.Select(factor => new FactorPoints(
+                    factor.Code,
+                    ReadSource.NameOf(factor.Code),
+                    factor.Unit,
+                    points.GetValueOrDefault(factor.Code) ?? []
+                )),
+            ]
+        );
     }
 
     // At most a day: instants are many and kept for half a year only.

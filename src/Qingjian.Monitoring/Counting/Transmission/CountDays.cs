@@ -151,7 +151,8 @@ internal sealed class CountDays(
             for (var hour = 0; hour < 24; hour++)
             {
                 var start = law.Duties.Day.ToDateTime(new TimeOnly(hour, 0));
-                var arrived = arrivals.GetValueOrDefault((factor.Code, start))?.Where(each => deadline is null || each.At <= rule.InTimeUntil(start)).ToList() ?? [];
+                var arrived = arrivals.GetValueOrDefault((factor.Code, start))?.Where(each => deadline is null || each.At <= rule.InTimeUntil(start)).ToList()
+                    ?? [];
                 if (arrived.Count > 0 && known.TryGetValue(start, out var value))
                     list.Add(new(deadline is null ? value : WithEarlierValue(value, arrived[^1].Value), arrived[0].At));
                 else if (stopped)

@@ -54,7 +54,9 @@ internal sealed class ExplainGaps(MonitoringDb db, GatherHours gather, IReadings
         }
         // A gap that lasts beyond the outage, or whose line was silent long enough for an order, has a cause of its own.
         var ourFault = await OurFault.Read(db, ct);
-        var outage = Enumerable.Range(0, hours).All(hour => ourFault.FindOutageOfHour(start.AddHours(hour)) is not null) ? ourFault.FindOutageOfHour(start) : null;
+        var outage = Enumerable.Range(0, hours).All(hour => ourFault.FindOutageOfHour(start.AddHours(hour)) is not null)
+            ? ourFault.FindOutageOfHour(start)
+            : null;
         var silentAround = outage is not null && (await outages.LoadExcusedHours(ct)).FindFactorsSent(outletId, from) is { Count: 0 };
         var cause = GapCause.Of(
             new(

@@ -111,7 +111,10 @@ internal static class GapCalendar
                         row.DueThen is { } due ? new TransmissionCount(due, row.ReceivedThen ?? 0, row.ValidThen ?? 0).Product : null
                     )
                 );
-            else if (day.DayNumber > lastClosedDay && (await count.CountDay(day, [outletId], day, BeijingTime.ClockOf(db.Now), ct)).FirstOrDefault() is { } openDay)
+            else if (
+                day.DayNumber > lastClosedDay
+                && (await count.CountDay(day, [outletId], day, BeijingTime.ClockOf(db.Now), ct)).FirstOrDefault() is { } openDay
+            )
             {
                 var sum = openDay.Factors.Aggregate(default(TransmissionCount), (total, each) => total + each.Completed);
                 days.Add(
@@ -131,16 +134,16 @@ internal static class GapCalendar
         }
         var codes = days.SelectMany(day => day.Letters.Keys).Distinct().Order(StringComparer.Ordinal).ToList();
         return new Calendar(
-                outletId,
-                $"{outlet.Code} {outlet.Name}",
-                outlet.EnterpriseId,
-                outlet.EnterpriseName,
-                gather.ListStations(outletId, end) is [var station, ..] ? station.MonitorId : null,
-                first,
-                [.. codes.Select(code => new FactorChoice(code, book.FactorOn(code, end)?.Name ?? code))],
-                days,
-                [.. DueCell.All.OrderBy(cell => cell.State).ThenBy(cell => cell.Letter).Select(cell => new Word(cell.Letter.ToString(), cell.State, cell.Word))]
-            );
+            outletId,
+            $"{outlet.Code} {outlet.Name}",
+            outlet.EnterpriseId,
+            outlet.EnterpriseName,
+            gather.ListStations(outletId, end) is [var station, ..] ? station.MonitorId : null,
+            first,
+            [.. codes.Select(code => new FactorChoice(code, book.FactorOn(code, end)?.Name ?? code))],
+            days,
+            [.. DueCell.All.OrderBy(cell => cell.State).ThenBy(cell => cell.Letter).Select(cell => new Word(cell.Letter.ToString(), cell.State, cell.Word))]
+        );
     }
 
     private static async Task<Outcome<HourView>> ReadHour(
@@ -198,13 +201,13 @@ internal static class GapCalendar
             : cells.Exists(cell => cell.State == DueState.Outage) ? await explain.ExplainExcusedHour(clock, ct)
             : null;
         return new HourView(
-                BeijingTime.InstantOf(clock),
-                cells,
-                cause?.Code,
-                cause?.Text,
-                stations.Count > 0 ? stations[0].MonitorId : null,
-                stations.Count > 0 ? stations[0].Name : null
-            );
+            BeijingTime.InstantOf(clock),
+            cells,
+            cause?.Code,
+            cause?.Text,
+            stations.Count > 0 ? stations[0].MonitorId : null,
+            stations.Count > 0 ? stations[0].Name : null
+        );
     }
 
     private static async Task<Outcome<IReadOnlyList<CountLine>>> ListCounts(
@@ -222,8 +225,6 @@ internal static class GapCalendar
             .Where(row => row.OutletId == outletId && row.Day == day)
             .OrderByDescending(row => row.CountedAt)
             .ToListAsync(ct);
-        return (IReadOnlyList<CountLine>)[
-            .. rows.Select(row => new CountLine(row.CountedAt, row.Why, row.Due, row.Received, row.Valid, row.SupersededAt)),
-        ];
+        return (IReadOnlyList<CountLine>)[.. rows.Select(row => new CountLine(row.CountedAt, row.Why, row.Due, row.Received, row.Valid, row.SupersededAt))];
     }
 }

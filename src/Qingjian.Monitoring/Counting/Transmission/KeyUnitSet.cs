@@ -25,7 +25,9 @@ internal sealed class KeyUnitSet(ISources sources, IStations stations, LinkBoard
     public static List<Station> ListConnected(IStations stations, LinkBoard links, DateOnly day) =>
         [
             .. stations.All.Where(station =>
-                station.State == MonitorState.Active && station.Bindings.Any(binding => binding.IsValidOn(day)) && links.Find(station.Mn)?.LastPacketAt is not null
+                station.State == MonitorState.Active
+                && station.Bindings.Any(binding => binding.IsValidOn(day))
+                && links.Find(station.Mn)?.LastPacketAt is not null
             ),
         ];
 

@@ -32,7 +32,15 @@ internal static class ListGaps
     /// <param name="EnterpriseId">One enterprise.</param>
     internal sealed record Filter(string? OutletId = null, string? EnterpriseId = null);
 
-    private sealed record FoundGap(string OutletId, string EnterpriseId, string Division, DateTime From, int Hours, IReadOnlyList<string> Factors, bool TooLate);
+    private sealed record FoundGap(
+        string OutletId,
+        string EnterpriseId,
+        string Division,
+        DateTime From,
+        int Hours,
+        IReadOnlyList<string> Factors,
+        bool TooLate
+    );
 
     private static readonly Orders<FoundGap> Orders = new("-from")
     {
@@ -72,7 +80,10 @@ internal static class ListGaps
         public async Task<Page<GapRow>> Page(ListQuery query, Filter filter, CancellationToken ct)
         {
             var (from, to) = await ListRates.ResolvePeriod(query, db, ct);
-            var rows = rates.QueryDays(from, to, query.Division).WhereEquals(row => row.OutletId, filter.OutletId).WhereEquals(row => row.EnterpriseId, filter.EnterpriseId);
+            var rows = rates
+                .QueryDays(from, to, query.Division)
+                .WhereEquals(row => row.OutletId, filter.OutletId)
+                .WhereEquals(row => row.EnterpriseId, filter.EnterpriseId);
             // Complete days are skipped: only days with something missing are read.
             var days = await rows.Where(row => row.Received < row.Due)
                 .Select(row => new

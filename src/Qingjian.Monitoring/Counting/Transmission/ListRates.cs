@@ -50,7 +50,12 @@ internal static class ListRates
         decimal? ProductThen
     );
 
-    private static readonly ListDefinition<RateRow, RateRow> Definition = new(Title, Permission.ReadReadings, ("transmission.export", "list", "transmission"), ListRows)
+    private static readonly ListDefinition<RateRow, RateRow> Definition = new(
+        Title,
+        Permission.ReadReadings,
+        ("transmission.export", "list", "transmission"),
+        ListRows
+    )
     {
         Topic = "transmission",
         Head = HeadOf(Title),
@@ -161,7 +166,10 @@ internal static class ListRates
     )
     {
         var (from, to) = await ResolvePeriod(query, db, ct);
-        var rows = rates.QueryDays(from, to, query.Division).WhereEquals(row => row.EnterpriseId, filter.EnterpriseId).WhereEquals(row => row.OutletId, outletId);
+        var rows = rates
+            .QueryDays(from, to, query.Division)
+            .WhereEquals(row => row.EnterpriseId, filter.EnterpriseId)
+            .WhereEquals(row => row.OutletId, outletId);
         var days = await rows.GroupBy(row => row.Day)
             .Select(group => new
             {

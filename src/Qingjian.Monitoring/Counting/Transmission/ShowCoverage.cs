@@ -27,7 +27,8 @@ internal static class ShowCoverage
 
     internal sealed record Coverage(AreaLine Total, IReadOnlyList<AreaLine> Areas, DateOnly From, DateOnly To, decimal Target);
 
-    public static void Map(RouteGroupBuilder transmission) => transmission.MapGet("/coverage", Handle).Requires(Permission.ReadReadings).WithSummary("联网覆盖情况");
+    public static void Map(RouteGroupBuilder transmission) =>
+        transmission.MapGet("/coverage", Handle).Requires(Permission.ReadReadings).WithSummary("联网覆盖情况");
 
     private static async Task<Ok<Coverage>> Handle(
         [AsParameters] ListQuery query,

@@ -13,7 +13,12 @@ internal static class CheckPublished
         long Version,
         [FormField("公开的平台或者网址", MaxLength = 200, Example = "例如：全国排污许可证管理信息平台")] string Address,
         [FormField("核对日期", NotFuture = true)] DateOnly CheckedOn,
-        [FormField("公开的结果", Optional = true, MaxLength = MaxLinesLength, Hint = "每行一个：排放口编号、项目、采样日期、数值，可从网页或者表格复制；什么都没有公开的不填")]
+        [FormField(
+            "公开的结果",
+            Optional = true,
+            MaxLength = MaxLinesLength,
+            Hint = "每行一个：排放口编号、项目、采样日期、数值，可从网页或者表格复制；什么都没有公开的不填"
+        )]
             string? Lines = null
     );
 
@@ -53,7 +58,10 @@ internal static class CheckPublished
         var removedLines = string.Join('；', check.Lines.Except(lines).Select(DescribeLine).Take(50));
         (check.Address, check.CheckedOn, check.CheckedBy, check.Lines) = (request.Address.Trim(), request.CheckedOn, db.Caller.Name, lines);
         var title = $"核对{firm.Name}{request.Year}年自行监测的公开情况：公开{lines.Count}项";
-        await db.Commit(new AuditRecord("self-monitoring.check", "source", id, title) { Reason = removedLines.Length == 0 ? null : $"更正或者去掉：{removedLines}" }, ct);
+        await db.Commit(
+            new AuditRecord("self-monitoring.check", "source", id, title) { Reason = removedLines.Length == 0 ? null : $"更正或者去掉：{removedLines}" },
+            ct
+        );
         return null;
     }
 

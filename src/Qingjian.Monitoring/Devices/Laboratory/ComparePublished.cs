@@ -42,7 +42,8 @@ internal static class ComparePublished
     private static bool Agrees(MeasuredValue result, string unit, MeasuredValue publishedValue)
     {
         var measuredValue = result.Value ?? 0;
-        return publishedValue.Bound == result.Bound && ((publishedValue.Bound != Bound.Exact && (publishedValue.Value is null || measuredValue == 0)) || IsWithinRounding());
+        return publishedValue.Bound == result.Bound
+            && ((publishedValue.Bound != Bound.Exact && (publishedValue.Value is null || measuredValue == 0)) || IsWithinRounding());
 
         bool IsWithinRounding() =>
             publishedValue.Value is { } value

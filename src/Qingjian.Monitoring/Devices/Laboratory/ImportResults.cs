@@ -67,7 +67,11 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
             {
                 Also = ["达标情况", "评价结果", "是否超标", "结论", "评价", "评价结论", "检测结论", "监测结论"],
             },
-            new(Laboratory, "出具报告的单位。", Width: 24) { Also = ["检测单位", "承担单位", "监测机构", "检测机构"], Offers = await bodies.ListOfferedNames(ct) },
+            new(Laboratory, "出具报告的单位。", Width: 24)
+            {
+                Also = ["检测单位", "承担单位", "监测机构", "检测机构"],
+                Offers = await bodies.ListOfferedNames(ct),
+            },
             new(Report, "检测报告的编号。", Width: 20) { Also = ["报告号", "检测报告编号"] },
             new(Converted, "按基准氧含量等折算后的浓度，单位与监测结果相同；填了的，按它与限值比较。", Width: 12)
             {
@@ -98,13 +102,19 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
                     .Where(each => each.OutletId == outlet.Id)
                     .ToDictionaryAsync(each => (each.Factor, each.SampledAt, each.Purpose), ct);
             }
-            if (ReadResult(cells, outlet, outlet is null ? [] : factorsByOutlet[outlet.Id], outlet is null ? [] : storedResults[outlet.Id], barredBodies) is not { } newResult)
+            if (
+                ReadResult(cells, outlet, outlet is null ? [] : factorsByOutlet[outlet.Id], outlet is null ? [] : storedResults[outlet.Id], barredBodies)
+                is not { } newResult
+            )
                 return cells.ToCheckedRow(Titles, () => Task.FromResult<AuditRecord?>(null));
             cells.ReportMatch(Factor, newResult.FactorName);
             cells.ReportFilled(Purpose, newResult.Purpose.InChinese());
             cells.Effect = newResult.Exceeded == true ? "结论是超标" : null;
             if (!placeByKey.TryAdd((newResult.OutletId, newResult.Factor, newResult.SampledAt, newResult.Purpose), row.DescribePlace()))
-                cells.AddFault(Factor, $"与{placeByKey[(newResult.OutletId, newResult.Factor, newResult.SampledAt, newResult.Purpose)]}是同一个样品的同一个项目。");
+                cells.AddFault(
+                    Factor,
+                    $"与{placeByKey[(newResult.OutletId, newResult.Factor, newResult.SampledAt, newResult.Purpose)]}是同一个样品的同一个项目。"
+                );
             if (!storedResults[newResult.OutletId].TryGetValue((newResult.Factor, newResult.SampledAt, newResult.Purpose), out var before))
                 return cells.ToCheckedRow(Titles, () => AddResult(newResult));
             cells.Effect = (before.Exceeded, newResult.Exceeded) switch
@@ -187,7 +197,11 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
             conclusion ??= unchanged?.Exceeded;
         if (limitBounds is null && before is { LimitText.Length: > 0 } && UserInput.ReadBounds(before.LimitText).Try(out var earlierLimit, out _))
             limitBounds = earlierLimit;
-        if (converted is null && unchanged is { ConvertedText.Length: > 0 } && UserInput.ReadMeasuredValue(unchanged.ConvertedText).Try(out var earlierValue, out _))
+        if (
+            converted is null
+            && unchanged is { ConvertedText.Length: > 0 }
+            && UserInput.ReadMeasuredValue(unchanged.ConvertedText).Try(out var earlierValue, out _)
+        )
             converted = earlierValue;
         var judged = converted ?? result;
         var exceedsLimit = limitBounds is null ? null : judged.Exceeds(limitBounds.Lower, limitBounds.Upper);
@@ -258,7 +272,9 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
     private Task<AuditRecord?> AddResult(ManualResult newResult)
     {
         db.Add(newResult);
-        return Task.FromResult<AuditRecord?>(new AuditRecord("manual-result.enter", "manual-result", newResult.Id, DescribeAction("登记手工监测结果", newResult)));
+        return Task.FromResult<AuditRecord?>(
+            new AuditRecord("manual-result.enter", "manual-result", newResult.Id, DescribeAction("登记手工监测结果", newResult))
+        );
     }
 
     private async Task<AuditRecord?> UpdateResult(string id, ManualResult newResult, CancellationToken ct)
@@ -270,7 +286,8 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
         return new AuditRecord("manual-result.edit", "manual-result", id, DescribeAction("按导入的清单更改手工监测结果", row));
     }
 
-    private static string DescribeAction(string act, ManualResult result) => $"{act}：{result.EnterpriseName} {result.OutletName} {result.FactorName} {result.ValueText} {result.Unit}";
+    private static string DescribeAction(string act, ManualResult result) =>
+        $"{act}：{result.EnterpriseName} {result.OutletName} {result.FactorName} {result.ValueText} {result.Unit}";
 
     private static List<CellChange> ListChanges(ManualResult before, ManualResult after, IReadOnlyList<TemplateColumn> columns)
     {

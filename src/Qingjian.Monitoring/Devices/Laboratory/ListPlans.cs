@@ -34,7 +34,12 @@ internal static class ListPlans
     /// <param name="EnterpriseId">One enterprise.</param>
     internal sealed record Filter(int? Year = null, string? EnterpriseId = null);
 
-    private static readonly ListDefinition<Row, Row> Definition = new("自行监测", Permission.ReadReadings, ("self-monitoring.export", "list", "self-monitoring"), ListRows)
+    private static readonly ListDefinition<Row, Row> Definition = new(
+        "自行监测",
+        Permission.ReadReadings,
+        ("self-monitoring.export", "list", "self-monitoring"),
+        ListRows
+    )
     {
         County = row => row.Division,
         FiltersItself = true,

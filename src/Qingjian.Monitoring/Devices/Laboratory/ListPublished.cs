@@ -31,7 +31,12 @@ internal static class ListPublished
     /// <param name="Version">0 before the first check.</param>
     internal sealed record Sheet(string Address, string Lines, string Measured, string CheckedBy, long Version);
 
-    private static readonly ListDefinition<Row, Row> Definition = new("自行监测和公开", Permission.ReadReadings, ("self-monitoring.export", "list", "self-monitoring"), ListRows)
+    private static readonly ListDefinition<Row, Row> Definition = new(
+        "自行监测和公开",
+        Permission.ReadReadings,
+        ("self-monitoring.export", "list", "self-monitoring"),
+        ListRows
+    )
     {
         County = row => row.Division,
         FiltersItself = true,
@@ -95,14 +100,19 @@ internal static class ListPublished
         if (!(await ListPlans.ListRows(query with { Q = null }, filter, db, sources, entries, words, ct)).Try(out var lines, out var why))
             return why;
         var (year, plans) = (Math.Clamp(filter.Year ?? db.Today.Year, 2000, db.Today.Year), lines.ToLookup(line => line.EnterpriseId));
-        var results = (await QueryOwnResults(db, year, filter.EnterpriseId).InDivision(query.Division).ToListAsync(ct)).ToLookup(result => result.EnterpriseId!);
+        var results = (await QueryOwnResults(db, year, filter.EnterpriseId).InDivision(query.Division).ToListAsync(ct)).ToLookup(result =>
+            result.EnterpriseId!
+        );
         var checks = await db.Set<PublicationCheck>()
             .AsNoTracking()
             .Where(check => check.Year == year)
             .InDivision(query.Division)
             .WhereEquals(check => check.EnterpriseId, filter.EnterpriseId)
             .ToDictionaryAsync(check => check.EnterpriseId!, ct);
-        var firms = await sources.LoadEnterprises([.. plans.Select(firmResults => firmResults.Key).Union(results.Select(firmResults => firmResults.Key)).Union(checks.Keys)], ct);
+        var firms = await sources.LoadEnterprises(
+            [.. plans.Select(firmResults => firmResults.Key).Union(results.Select(firmResults => firmResults.Key)).Union(checks.Keys)],
+            ct
+        );
         return firms
             .Values.Where(firm => query.Matches(firm.Name))
             .Select(BuildRow)

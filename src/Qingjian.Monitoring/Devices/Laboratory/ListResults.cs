@@ -124,7 +124,10 @@ internal static class ListResults
 
     private static IQueryable<ManualResult> QueryResults(MonitoringDb db, Filter filter)
     {
-        var rows = db.Set<ManualResult>().AsNoTracking().WhereEquals(row => row.OutletId, filter.OutletId).WhereEquals(row => row.EnterpriseId, filter.EnterpriseId);
+        var rows = db.Set<ManualResult>()
+            .AsNoTracking()
+            .WhereEquals(row => row.OutletId, filter.OutletId)
+            .WhereEquals(row => row.EnterpriseId, filter.EnterpriseId);
         return filter.Exceeded is { } exceeded ? rows.Where(row => row.Exceeded == exceeded) : rows;
     }
 }

@@ -25,7 +25,12 @@ internal static class PlanPeriods
     {
         List<string> spans = [];
         for (var day = since is { } first && first.Year == year ? first : new DateOnly(year, 1, 1); day.Year == year && day <= today; day = day.AddDays(1))
-            if (SpanNameOf(frequency, day) is { } span && SpanNameOf(frequency, day.AddDays(1)) is var next && (next != span || day is { Month: 12, Day: 31 }) && day < today)
+            if (
+                SpanNameOf(frequency, day) is { } span
+                && SpanNameOf(frequency, day.AddDays(1)) is var next
+                && (next != span || day is { Month: 12, Day: 31 })
+                && day < today
+            )
                 spans.Add(span);
         return spans;
     }

@@ -8,9 +8,7 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
     public static void Map(RouteGroupBuilder meters)
     {
         meters
-            .MapPost("/linkages", async Task<Outcome<string>> (LinkageForm form, LinkMeters act, CancellationToken ct) =>
-                (await act.Create(form, ct))
-            )
+            .MapPost("/linkages", async Task<Outcome<string>> (LinkageForm form, LinkMeters act, CancellationToken ct) => (await act.Create(form, ct)))
             .Requires(Permission.EditSources)
             .WithSummary("新建产污与治污的用电关联规则");
         meters.MapPut("/linkages/{id}", Change).Requires(Permission.EditSources).WithSummary("修改用电关联规则");
@@ -39,7 +37,10 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
             CreatedAt = db.Now,
         };
         db.Add(linkage);
-        await db.Commit(new AuditRecord("linkage.register", "linkage", linkage.Id, $"登记联动关系：{enterprise.Name} {linkage.Name}").AddEvidence("config", linkage), ct);
+        await db.Commit(
+            new AuditRecord("linkage.register", "linkage", linkage.Id, $"登记联动关系：{enterprise.Name} {linkage.Name}").AddEvidence("config", linkage),
+            ct
+        );
         live.Raise("meters");
         return linkage.Id;
     }
@@ -60,7 +61,10 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
             form.LeadMinutes,
             form.LagMinutes
         );
-        await db.Commit(new AuditRecord("linkage.change", "linkage", id, $"修改联动关系：{linkage.EnterpriseName} {linkage.Name}").AddEvidence("config", linkage), ct);
+        await db.Commit(
+            new AuditRecord("linkage.change", "linkage", id, $"修改联动关系：{linkage.EnterpriseName} {linkage.Name}").AddEvidence("config", linkage),
+            ct
+        );
         return null;
     }
 

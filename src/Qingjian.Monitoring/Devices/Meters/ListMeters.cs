@@ -28,7 +28,12 @@ internal static class ListMeters
         long Version
     );
 
-    private static readonly ListDefinition<MeterPoint, Row> Definition = new("用电监控点", Permission.ReadReadings, ("meter.export", "meter", "list"), QueryMeters)
+    private static readonly ListDefinition<MeterPoint, Row> Definition = new(
+        "用电监控点",
+        Permission.ReadReadings,
+        ("meter.export", "meter", "list"),
+        QueryMeters
+    )
     {
         Topic = "meters",
         ToRows = (IReadOnlyList<MeterPoint> meters, MonitoringDb db, MeterPower power, Rulebook book) =>

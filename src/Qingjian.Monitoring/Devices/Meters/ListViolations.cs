@@ -46,7 +46,10 @@ internal static class ListViolations
         ["kwh"] = new("其间生产用电（千瓦时）", 23),
         ["say"] = new("说明", 70),
         ["clue"] = new("是否转线索", v => v.Clue ? new ColouredLabel("是", Tone.Near) : new ColouredLabel("否", Tone.Plain), 13) { As = CellKind.State },
-        ["goingOn"] = new("现状", v => v.GoingOn ? new ColouredLabel("仍在继续", Tone.Bad) : new ColouredLabel("已恢复", Tone.Paused), 14) { As = CellKind.State },
+        ["goingOn"] = new("现状", v => v.GoingOn ? new ColouredLabel("仍在继续", Tone.Bad) : new ColouredLabel("已恢复", Tone.Paused), 14)
+        {
+            As = CellKind.State,
+        },
     };
 
     public static void Map(RouteGroupBuilder meters) => Definition.Map(meters, "/violations");

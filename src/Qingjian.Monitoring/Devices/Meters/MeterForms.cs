@@ -85,7 +85,9 @@ internal static partial class MeterForms
             return Refusal.OfField("linkage-minutes", "leadMinutes", "提前和延后的时间在0至240分钟之间。");
         if (!AreMetersOfKind(form.Production, MeterKind.Production))
             return Refusal.OfField("linkage-production", "production", "请选择本企业至少一台生产设施。");
-        return AreMetersOfKind(form.Treatment, MeterKind.Treatment) ? null : Refusal.OfField("linkage-treatment", "treatment", "请选择本企业至少一台治理设施。");
+        return AreMetersOfKind(form.Treatment, MeterKind.Treatment)
+            ? null
+            : Refusal.OfField("linkage-treatment", "treatment", "请选择本企业至少一台治理设施。");
 
         bool AreMetersOfKind(IReadOnlyList<string> ids, MeterKind kind) =>
             ids.Count > 0

@@ -22,10 +22,7 @@ internal sealed class MeterQuestions(MonitoringDb db, MeterPower power, Rulebook
             return useByEnterprise;
         var (first, last) = (hours.Values.Min(each => each.From), hours.Values.Max(each => each.Until));
         var linkages = db.Set<MeterLinkage>().Where(linkage => enterpriseIds.Contains(linkage.EnterpriseId!)).Select(linkage => linkage.Id);
-        var breaches = await Violations
-            .Where(v => linkages.Contains(v.LinkageId) && v.FromAt < last && v.ToAt > first)
-            .OrderBy(v => v.FromAt)
-            .ToListAsync(ct);
+        var breaches = await Violations.Where(v => linkages.Contains(v.LinkageId) && v.FromAt < last && v.ToAt > first).OrderBy(v => v.FromAt).ToListAsync(ct);
         foreach (var plant in meters.GroupBy(meter => meter.EnterpriseId!))
         {
             var (since, until) = hours[plant.Key];

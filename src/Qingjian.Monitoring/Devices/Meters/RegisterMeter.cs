@@ -10,9 +10,7 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
     public static void Map(RouteGroupBuilder meters)
     {
         meters
-            .MapPost("/", async Task<Outcome<string>> (MeterForm form, RegisterMeter act, CancellationToken ct) =>
-                (await act.Create(form, ct))
-            )
+            .MapPost("/", async Task<Outcome<string>> (MeterForm form, RegisterMeter act, CancellationToken ct) => (await act.Create(form, ct)))
             .Requires(Permission.EditSources)
             .WithSummary("登记用电监测点");
         meters.MapPut("/{id}", Change).Requires(Permission.EditSources).WithSummary("修改用电监测点");
@@ -47,7 +45,10 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
             CreatedAt = db.Now,
         };
         db.Add(meter);
-        await db.Commit(new AuditRecord("meter.register", "meter", meter.Id, $"登记用电监控点：{enterprise.Name} {meter.Name}").AddEvidence("config", meter), ct);
+        await db.Commit(
+            new AuditRecord("meter.register", "meter", meter.Id, $"登记用电监控点：{enterprise.Name} {meter.Name}").AddEvidence("config", meter),
+            ct
+        );
         live.Raise("meters");
         return meter.Id;
     }
@@ -94,14 +95,19 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
         if (string.IsNullOrWhiteSpace(request.Reason))
             return Refusal.OfField("reason-missing", "reason", "请写明停用的原因，例如设备已拆除。");
         if (
-            (
-                await db.Set<MeterLinkage>().AsNoTracking().Where(each => each.EnterpriseId == meter.EnterpriseId && each.RetiredAt == null).ToListAsync(ct)
-            ).Find(each => each.Production.Contains(id) || each.Treatment.Contains(id)) is
+            (await db.Set<MeterLinkage>().AsNoTracking().Where(each => each.EnterpriseId == meter.EnterpriseId && each.RetiredAt == null).ToListAsync(ct)).Find(
+                each => each.Production.Contains(id) || each.Treatment.Contains(id)
+            ) is
             { } linkage
         )
-            return Refusal.Of("meter-linked", $"联动关系“{linkage.Name}”还在用这台设备，请先修改或者停用该联动关系。").WithStatus(StatusCodes.Status409Conflict);
+            return Refusal
+                .Of("meter-linked", $"联动关系“{linkage.Name}”还在用这台设备，请先修改或者停用该联动关系。")
+                .WithStatus(StatusCodes.Status409Conflict);
         meter.RetiredAt = db.Now;
-        await db.Commit(new AuditRecord("meter.retire", "meter", id, $"停用用电监控点：{meter.EnterpriseName} {meter.Name}") { Reason = request.Reason.Trim() }, ct);
+        await db.Commit(
+            new AuditRecord("meter.retire", "meter", id, $"停用用电监控点：{meter.EnterpriseName} {meter.Name}") { Reason = request.Reason.Trim() },
+            ct
+        );
         return null;
     }
 }

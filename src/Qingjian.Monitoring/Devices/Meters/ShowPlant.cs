@@ -96,30 +96,36 @@ internal static class ShowPlant
             .OrderByDescending(each => each.FromAt)
             .ToListAsync(ct);
         return new Plant(
-                enterpriseId,
-                meters[0].EnterpriseName,
-                shownDay,
-                from.ToOffset(BeijingTime.Offset),
-                until.ToOffset(BeijingTime.Offset),
-                views,
-                [
-                    .. linkages.Select(each => new LinkageView(
-                        each.Id,
-                        each.Name,
-                        each.Production,
-                        each.Treatment,
-                        each.Relation,
-                        each.LeadMinutes,
-                        each.LagMinutes,
-                        each.Version
-                    )),
-                ],
-                [.. violations.Select(ListViolations.View)],
-                await LoadDailyEnergy(enterpriseId, meters, shownDay, db, ct)
-            );
+            enterpriseId,
+            meters[0].EnterpriseName,
+            shownDay,
+            from.ToOffset(BeijingTime.Offset),
+            until.ToOffset(BeijingTime.Offset),
+            views,
+            [
+                .. linkages.Select(each => new LinkageView(
+                    each.Id,
+                    each.Name,
+                    each.Production,
+                    each.Treatment,
+                    each.Relation,
+                    each.LeadMinutes,
+                    each.LagMinutes,
+                    each.Version
+                )),
+            ],
+            [.. violations.Select(ListViolations.View)],
+            await LoadDailyEnergy(enterpriseId, meters, shownDay, db, ct)
+        );
     }
 
-    private static async Task<IReadOnlyList<DayView>> LoadDailyEnergy(string enterpriseId, List<MeterPoint> meters, DateOnly last, MonitoringDb db, CancellationToken ct)
+    private static async Task<IReadOnlyList<DayView>> LoadDailyEnergy(
+        string enterpriseId,
+        List<MeterPoint> meters,
+        DateOnly last,
+        MonitoringDb db,
+        CancellationToken ct
+    )
     {
         var first = last.AddDays(-30);
         var kinds = meters.ToDictionary(meter => meter.Id, meter => meter.Kind);

@@ -7,7 +7,8 @@ namespace Qingjian.Monitoring.Devices.Meters;
 /// <summary>用电巡查: finds stretches in which treatment was out of step with production, and counts the electricity of days. Each run rechecks the last hours, and
 /// now and then the last days, so that late readings can correct earlier findings.</summary>
 [Job("用电巡查")]
-internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterDays days, Rulebook book, WatchMeters.Pace pace, LiveSignals live) : IRecurringJob
+internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterDays days, Rulebook book, WatchMeters.Pace pace, LiveSignals live)
+    : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan UsualLookBack = TimeSpan.FromHours(12),
@@ -85,7 +86,10 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
         // A violation that began before this window was found by an earlier run; this run can only find its end.
         foreach (var old in storedViolations.Where(row => row.FromAt <= from && row.GoingOn))
         {
-            var continuesUntil = allFindings.Where(finding => finding.Fault == old.Fault && finding.From == from).Select(finding => (DateTimeOffset?)finding.To).FirstOrDefault();
+            var continuesUntil = allFindings
+                .Where(finding => finding.Fault == old.Fault && finding.From == from)
+                .Select(finding => (DateTimeOffset?)finding.To)
+                .FirstOrDefault();
             if (continuesUntil is null)
                 (old.GoingOn, old.ToAt) = (false, old.ToAt > from ? from : old.ToAt);
             else

@@ -24,7 +24,12 @@ internal static class ListSamplers
         long Version
     );
 
-    private static readonly ListDefinition<Sampler, Row> Definition = new("自动采样器", Permission.ReadReadings, ("sampler.export", "sampler", "list"), QuerySamplers)
+    private static readonly ListDefinition<Sampler, Row> Definition = new(
+        "自动采样器",
+        Permission.ReadReadings,
+        ("sampler.export", "sampler", "list"),
+        QuerySamplers
+    )
     {
         Topic = "samplers",
         ToRows = Views,
@@ -36,13 +41,19 @@ internal static class ListSamplers
         ["enterpriseName"] = new("企业", 33),
         ["outletName"] = new("排放口", 23),
         ["name"] = new("采样器", 20),
-        ["automatic"] = new("超标自动留样", s => s.Automatic ? new ColouredLabel("开", Tone.Good) : new ColouredLabel("关", Tone.Paused), 18) { As = CellKind.State },
+        ["automatic"] = new("超标自动留样", s => s.Automatic ? new ColouredLabel("开", Tone.Good) : new ColouredLabel("关", Tone.Paused), 18)
+        {
+            As = CellKind.State,
+        },
         ["bottles"] = new("瓶数", 8),
         ["full"] = new("已用瓶", 13),
         ["expired"] = new("超过保存期", 20),
         ["lastAt"] = new("最近留样") { EmptyText = "从未留样" },
         ["mn"] = new("MN", 33),
-        ["room"] = new("留样瓶", s => s.Full >= s.Bottles ? new ColouredLabel("瓶满", Tone.Bad) : new ColouredLabel("有空瓶", Tone.Good), 15) { As = CellKind.State },
+        ["room"] = new("留样瓶", s => s.Full >= s.Bottles ? new ColouredLabel("瓶满", Tone.Bad) : new ColouredLabel("有空瓶", Tone.Good), 15)
+        {
+            As = CellKind.State,
+        },
     };
 
     public static void Map(RouteGroupBuilder samplers) => Definition.Map(samplers);

@@ -10,7 +10,8 @@ internal static class OrderSample
     /// <param name="Factor">HJ 212-2017 code in question, or null.</param>
     internal sealed record Request(string Reason, string? Factor = null);
 
-    public static void Map(RouteGroupBuilder samplers) => samplers.MapPost("/{id}/order", Handle).Requires(Permission.CheckOrders).WithSummary("指令采样器留样");
+    public static void Map(RouteGroupBuilder samplers) =>
+        samplers.MapPost("/{id}/order", Handle).Requires(Permission.CheckOrders).WithSummary("指令采样器留样");
 
     private static async Task<Outcome<string>> Handle(
         string id,

@@ -60,7 +60,13 @@ internal static class ReadSampler
         samplers.MapGet("/samples/of-verdict/{verdict}", ListForVerdict).Requires(Permission.ReadVerdicts).WithSummary("一次超标判定的留样");
     }
 
-    private static async Task<Outcome<File>> Read([ById<MonitoringDb>] Sampler sampler, MonitoringDb db, FileStore files, Workflow<Sample> workflow, CancellationToken ct)
+    private static async Task<Outcome<File>> Read(
+        [ById<MonitoringDb>] Sampler sampler,
+        MonitoringDb db,
+        FileStore files,
+        Workflow<Sample> workflow,
+        CancellationToken ct
+    )
     {
         var samples = await db.Set<Sample>()
             .AsNoTracking()
@@ -79,29 +85,29 @@ internal static class ReadSampler
             .GroupBy(each => each.VaseNo)
             .ToDictionary(group => group.Key, group => group.First());
         return new File(
-                (await ListSamplers.Views([sampler], db, ct))[0],
-                [
-                    .. Enumerable
-                        .Range(1, sampler.Bottles)
-                        .Select(no => new BottleView(no, sampleByBottle.GetValueOrDefault(no)?.State, sampleByBottle.GetValueOrDefault(no)?.Id)),
-                ],
-                tasks.Exists(task => task.State is SampleTaskState.Queued or SampleTaskState.Asked),
-                await ToViews(samples, files, workflow, ct),
-                tasks.ConvertAll(task => new TaskView(
-                    task.Id,
-                    task.Kind,
-                    task.State,
-                    task.RequestedBy,
-                    task.RequestedAt,
-                    task.Why,
-                    task.VerdictId,
-                    task.ConversationId,
-                    task.Qn,
-                    task.VaseNo,
-                    task.EndedAt,
-                    task.Outcome
-                ))
-            );
+            (await ListSamplers.Views([sampler], db, ct))[0],
+            [
+                .. Enumerable
+                    .Range(1, sampler.Bottles)
+                    .Select(no => new BottleView(no, sampleByBottle.GetValueOrDefault(no)?.State, sampleByBottle.GetValueOrDefault(no)?.Id)),
+            ],
+            tasks.Exists(task => task.State is SampleTaskState.Queued or SampleTaskState.Asked),
+            await ToViews(samples, files, workflow, ct),
+            tasks.ConvertAll(task => new TaskView(
+                task.Id,
+                task.Kind,
+                task.State,
+                task.RequestedBy,
+                task.RequestedAt,
+                task.Why,
+                task.VerdictId,
+                task.ConversationId,
+                task.Qn,
+                task.VaseNo,
+                task.EndedAt,
+                task.Outcome
+            ))
+        );
     }
 
     private static async Task<Ok<IReadOnlyList<SampleView>>> ListForVerdict(

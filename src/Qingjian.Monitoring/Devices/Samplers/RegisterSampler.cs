@@ -17,9 +17,7 @@ internal sealed class RegisterSampler(MonitoringDb db, ISources sources, IStatio
     public static void Map(RouteGroupBuilder samplers)
     {
         samplers
-            .MapPost("/", async Task<Outcome<string>> (Form form, RegisterSampler act, CancellationToken ct) =>
-                (await act.Create(form, ct))
-            )
+            .MapPost("/", async Task<Outcome<string>> (Form form, RegisterSampler act, CancellationToken ct) => (await act.Create(form, ct)))
             .Requires(Permission.EditSources)
             .WithSummary("登记自动采样器");
         samplers.MapPut("/{id}", Change).Requires(Permission.EditSources).WithSummary("修改自动采样器");
@@ -53,7 +51,10 @@ internal sealed class RegisterSampler(MonitoringDb db, ISources sources, IStatio
         };
         db.Add(sampler);
         await db.Commit(
-            new AuditRecord("sampler.register", "sampler", sampler.Id, $"登记自动采样器：{sampler.EnterpriseName} {sampler.OutletName}").AddEvidence("config", sampler),
+            new AuditRecord("sampler.register", "sampler", sampler.Id, $"登记自动采样器：{sampler.EnterpriseName} {sampler.OutletName}").AddEvidence(
+                "config",
+                sampler
+            ),
             ct
         );
         live.Raise("samplers");
@@ -76,7 +77,10 @@ internal sealed class RegisterSampler(MonitoringDb db, ISources sources, IStatio
             return fault;
         (sampler.Name, sampler.Bottles, sampler.VolumeMl, sampler.Automatic) = (form.Name.Trim(), form.Bottles, form.VolumeMl, form.Automatic);
         await db.Commit(
-            new AuditRecord("sampler.change", "sampler", sampler.Id, $"修改自动采样器：{sampler.EnterpriseName} {sampler.OutletName}").AddEvidence("config", sampler),
+            new AuditRecord("sampler.change", "sampler", sampler.Id, $"修改自动采样器：{sampler.EnterpriseName} {sampler.OutletName}").AddEvidence(
+                "config",
+                sampler
+            ),
             ct
         );
         return null;

@@ -56,7 +56,12 @@ internal static class SampleStateMachine
     ) : IRequest;
 
     /// <summary>The actions on a sample.</summary>
-    public static readonly StateMachine<Sample, SampleState> Table = new StateMachine<Sample, SampleState>("sample", "样品", refusal: "sample-moved", topic: "samplers")
+    public static readonly StateMachine<Sample, SampleState> Table = new StateMachine<Sample, SampleState>(
+        "sample",
+        "样品",
+        refusal: "sample-moved",
+        topic: "samplers"
+    )
         .UserAction<TakeSample, Request>("take", "取样封存", Permission.CheckOrders, From(Full, Expired).To(Taken))
         .UserAction<HandOverSample, Request>("hand-over", "交接", Permission.CheckOrders, From(Taken))
         .UserAction<ReceiveSample, Request>("receive", "实验室接收", Permission.CheckOrders, From(Taken).To(Received))

@@ -51,7 +51,10 @@ internal sealed class Colleagues(
             {
                 if (node.HasAnyRole(NodeRoles.Gateway | NodeRoles.Worker))
                     await ReportSelf(connection, ct);
-                await using var query = connection.Command($"SELECT report FROM monitoring_node WHERE seen_at > {NowSql} - $1", (long)SilenceTimeout.TotalMilliseconds);
+                await using var query = connection.Command(
+                    $"SELECT report FROM monitoring_node WHERE seen_at > {NowSql} - $1",
+                    (long)SilenceTimeout.TotalMilliseconds
+                );
                 await using var rows = await query.ExecuteReaderAsync(ct);
                 var present = new List<Colleague>();
                 while (await rows.ReadAsync(ct))

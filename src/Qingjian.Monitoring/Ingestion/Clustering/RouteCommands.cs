@@ -23,7 +23,8 @@ internal sealed record Errand(string Mn, int Command, IReadOnlyDictionary<string
 }
 
 /// <summary>Routes a command to the program that holds the connection of its logger, and waits until that program has started or refused it.</summary>
-internal sealed class RouteCommands(Conversations localConversations, LinkBoard links, MainDatabase database, ClusterNotifications news, SecretBox box) : IStationCommands
+internal sealed class RouteCommands(Conversations localConversations, LinkBoard links, MainDatabase database, ClusterNotifications news, SecretBox box)
+    : IStationCommands
 {
     private static readonly TimeSpan TakenWithin = TimeSpan.FromSeconds(15),
         PollInterval = TimeSpan.FromMilliseconds(50);

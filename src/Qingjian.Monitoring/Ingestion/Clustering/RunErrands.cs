@@ -7,8 +7,14 @@ using Qingjian.Platform.Operations.Secrets;
 namespace Qingjian.Monitoring.Ingestion.Clustering;
 
 /// <summary>On a gateway: sends the commands that other programs left for it, each at most once, and none that has waited too long.</summary>
-internal sealed class RunErrands(MainDatabase database, Node node, ClusterNotifications news, Conversations conversations, SecretBox box, ILogger<RunErrands> log)
-    : ClusterLoop(node.Clustered && node.HasAnyRole(NodeRoles.Gateway), TimeSpan.FromSeconds(2), log)
+internal sealed class RunErrands(
+    MainDatabase database,
+    Node node,
+    ClusterNotifications news,
+    Conversations conversations,
+    SecretBox box,
+    ILogger<RunErrands> log
+) : ClusterLoop(node.Clustered && node.HasAnyRole(NodeRoles.Gateway), TimeSpan.FromSeconds(2), log)
 {
     private readonly KeptSession session = new(database, $"qingjian {node.Name} errands");
 

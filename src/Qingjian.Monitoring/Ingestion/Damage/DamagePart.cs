@@ -12,7 +12,10 @@ internal sealed class DamagePart(MonitoringDb db) : IHealthSource
         var all = await db.Set<DamagedBlock>().AsNoTracking().Where(block => block.State != DamagedBlockState.Readable).ToListAsync(ct);
         if (all.Count == 0)
             return [];
-        var blockNames = string.Join('、', all.OrderBy(block => block.State).ThenBy(block => block.FromAt).Take(MaxNamesShown).Select(block => block.Describe()));
+        var blockNames = string.Join(
+            '、',
+            all.OrderBy(block => block.State).ThenBy(block => block.FromAt).Take(MaxNamesShown).Select(block => block.Describe())
+        );
         return
         [
             new HealthPart("归档数据", HealthLevel.Doubtful, $"{all.Count} 处损坏", $"读不出{blockNames}{(all.Count > MaxNamesShown ? "等" : "")}。")

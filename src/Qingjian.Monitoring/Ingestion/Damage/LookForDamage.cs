@@ -38,7 +38,10 @@ internal sealed class LookForDamage(MonitoringDb db, Workflow<DamagedBlock> work
     {
         for (var read = 0; read < ChunksAtOnce; read++)
         {
-            if (raw.Blocks.FindAfter(after) is not { } chunk || (db.Now - DateTimeOffset.FromUnixTimeMilliseconds(chunk.ReceivedUntil)).Duration() < MinChunkAge)
+            if (
+                raw.Blocks.FindAfter(after) is not { } chunk
+                || (db.Now - DateTimeOffset.FromUnixTimeMilliseconds(chunk.ReceivedUntil)).Duration() < MinChunkAge
+            )
                 return 0;
             after = chunk.Last;
         }

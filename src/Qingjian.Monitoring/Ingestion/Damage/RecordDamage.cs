@@ -30,9 +30,17 @@ internal sealed class RecordDamage(
             return;
         var recordedKeys = (await Recorded.ToListAsync(ct)).Select(block => (block.Mn, block.Start)).ToHashSet();
         // Each block is read once more, because it may have been restored since the damage was detected.
-        var chunks = raw.Blocks.Damaged.Where(chunk => !recordedKeys.Contains(("", chunk.First)) && raw.Blocks.FindContaining(chunk.First) is { IsDamaged: true });
-        var hourBlocks = hours.All.Where(block => !recordedKeys.Contains((block.Mn, block.Start)) && stored.CheckHourBlocks(block.Start, block.Mn) is [{ Sound: false }]);
-        foreach (var block in DescribeDamage.FromChunks(raw.Blocks, chunks, db.Now, ct).Concat(hourBlocks.Select(block => DescribeDamage.FromHourBlock(block, db.Now))))
+        var chunks = raw.Blocks.Damaged.Where(chunk =>
+            !recordedKeys.Contains(("", chunk.First)) && raw.Blocks.FindContaining(chunk.First) is { IsDamaged: true }
+        );
+        var hourBlocks = hours.All.Where(block =>
+            !recordedKeys.Contains((block.Mn, block.Start)) && stored.CheckHourBlocks(block.Start, block.Mn) is [{ Sound: false }]
+        );
+        foreach (
+            var block in DescribeDamage
+                .FromChunks(raw.Blocks, chunks, db.Now, ct)
+                .Concat(hourBlocks.Select(block => DescribeDamage.FromHourBlock(block, db.Now)))
+        )
             await workflow.Commit(block, workflow.BeginCreate(block, "find", $"读不出{block.Describe()}", ct));
     }
 

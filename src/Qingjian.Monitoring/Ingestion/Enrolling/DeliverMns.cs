@@ -36,7 +36,8 @@ internal sealed class DeliverMns(
                     links.Applicants.Remove(applicant);
             }
             else if (
-                applicants[row.ProposedMn].Where(each => row.SentAt is not { } sent || each.Last.At > sent && db.Now - sent >= ResendPause).ToList() is [_, ..] askingApplicants
+                applicants[row.ProposedMn].Where(each => row.SentAt is not { } sent || each.Last.At > sent && db.Now - sent >= ResendPause).ToList()
+                is [_, ..] askingApplicants
             )
                 await Send(row, station, askingApplicants.Find(each => CheckApplicant(each, station) is null) ?? askingApplicants[0], ct);
         }
@@ -58,7 +59,12 @@ internal sealed class DeliverMns(
         }
         (applicant.Offered, var at) = (station, db.Now);
         var fields = new Dictionary<string, string> { ["i23005-Info"] = row.LoggerNo };
-        if (!(await conversations.Send(links.GetOrAdd(station.Mn).Mn, 1002, fields, Caller.System, applicant.Session, ct)).Try(out var conversation, out var why))
+        if (
+            !(await conversations.Send(links.GetOrAdd(station.Mn).Mn, 1002, fields, Caller.System, applicant.Session, ct)).Try(
+                out var conversation,
+                out var why
+            )
+        )
         {
             await NoteTrouble(row, why.Message, ct);
             return;

@@ -4,7 +4,10 @@ namespace Qingjian.Monitoring.Ingestion.Enrolling;
 
 internal static class LoggerEnrolmentStateMachine
 {
-    public static readonly StateMachine<LoggerEnrolment, LoggerEnrolmentState> Table = new StateMachine<LoggerEnrolment, LoggerEnrolmentState>("logger-enrolment", "入网申请")
+    public static readonly StateMachine<LoggerEnrolment, LoggerEnrolmentState> Table = new StateMachine<LoggerEnrolment, LoggerEnrolmentState>(
+        "logger-enrolment",
+        "入网申请"
+    )
         .UserAction<AssignMn, AssignMn.Request>("assign", "同意并下发 MN", Permission.ManageMonitors, Transition.From(Waiting, Assigned, Refused).To(Assigned))
         .AllowInBulk()
         .UserAction<RefuseLogger, ReasonRequest>("refuse", "不予入网", Permission.ManageMonitors, Transition.From(Waiting, Assigned).To(Refused))

@@ -11,6 +11,8 @@ internal sealed class AwaitedPackets(IServiceScopeFactory scopes, PacketScan sca
         var activeRelayIds = db.Set<Relay>().Where(relay => relay.State != RelayState.Ended).Select(relay => relay.Id);
         var cursor = await db.Set<RelayProgress>().Where(row => activeRelayIds.Contains(row.RelayId)).MinAsync(row => (long?)row.Position, ct);
         var firstSetAside = await db.Set<RelayPacket>().Where(row => activeRelayIds.Contains(row.RelayId)).MinAsync(row => (long?)row.Packet, ct);
-        return (firstSetAside <= cursor ? firstSetAside - 1 : cursor) is { } position && scan.ArrivalAfter(position) is { } arrival && arrival < wishedCutoff ? arrival : wishedCutoff;
+        return (firstSetAside <= cursor ? firstSetAside - 1 : cursor) is { } position && scan.ArrivalAfter(position) is { } arrival && arrival < wishedCutoff
+            ? arrival
+            : wishedCutoff;
     }
 }

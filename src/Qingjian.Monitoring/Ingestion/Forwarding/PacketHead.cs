@@ -16,7 +16,11 @@ internal readonly partial record struct PacketHead(int Command, string Qn, strin
             mn = null,
             cn = null,
             flag = null;
-        for (var field = FieldRegex().Match(Encoding.Latin1.GetString(frame[..Math.Min(frame.Length, MaxHeadLength)])); field.Success; field = field.NextMatch())
+        for (
+            var field = FieldRegex().Match(Encoding.Latin1.GetString(frame[..Math.Min(frame.Length, MaxHeadLength)]));
+            field.Success;
+            field = field.NextMatch()
+        )
         {
             var value = field.Groups[2].Value;
             _ = char.ToUpperInvariant(field.ValueSpan[0]) switch

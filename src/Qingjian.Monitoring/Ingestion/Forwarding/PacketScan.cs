@@ -65,7 +65,9 @@ internal sealed class PacketScan(IRawStore raw, IStations stations)
             errand.Mn is { } one ? [stations.Find(one)]
             : choice.Only.Count > 0 ? choice.Only.Select(mn => stations.Find(mn))
             : stations.All;
-        if (all.Where(isSelected).Select(station => station!.Mn).Where(mn => string.CompareOrdinal(mn, afterMn) > 0).Min(StringComparer.Ordinal) is not { } next)
+        if (
+            all.Where(isSelected).Select(station => station!.Mn).Where(mn => string.CompareOrdinal(mn, afterMn) > 0).Min(StringComparer.Ordinal) is not { } next
+        )
             return null;
         var keys = raw.List(new RawQuery(next, ToLocalMilliseconds(errand.From), ToLocalMilliseconds(errand.Until), Take: int.MaxValue));
         return (next, [.. keys.Where(key => choice.Commands.Contains(key.Cn)).Select(key => key.Id.Value)]);

@@ -71,7 +71,13 @@ internal static class ReadRelays
         return TypedResults.Ok(new Overview(Networks.Split(options.Value.Networks), [.. uploads], cards));
     }
 
-    public static async Task<Outcome<Queue>> ReadQueue([ById<MonitoringDb>] Relay relay, MonitoringDb db, PacketScan scan, IStations stations, CancellationToken ct)
+    public static async Task<Outcome<Queue>> ReadQueue(
+        [ById<MonitoringDb>] Relay relay,
+        MonitoringDb db,
+        PacketScan scan,
+        IStations stations,
+        CancellationToken ct
+    )
     {
         var held = await db.Set<RelayPacket>()
             .Where(row => row.RelayId == relay.Id)
@@ -82,11 +88,11 @@ internal static class ReadRelays
             .ToListAsync(ct);
         var faults = db.Set<RelayFault>().Where(row => row.RelayId == relay.Id).OrderByDescending(row => row.At);
         return new Queue(
-                await LoadFigures(relay, db, scan, stations, ct),
-                await ResendSpan.IsGoingOn(relay, db, ct) ? relay.Errand : null,
-                held.ConvertAll(each => new HeldMonitor(each.Mn, stations.Find(each.Mn) is { } known ? $"{known.EnterpriseName} {known.Name}" : "", each.Packets)),
-                await faults.Select(row => new Trouble(row.At, row.Words, row.Times)).ToListAsync(ct)
-            );
+            await LoadFigures(relay, db, scan, stations, ct),
+            await ResendSpan.IsGoingOn(relay, db, ct) ? relay.Errand : null,
+            held.ConvertAll(each => new HeldMonitor(each.Mn, stations.Find(each.Mn) is { } known ? $"{known.EnterpriseName} {known.Name}" : "", each.Packets)),
+            await faults.Select(row => new Trouble(row.At, row.Words, row.Times)).ToListAsync(ct)
+        );
     }
 
     public static async Task<Figures> LoadFigures(Relay relay, MonitoringDb db, PacketScan scan, IStations stations, CancellationToken ct)

@@ -42,7 +42,8 @@ internal sealed class RelayBook(MonitoringDb db, LiveSignals live, RelayProgress
 
     public Task<List<string>> ListSetAsideMns() => SetAsidePackets.Select(row => row.Mn).Distinct().ToListAsync();
 
-    public Task<List<long>> ListOldest(string mn, int max) => SetAsidePackets.Where(row => row.Mn == mn).Select(row => row.Packet).Order().Take(max).ToListAsync();
+    public Task<List<long>> ListOldest(string mn, int max) =>
+        SetAsidePackets.Where(row => row.Mn == mn).Select(row => row.Packet).Order().Take(max).ToListAsync();
 
     private IQueryable<RelayPacket> SetAsidePackets => db.Set<RelayPacket>().Where(row => row.RelayId == id);
 

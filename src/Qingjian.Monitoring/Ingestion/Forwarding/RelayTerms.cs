@@ -32,7 +32,11 @@ internal sealed class CheckTerms(Destinations destinations, VisibleStations stat
 {
     public Refusal? Apply(RelayTerms terms, Relay relay)
     {
-        var (name, address, area) = (UserInput.Line(terms.Name), UserInput.ToHalfWidth(terms.Address), terms.Area is { Length: > 0 } named ? named : relay.Division);
+        var (name, address, area) = (
+            UserInput.Line(terms.Name),
+            UserInput.ToHalfWidth(terms.Address),
+            terms.Area is { Length: > 0 } named ? named : relay.Division
+        );
         var (only, except) = (NormaliseMns(terms.Only), NormaliseMns(terms.Except));
         if (name.Length is 0 or > 50)
             return Refusal.OfField("relay-terms", "name", "请填写平台名称，不超过50个字。");
@@ -55,10 +59,12 @@ internal sealed class CheckTerms(Destinations destinations, VisibleStations stat
         return null;
     }
 
-    private static List<string> NormaliseMns(IReadOnlyList<string>? typed) => [.. (typed ?? []).Select(UserInput.NameKey).Where(mn => mn.Length > 0).Distinct()];
+    private static List<string> NormaliseMns(IReadOnlyList<string>? typed) =>
+        [.. (typed ?? []).Select(UserInput.NameKey).Where(mn => mn.Length > 0).Distinct()];
 
     private Refusal? CheckMnsKnown(string field, IEnumerable<string> mns, string area) =>
-        mns.Where(mn => stations.FindByMn(mn)?.Division.StartsWith(DivisionScope.Prefix(area), StringComparison.Ordinal) != true).Take(5).ToList() is [_, ..] unknownMns
+        mns.Where(mn => stations.FindByMn(mn)?.Division.StartsWith(DivisionScope.Prefix(area), StringComparison.Ordinal) != true).Take(5).ToList()
+            is [_, ..] unknownMns
             ? Refusal.OfField("relay-mn", field, $"所选地区没有登记这些 MN：{string.Join('、', unknownMns)}。请核对。")
             : null;
 }

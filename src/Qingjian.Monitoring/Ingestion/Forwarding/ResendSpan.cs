@@ -32,7 +32,9 @@ internal sealed class ResendSpan(MonitoringDb db, IStations stations) : EntityAc
         if (mn is not null && !entity.Choice.BuildMonitorFilter()(stations.Find(mn)))
             return Refusal.OfField("relay-mn", "mn", "这个平台不接收这个 MN 的报文，请核对。");
         entity.Errand = new(NewId.Make(), request.From, request.Until, mn);
-        work.AddHistory($"补发 {BeijingTime.ClockOf(request.From):yyyy-MM-dd HH:mm} 至 {BeijingTime.ClockOf(request.Until):yyyy-MM-dd HH:mm} 的报文（{mn ?? "全部监控点"}）");
+        work.AddHistory(
+            $"补发 {BeijingTime.ClockOf(request.From):yyyy-MM-dd HH:mm} 至 {BeijingTime.ClockOf(request.Until):yyyy-MM-dd HH:mm} 的报文（{mn ?? "全部监控点"}）"
+        );
         return null;
     }
 }

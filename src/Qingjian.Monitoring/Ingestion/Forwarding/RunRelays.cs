@@ -43,7 +43,10 @@ internal sealed class RunRelays(
         foreach (var (id, version) in versionById.Where(each => !running.ContainsKey(each.Key)))
         {
             var end = CancellationTokenSource.CreateLinkedTokenSource(ct);
-            var work = Task.Run(() => RunAndLogFaults(() => leases.Hold($"relay {id}", leaseToken => RunPump(id, leaseToken), end.Token), end.Token), CancellationToken.None);
+            var work = Task.Run(
+                () => RunAndLogFaults(() => leases.Hold($"relay {id}", leaseToken => RunPump(id, leaseToken), end.Token), end.Token),
+                CancellationToken.None
+            );
             running[id] = (version, end, work);
         }
     }

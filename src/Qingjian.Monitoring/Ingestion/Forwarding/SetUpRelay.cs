@@ -32,7 +32,10 @@ internal static class SetUpRelay
                 SeenAt = db.Now,
             }
         );
-        await workflow.Commit(relay, workflow.BeginCreate(relay, "set-up", $"开始向{relay.Name}（{relay.Address}:{relay.Port}）转发", ct).AddEvidenceDetail(terms));
+        await workflow.Commit(
+            relay,
+            workflow.BeginCreate(relay, "set-up", $"开始向{relay.Name}（{relay.Address}:{relay.Port}）转发", ct).AddEvidenceDetail(terms)
+        );
         return new Made(relay.Id);
     }
 }

@@ -25,7 +25,11 @@ internal sealed class GatewayMeters(
             return Task.CompletedTask;
         meter.CreateObservableCounter("qingjian.gateway.packets", () => health.Packets, description: "Packets stored");
         meter.CreateObservableCounter("qingjian.gateway.answers", () => health.Answers, description: "Answers sent");
-        meter.CreateObservableCounter("qingjian.gateway.unanswered", () => MeasureByTag("reason", health.UnansweredByReason), description: "Frames refused or lost");
+        meter.CreateObservableCounter(
+            "qingjian.gateway.unanswered",
+            () => MeasureByTag("reason", health.UnansweredByReason),
+            description: "Frames refused or lost"
+        );
         meter.CreateObservableCounter("qingjian.gateway.closed", () => MeasureByTag("reason", health.ClosedByReason), description: "Connections closed by us");
         meter.CreateObservableGauge("qingjian.gateway.connections", MeasureConnections, description: "Open connections to this program");
         meter.CreateObservableGauge("qingjian.gateway.loggers", MeasureLoggers, description: "Loggers in use, of the whole house");
@@ -52,11 +56,13 @@ internal sealed class GatewayMeters(
             .ToDictionary();
         return MeasureByTag(
             "state",
-            Enum.GetValues<Judgement.Supervision.LinkState>().Select(state => KeyValuePair.Create($"{state}".ToLowerInvariant(), (long)counts.GetValueOrDefault(state)))
+            Enum.GetValues<Judgement.Supervision.LinkState>()
+                .Select(state => KeyValuePair.Create($"{state}".ToLowerInvariant(), (long)counts.GetValueOrDefault(state)))
         );
     }
 
-    private IEnumerable<Measurement<long>> MeasureSilence() => MeasureIfKnown((long?)(clock.GetUtcNow() - links.All.Max(link => link.LastPacketAt))?.TotalSeconds);
+    private IEnumerable<Measurement<long>> MeasureSilence() =>
+        MeasureIfKnown((long?)(clock.GetUtcNow() - links.All.Max(link => link.LastPacketAt))?.TotalSeconds);
 
     private static IEnumerable<Measurement<long>> MeasureIfKnown(long? value) => value is { } known ? [new(known)] : [];
 

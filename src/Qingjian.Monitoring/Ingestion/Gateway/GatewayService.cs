@@ -71,7 +71,20 @@ internal sealed class GatewayService(
         commits = new CommitPackets(raw, options.Value, health, clock, log, OnCommitted);
         filling = node.Clustered ? null : new FillReadings(raw, readings, stations, rules, links, arrivals, damaged, clock, log);
         filling?.Start();
-        services = new SessionServices(options.Value, rules, stations, links, new ConnectionLimits(options.Value), health, addresses, commits, packetListener, clock, hold, log);
+        services = new SessionServices(
+            options.Value,
+            rules,
+            stations,
+            links,
+            new ConnectionLimits(options.Value),
+            health,
+            addresses,
+            commits,
+            packetListener,
+            clock,
+            hold,
+            log
+        );
         arrivals.Arrived += _ => Interlocked.Exchange(ref readingsSeen, 1);
         pulse = clock.CreateTimer(_ => RaiseLiveSignals(), null, TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(1));
         if (!options.Value.Listen || !node.HasAnyRole(NodeRoles.Gateway))

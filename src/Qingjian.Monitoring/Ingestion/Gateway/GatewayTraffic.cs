@@ -14,7 +14,9 @@ internal sealed class GatewayTraffic(GatewayService gateway, GatewayHealth healt
     public Traffic Take()
     {
         var (now, listens) = ((At: Stopwatch.GetTimestamp(), health.Packets), node.HasAnyRole(NodeRoles.Gateway));
-        var perMinute = previousSample is { } previous ? (long?)Math.Round((now.Packets - previous.Packets) / Stopwatch.GetElapsedTime(previous.At, now.At).TotalMinutes) : null;
+        var perMinute = previousSample is { } previous
+            ? (long?)Math.Round((now.Packets - previous.Packets) / Stopwatch.GetElapsedTime(previous.At, now.At).TotalMinutes)
+            : null;
         previousSample = now;
         // A hanging commit has no recorded duration yet but is the slowest of all, so the age of the oldest waiting packet counts too.
         var slowest = Math.Max(health.TakeSlowest().TotalMilliseconds, gateway.Waiting.Oldest.TotalMilliseconds);

@@ -119,7 +119,14 @@ internal static class ListLinks
             _ => "从未上报",
         };
 
-    private static List<LinkRow> ListRows(ListQuery query, VisibleStations stations, LinkBoard links, KnownAddresses addresses, Rulebook book, TimeProvider clock)
+    private static List<LinkRow> ListRows(
+        ListQuery query,
+        VisibleStations stations,
+        LinkBoard links,
+        KnownAddresses addresses,
+        Rulebook book,
+        TimeProvider clock
+    )
     {
         var now = clock.GetUtcNow();
         var found = stations.All;

@@ -100,7 +100,8 @@ internal static class ListPackets
         if (rows.Count + damaged.Count == 0 && before is null && from is null && links.Find(station.Mn) is { } link)
             rows =
             [
-                .. raw.Find([.. link.TakeSnapshot(station, now).Recent.Reverse().Take(take).Select(newest => new RawId(newest))]).Select(packet => Row(packet, [])),
+                .. raw.Find([.. link.TakeSnapshot(station, now).Recent.Reverse().Take(take).Select(newest => new RawId(newest))])
+                    .Select(packet => Row(packet, [])),
             ];
         return new PacketList(rows, found.Count == take ? found[^1].QnTime.ToString(CultureInfo.InvariantCulture) : null, damaged);
     }
@@ -137,15 +138,15 @@ internal static class ListPackets
                 ? Vocabulary.Refusal.Of("packet-damaged", "这条报文的原文在磁盘上损坏，读不出来。需要原文的，请系统管理员按“数据损坏”页的说明从备份中查找。")
                 : Refusal.NotFound;
         return new InspectedPacket(
-                id,
-                Beijing.FromInstant(packet.ReceivedAt),
-                new IPAddress(packet.Peer).ToString(),
-                station.Name,
-                ToMaskedText(packet.Frame),
-                DescribeMarks(packet.Marks),
-                MaskSecrets(Inspection.All(packet.Frame, SettingsFor(rules, station))),
-                await CheckSeal(packet.Id, raw, db, ct)
-            );
+            id,
+            Beijing.FromInstant(packet.ReceivedAt),
+            new IPAddress(packet.Peer).ToString(),
+            station.Name,
+            ToMaskedText(packet.Frame),
+            DescribeMarks(packet.Marks),
+            MaskSecrets(Inspection.All(packet.Frame, SettingsFor(rules, station))),
+            await CheckSeal(packet.Id, raw, db, ct)
+        );
     }
 
     internal static IReadOnlyList<InspectionReport> MaskSecrets(IReadOnlyList<InspectionReport> reports) =>
@@ -202,7 +203,15 @@ internal static class ListPackets
         var reports = Inspection.OfText(request.Text, settings);
         // The registered medium settles what an old code means.
         if (reports.Count > 0 && stations.FindByMn(reports[0].Mn) is { } station)
-            return new InspectedPacket(null, null, null, station.Name, request.Text, [], MaskKeys(Inspection.OfText(request.Text, SettingsFor(rules, station))));
+            return new InspectedPacket(
+                null,
+                null,
+                null,
+                station.Name,
+                request.Text,
+                [],
+                MaskKeys(Inspection.OfText(request.Text, SettingsFor(rules, station)))
+            );
         return new InspectedPacket(null, null, null, null, request.Text, [], reports);
     }
 

@@ -52,29 +52,29 @@ internal static class LookAtLink
         var link = links.Find(station.Mn)?.TakeSnapshot(station, now);
         var clocks = await LoadClockCommands(id, db, ct);
         return new LinkFile(
-                ListLinks.Row(station, link, stations, addresses, book, now),
-                DescribeEdition(link?.LastVersion ?? ProtocolVersion.Auto),
-                [.. (link?.Counts ?? new Dictionary<int, long>()).Select(count => new CommandCount(count.Key, ListLinks.CommandNameOf(count.Key), count.Value))],
-                link is null ? [] : [.. link.Findings.Select(found => ToNoticed(found.Key, found.Value)).OrderByDescending(found => found.LastAt)],
-                link is null
-                    ? []
-                    :
-                    [
-                        .. link
-                            .Refusals.Select(refusal => new Noticed(
-                                refusal.Key,
-                                RefusalReasons.WordOf(refusal.Key),
-                                RefusalReasons.CureOf(refusal.Key),
-                                refusal.Value.Last,
-                                refusal.Value.Times
-                            ))
-                            .OrderByDescending(refusal => refusal.LastAt),
-                    ],
-                ListPeers(station, link, addresses, await db.ConfirmedAddresses.AsNoTracking().Where(row => row.MonitorId == id).ToListAsync(ct)),
-                link?.ClonedAt,
-                ToClockTold(clocks.Find(row => row.State == ConversationState.Done)),
-                clocks is [{ EndedAt: not null, State: not ConversationState.Done } last, ..] ? ToClockTold(last) : null
-            );
+            ListLinks.Row(station, link, stations, addresses, book, now),
+            DescribeEdition(link?.LastVersion ?? ProtocolVersion.Auto),
+            [.. (link?.Counts ?? new Dictionary<int, long>()).Select(count => new CommandCount(count.Key, ListLinks.CommandNameOf(count.Key), count.Value))],
+            link is null ? [] : [.. link.Findings.Select(found => ToNoticed(found.Key, found.Value)).OrderByDescending(found => found.LastAt)],
+            link is null
+                ? []
+                :
+                [
+                    .. link
+                        .Refusals.Select(refusal => new Noticed(
+                            refusal.Key,
+                            RefusalReasons.WordOf(refusal.Key),
+                            RefusalReasons.CureOf(refusal.Key),
+                            refusal.Value.Last,
+                            refusal.Value.Times
+                        ))
+                        .OrderByDescending(refusal => refusal.LastAt),
+                ],
+            ListPeers(station, link, addresses, await db.ConfirmedAddresses.AsNoTracking().Where(row => row.MonitorId == id).ToListAsync(ct)),
+            link?.ClonedAt,
+            ToClockTold(clocks.Find(row => row.State == ConversationState.Done)),
+            clocks is [{ EndedAt: not null, State: not ConversationState.Done } last, ..] ? ToClockTold(last) : null
+        );
     }
 
     // The commands that set the logger's own clock, newest first. Those for an analyser, which has its own clock, are left out.

@@ -264,7 +264,8 @@ internal sealed class StationSession : IDisposable
     }
 
     /// <summary>Holds a packet without MN in the quarantine, within the bounds for strangers.</summary>
-    public void Refuse(ReadOnlySpan<byte> raw, int cn, string why) => services.Quarantine(this, raw, RefusalReasons.NotEnrolled, why, default, cn, services.Now);
+    public void Refuse(ReadOnlySpan<byte> raw, int cn, string why) =>
+        services.Quarantine(this, raw, RefusalReasons.NotEnrolled, why, default, cn, services.Now);
 
     // Most connections carry one MN: the registry is asked again only when the MN or the snapshot changes.
     private void FindStation(ReadOnlySpan<byte> mn)

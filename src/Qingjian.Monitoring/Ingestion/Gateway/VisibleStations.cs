@@ -15,7 +15,9 @@ internal sealed class VisibleStations(IStations stations, CallerContext caller)
     public List<(Station Station, StationBinding Binding)> ListBindingsOn(string outletId, DateOnly day) =>
         [
             .. ListForOutlet(outletId)
-                .Select(station => (Station: station, Binding: station.Bindings.FirstOrDefault(binding => binding.OutletId == outletId && binding.IsValidOn(day))!))
+                .Select(station =>
+                    (Station: station, Binding: station.Bindings.FirstOrDefault(binding => binding.OutletId == outletId && binding.IsValidOn(day))!)
+                )
                 .Where(each => each.Binding is not null)
                 .OrderByDescending(each => each.Binding.Record),
         ];

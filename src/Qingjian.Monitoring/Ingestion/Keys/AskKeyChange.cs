@@ -27,13 +27,7 @@ internal static class AskKeyChange
         keys.MapPost("/sharing", StateSharing).Requires(Permission.SendCommands).WithSummary("确认密钥是否与其他平台共用");
     }
 
-    private static async Task<Outcome<Answer>> Change(
-        Request request,
-        VisibleStations stations,
-        KeyPlan plan,
-        IMonitorKeys keys,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Answer>> Change(Request request, VisibleStations stations, KeyPlan plan, IMonitorKeys keys, CancellationToken ct)
     {
         var obstacles = await plan.LoadObstacleCheck(ct);
         return await ApplyToEach(request.Ids, stations, async station =>
@@ -54,16 +48,14 @@ internal static class AskKeyChange
     {
         if (request.Shared is not { } shared)
             return Refusal.OfField("keys-sharing", "shared", "请选择密钥是仅本平台使用，还是与其他平台共用。");
-        var answer = await ApplyToEach(request.Ids, stations, async station => await keys.StateSharing(station, shared, ct) ? null : "档案刚有变动，请再试一次");
+        var answer = await ApplyToEach(request.Ids, stations, async station =>
+            await keys.StateSharing(station, shared, ct) ? null : "档案刚有变动，请再试一次"
+        );
         live.Raise("inbox");
         return answer;
     }
 
-    private static async Task<Outcome<Answer>> ApplyToEach(
-        IReadOnlyList<string> monitors,
-        VisibleStations stations,
-        Func<Station, Task<string?>> refusalOf
-    )
+    private static async Task<Outcome<Answer>> ApplyToEach(IReadOnlyList<string> monitors, VisibleStations stations, Func<Station, Task<string?>> refusalOf)
     {
         if (monitors.Count is 0 or > MaxLoggers)
             return Refusal.OfField("keys-count", "ids", $"请选择1至{MaxLoggers}台数采仪。");

@@ -39,7 +39,11 @@ internal sealed class ChangeKeys(
             if (link.AskedUnder is not null)
                 await NoteRequest(link, ct);
             var now = clock.GetUtcNow();
-            if (!listedStation.KeyBefore.IsEmpty && !(now - listedStation.KeySince < ChangingOver) && link.FindSession(each => each.Key?.Is(listedStation.Key) == true) is not null)
+            if (
+                !listedStation.KeyBefore.IsEmpty
+                && !(now - listedStation.KeySince < ChangingOver)
+                && link.FindSession(each => each.Key?.Is(listedStation.Key) == true) is not null
+            )
                 await Record(Caller.System, keys => keys.RetireKeyBefore(listedStation, ct));
             if (stations.Find(listedStation.Mn) is not { } station || !KeyPlan.IsWanted(station, now) || now < KeyPlan.EarliestRetryAt(station))
                 continue;
@@ -48,7 +52,14 @@ internal sealed class ChangeKeys(
                 continue;
             obstacles ??= await plan.LoadObstacleCheck(ct);
             if (obstacles(station) is null)
-                await conversations.Send(station.Mn, KeyCommand.Number, KeyCommand.BuildFields(station, now), CreateCaller(station.KeyWantedBy ?? ByAge), session, ct);
+                await conversations.Send(
+                    station.Mn,
+                    KeyCommand.Number,
+                    KeyCommand.BuildFields(station, now),
+                    CreateCaller(station.KeyWantedBy ?? ByAge),
+                    session,
+                    ct
+                );
         }
     }
 

@@ -49,7 +49,12 @@ internal static class ListLoggerKeys
         bool? Shared
     );
 
-    private static readonly ListDefinition<Row, Row> Definition = new("加密密钥", Permission.ReadReadings, ("logger-key.export", "list", "logger-keys"), LoadRows)
+    private static readonly ListDefinition<Row, Row> Definition = new(
+        "加密密钥",
+        Permission.ReadReadings,
+        ("logger-key.export", "list", "logger-keys"),
+        LoadRows
+    )
     {
         Topic = "links",
         IsSelectable = true,

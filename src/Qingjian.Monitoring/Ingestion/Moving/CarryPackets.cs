@@ -60,7 +60,9 @@ internal static class CarryPackets
 
     private static TableRows ReadChunks(SqliteFile file, List<string> names, List<int> stations)
     {
-        return new("monitoring.raw_chunk", ["first", "last", "received_until", "plain_length", "packed", "bytes"], () => file.ReadRows(SqliteRawBlocks.SelectRowsSql, Read))
+        return new("monitoring.raw_chunk", ["first", "last", "received_until", "plain_length", "packed", "bytes"], () =>
+            file.ReadRows(SqliteRawBlocks.SelectRowsSql, Read)
+        )
         {
             Pack = row => row is [.., int and > 0, true, byte[] plain] ? [.. row[..^1], RawChunk.Compress(plain)] : row,
             Unpack = row => row is [.., int length and > 0, true, byte[] packed] ? [.. row[..^1], RawChunk.Decompress(packed, length)] : row,

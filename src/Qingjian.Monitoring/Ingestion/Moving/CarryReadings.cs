@@ -47,7 +47,9 @@ internal static class CarryReadings
         var buffer = new ArrayBufferWriter<byte>(1024);
         foreach (var (source, target) in new[] { ("reading", "monitoring.reading"), ("revision", "monitoring.reading_revision") })
             carrier.CopyRows(
-                new(target, ["time", "station", "kind", "rev", "parts"], () => file.ReadRows($"SELECT kind, slot, second, station, rev, parts FROM {source}", Read))
+                new(target, ["time", "station", "kind", "rev", "parts"], () =>
+                    file.ReadRows($"SELECT kind, slot, second, station, rev, parts FROM {source}", Read)
+                )
                 {
                     Scope = scope,
                     Width = 3600,
@@ -62,7 +64,8 @@ internal static class CarryReadings
                 }
             );
 
-        object?[] ReadBlock(SqliteStatement row) => [row.Int64(0), (long)stationNumbers[row.Int32(1)], file.BlobOrEmpty(SqliteReadingFile.BlockBytes, row.Int64(2))];
+        object?[] ReadBlock(SqliteStatement row) =>
+            [row.Int64(0), (long)stationNumbers[row.Int32(1)], file.BlobOrEmpty(SqliteReadingFile.BlockBytes, row.Int64(2))];
 
         object?[] Read(SqliteStatement row)
         {

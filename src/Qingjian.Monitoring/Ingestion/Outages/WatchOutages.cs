@@ -69,7 +69,12 @@ internal sealed class WatchOutages(
         }
         else if ((storingSince ?? now) - listenedAt >= Outage.MinDuration)
             await RecordOutage(OutageCause.NoGateway, listenedAt, storingSince, ct);
-        else if (storingSince is not null && Later(lastPacketAt, lastOutage?.EndedAt) is var since && now - since >= Outage.MinDuration && WerePacketsDue(lastPacketAt, lastOutage))
+        else if (
+            storingSince is not null
+            && Later(lastPacketAt, lastOutage?.EndedAt) is var since
+            && now - since >= Outage.MinDuration
+            && WerePacketsDue(lastPacketAt, lastOutage)
+        )
             await RecordOutage(OutageCause.NoPackets, since, null, ct);
 
         if (storingSince is not null || notedAt is null)

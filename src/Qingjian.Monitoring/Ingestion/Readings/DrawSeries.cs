@@ -104,7 +104,8 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
             .Select(binding => new DateTimeOffset(binding.From, TimeOnly.MinValue, Storage.Beijing.Offset))
             .DefaultIfEmpty(from)
             .Min();
-        var reportedBefore = boundAt < from && source.Stations.Any(station => readings.FindLatest(station.Mn, PeriodKind.Hour, from - MaxLookBack, from) is not null);
+        var reportedBefore =
+            boundAt < from && source.Stations.Any(station => readings.FindLatest(station.Mn, PeriodKind.Hour, from - MaxLookBack, from) is not null);
         return reportedBefore ? from
             : rows.Count > 0 ? rows[0].Time
             : boundAt > from ? boundAt
@@ -157,5 +158,6 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
         );
     }
 
-    private static decimal? ParseNumber(string? text) => decimal.TryParse(text, NumberStyles.Number, CultureInfo.InvariantCulture, out var number) ? number : null;
+    private static decimal? ParseNumber(string? text) =>
+        decimal.TryParse(text, NumberStyles.Number, CultureInfo.InvariantCulture, out var number) ? number : null;
 }

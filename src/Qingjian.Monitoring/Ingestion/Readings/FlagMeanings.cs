@@ -28,5 +28,6 @@ internal sealed class FlagMeanings(Func<Rulebook> law)
         return FindInTable((edition, sent), day) ?? FlagMeaning.Unknown(sent);
     }
 
-    private FlagMeaning? FindInTable((string Edition, string Flag) standardFlag, DateOnly day) => law().FlagsOn(standardFlag.Edition, day)?.Flags.GetValueOrDefault(standardFlag.Flag);
+    private FlagMeaning? FindInTable((string Edition, string Flag) standardFlag, DateOnly day) =>
+        law().FlagsOn(standardFlag.Edition, day)?.Flags.GetValueOrDefault(standardFlag.Flag);
 }

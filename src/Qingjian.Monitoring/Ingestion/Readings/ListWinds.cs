@@ -34,10 +34,10 @@ internal static class ListWinds
             .Where(each => each.Hour is not null)
             .ToLookup(each => each.Mn, each => each.Hour!, StringComparer.OrdinalIgnoreCase);
         return stations
-                .All.Where(station => winds.Contains(station.Mn))
-                .Select(station => new Station(station.MonitorId, station.Name, station.EnterpriseName, [.. winds[station.Mn].OrderBy(hour => hour.At)]))
-                .OrderBy(station => station.EnterpriseName, StringComparer.Ordinal)
-                .ToList();
+            .All.Where(station => winds.Contains(station.Mn))
+            .Select(station => new Station(station.MonitorId, station.Name, station.EnterpriseName, [.. winds[station.Mn].OrderBy(hour => hour.At)]))
+            .OrderBy(station => station.EnterpriseName, StringComparer.Ordinal)
+            .ToList();
     }
 
     internal static Hour? ToWindHour(Reading reading)

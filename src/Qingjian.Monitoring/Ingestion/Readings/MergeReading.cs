@@ -99,7 +99,8 @@ internal static class MergeReading
             var known = cells[at];
             if (
                 known.FlagIsIncomplete
-                && arriving.Find(cell => cell.Code == known.Code && cell.Origin.Raw == known.Origin.Raw) is { HasFlag: true, FlagIsIncomplete: false } completeCell
+                && arriving.Find(cell => cell.Code == known.Code && cell.Origin.Raw == known.Origin.Raw)
+                    is { HasFlag: true, FlagIsIncomplete: false } completeCell
             )
                 (cells[at], any) = (known.WithFlagOf(completeCell), true);
         }

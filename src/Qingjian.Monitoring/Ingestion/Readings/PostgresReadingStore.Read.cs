@@ -43,7 +43,15 @@ internal sealed partial class PostgresReadingStore
     }
 
     // Rows and blocks in one statement, so that an hour which is just being archived is seen once.
-    private List<FetchedRow> Current(PeriodKind kind, long from, long until, string stationFilter, object filterValue, string limit = "", string blockColumn = "hours")
+    private List<FetchedRow> Current(
+        PeriodKind kind,
+        long from,
+        long until,
+        string stationFilter,
+        object filterValue,
+        string limit = "",
+        string blockColumn = "hours"
+    )
     {
         var rows = $"SELECT time, station, rev, parts FROM monitoring.reading WHERE kind = $1 AND time >= $2 AND time < $3 AND {stationFilter} {limit}";
         if (kind != PeriodKind.Hour)
@@ -61,7 +69,9 @@ internal sealed partial class PostgresReadingStore
     {
         var (direction, limit) = (newestFirst ? -1 : 1, $"ORDER BY time {(newestFirst ? "DESC" : "ASC")} LIMIT {max}");
         // Blocks are listed without their bytes, and read only as far as they are needed.
-        var found = Current(kind, from, until, "station = $4", FindStationNumber(mn), limit, "''::bytea").OrderBy(row => direction * row.Time).ToLookup(row => row.IsBlock);
+        var found = Current(kind, from, until, "station = $4", FindStationNumber(mn), limit, "''::bytea")
+            .OrderBy(row => direction * row.Time)
+            .ToLookup(row => row.IsBlock);
         var taken = Unpack(found[false], kind, from, until);
         foreach (var block in found[true])
         {

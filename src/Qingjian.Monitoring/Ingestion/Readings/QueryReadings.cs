@@ -173,13 +173,7 @@ internal static class QueryReadings
         ]);
     }
 
-    private static async Task<Outcome<Series>> GetSeries(
-        [AsParameters] Query query,
-        ReadSource read,
-        DrawSeries draw,
-        TimeProvider clock,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Series>> GetSeries([AsParameters] Query query, ReadSource read, DrawSeries draw, TimeProvider clock, CancellationToken ct)
     {
         if (!Period(query, clock).Try(out var period, out var why))
             return why;
@@ -217,12 +211,7 @@ internal static class QueryReadings
         return drawn;
     }
 
-    private static async Task<Outcome<Table>> GetTable(
-        [AsParameters] Query query,
-        ReadSource read,
-        TimeProvider clock,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Table>> GetTable([AsParameters] Query query, ReadSource read, TimeProvider clock, CancellationToken ct)
     {
         if (!Period(query, clock).Try(out var period, out var why))
             return why;
@@ -294,11 +283,12 @@ internal static class QueryReadings
     {
         if (stations.Find(monitor) is not { } station)
             return Refusal.NotFound;
-        return (IReadOnlyList<RevisionView>)[
-            .. readings
-                .ListRevisions(station.Mn, kind, time)
-                .Select(old => new RevisionView(old.Revision, old.Factors[0].ReceivedAt, [.. old.Factors.Select(ToCellView)])),
-        ];
+        return (IReadOnlyList<RevisionView>)
+            [
+                .. readings
+                    .ListRevisions(station.Mn, kind, time)
+                    .Select(old => new RevisionView(old.Revision, old.Factors[0].ReceivedAt, [.. old.Factors.Select(ToCellView)])),
+            ];
     }
 
     private static RowView Row(Reading row, List<string>? askedCodes) =>

@@ -67,7 +67,8 @@ internal enum SeriesValue
 /// <param name="max">Most points wanted; more are put together in equal buckets.</param>
 internal sealed class SeriesBuilder(SeriesValue valueKind, TimeSpan step, DateTimeOffset from, DateTimeOffset until, int max)
 {
-    private readonly int bucketSeconds = (int)Math.Max(step.TotalSeconds, Math.Ceiling((until - from).TotalSeconds / max / step.TotalSeconds) * step.TotalSeconds);
+    private readonly int bucketSeconds = (int)
+        Math.Max(step.TotalSeconds, Math.Ceiling((until - from).TotalSeconds / max / step.TotalSeconds) * step.TotalSeconds);
     private readonly TimeSpan halfStep = step * 0.5;
     private readonly List<SeriesPoint> singlePoints = [],
         buckets = [];

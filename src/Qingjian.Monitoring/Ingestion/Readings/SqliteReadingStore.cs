@@ -220,7 +220,9 @@ internal sealed partial class SqliteReadingStore : IReadingStore
             {
                 var time = list.Int64(0) * Slot.Length(kind) + list.Int64(1);
                 if (time >= from && time < until)
-                    found.Add(new StoredReading(fileNames.Stations[list.Int32(4)], kind, time, list.Int32(2), PackedParts.Read(list.Blob(3), time, fileNames.Layouts)));
+                    found.Add(
+                        new StoredReading(fileNames.Stations[list.Int32(4)], kind, time, list.Int32(2), PackedParts.Read(list.Blob(3), time, fileNames.Layouts))
+                    );
             }
         }
         return HourBlock.Join(found, archived);

@@ -5,7 +5,8 @@ namespace Qingjian.Monitoring.Ingestion.Storage;
 
 /// <summary>Data that every program caches and any program may change. It is reloaded when another program announces a change, and once a minute, because that
 /// program may have stopped between its commit and the announcement.</summary>
-internal abstract class KeptInStep(string topic, Node node, ClusterNotifications notifications, ILogger log) : ClusterLoop(node.Clustered, TimeSpan.FromMinutes(1), log)
+internal abstract class KeptInStep(string topic, Node node, ClusterNotifications notifications, ILogger log)
+    : ClusterLoop(node.Clustered, TimeSpan.FromMinutes(1), log)
 {
     private readonly SemaphoreSlim readLock = new(1);
     private readonly bool clustered = node.Clustered;

@@ -36,7 +36,8 @@ internal sealed class PostgresWriter : IDisposable
 
     /// <param name="store"><see cref="Raw"/> or <see cref="Readings"/>.</param>
     /// <param name="cluster">The main database, where other programs write to this store too.</param>
-    /// <exception cref="UnfitStoreException">A setting would weaken what an answer promises, or a program writes that does not take turns with this one.</exception>
+    /// <exception cref="UnfitStoreException">A setting would weaken what an answer promises, or a program writes that does not take turns with this
+    /// one.</exception>
     public PostgresWriter(PostgresServers source, string store, MainDatabase? cluster = null)
     {
         (shared, Turn, timeoutSeconds) = (cluster is not null, $"qingjian.{store}.turn", cluster is not null && store == Raw ? RawTimeout : DefaultTimeout);
@@ -190,8 +191,8 @@ internal sealed class PostgresWriter : IDisposable
             Attach(table, name, FormatRange(month, divisor), "");
     }
 
-    /// <summary>As <see cref="EnsurePartition(string, Month, long)"/> for a table with a default partition: the month's rows in the default partition move into the
-    /// new one, because PostgreSQL refuses a partition whose rows are stored elsewhere. While the default partition is being read the new one cannot be
+    /// <summary>As <see cref="EnsurePartition(string, Month, long)"/> for a table with a default partition: the month's rows in the default partition move into
+    /// the new one, because PostgreSQL refuses a partition whose rows are stored elsewhere. While the default partition is being read the new one cannot be
     /// created; the rows stay there and it is tried again in a minute.</summary>
     /// <param name="rest">The default partition.</param>
     /// <param name="column">By which the table is partitioned, in milliseconds.</param>
@@ -230,7 +231,9 @@ internal sealed class PostgresWriter : IDisposable
         using var transaction = Begin(Turn);
         if (shared && Exists(name))
             return;
-        using var attach = Command($"CREATE TABLE {name} (LIKE {table} INCLUDING ALL); {fillSql} ALTER TABLE {table} ATTACH PARTITION {name} FOR VALUES {range};");
+        using var attach = Command(
+            $"CREATE TABLE {name} (LIKE {table} INCLUDING ALL); {fillSql} ALTER TABLE {table} ATTACH PARTITION {name} FOR VALUES {range};"
+        );
         attach.CommandTimeout = DefaultTimeout;
         attach.ExecuteNonQuery();
         transaction.Commit();

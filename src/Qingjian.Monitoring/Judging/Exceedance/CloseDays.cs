@@ -17,8 +17,14 @@ internal sealed class JudgementOptions
 
 /// <summary>日终判定: when a natural day is over, judges the day mean of every outlet, also of those that sent nothing.</summary>
 [Job("日终判定")]
-internal sealed class CloseDays(MonitoringDb db, JudgeDays judge, WriteVerdicts write, JudgingLock judgingLock, IOptions<JudgementOptions> options, TimeProvider clock)
-    : IRecurringJob
+internal sealed class CloseDays(
+    MonitoringDb db,
+    JudgeDays judge,
+    WriteVerdicts write,
+    JudgingLock judgingLock,
+    IOptions<JudgementOptions> options,
+    TimeProvider clock
+) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
     {

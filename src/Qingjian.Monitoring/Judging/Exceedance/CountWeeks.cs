@@ -11,7 +11,8 @@ internal static class CountWeeks
     /// <param name="Warned">Hours that only warn.</param>
     internal sealed record Week(DateOnly From, int Exceeded, int Warned);
 
-    public static void Map(RouteGroupBuilder verdicts) => verdicts.MapGet("/weeks", Handle).Requires(Permission.ReadVerdicts).WithSummary("一家企业每周的超标小时数");
+    public static void Map(RouteGroupBuilder verdicts) =>
+        verdicts.MapGet("/weeks", Handle).Requires(Permission.ReadVerdicts).WithSummary("一家企业每周的超标小时数");
 
     /// <param name="enterpriseId">The enterprise.</param>
     /// <param name="year">Calendar year; the current year where neither a year nor a day is given.</param>

@@ -172,7 +172,8 @@ internal sealed class GatherHours(StoredReadings readings, IStations stations)
             MinutesInDoubt = inDoubt,
             Discharge = cells.TryGetValue(WaterFlow, out var flow) && IsValid(flow.Reading, rule) ? flow.Reading.Total : null,
             Oxygen = cells.TryGetValue(Oxygen, out var oxygen) && IsValid(oxygen.Reading, rule) ? oxygen.Reading.Value : null,
-            WaterTemperature = cells.TryGetValue(WaterTemperature, out var temperature) && IsValid(temperature.Reading, rule) ? temperature.Reading.Value : null,
+            WaterTemperature =
+                cells.TryGetValue(WaterTemperature, out var temperature) && IsValid(temperature.Reading, rule) ? temperature.Reading.Value : null,
             Suspect = reading.Suspect ? "数值超出可能的范围，按原值保存，待核" : null,
             Marks = decisions.Marks.ListHourMarks(factor.Code, clock),
             Manual = decisions.FindDecision(factor.Code, BeijingTime.InstantOf(clock)),

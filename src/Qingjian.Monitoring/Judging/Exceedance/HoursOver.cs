@@ -11,7 +11,8 @@ internal static class HoursOver
     private static readonly string[] Reasons = ["exceeded", "water-hour", "incinerator-hour"];
 
     /// <summary>The condition as a database filter.</summary>
-    public static readonly Expression<Func<VerdictRecord, bool>> IsOverLimit = v => v.Period == LimitPeriod.Hour && v.SupersededAt == null && Reasons.Contains(v.Reason);
+    public static readonly Expression<Func<VerdictRecord, bool>> IsOverLimit = v =>
+        v.Period == LimitPeriod.Hour && v.SupersededAt == null && Reasons.Contains(v.Reason);
 
     /// <summary>A count of these hours, with a link to exactly their verdicts.</summary>
     /// <param name="value">The count.</param>

@@ -77,6 +77,9 @@ internal sealed class JudgeArrivals(
                     list.Add(at.Hour);
             }
         }
-        return [.. hours.Select(each => new JudgeDays.DayToJudge(each.Key.Outlet, each.Key.Day, each.Value, each.Key.Day <= lastClosedDay) { ByMinutes = true })];
+        return
+        [
+            .. hours.Select(each => new JudgeDays.DayToJudge(each.Key.Outlet, each.Key.Day, each.Value, each.Key.Day <= lastClosedDay) { ByMinutes = true }),
+        ];
     }
 }

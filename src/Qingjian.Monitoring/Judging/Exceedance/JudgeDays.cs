@@ -101,9 +101,21 @@ internal sealed class JudgeDays(
                     .Concat(storedHoursByOutlet[each.OutletId])
                     .DistinctBy(row => row.Start)
                     .ToDictionary(row => row.Start);
-                var hours = gather.GatherByFactor(law, 0, 24, decisionsOf(each.OutletId), (factor, hour) => FindValidMinutes(hourRows, factor, hour), ahead: wholeDays);
+                var hours = gather.GatherByFactor(
+                    law,
+                    0,
+                    24,
+                    decisionsOf(each.OutletId),
+                    (factor, hour) => FindValidMinutes(hourRows, factor, hour),
+                    ahead: wholeDays
+                );
                 if (
-                    JudgeOutlet.JudgeDay(law, hours, storedDays.ContainsKey((each.OutletId, daySlot)), [.. await furnaces.JudgeDay(law, ct), .. judgeMarks!(law, hours)]) is
+                    JudgeOutlet.JudgeDay(
+                        law,
+                        hours,
+                        storedDays.ContainsKey((each.OutletId, daySlot)),
+                        [.. await furnaces.JudgeDay(law, ct), .. judgeMarks!(law, hours)]
+                    ) is
                     { } row
                 )
                     judged.Add(row);

@@ -65,7 +65,10 @@ internal static class JudgeOutlet
     /// <param name="otherVerdicts">The day's verdicts besides those on its factors: on the outlet's furnace and on its marking.</param>
     public static JudgedNow? JudgeDay(OutletLaw law, IReadOnlyDictionary<string, List<HourValue>> hours, bool isStored, IReadOnlyList<Verdict> otherVerdicts)
     {
-        var verdicts = ListDayFactors(law).Select(factor => Judge.Day(law.Duties.Outlet.Id, BuildDayValue(law, hours, factor), law.Rules)).Concat(otherVerdicts).ToList();
+        var verdicts = ListDayFactors(law)
+            .Select(factor => Judge.Day(law.Duties.Outlet.Id, BuildDayValue(law, hours, factor), law.Rules))
+            .Concat(otherVerdicts)
+            .ToList();
         if (verdicts.Count == 0 && !isStored)
             return null;
         return JudgedNow.Of(law, LimitPeriod.Day, law.Duties.Day.ToDateTime(TimeOnly.MinValue), [.. verdicts.Select(verdict => (verdict, verdict.ValidHours))]);

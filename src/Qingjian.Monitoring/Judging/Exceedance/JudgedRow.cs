@@ -66,7 +66,9 @@ internal sealed record JudgedRow(string OutletId, LimitPeriod Period, DateTime S
         for (var at = 0; at < Factors.Count; at++)
         {
             body[8 + at * 2] = Factors[at].Reason.Number;
-            body[9 + at * 2] = Factors[at].Count is { } count ? (byte)Math.Clamp(count + (Factors[at].MinutesInDoubt ? InDoubtOffset : 0), 0, 254) : UnknownCount;
+            body[9 + at * 2] = Factors[at].Count is { } count
+                ? (byte)Math.Clamp(count + (Factors[at].MinutesInDoubt ? InDoubtOffset : 0), 0, 254)
+                : UnknownCount;
         }
         return body;
     }

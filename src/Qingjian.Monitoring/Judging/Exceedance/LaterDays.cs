@@ -16,7 +16,12 @@ internal sealed class LaterDays(MonitoringDb db, FurnaceSpread furnaces, IStatio
     /// <param name="changes">The changes.</param>
     /// <param name="lastClosedDay">Last day closed.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<List<JudgeDays.DayToJudge>> AddLaterDays(List<JudgeDays.DayToJudge> wanted, IReadOnlyList<ReadingChange> changes, DateOnly lastClosedDay, CancellationToken ct)
+    public async Task<List<JudgeDays.DayToJudge>> AddLaterDays(
+        List<JudgeDays.DayToJudge> wanted,
+        IReadOnlyList<ReadingChange> changes,
+        DateOnly lastClosedDay,
+        CancellationToken ct
+    )
     {
         var lateHours = CollectLateHours(changes);
         if (lateHours.Count == 0)
@@ -24,7 +29,8 @@ internal sealed class LaterDays(MonitoringDb db, FurnaceSpread furnaces, IStatio
         var laterDays = new List<JudgeDays.DayToJudge>();
         foreach (var (outlet, days) in await furnaces.FindDaysForLateHours(lateHours, BeijingTime.DayOf(clock.GetUtcNow()), ct))
             laterDays.AddRange(
-                days.Where(day => day.Value.Count > 0 || day.Key <= lastClosedDay).Select(day => new JudgeDays.DayToJudge(outlet, day.Key, day.Value, day.Key <= lastClosedDay))
+                days.Where(day => day.Value.Count > 0 || day.Key <= lastClosedDay)
+                    .Select(day => new JudgeDays.DayToJudge(outlet, day.Key, day.Value, day.Key <= lastClosedDay))
             );
         laterDays.AddRange(await FindSilentDays(lateHours, lastClosedDay, ct));
         return laterDays.Count == 0
@@ -60,7 +66,11 @@ internal sealed class LaterDays(MonitoringDb db, FurnaceSpread furnaces, IStatio
     }
 
     // A day without any value has gaps to be marked where the outlet sent something in the days before it.
-    private async Task<List<JudgeDays.DayToJudge>> FindSilentDays(Dictionary<string, SortedSet<DateTime>> lateHours, DateOnly lastClosedDay, CancellationToken ct)
+    private async Task<List<JudgeDays.DayToJudge>> FindSilentDays(
+        Dictionary<string, SortedSet<DateTime>> lateHours,
+        DateOnly lastClosedDay,
+        CancellationToken ct
+    )
     {
         var silent = new List<JudgeDays.DayToJudge>();
         foreach (var (outlet, hours) in lateHours)

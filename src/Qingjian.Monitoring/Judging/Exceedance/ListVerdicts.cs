@@ -50,7 +50,12 @@ internal static class ListVerdicts
         bool AwaitsReview
     );
 
-    private static readonly ListDefinition<VerdictRecord, Row> Definition = new("超标判定", Permission.ReadVerdicts, ("verdict.export", "verdict", "list"), QueryRows)
+    private static readonly ListDefinition<VerdictRecord, Row> Definition = new(
+        "超标判定",
+        Permission.ReadVerdicts,
+        ("verdict.export", "verdict", "list"),
+        QueryRows
+    )
     {
         Topic = "verdicts",
         Texts = [v => v.EnterpriseName, v => v.OutletName, v => v.FactorName],

@@ -9,12 +9,7 @@ internal sealed class PrintedVerdicts(MonitoringDb db, Rulebook book) : IPrinted
 {
     public async Task<IReadOnlyList<IReadOnlyList<Block>>> BuildBlocks(IReadOnlyList<string> ids, CancellationToken ct)
     {
-        var found = await db
-            .Verdicts.AsNoTracking()
-            .Where(each => ids.Contains(each.Id))
-            .OrderBy(each => each.StartAt)
-            .ThenBy(each => each.Id)
-            .ToListAsync(ct);
+        var found = await db.Verdicts.AsNoTracking().Where(each => ids.Contains(each.Id)).OrderBy(each => each.StartAt).ThenBy(each => each.Id).ToListAsync(ct);
         return [.. found.Select(each => Blocks(each).ToList())];
     }
 

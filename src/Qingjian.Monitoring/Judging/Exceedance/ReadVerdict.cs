@@ -58,50 +58,59 @@ internal static class ReadVerdict
         verdicts.MapGet("/why", ExplainPeriod).Requires(Permission.ReadVerdicts).WithSummary("一个时段的判定是怎样得出的");
     }
 
-    private static async Task<Outcome<VerdictFile>> Handle([ById<MonitoringDb>] VerdictRecord v, MonitoringDb db, Rulebook book, Replay replay, SpanVerdicts spans, RuleConfirmations confirmations, FileStore files, CancellationToken ct)
+    private static async Task<Outcome<VerdictFile>> Handle(
+        [ById<MonitoringDb>] VerdictRecord v,
+        MonitoringDb db,
+        Rulebook book,
+        Replay replay,
+        SpanVerdicts spans,
+        RuleConfirmations confirmations,
+        FileStore files,
+        CancellationToken ct
+    )
     {
         var day = BeijingTime.DayOf(v.StartAt);
         var orders = await db.Orders.AsNoTracking().Where(o => o.OutletId == v.OutletId && o.Factor == v.Factor && o.Day == day).ToListAsync(ct);
         var order = orders.FirstOrDefault(o => o.Occurrences.Any(each => each.VerdictId == v.Id));
         return new VerdictFile(
-                v.Id,
-                v.EnterpriseId!,
-                v.EnterpriseName,
-                v.Division,
-                v.OutletId,
-                v.OutletName,
-                v.Factor,
-                v.FactorName,
-                v.Period,
-                v.StartAt,
-                v.Outcome,
-                v.Reason,
-                JudgedReason.WordOf(v.Reason),
-                v.Value,
-                v.Unit,
-                v.Limit,
-                v.LimitName,
-                v.Multiple,
-                v.Colour,
-                v.Sentence,
-                v.Trust,
-                v.Digest,
-                v.Book,
-                v.JudgedAt,
-                v.SupersededAt,
-                v.SupersededBy,
-                v.SupersededWhy,
-                order?.Id,
-                order?.Number,
-                v is { AwaitsReview: true, SupersededAt: null },
-                await BuildStoredWhy(v, book, replay, spans, confirmations, ct)
-            )
-            {
-                Files =
-                    db.Caller.EnterpriseId is null && v.FileIds() is [_, ..] ids
-                        ? [.. (await files.FindNamed(ids, ct)).Select(file => new KeptFile(file.Id, file.Name))]
-                        : [],
-            };
+            v.Id,
+            v.EnterpriseId!,
+            v.EnterpriseName,
+            v.Division,
+            v.OutletId,
+            v.OutletName,
+            v.Factor,
+            v.FactorName,
+            v.Period,
+            v.StartAt,
+            v.Outcome,
+            v.Reason,
+            JudgedReason.WordOf(v.Reason),
+            v.Value,
+            v.Unit,
+            v.Limit,
+            v.LimitName,
+            v.Multiple,
+            v.Colour,
+            v.Sentence,
+            v.Trust,
+            v.Digest,
+            v.Book,
+            v.JudgedAt,
+            v.SupersededAt,
+            v.SupersededBy,
+            v.SupersededWhy,
+            order?.Id,
+            order?.Number,
+            v is { AwaitsReview: true, SupersededAt: null },
+            await BuildStoredWhy(v, book, replay, spans, confirmations, ct)
+        )
+        {
+            Files =
+                db.Caller.EnterpriseId is null && v.FileIds() is [_, ..] ids
+                    ? [.. (await files.FindNamed(ids, ct)).Select(file => new KeptFile(file.Id, file.Name))]
+                    : [],
+        };
     }
 
     private static async Task<Outcome<VerdictWhy>> ExplainStored(
@@ -139,7 +148,13 @@ internal static class ReadVerdict
         if (row is null || verdict is null)
             return Refusal.Of("no-verdict", "这个时段没有收到该因子的数据，没有作出判定。").WithStatus(StatusCodes.Status404NotFound);
         var stored = result.Stored.GetValueOrDefault((kind, at));
-        return VerdictWhy.Of(verdict, row.Law, book, await confirmations.LoadAll(ct), [DescribeComparison(stored?.Digest == row.Row.Digest, stored is not null)]);
+        return VerdictWhy.Of(
+            verdict,
+            row.Law,
+            book,
+            await confirmations.LoadAll(ct),
+            [DescribeComparison(stored?.Digest == row.Row.Digest, stored is not null)]
+        );
     }
 
     private static async Task<VerdictWhy> BuildStoredWhy(

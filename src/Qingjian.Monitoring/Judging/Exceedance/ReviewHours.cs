@@ -92,27 +92,28 @@ internal static class ReviewHours
         var filesById = (await files.Find([.. reviews.SelectMany(each => each.FileIds).Distinct()], ct)).ToDictionary(file => file.Id);
         var outlet = result.Now[0].Law.Duties.Outlet;
         return new Sheet(
-                outletId,
-                $"{outlet.Code} {outlet.Name}",
-                outlet.EnterpriseName,
-                factor,
-                result.Now[0].Law.Rules.Factors(factor)?.Name ?? factor,
-                day,
-                [.. hours.Select(each => ToHour(each.Verdict, each.Value))],
-                [
-                    .. reviews.OrderByDescending(each => each.Position)
-                        .Select(each => new Decided(
-                            each.Id,
-                            BeijingTime.ClockOf(each.StartAt).Hour,
-                            each.Valid,
-                            each.Reason,
-                            each.PersonName,
-                            each.Post,
-                            each.At,
-                            [.. each.FileIds.Where(filesById.ContainsKey).Select(id => new FileLine(id, filesById[id].Name))]
-                        )),
-                ]
-            );
+            outletId,
+            $"{outlet.Code} {outlet.Name}",
+            outlet.EnterpriseName,
+            factor,
+            result.Now[0].Law.Rules.Factors(factor)?.Name ?? factor,
+            day,
+            [.. hours.Select(each => ToHour(each.Verdict, each.Value))],
+            [
+                .. reviews
+                    .OrderByDescending(each => each.Position)
+                    .Select(each => new Decided(
+                        each.Id,
+                        BeijingTime.ClockOf(each.StartAt).Hour,
+                        each.Valid,
+                        each.Reason,
+                        each.PersonName,
+                        each.Post,
+                        each.At,
+                        [.. each.FileIds.Where(filesById.ContainsKey).Select(id => new FileLine(id, filesById[id].Name))]
+                    )),
+            ]
+        );
     }
 
     private static async Task<Outcome<Sheet>> Decide(

@@ -36,20 +36,21 @@ internal static class VerdictTable
             return Refusal.NotFound;
         var (first, last) = (from.ToDateTime(TimeOnly.MinValue), to.ToDateTime(new TimeOnly(23, 0)));
         var rows = await new JudgedRows(db).Read(kind, [outletId], JudgedRow.SlotOf(kind, first), JudgedRow.SlotOf(kind, last), ct);
-        return (IReadOnlyList<TableRow>)[
-            .. rows
-                .Values.OrderBy(row => row.Start)
-                .Select(row => new TableRow(
-                    BeijingTime.InstantOf(row.Start),
-                    [
-                        .. row.Factors.Select(each => new Cell(
-                            each.Factor,
-                            DayFinding.NameOf(each.Factor) ?? book.FactorOn(each.Factor, DateOnly.FromDateTime(row.Start))?.Name ?? each.Factor,
-                            each.Reason.Outcome,
-                            each.Reason.Word
-                        )),
-                    ]
-                )),
-        ];
+        return (IReadOnlyList<TableRow>)
+            [
+                .. rows
+                    .Values.OrderBy(row => row.Start)
+                    .Select(row => new TableRow(
+                        BeijingTime.InstantOf(row.Start),
+                        [
+                            .. row.Factors.Select(each => new Cell(
+                                each.Factor,
+                                DayFinding.NameOf(each.Factor) ?? book.FactorOn(each.Factor, DateOnly.FromDateTime(row.Start))?.Name ?? each.Factor,
+                                each.Reason.Outcome,
+                                each.Reason.Word
+                            )),
+                        ]
+                    )),
+            ];
     }
 }

@@ -139,8 +139,19 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
                     db.Verdicts.Add(record);
                     current[(record.OutletId, record.Factor, record.Period, record.StartAt)] = record;
                 }
-                PublishEvents(audit, verdict, record, previous, at, wasOver: current.ContainsKey((verdict.Subject, verdict.Pollutant, LimitPeriod.Hour, at.AddHours(-1))));
-                if (record is not null && verdict.Period == LimitPeriod.Hour && compliantNextHours.Contains((verdict.Subject, verdict.Pollutant, each.Row.Slot + 1)))
+                PublishEvents(
+                    audit,
+                    verdict,
+                    record,
+                    previous,
+                    at,
+                    wasOver: current.ContainsKey((verdict.Subject, verdict.Pollutant, LimitPeriod.Hour, at.AddHours(-1)))
+                );
+                if (
+                    record is not null
+                    && verdict.Period == LimitPeriod.Hour
+                    && compliantNextHours.Contains((verdict.Subject, verdict.Pollutant, each.Row.Slot + 1))
+                )
                     audit.Publish(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at.AddHours(1), "后一小时此前已判定达标。", null));
             }
         }
@@ -221,7 +232,11 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
         );
     }
 
-    private static int CountHoursInWindow(Dictionary<(string, string, LimitPeriod, DateTimeOffset), VerdictRecord> current, Verdict verdict, DateTimeOffset at) =>
+    private static int CountHoursInWindow(
+        Dictionary<(string, string, LimitPeriod, DateTimeOffset), VerdictRecord> current,
+        Verdict verdict,
+        DateTimeOffset at
+    ) =>
         1
         + Enumerable
             .Range(1, 23)

@@ -15,7 +15,14 @@ internal static class AddDeviceFlag
 
     internal sealed record Added(string Id);
 
-    public static async Task<Outcome<Added>> Handle([Validated] Request request, MonitoringDb db, VisibleStations stations, Rulebook book, Workflow<DeviceFlag> workflow, CancellationToken ct)
+    public static async Task<Outcome<Added>> Handle(
+        [Validated] Request request,
+        MonitoringDb db,
+        VisibleStations stations,
+        Rulebook book,
+        Workflow<DeviceFlag> workflow,
+        CancellationToken ct
+    )
     {
         if (stations.FindByMn(UserInput.Text(request.Mn)) is not { } station)
             return Refusal.OfField("flag-logger", "mn", "本辖区没有这个MN的数采仪，请核对。");

@@ -9,7 +9,13 @@ namespace Qingjian.Monitoring.Judging.Flags;
 
 /// <summary>Makes marks of the operating states that a logger reports. They pass the same time limit, checks and allowances as those that people make.
 /// A state for which the outlet's industry has no kind of mark has no effect.</summary>
-internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reported, OutletMarks outlets, Workflow<Mark> workflow, IOptions<JudgementOptions> options)
+internal sealed class MarkReportedStates(
+    MonitoringDb db,
+    ReportedStates reported,
+    OutletMarks outlets,
+    Workflow<Mark> workflow,
+    IOptions<JudgementOptions> options
+)
 {
     public const string Maker = "数采仪自动标记";
 
@@ -45,7 +51,9 @@ internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reporte
             mark.Doubts = await outlets.FindDoubts(mark, outlet, ct);
             mark.Doubtful = mark.Doubts.Any(doubt => doubt.Doubtful);
             var disputed =
-                mark.Doubtful || state.OneOfSeveral || previousMark is { State: MarkState.Refused or MarkState.Withdrawn } or { WantsReview: true, Late: false };
+                mark.Doubtful
+                || state.OneOfSeveral
+                || previousMark is { State: MarkState.Refused or MarkState.Withdrawn } or { WantsReview: true, Late: false };
             mark.State =
                 mark.Late || kind.ReviewNeeded || kind.ProofNeeded || disputed || await RenewsAllowance(mark, previousMark, kind, ct)
                     ? MarkState.Waiting
@@ -57,11 +65,21 @@ internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reporte
             )
             {
                 (previousMark.ToAt, previousMark.DueAt) = (mark.ToAt, due);
-                await CommitMark(previousMark, mark.FromAt, workflow.BeginChange(previousMark, "extend", $"数采仪继续上报，延长为{previousMark.Span}", ct), outlet);
+                await CommitMark(
+                    previousMark,
+                    mark.FromAt,
+                    workflow.BeginChange(previousMark, "extend", $"数采仪继续上报，延长为{previousMark.Span}", ct),
+                    outlet
+                );
                 continue;
             }
             existingMarks.Add(mark);
-            await CommitMark(mark, mark.FromAt, workflow.BeginCreate(mark, "make", $"标记“{mark.Name}” {mark.Span}{MakeMark.DescribePending(mark)}", ct).WithReason(mark.Note), outlet);
+            await CommitMark(
+                mark,
+                mark.FromAt,
+                workflow.BeginCreate(mark, "make", $"标记“{mark.Name}” {mark.Span}{MakeMark.DescribePending(mark)}", ct).WithReason(mark.Note),
+                outlet
+            );
         }
 
         (string?, bool, bool?) RunKeyOf(ReportedState? state) => (state?.Meaning.Standard, state?.Value.ReceivedAt > due, state?.OneOfSeveral);

@@ -54,7 +54,9 @@ internal sealed class ReportedStates(IReadings readings, FlagMeanings meanings, 
             .Factors.Where(each => UnjudgedFactor.IsPollutant(each.Code) && (binding.Codes.Count == 0 || binding.Codes.Contains(each.Code)))
             .Where(each => each.FlagIsState || SeriesBuilder.IsValid(each.Flag))
             .ToList();
-        return workingFactors is [{ FlagIsState: true, Meaning: { } meaning } first, ..] && workingFactors.TrueForAll(each => each.Meaning?.Standard == meaning.Standard)
+        return
+            workingFactors is [{ FlagIsState: true, Meaning: { } meaning } first, ..]
+            && workingFactors.TrueForAll(each => each.Meaning?.Standard == meaning.Standard)
             ? new(meaning, first)
             : null;
     }

@@ -36,7 +36,8 @@ internal sealed class FurnaceSlots(ReadSource read)
 
     /// <summary>The temperature of a moment from what a packet holds; null when a section has no valid probe and no mean was sent.</summary>
     public static decimal? TemperatureOf(Reading row, IReadOnlyCollection<string> spareProbes) =>
-        FurnaceTemperature.CombineProbes(ListProbeValues(row, Middle, spareProbes), ListProbeValues(row, Upper, spareProbes)) ?? FindValidValue(row, FurnaceVerdict.TemperatureCode);
+        FurnaceTemperature.CombineProbes(ListProbeValues(row, Middle, spareProbes), ListProbeValues(row, Upper, spareProbes))
+        ?? FindValidValue(row, FurnaceVerdict.TemperatureCode);
 
     private static List<decimal> ListProbeValues(Reading row, string section, IReadOnlyCollection<string> spareProbes) =>
         [

@@ -94,9 +94,14 @@ internal sealed class FurnaceSpread(MonitoringDb db, ISources sources, JudgeFurn
         // A change ends one mark and begins another at once: before the change only the earlier mark was in force.
         var earlierMarks =
             mark.State == MarkState.Standing
-                ? standingMarks.FindAll(each => each.Id != mark.Id).Concat(marksOfYear.FindAll(each => each.Id == mark.Replaces && each.State == MarkState.Replaced))
+                ? standingMarks
+                    .FindAll(each => each.Id != mark.Id)
+                    .Concat(marksOfYear.FindAll(each => each.Id == mark.Replaces && each.State == MarkState.Replaced))
                 : standingMarks.FindAll(each => each.Replaces != mark.Id).Append(mark);
-        var (hoursBefore, hoursAfter) = (years.CalculateYear(mark.OutletId, earlierMarks, catalogue, rule, end).Hours, years.CalculateYear(mark.OutletId, standingMarks, catalogue, rule, end).Hours);
+        var (hoursBefore, hoursAfter) = (
+            years.CalculateYear(mark.OutletId, earlierMarks, catalogue, rule, end).Hours,
+            years.CalculateYear(mark.OutletId, standingMarks, catalogue, rule, end).Hours
+        );
         return [.. hoursBefore.Keys.Union(hoursAfter.Keys).Where(hour => hoursBefore.GetValueOrDefault(hour) != hoursAfter.GetValueOrDefault(hour)).Order()];
     }
 

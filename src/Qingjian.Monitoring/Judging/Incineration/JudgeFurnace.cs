@@ -37,7 +37,11 @@ internal sealed class JudgeFurnace(MonitoringDb db, Rulebook book, FurnaceYears 
         var year = await years.CalculateYear(outlet, catalogue, rule, day, ct);
         var verdicts = new List<Verdict>
         {
-            FurnaceVerdict.BuildVerdict(outlet, FurnaceTemperature.Judge(day, slots.ReadMeans(outlet, day, await LoadSpareProbes(outlet, ct)), year, rule), rule),
+            FurnaceVerdict.BuildVerdict(
+                outlet,
+                FurnaceTemperature.Judge(day, slots.ReadMeans(outlet, day, await LoadSpareProbes(outlet, ct)), year, rule),
+                rule
+            ),
         };
         if (CalculateUpkeep(law, year, rule, await outages.LoadExcusedHours(ct)) is { } upkeep)
             verdicts.Add(FurnaceVerdict.BuildVerdict(outlet, upkeep, rule));

@@ -45,13 +45,7 @@ internal static class KeepGuidance
     private static async Task<Outcome<Log>> Read(string enterpriseId, MonitoringDb db, ISources sources, CancellationToken ct) =>
         await sources.FindEnterprise(enterpriseId, ct) is null ? Refusal.NotFound : await LoadLog(enterpriseId, db, ct);
 
-    private static async Task<Outcome<Log>> Add(
-        string enterpriseId,
-        Request request,
-        MonitoringDb db,
-        ISources sources,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Log>> Add(string enterpriseId, Request request, MonitoringDb db, ISources sources, CancellationToken ct)
     {
         if (await sources.FindEnterprise(enterpriseId, ct) is not { } firm)
             return Refusal.NotFound;

@@ -66,7 +66,8 @@ internal sealed class PublicDisplay(IServiceScopeFactory scopes, TimeProvider cl
 
     // Only plants on the list are looked up and cached, so any other id costs nothing.
     private async Task<Outcome<PublicPlant>> GetPlant(string id, CancellationToken ct) =>
-        (await names.GetOrCompute(() => LoadNames(ct), ct)).Any(name => name.Id == id) && await plants.GetOrCompute(id, () => LoadPlant(id, clock.GetUtcNow(), ct), ct) is { } plant
+        (await names.GetOrCompute(() => LoadNames(ct), ct)).Any(name => name.Id == id)
+        && await plants.GetOrCompute(id, () => LoadPlant(id, clock.GetUtcNow(), ct), ct) is { } plant
             ? plant
             : Refusal.NotFound;
 

@@ -107,7 +107,8 @@ internal sealed class WatchPlant(
         );
     }
 
-    private static IEnumerable<DateTime> ListSlots(DateOnly day) => Enumerable.Range(0, 288).Select(slot => day.ToDateTime(TimeOnly.MinValue).AddMinutes(5 * slot));
+    private static IEnumerable<DateTime> ListSlots(DateOnly day) =>
+        Enumerable.Range(0, 288).Select(slot => day.ToDateTime(TimeOnly.MinValue).AddMinutes(5 * slot));
 
     private string FormatSlotLetters(DateOnly day, Dictionary<DateTime, decimal> means, LowTemperatureDay low, IncinerationRule rule)
     {

@@ -11,7 +11,8 @@ internal sealed class AcceptMark(MonitoringDb db) : EntityAction<Mark, ReasonReq
         (entity.ReviewedAt, entity.ReviewReason, entity.AcceptedBy, entity.AcceptedAt) = (work.Now, work.Audit.Reason, work.Caller.Name, work.Now);
         // A reviewed mark can have more effect than one that merely stands, so the event is published even if the mark already stood.
         work.AddHistory($"采纳标记“{entity.Name}” {entity.Span}").AddEvidenceDetail(entity.ToEvidence()).PublishAccepted(entity);
-        return entity.Replaces is { } id && await db.Marks.FirstOrDefaultAsync(mark => mark.Id == id, work.Cancellation) is { State: MarkState.Standing } earlier
+        return
+            entity.Replaces is { } id && await db.Marks.FirstOrDefaultAsync(mark => mark.Id == id, work.Cancellation) is { State: MarkState.Standing } earlier
             ? await work.RunAction<Mark, GiveWay, GiveWay.To>(earlier, new(entity))
             : null;
     }

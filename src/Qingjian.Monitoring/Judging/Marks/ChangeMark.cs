@@ -32,7 +32,8 @@ internal sealed class ChangeMark(OutletMarks outlets, PlaceMark place) : EntityA
 
         var newMark = rows[0];
         var (before, after) = ($"“{entity.Name}” {entity.Span}", $"“{newMark.Name}” {newMark.Span}");
-        work.AddEvidenceDetail(entity.ToEvidence()).Create(newMark, "make", $"由{before}修改为{after}{MakeMark.DescribePending(newMark)}", newMark.ToEvidence());
+        work.AddEvidenceDetail(entity.ToEvidence())
+            .Create(newMark, "make", $"由{before}修改为{after}{MakeMark.DescribePending(newMark)}", newMark.ToEvidence());
         if (newMark.State == MarkState.Standing)
             work.PublishAccepted(newMark);
         outlets.Events(work.Audit, newMark, outlet);

@@ -41,7 +41,8 @@ internal sealed class CheckMarks(MonitoringDb db, OutletMarks outlets, Rulebook 
             }
             mark.Doubts = [.. mark.Doubts, .. newDoubts];
             mark.Doubtful = mark.Doubts.Any(doubt => doubt.Doubtful);
-            var work = workflow.BeginChange(mark, "doubt", $"标记“{mark.Name}” {mark.Span}发现疑点：{string.Join("；", newDoubts.Select(doubt => doubt.Say))}", ct)
+            var work = workflow
+                .BeginChange(mark, "doubt", $"标记“{mark.Name}” {mark.Span}发现疑点：{string.Join("；", newDoubts.Select(doubt => doubt.Say))}", ct)
                 .AddEvidenceDetail(mark.ToEvidence());
             work.Audit.PublishDoubts(mark, newDoubts, now, outlet.Catalogue.Rule.Trust, book.TriggersOn(BeijingTime.DayOf(now)));
             await workflow.Commit(mark, work);

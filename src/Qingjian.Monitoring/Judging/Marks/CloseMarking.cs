@@ -6,7 +6,8 @@ namespace Qingjian.Monitoring.Judging.Marks;
 /// <summary>标记时限届满: when the time limit for marking a day is over (12:00 of the next), its days are judged once more, now with what was not marked and what was
 /// marked late.</summary>
 [Job("标记时限届满后重新判定")]
-internal sealed class CloseMarking(MonitoringDb db, Rulebook book, JudgeDays judge, WriteVerdicts write, JudgingLock judgingLock, TimeProvider clock) : IRecurringJob
+internal sealed class CloseMarking(MonitoringDb db, Rulebook book, JudgeDays judge, WriteVerdicts write, JudgingLock judgingLock, TimeProvider clock)
+    : IRecurringJob
 {
     /// <summary>Last day whose limit is over, as a day number.</summary>
     public const string MarkedDay = "marked-day";

@@ -8,7 +8,10 @@ internal sealed class GiveWay : EntityAction<Mark, GiveWay.To>
 
     public override Task<Refusal?> Execute(Mark entity, To request, UnitOfWork work)
     {
-        work.AddHistory($"由“{request.Later.Name}” {request.Later.Span}代替").WithReason(request.Later.Note).AddEvidenceDetail(entity.ToEvidence()).EndMark(entity);
+        work.AddHistory($"由“{request.Later.Name}” {request.Later.Span}代替")
+            .WithReason(request.Later.Note)
+            .AddEvidenceDetail(entity.ToEvidence())
+            .EndMark(entity);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -62,7 +62,8 @@ internal sealed class JudgeMarking(MonitoringDb db, Rulebook book, GatherHours g
         gather
             .ListStations(outlet, day)
             .Any(station =>
-                readings.FindLatest(station.Mn, PeriodKind.Hour, BeijingTime.StartOf(day.AddDays(-ConnectedDays)), BeijingTime.StartOf(day.AddDays(1))) is not null
+                readings.FindLatest(station.Mn, PeriodKind.Hour, BeijingTime.StartOf(day.AddDays(-ConnectedDays)), BeijingTime.StartOf(day.AddDays(1)))
+                    is not null
             );
 
     private static IEnumerable<MarkGap> FindGaps(OutletLaw law, IReadOnlyDictionary<string, List<HourValue>> hours, ExcusedHours excused)

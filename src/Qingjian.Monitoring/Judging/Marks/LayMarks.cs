@@ -66,13 +66,19 @@ internal sealed class LayMarks(MonitoringDb db, Rulebook book, ISources sources,
             .Where(mark => FurnaceYears.CodeOf(catalogue, mark.Kind) is { } code && rule.FindKind(code) is { Effect: FurnaceEffect.LeftOut })
             .Select(mark => mark.Placed)
             .ToList();
-        return new(ToLaidMarks(ordinaryMarks, catalogue), furnaces.CalculateYear(outletId, marks, catalogue, rule, day), leftOut, LatestAcceptedAt(marks), asOf =>
-            LayWithFurnace(outletId, marks.FindAll(mark => mark.AcceptedAt <= asOf), catalogue, rule, day)
+        return new(
+            ToLaidMarks(ordinaryMarks, catalogue),
+            furnaces.CalculateYear(outletId, marks, catalogue, rule, day),
+            leftOut,
+            LatestAcceptedAt(marks),
+            asOf => LayWithFurnace(outletId, marks.FindAll(mark => mark.AcceptedAt <= asOf), catalogue, rule, day)
         );
     }
 
     private static LaidMarks LayWithoutFurnace(List<Mark> marks, MarkCatalogue? catalogue) =>
-        new(ToLaidMarks(marks, catalogue), null, [], LatestAcceptedAt(marks), asOf => LayWithoutFurnace(marks.FindAll(mark => mark.AcceptedAt <= asOf), catalogue));
+        new(ToLaidMarks(marks, catalogue), null, [], LatestAcceptedAt(marks), asOf =>
+            LayWithoutFurnace(marks.FindAll(mark => mark.AcceptedAt <= asOf), catalogue)
+        );
 
     private static DateTimeOffset LatestAcceptedAt(List<Mark> marks) => marks.Count == 0 ? DateTimeOffset.MinValue : marks.Max(mark => mark.AcceptedAt);
 

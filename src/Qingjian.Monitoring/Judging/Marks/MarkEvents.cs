@@ -13,7 +13,14 @@ internal static class MarkEvents
 
     /// <summary>Publishes each doubt about a mark once: for example, burning while the fire is marked as out, a fault at the very moment of a forecast, or
     /// maintenance that ends as values fall.</summary>
-    public static AuditRecord PublishDoubts(this AuditRecord audit, Mark mark, IEnumerable<MarkDoubt> doubts, DateTimeOffset now, Trust trust, TriggerRule? triggers)
+    public static AuditRecord PublishDoubts(
+        this AuditRecord audit,
+        Mark mark,
+        IEnumerable<MarkDoubt> doubts,
+        DateTimeOffset now,
+        Trust trust,
+        TriggerRule? triggers
+    )
     {
         foreach (var doubt in doubts)
             if (triggers?.FindForDoubt(doubt.Key, mark.Effect) is { } triggerRule)

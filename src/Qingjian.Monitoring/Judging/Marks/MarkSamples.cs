@@ -23,7 +23,14 @@ internal sealed class MarkSamples(ReadSource read, Rulebook book)
             return [];
         var placed = mark.Placed;
         var factors = OutletLaw.Of(book, duties) is { } law ? ReadMarkedFactors(law, source, placed) : [];
-        return Contradictions.FindDoubts(placed, kind, ReadSamples(source, mark.FromAt, mark.ToAt), ReadUsualFlow(source, mark.FromAt, checks.UsualDays), factors, checks);
+        return Contradictions.FindDoubts(
+            placed,
+            kind,
+            ReadSamples(source, mark.FromAt, mark.ToAt),
+            ReadUsualFlow(source, mark.FromAt, checks.UsualDays),
+            factors,
+            checks
+        );
     }
 
     // Uses minute values where there are any, otherwise hour values.
@@ -86,5 +93,6 @@ internal sealed class MarkSamples(ReadSource read, Rulebook book)
     }
 
     // A value that is itself flagged says nothing of the plant.
-    private static decimal? FindValidValue(Reading row, string code) => row.Find(code) is { Flag: 'N' or 'T' or 'F', Suspect: false } factor ? factor.Value : null;
+    private static decimal? FindValidValue(Reading row, string code) =>
+        row.Find(code) is { Flag: 'N' or 'T' or 'F', Suspect: false } factor ? factor.Value : null;
 }

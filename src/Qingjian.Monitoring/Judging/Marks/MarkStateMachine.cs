@@ -32,7 +32,13 @@ internal static class MarkStateMachine
 {
     /// <summary>The actions on a mark.</summary>
     public static readonly StateMachine<Mark, MarkState> Table = new StateMachine<Mark, MarkState>("mark", "标记", refusal: "mark-act-not-allowed")
-        .UserAction<ChangeMark, ChangeMark.Request, MakeMark.Made>("change", "修改", Permission.MarkData, From(MarkState.Standing, Waiting).Or(Replaced), ChangeMark.BuildAnswer)
+        .UserAction<ChangeMark, ChangeMark.Request, MakeMark.Made>(
+            "change",
+            "修改",
+            Permission.MarkData,
+            From(MarkState.Standing, Waiting).Or(Replaced),
+            ChangeMark.BuildAnswer
+        )
         .UserAction<WithdrawMark, ReasonRequest>("withdraw", "撤回", Permission.MarkData, From(MarkState.Standing, Waiting).To(Withdrawn))
         .UserAction<AcceptMark, ReasonRequest>("accept", "采纳", Permission.ReviewData, From(MarkState.Standing, Waiting).To(MarkState.Standing))
         .UserAction<RefuseMark, ReasonRequest>("refuse", "不予采纳", Permission.ReviewData, From(MarkState.Standing, Waiting).To(Refused))

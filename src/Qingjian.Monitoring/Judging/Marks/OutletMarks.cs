@@ -87,7 +87,8 @@ internal sealed class OutletMarks(MonitoringDb db, Rulebook book, ISources sourc
         var longest = kind?.EventHours
             ?? (mark.Kind == "device-fault" ? book.MarkChecksOn(BeijingTime.DayOf(mark.FromAt))?.Find("device-long")?.Threshold : null);
         var shares = outlet.Catalogue.Incineration is { } rule ? book.IncinerationOn(rule, BeijingTime.DayOf(mark.FromAt))?.QuotaWarn : null;
-        return audit.PublishDoubts(mark, mark.Doubts, db.Now, outlet.Catalogue.Rule.Trust, book.TriggersOn(db.Today))
+        return audit
+            .PublishDoubts(mark, mark.Doubts, db.Now, outlet.Catalogue.Rule.Trust, book.TriggersOn(db.Today))
             .PublishLongFault(mark, longest, shares?.Where(share => share < 1).DefaultIfEmpty(1).Max() ?? 1, db.Now, outlet.Catalogue.Rule.Trust);
     }
 }

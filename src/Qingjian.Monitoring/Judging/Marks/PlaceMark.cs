@@ -19,7 +19,8 @@ internal sealed record MarkWish(
     IReadOnlyList<string>? FileIds
 )
 {
-    public WantedMark Wanted => new(Kind ?? "", TruncateToMinute(From), TruncateToMinute(To), [.. (Factors ?? []).Distinct()], Reason ?? "", (FileIds ?? []).Distinct().Count());
+    public WantedMark Wanted =>
+        new(Kind ?? "", TruncateToMinute(From), TruncateToMinute(To), [.. (Factors ?? []).Distinct()], Reason ?? "", (FileIds ?? []).Distinct().Count());
 
     private static DateTime TruncateToMinute(DateTimeOffset at)
     {

@@ -15,7 +15,13 @@ internal static class ReadMark
 
     public static void Map(RouteGroupBuilder marks) => marks.MapGet("/{id}", Handle).Requires(Permission.ReadReadings).WithSummary("数据标记详情");
 
-    private static async Task<Outcome<MarkFile>> Handle([ById<MonitoringDb>] Mark mark, MonitoringDb db, FileStore files, Workflow<Mark> workflow, CancellationToken ct)
+    private static async Task<Outcome<MarkFile>> Handle(
+        [ById<MonitoringDb>] Mark mark,
+        MonitoringDb db,
+        FileStore files,
+        Workflow<Mark> workflow,
+        CancellationToken ct
+    )
     {
         var chain = new List<string> { mark.Id };
         for (var earlier = mark.Replaces; earlier is not null && !chain.Contains(earlier) && chain.Count < 50; )
@@ -32,10 +38,10 @@ internal static class ReadMark
             .Select(each => each.Id)
             .FirstOrDefaultAsync(ct);
         return new MarkFile(
-                MarkView.Of(mark, await workflow.NextActions(mark, ct)),
-                [.. (await files.Find([.. mark.FileIds], ct)).Select(file => new FileLine(file.Id, file.Name, file.Type, file.Size))],
-                [.. steps.Select(step => new StepView(step.Id, step.At, step.PersonName, step.Post, step.Kind, step.Title, step.Reason))],
-                replacedById
-            );
+            MarkView.Of(mark, await workflow.NextActions(mark, ct)),
+            [.. (await files.Find([.. mark.FileIds], ct)).Select(file => new FileLine(file.Id, file.Name, file.Type, file.Size))],
+            [.. steps.Select(step => new StepView(step.Id, step.At, step.PersonName, step.Post, step.Kind, step.Title, step.Reason))],
+            replacedById
+        );
     }
 }

@@ -114,38 +114,38 @@ internal static class ShowDesk
             .ToListAsync(ct);
         var (catalogue, due) = (found.Catalogue, BeijingTime.InstantOf(found.Catalogue.DueFor(wanted)));
         return new Desk(
-                outletId,
-                found.OutletName,
-                found.Outlet.EnterpriseId,
-                found.Outlet.EnterpriseName,
-                wanted,
-                catalogue.Industry,
-                catalogue.Name,
-                catalogue.Rule.Title,
-                catalogue.Rule.Document,
-                catalogue.Rule.Trust,
-                due,
-                db.Now > due,
-                db.Now.AddMinutes(catalogue.FutureMinutes),
-                [.. found.Factors.Select(code => new FactorWord(code, ReadSource.NameOf(code)))],
-                [
-                    .. catalogue.Marks.Select(mark => new Kind(
-                        mark.Code,
-                        mark.Name,
-                        mark.Level,
-                        mark.Effect,
-                        mark.Quota?.Hours,
-                        mark.Quota?.Period,
-                        mark.EventHours,
-                        mark.ProofNeeded,
-                        mark.ReviewNeeded,
-                        mark.Factors,
-                        [.. mark.After.Select(code => catalogue.Find(code)?.Name ?? "正常运行")],
-                        mark.Meaning
-                    )),
-                ],
-                await MarkView.Of(marks, workflow, ct),
-                db.Caller.May(Permission.MarkData)
-            );
+            outletId,
+            found.OutletName,
+            found.Outlet.EnterpriseId,
+            found.Outlet.EnterpriseName,
+            wanted,
+            catalogue.Industry,
+            catalogue.Name,
+            catalogue.Rule.Title,
+            catalogue.Rule.Document,
+            catalogue.Rule.Trust,
+            due,
+            db.Now > due,
+            db.Now.AddMinutes(catalogue.FutureMinutes),
+            [.. found.Factors.Select(code => new FactorWord(code, ReadSource.NameOf(code)))],
+            [
+                .. catalogue.Marks.Select(mark => new Kind(
+                    mark.Code,
+                    mark.Name,
+                    mark.Level,
+                    mark.Effect,
+                    mark.Quota?.Hours,
+                    mark.Quota?.Period,
+                    mark.EventHours,
+                    mark.ProofNeeded,
+                    mark.ReviewNeeded,
+                    mark.Factors,
+                    [.. mark.After.Select(code => catalogue.Find(code)?.Name ?? "正常运行")],
+                    mark.Meaning
+                )),
+            ],
+            await MarkView.Of(marks, workflow, ct),
+            db.Caller.May(Permission.MarkData)
+        );
     }
 }

@@ -55,7 +55,9 @@ internal sealed class DueChecksInbox(MonitoringDb db, Rulebook book, ISources so
             foreach (var due in dues.Where(due => due.Factors.Count > 0))
             {
                 var (factors, factorCutoff) = (due.Factors.ToList(), MadeOnCutoff(due.Days));
-                checks = checks.Where(c => c.Result != InstrumentCheckResult.Passed || c.Kind != kind || !factors.Contains(c.Factor) || c.MadeOn <= factorCutoff);
+                checks = checks.Where(c =>
+                    c.Result != InstrumentCheckResult.Passed || c.Kind != kind || !factors.Contains(c.Factor) || c.MadeOn <= factorCutoff
+                );
             }
         }
         return checks;

@@ -38,8 +38,7 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
 
     public static void Map(RouteGroupBuilder checks)
     {
-        static async Task<Outcome<Entered>> Handle(Request request, EnterCheck act, CancellationToken ct) =>
-            await act.Enter(request, ct);
+        static async Task<Outcome<Entered>> Handle(Request request, EnterCheck act, CancellationToken ct) => await act.Enter(request, ct);
         checks.MapPost("/", Handle).Requires(Permission.ManageMonitors).WithSummary("登记质控记录");
         checks.MapPost("/own", Handle).Requires(Permission.MarkData).WithSummary("企业报送质控记录");
     }
@@ -103,7 +102,8 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
         db.NameForSigner(check.Factor, check.FactorName);
         db.NameForSigner(check.Kind.ToString(), ListQualityChecks.DescribeKind(check.Kind, duties.Outlet.Medium));
         db.Add(check);
-        var work = workflow.BeginCreate(check, "enter", $"登记质控记录：{say}", ct)
+        var work = workflow
+            .BeginCreate(check, "enter", $"登记质控记录：{say}", ct)
             .AddEvidenceDetail(
                 new
                 {

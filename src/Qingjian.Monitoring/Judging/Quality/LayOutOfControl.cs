@@ -41,7 +41,9 @@ internal sealed class LayOutOfControl(MonitoringDb db, Rulebook book)
 
     /// <summary>The periods of an outlet up to a moment.</summary>
     public IReadOnlyList<OutOfControlPeriod> ListPeriods(IReadOnlyCollection<QualityCheck> checks, DateTime until) =>
-        FindRule(checks, book, DateOnly.FromDateTime(until)) is { } rule ? OutOfControlPeriods.FindPeriods(checks.Select(check => check.Check), until, rule) : [];
+        FindRule(checks, book, DateOnly.FromDateTime(until)) is { } rule
+            ? OutOfControlPeriods.FindPeriods(checks.Select(check => check.Check), until, rule)
+            : [];
 
     private static InstrumentRule? FindRule(IReadOnlyCollection<QualityCheck> checks, Rulebook rulebook, DateOnly day) =>
         checks.Count == 0 ? null : rulebook.InstrumentsOn(MediumOf(checks.First().Factor), day);

@@ -70,7 +70,12 @@ internal static class ListQualityChecks
         string Trust
     );
 
-    private static readonly ListDefinition<QualityCheck, Row> Definition = new("质控记录", Permission.ReadReadings, ("quality.export", "quality-check", "list"), QueryRows)
+    private static readonly ListDefinition<QualityCheck, Row> Definition = new(
+        "质控记录",
+        Permission.ReadReadings,
+        ("quality.export", "quality-check", "list"),
+        QueryRows
+    )
     {
         Topic = "quality",
         ToRows = ToRowsWithActions,
@@ -159,15 +164,15 @@ internal static class ListQualityChecks
                 )
         );
         return new OutletQuality(
-                outletId,
-                $"{duties.Outlet.Code} {duties.Outlet.Name}",
-                duties.Outlet.EnterpriseName,
-                duties.Outlet.Medium,
-                [.. periods],
-                [.. figures],
-                rule.Rule.Document,
-                rule.Rule.TrustInChinese()
-            );
+            outletId,
+            $"{duties.Outlet.Code} {duties.Outlet.Name}",
+            duties.Outlet.EnterpriseName,
+            duties.Outlet.Medium,
+            [.. periods],
+            [.. figures],
+            rule.Rule.Document,
+            rule.Rule.TrustInChinese()
+        );
     }
 
     private static IQueryable<QualityCheck> QueryRows(MonitoringDb db, Filter filter) =>

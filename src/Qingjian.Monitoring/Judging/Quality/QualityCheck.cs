@@ -76,7 +76,8 @@ internal sealed class QualityCheck : IStateful<QualityState>, IOfEnterprise
 
     /// <summary>When the next check of its kind is due; null where the rule sets no interval, or the record was refused.</summary>
     public DateTimeOffset? FindNextDue(Rulebook book) =>
-        State != QualityState.Refused && book.InstrumentsOn(LayOutOfControl.MediumOf(Factor), BeijingTime.DayOf(MadeOn))?.GetIntervalDays(Kind, Factor) is { } days
+        State != QualityState.Refused
+        && book.InstrumentsOn(LayOutOfControl.MediumOf(Factor), BeijingTime.DayOf(MadeOn))?.GetIntervalDays(Kind, Factor) is { } days
             ? MadeOn.AddDays(days)
             : null;
 

@@ -27,7 +27,11 @@ internal sealed class QualityEffect(MonitoringDb db, LayOutOfControl lay)
     }
 
     /// <summary>From the first to the last moment at which two sets of periods differ; null when they agree.</summary>
-    internal static (DateTime From, DateTime To)? FindChangedSpan(IReadOnlyList<OutOfControlPeriod> before, IReadOnlyList<OutOfControlPeriod> after, DateTime now)
+    internal static (DateTime From, DateTime To)? FindChangedSpan(
+        IReadOnlyList<OutOfControlPeriod> before,
+        IReadOnlyList<OutOfControlPeriod> after,
+        DateTime now
+    )
     {
         var (one, other) = (
             before.Select(period => (period.From, To: period.To ?? now)).ToHashSet(),

@@ -29,5 +29,10 @@ internal static class QualityStateMachine
         auditPrefix: "quality"
     )
         .UserAction<AcceptCheck, ReasonRequest>("accept", "采纳", Permission.ReviewData, From(QualityState.Waiting).To(QualityState.Standing))
-        .UserAction<RefuseCheck, ReasonRequest>("refuse", "不予采纳", Permission.ReviewData, From(QualityState.Waiting, QualityState.Standing).To(QualityState.Refused));
+        .UserAction<RefuseCheck, ReasonRequest>(
+            "refuse",
+            "不予采纳",
+            Permission.ReviewData,
+            From(QualityState.Waiting, QualityState.Standing).To(QualityState.Refused)
+        );
 }

@@ -50,7 +50,13 @@ internal sealed class Dictionaries(LawInForce law, IDivisions divisions, CallerC
     public List<CodeList> ListAll()
     {
         var editions = new LawEditions(law.Book, Today);
-        return [BuildAreaList(), BuildIndustryList(), BuildCauseList(), .. Lists.Select(list => Read(list, [.. editions.ListInForce(list.Kind)])).OfType<CodeList>()];
+        return
+        [
+            BuildAreaList(),
+            BuildIndustryList(),
+            BuildCauseList(),
+            .. Lists.Select(list => Read(list, [.. editions.ListInForce(list.Kind)])).OfType<CodeList>(),
+        ];
     }
 
     private CodeList BuildAreaList()
@@ -103,7 +109,8 @@ internal sealed class Dictionaries(LawInForce law, IDivisions divisions, CallerC
             .SelectMany(file => JsonNode.Parse(law.TextOf(file))![list.Field]?.AsArray() ?? [])
             .Select(line => new CodeWord($"{line!["code"]}", $"{line["name_zh"] ?? line["name"]}", line[list.Note]?.ToString()))
             .GroupBy(word => word.Code, (_, same) => same.Last());
-        var changeAdvice = $"照现行的规则文件写一份施行日期更晚的，放入本地规则目录（设置 Law:LocalFolder）的 {list.Kind}/ 下，重启后生效。已经用过的代码不要删除。";
+        var changeAdvice =
+            $"照现行的规则文件写一份施行日期更晚的，放入本地规则目录（设置 Law:LocalFolder）的 {list.Kind}/ 下，重启后生效。已经用过的代码不要删除。";
         return new(
             $"{list.Kind}-{list.Field}",
             list.Name,

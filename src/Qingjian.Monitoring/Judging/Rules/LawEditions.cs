@@ -44,7 +44,8 @@ internal sealed class LawEditions(Rulebook book, DateOnly today)
         : !rule.HoldsOn(today) ? LawStanding.Lapsed
         : !OwnLaw.IsUploaded(rule.Path) && book.Rules.Any(own => own.Kind == rule.Kind && own.Id == IRuleSheet.OnlyId && IsInEffect(own)) ? LawStanding.Replaced
         // A file of papers adds to those before it.
-        : rule.Kind != "documents" && editions[(rule.Kind, rule.Id)].Any(later => later.InForceFrom > rule.InForceFrom && IsInEffect(later)) ? LawStanding.Replaced
+        : rule.Kind != "documents" && editions[(rule.Kind, rule.Id)].Any(later => later.InForceFrom > rule.InForceFrom && IsInEffect(later))
+            ? LawStanding.Replaced
         : LawStanding.InForce;
 
     /// <summary>The files of a kind that are in force, oldest first.</summary>

@@ -20,7 +20,8 @@ internal sealed class LawInForce(IOptions<StorageOptions> storage, IOptions<LawO
 
     public bool Holds(LawFile file) => CurrentState.Files.TryGetValue(file.Path, out var held) && held.Bytes.Span.SequenceEqual(file.Bytes.Span);
 
-    public Outcome<Rulebook> TryWithFiles(params IReadOnlyList<LawFile> files) => BuildState(MergeFiles(files)).Try(out var next, out var why) ? next.Book : why;
+    public Outcome<Rulebook> TryWithFiles(params IReadOnlyList<LawFile> files) =>
+        BuildState(MergeFiles(files)).Try(out var next, out var why) ? next.Book : why;
 
     public void AddFiles(params IReadOnlyList<LawFile> files)
     {

@@ -10,7 +10,12 @@ internal static class ListDictionaries
 
     internal sealed record Row(string Key, string Name, string Code, string Dictionary, string? Note);
 
-    private static readonly ListDefinition<Row, Row> Definition = new("数据字典", Permission.ReadSettings, ("dictionary.export", "list", "dictionaries"), ListRows)
+    private static readonly ListDefinition<Row, Row> Definition = new(
+        "数据字典",
+        Permission.ReadSettings,
+        ("dictionary.export", "list", "dictionaries"),
+        ListRows
+    )
     {
         Numbers = [row => row.Code],
         Texts = [row => row.Name, row => row.Note],
@@ -29,7 +34,9 @@ internal static class ListDictionaries
     }
 
     private static Ok<List<Head>> ListHeads(Dictionaries lists) =>
-        TypedResults.Ok(lists.ListAll().ConvertAll(list => new Head(list.Key, list.Name, list.Keeper, list.Origin, list.Change, list.Digest, list.Words.Count)));
+        TypedResults.Ok(
+            lists.ListAll().ConvertAll(list => new Head(list.Key, list.Name, list.Keeper, list.Origin, list.Change, list.Digest, list.Words.Count))
+        );
 
     private static List<Row> ListRows(Filter filter, Dictionaries lists) =>
         [

@@ -25,7 +25,9 @@ internal static class ListOwnRules
         foreach (var each in duties)
         {
             var standards = each.Standards.Select(standard => standard.StandardNo).ToList();
-            var limitDigests = book.Rules.Where(rule => rule.Kind == "limits" && rule.HoldsOn(today) && standards.Contains(rule.Document)).Select(rule => rule.Digest);
+            var limitDigests = book
+                .Rules.Where(rule => rule.Kind == "limits" && rule.HoldsOn(today) && standards.Contains(rule.Document))
+                .Select(rule => rule.Digest);
             foreach (var digest in limitDigests.Concat(book.MarksOn(standards, today) is { } marks ? [marks.Rule.Digest] : []).Distinct())
                 (outletsByRule.TryGetValue(digest, out var known) ? known : (outletsByRule[digest] = [])).Add(each.Outlet.Code);
         }

@@ -71,7 +71,8 @@ internal static class ListTimeLimits
 
     private static string TabOf(Row row) => new Word<LimitOwner>(row.Owner).ToString();
 
-    private static List<Row> FilterByTab(List<Row> rows, ListQuery query) => rows.FindAll(row => string.IsNullOrEmpty(query.State) || TabOf(row) == query.State);
+    private static List<Row> FilterByTab(List<Row> rows, ListQuery query) =>
+        rows.FindAll(row => string.IsNullOrEmpty(query.State) || TabOf(row) == query.State);
 
     private static List<Row> ListRows(ListQuery query, LawInForce law, TimeProvider clock)
     {

@@ -54,7 +54,8 @@ internal sealed class RuleConfirmations(MonitoringDb db, Rulebook book) : IRuleC
         var confirmations = await LoadAll(ct);
         return
         [
-            .. needConfirming.Where(rule => !confirmations.ContainsKey(rule.Digest))
+            .. needConfirming
+                .Where(rule => !confirmations.ContainsKey(rule.Digest))
                 .OrderBy(rule => rule.Path, StringComparer.Ordinal)
                 .Select(rule => new UnconfirmedRule(rule.Digest, rule.Path, rule.Title, rule.Document)),
         ];

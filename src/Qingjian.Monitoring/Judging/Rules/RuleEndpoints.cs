@@ -122,8 +122,7 @@ internal static class RuleEndpoints
         return FilterByState(rows, query).ToPage(query, rows.CountBy(row => row.State).ToDictionary());
     }
 
-    private static Outcome<LawCheck> GetLastCheck(Rulebook book) =>
-        book.LastCheck is { } check ? check : Refusal.NotFound;
+    private static Outcome<LawCheck> GetLastCheck(Rulebook book) => book.LastCheck is { } check ? check : Refusal.NotFound;
 
     private static async Task<Ok<List<RuleRow>>> ListNeeded(
         MonitoringDb db,
@@ -146,7 +145,13 @@ internal static class RuleEndpoints
         return TypedResults.Ok(book.Rules.Where(rule => OwnLaw.IsUploaded(rule.Path)).Select(rule => Row(rule, confirmedByDigest, editions)).ToList());
     }
 
-    private static List<RuleRow> FilterRows(ListQuery query, Filter filter, MonitoringDb db, Rulebook book, IReadOnlyDictionary<string, RuleConfirmation> confirmedByDigest)
+    private static List<RuleRow> FilterRows(
+        ListQuery query,
+        Filter filter,
+        MonitoringDb db,
+        Rulebook book,
+        IReadOnlyDictionary<string, RuleConfirmation> confirmedByDigest
+    )
     {
         var editions = CreateEditions(db, book);
         var rows = book
@@ -181,10 +186,10 @@ internal static class RuleEndpoints
     ) =>
         book.Find(digest) is { } rule && db.Caller.CanRead(rule)
             ? new RuleFile(Row(rule, await confirmations.LoadAll(ct), CreateEditions(db, book)), rule.Origin, rule.Note, law.TextOf(rule))
-                {
-                    Changed = book.DescribeChanges(rule),
-                    Checked = rule.Checked,
-                }
+            {
+                Changed = book.DescribeChanges(rule),
+                Checked = rule.Checked,
+            }
             : Refusal.NotFound;
 
     private static async Task<Outcome<RuleRow>> Confirm(

@@ -111,7 +111,10 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
             return;
         if (digests.Count > 0)
             audit.AddEvidence("reading.batch", BatchRoot.Of(digests), digests.Count);
-        await db.RunUnderLock(() => db.Commit(audit with { Title = $"累计判定：{digests.Count}项" + (supersededCount > 0 ? $"，{supersededCount}项不再达到" : "") }, ct), ct);
+        await db.RunUnderLock(
+            () => db.Commit(audit with { Title = $"累计判定：{digests.Count}项" + (supersededCount > 0 ? $"，{supersededCount}项不再达到" : "") }, ct),
+            ct
+        );
         db.ChangeTracker.Clear();
         live.Raise("verdicts");
     }

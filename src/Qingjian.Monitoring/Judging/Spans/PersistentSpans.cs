@@ -43,7 +43,9 @@ internal static class PersistentSpans
                 && (row.Standards.Count == 0 || row.Standards.Any(standards(each.OutletId, each.Day).Contains))
             );
             foreach (
-                var group in matching.GroupBy(each => row.CountedBy == PersistenceSubject.Factor ? (each.OutletId, each.Counted.Factor) : (each.EnterpriseId, ""))
+                var group in matching.GroupBy(each =>
+                    row.CountedBy == PersistenceSubject.Factor ? (each.OutletId, each.Counted.Factor) : (each.EnterpriseId, "")
+                )
             )
             {
                 var counted = group.Select(each => each.Counted).ToList();

@@ -30,6 +30,9 @@ internal sealed class SpanReplay(MonitoringDb db, SpanVerdicts spans, ISources s
             each.Verdict.Sentence,
             each.Verdict.ComputeDigest()
         ));
-        return (lines, storedVerdicts.Select(v => v.Digest).Order(StringComparer.Ordinal).SequenceEqual(lines.Select(line => line.Digest).Order(StringComparer.Ordinal)));
+        return (
+            lines,
+            storedVerdicts.Select(v => v.Digest).Order(StringComparer.Ordinal).SequenceEqual(lines.Select(line => line.Digest).Order(StringComparer.Ordinal))
+        );
     }
 }

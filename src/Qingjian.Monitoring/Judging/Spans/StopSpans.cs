@@ -42,7 +42,14 @@ internal sealed class StopSpans(MonitoringDb db, ISources sources)
             {
                 var (result, allowed, say) = (day.Result, day.AllowedKwh, day.Say);
                 if (law.Anew)
-                    (result, allowed, say) = AssessControl.AssessDay(order.Measure, order.LimitShare, target.BaselineKwh, new(day.Kwh, day.Covered), day.Hours, rule);
+                    (result, allowed, say) = AssessControl.AssessDay(
+                        order.Measure,
+                        order.LimitShare,
+                        target.BaselineKwh,
+                        new(day.Kwh, day.Covered),
+                        day.Hours,
+                        rule
+                    );
                 var found = new StopDay(
                     day.Day,
                     order.Number,

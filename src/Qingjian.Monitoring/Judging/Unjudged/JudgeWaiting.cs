@@ -125,7 +125,8 @@ internal sealed class JudgeWaiting(
         }
     }
 
-    private IQueryable<UnjudgedFactor> QueryRows(IReadOnlyCollection<string> subjects) => db.Set<UnjudgedFactor>().Where(row => subjects.Contains(row.SubjectId));
+    private IQueryable<UnjudgedFactor> QueryRows(IReadOnlyCollection<string> subjects) =>
+        db.Set<UnjudgedFactor>().Where(row => subjects.Contains(row.SubjectId));
 
     private void Shorten(UnjudgedFactor row, DateOnly last)
     {

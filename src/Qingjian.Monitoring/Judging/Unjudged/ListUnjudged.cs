@@ -32,7 +32,12 @@ internal static class ListUnjudged
     /// <param name="EnterpriseId">Only of this enterprise.</param>
     internal sealed record Filter([Offered("原因")] Word<UnjudgedReason>? Reason = null, string? EnterpriseId = null);
 
-    private static readonly ListDefinition<Row, Row> Definition = new("未判定的数据", Permission.ReadReadings, ("verdict.unjudged-export", "list", "unjudged"), ListRows)
+    private static readonly ListDefinition<Row, Row> Definition = new(
+        "未判定的数据",
+        Permission.ReadReadings,
+        ("verdict.unjudged-export", "list", "unjudged"),
+        ListRows
+    )
     {
         Topic = "verdicts",
         Texts = [r => r.EnterpriseName, r => r.Name, r => r.Factors],
@@ -85,5 +90,11 @@ internal static class ListUnjudged
     }
 
     private static async Task<List<Row>> ListRows(Filter filter, FindUnjudged find, CancellationToken ct) =>
-        [.. (await find.ListSubjects(null, ct)).Select(ToRow).AsQueryable().WhereEquals(row => row.Reason, filter.Reason).WhereEquals(row => row.EnterpriseId, filter.EnterpriseId)];
+        [
+            .. (await find.ListSubjects(null, ct))
+                .Select(ToRow)
+                .AsQueryable()
+                .WhereEquals(row => row.Reason, filter.Reason)
+                .WhereEquals(row => row.EnterpriseId, filter.EnterpriseId),
+        ];
 }

@@ -34,21 +34,11 @@ internal static class MendUnjudged
         return new Mended(outlets);
     }
 
-    private static async Task<Outcome<Mended>> Waive(
-        Waiver request,
-        FindUnjudged find,
-        MonitoringDb db,
-        LiveSignals live,
-        CancellationToken ct
-    ) => FormFields.Validate(request) is { } fault ? fault : await SetWaiver(request.Ids, request.Reason.Trim(), find, db, live, ct);
+    private static async Task<Outcome<Mended>> Waive(Waiver request, FindUnjudged find, MonitoringDb db, LiveSignals live, CancellationToken ct) =>
+        FormFields.Validate(request) is { } fault ? fault : await SetWaiver(request.Ids, request.Reason.Trim(), find, db, live, ct);
 
-    private static Task<Outcome<Mended>> Resume(
-        Chosen request,
-        FindUnjudged find,
-        MonitoringDb db,
-        LiveSignals live,
-        CancellationToken ct
-    ) => SetWaiver(request.Ids, null, find, db, live, ct);
+    private static Task<Outcome<Mended>> Resume(Chosen request, FindUnjudged find, MonitoringDb db, LiveSignals live, CancellationToken ct) =>
+        SetWaiver(request.Ids, null, find, db, live, ct);
 
     // With a reason the factors that wait are waived; without one those that were waived wait again.
     private static async Task<Outcome<Mended>> SetWaiver(
@@ -66,7 +56,9 @@ internal static class MendUnjudged
         List<AuditRecord> audits = [];
         foreach (var one in subjects)
         {
-            var changedFactors = one.Factors.Where(each => (each.Row.WaivedBy is null) == (reason is not null) && rows.ContainsKey((one.Id, each.Row.Code))).ToList();
+            var changedFactors = one
+                .Factors.Where(each => (each.Row.WaivedBy is null) == (reason is not null) && rows.ContainsKey((one.Id, each.Row.Code)))
+                .ToList();
             foreach (var (shown, cause) in changedFactors)
             {
                 var row = rows[(one.Id, shown.Code)];

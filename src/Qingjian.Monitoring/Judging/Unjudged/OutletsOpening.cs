@@ -24,7 +24,13 @@ internal sealed class OutletsOpening(ISources sources, IStations stations, IRead
             lacks.Add(
                 (await sources.AllOutlets(ct)).Count == 0
                     ? new("还没有排放口", "排放口和它的执行标准决定数据按什么限值判定。", "导入排放口", "/sources/import?kind=outlets", Permission.EditSources)
-                    : new("排放口还没有数采仪", "登记了设备标识MN，平台才接收它的数据。", "导入监测设备", "/sources/import?kind=monitors", Permission.ManageMonitors)
+                    : new(
+                        "排放口还没有数采仪",
+                        "登记了设备标识MN，平台才接收它的数据。",
+                        "导入监测设备",
+                        "/sources/import?kind=monitors",
+                        Permission.ManageMonitors
+                    )
             );
         else if (connected.Count < loggers.Count)
             lacks.Add(
@@ -41,7 +47,11 @@ internal sealed class OutletsOpening(ISources sources, IStations stations, IRead
         return [new(OpeningStep.Outlets, judged, loggers.Count, "个排放口", summary, path, Permission.EditSources, lacks)];
 
         List<Station> ListActiveLoggers(string outlet) =>
-            [.. stations.ListForOutlet(outlet).Where(one => one.State == MonitorState.Active && one.Bindings.Any(b => b.OutletId == outlet && b.IsValidOn(today)))];
+            [
+                .. stations
+                    .ListForOutlet(outlet)
+                    .Where(one => one.State == MonitorState.Active && one.Bindings.Any(b => b.OutletId == outlet && b.IsValidOn(today))),
+            ];
 
         bool HasRecentHours(Station logger) => readings.FindLatest(logger.Mn, PeriodKind.Hour, since, now) is not null;
     }

@@ -100,21 +100,21 @@ internal static class ListCards
             : new Restriction(control.Id, control.Number, ControlWords.DescribeMeasure(control.Measure, control.LimitShare), control.ToAt, control.LiftedAt);
         var steps = await db.Steps.AsNoTracking().Where(step => step.ObjectId == id).OrderBy(step => step.Position).ToListAsync(ct);
         return new File(
-                View(card),
-                card.Measure,
-                restriction,
-                card.Working,
-                card.Days,
-                [
-                    .. steps.Select(step => new CardStep(
-                        step.At,
-                        step.Post.Length > 0 ? $"{step.PersonName}（{step.Post}）" : step.PersonName,
-                        step.Title,
-                        step.Reason
-                    )),
-                ],
-                await workflow.NextActions(card, ct)
-            );
+            View(card),
+            card.Measure,
+            restriction,
+            card.Working,
+            card.Days,
+            [
+                .. steps.Select(step => new CardStep(
+                    step.At,
+                    step.Post.Length > 0 ? $"{step.PersonName}（{step.Post}）" : step.PersonName,
+                    step.Title,
+                    step.Reason
+                )),
+            ],
+            await workflow.NextActions(card, ct)
+        );
     }
 
     private static Row View(Card c) =>

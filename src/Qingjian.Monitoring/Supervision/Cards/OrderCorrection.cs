@@ -7,7 +7,8 @@ namespace Qingjian.Monitoring.Supervision.Cards;
 /// <summary>责令限期整改, where need be with a stop or limit of production until that day.</summary>
 internal sealed class OrderCorrection(Rulebook book) : EntityAction<Card, CardStateMachine.Request>
 {
-    public override Task<Refusal?> Execute(Card entity, CardStateMachine.Request request, UnitOfWork work) => Task.FromResult(ApplyOrder(entity, request, work));
+    public override Task<Refusal?> Execute(Card entity, CardStateMachine.Request request, UnitOfWork work) =>
+        Task.FromResult(ApplyOrder(entity, request, work));
 
     private Refusal? ApplyOrder(Card card, CardStateMachine.Request request, UnitOfWork work)
     {

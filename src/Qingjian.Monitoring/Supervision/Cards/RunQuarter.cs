@@ -20,7 +20,15 @@ internal static class RunQuarter
     public static void Map(RouteGroupBuilder cards) => cards.MapPost("/runs", Handle).Requires(Permission.CheckOrders).WithSummary("进行黄红牌季度测算");
 
     [Signals("cards", "inbox")]
-    private static async Task<Outcome<Ran>> Handle(Request request, MonitoringDb db, Rulebook book, CountQuarter count, AmountRows amounts, Workflow<Card> workflow, CancellationToken ct)
+    private static async Task<Outcome<Ran>> Handle(
+        Request request,
+        MonitoringDb db,
+        Rulebook book,
+        CountQuarter count,
+        AmountRows amounts,
+        Workflow<Card> workflow,
+        CancellationToken ct
+    )
     {
         if (request.Quarter is < 1 or > 4 || request.Year is < 2015 or > 2100)
             return Refusal.OfField("quarter", "quarter", "请选择年份和第1至第4季度。");
@@ -30,8 +38,7 @@ internal static class RunQuarter
         if (first > today)
             return Refusal.OfField("quarter-ahead", "quarter", "这个季度还没有开始，没有可测算的数据。");
         if (book.CardsOn(end, LawPlaces.AppliesIn(db.Caller.DivisionCode)) is not { } rule)
-            return Refusal
-                .Of("no-rule-on-day", $"{end:yyyy-MM-dd}本地没有施行中的黄红牌办法。本地有这项制度的，请到“系统管理 › 法规和规则 › 本地规则”导入。");
+            return Refusal.Of("no-rule-on-day", $"{end:yyyy-MM-dd}本地没有施行中的黄红牌办法。本地有这项制度的，请到“系统管理 › 法规和规则 › 本地规则”导入。");
         var earlierCards = await db.Set<Card>().Where(card => card.Year == request.Year && card.Quarter == request.Quarter).ToListAsync(ct);
         if (earlierCards.Any(card => card.State is CardState.Approved or CardState.Published or CardState.Released))
             return Refusal
@@ -107,7 +114,12 @@ internal static class RunQuarter
                 RanAt = db.Now,
             }
         );
-        var audit = new AuditRecord("card.run", "card-run", run, $"测算{request.Year}年第{request.Quarter}季度黄红牌：{units.Count}家中黄牌{yellow}家、红牌{red}家");
+        var audit = new AuditRecord(
+            "card.run",
+            "card-run",
+            run,
+            $"测算{request.Year}年第{request.Quarter}季度黄红牌：{units.Count}家中黄牌{yellow}家、红牌{red}家"
+        );
         await db.Commit(
             audit.AddEvidence(
                 "config",

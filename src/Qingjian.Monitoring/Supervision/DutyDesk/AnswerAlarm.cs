@@ -100,7 +100,10 @@ internal static class AnswerAlarm
         if ((CheckCanAnswer(alarm, currentShifts, me) ?? ValidateNote(note)) is { } why)
             return why;
         (alarm.AcknowledgedAt, alarm.AcknowledgedById, alarm.AcknowledgedBy, alarm.Note) = (now, me, db.Caller.Name, note.Trim());
-        await db.Commit(new AuditRecord("duty.acknowledge", "duty-alarm", alarm.Id, $"处置警情：{alarm.EnterpriseName} {alarm.Title}") { Reason = alarm.Note }, ct);
+        await db.Commit(
+            new AuditRecord("duty.acknowledge", "duty-alarm", alarm.Id, $"处置警情：{alarm.EnterpriseName} {alarm.Title}") { Reason = alarm.Note },
+            ct
+        );
         return null;
     }
 

@@ -32,7 +32,12 @@ internal static class HandOver
         string? TakenNote
     );
 
-    private static readonly ListDefinition<DutyHandover, View> Definition = new("交接班记录", Permission.ReadDuty, ("duty.handover.export", "list", "duty"), Rows)
+    private static readonly ListDefinition<DutyHandover, View> Definition = new(
+        "交接班记录",
+        Permission.ReadDuty,
+        ("duty.handover.export", "list", "duty"),
+        Rows
+    )
     {
         Topic = "duty",
         ToRows = ToView,
@@ -81,10 +86,7 @@ internal static class HandOver
             ToAt = shift.ToAt,
             Note = request.Note.Trim(),
             OpenItems = await ListOpenItems(db, shift, ct),
-            Handled = await db.Alarms.CountAsync(
-                a => a.Division.StartsWith(shift.Area) && a.AcknowledgedAt >= shift.FromAt && a.AcknowledgedAt <= db.Now,
-                ct
-            ),
+            Handled = await db.Alarms.CountAsync(a => a.Division.StartsWith(shift.Area) && a.AcknowledgedAt >= shift.FromAt && a.AcknowledgedAt <= db.Now, ct),
             GivenById = db.Caller.PersonId,
             GivenBy = db.Caller.Name,
             GivenAt = db.Now,
@@ -114,7 +116,12 @@ internal static class HandOver
     }
 
     [Signals("duty")]
-    private static async Task<Outcome<RosterActions.Changed>> TakeOver([ById<MonitoringDb>] DutyHandover handover, Take request, MonitoringDb db, CancellationToken ct)
+    private static async Task<Outcome<RosterActions.Changed>> TakeOver(
+        [ById<MonitoringDb>] DutyHandover handover,
+        Take request,
+        MonitoringDb db,
+        CancellationToken ct
+    )
     {
         var next = await db
             .Shifts.AsNoTracking()

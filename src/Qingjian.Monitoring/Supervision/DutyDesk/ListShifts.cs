@@ -69,7 +69,9 @@ internal static class ListShifts
             .ThenBy(s => s.FromAt)
             .ToListAsync(ct);
         var currentShifts = nearbyShifts.FindAll(s => s.FromAt <= now && s.ToAt > now);
-        var next = currentShifts.Select(s => nearbyShifts.Find(other => other.OrganisationId == s.OrganisationId && other.FromAt >= s.ToAt)).OfType<DutyShift>();
+        var next = currentShifts
+            .Select(s => nearbyShifts.Find(other => other.OrganisationId == s.OrganisationId && other.FromAt >= s.ToAt))
+            .OfType<DutyShift>();
         var myShift = currentShifts.Find(s => s.Has(me));
         if (nearbyShifts.Find(s => s.Has(me) && s.ToAt <= now) is { } ended && !await db.Handovers.AnyAsync(h => h.ShiftId == ended.Id, ct))
             myShift = ended;

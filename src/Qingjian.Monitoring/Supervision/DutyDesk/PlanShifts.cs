@@ -14,7 +14,13 @@ internal static class PlanShifts
 
     /// <summary>The shifts in order. Refused unless the shift patterns follow one another through 24 hours and everybody has a rest between two
     /// shifts.</summary>
-    public static Outcome<IReadOnlyList<Planned>> Plan(DateOnly from, DateOnly to, IReadOnlyList<ShiftPattern> turns, IReadOnlyList<OnDuty> people, int perShift)
+    public static Outcome<IReadOnlyList<Planned>> Plan(
+        DateOnly from,
+        DateOnly to,
+        IReadOnlyList<ShiftPattern> turns,
+        IReadOnlyList<OnDuty> people,
+        int perShift
+    )
     {
         if (to < from || to.DayNumber - from.DayNumber >= MaxDays)
             return Refusal.OfField("roster-days", "to", $"起止日期须先后正确，一次最多排{MaxDays}天。");

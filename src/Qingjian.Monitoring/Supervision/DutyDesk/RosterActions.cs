@@ -68,12 +68,11 @@ internal static class RosterActions
                 .FirstOrDefaultAsync(ct) is
             { } overlapping
         )
-            return Refusal
-                .OfField(
-                    "roster-overlap",
-                    "from",
-                    $"{BeijingTime.ClockOf(overlapping.FromAt):M月d日HH:mm}起已有班次（{overlapping.Name}），请从没有排班的日子开始，或者逐班修改。"
-                );
+            return Refusal.OfField(
+                "roster-overlap",
+                "from",
+                $"{BeijingTime.ClockOf(overlapping.FromAt):M月d日HH:mm}起已有班次（{overlapping.Name}），请从没有排班的日子开始，或者逐班修改。"
+            );
         db.Shifts.AddRange(planned.Select(shift => ToDutyShift(organisation, shift, db.Caller.Name, db.Now)));
         await db.Commit(
             new AuditRecord(
@@ -105,7 +104,13 @@ internal static class RosterActions
         };
 
     [Signals("duty")]
-    private static async Task<Outcome<Changed>> Change([ById<MonitoringDb>] DutyShift shift, Edit request, MonitoringDb db, IOfficers officers, CancellationToken ct)
+    private static async Task<Outcome<Changed>> Change(
+        [ById<MonitoringDb>] DutyShift shift,
+        Edit request,
+        MonitoringDb db,
+        IOfficers officers,
+        CancellationToken ct
+    )
     {
         if (string.IsNullOrWhiteSpace(request.Reason))
             return Refusal.OfField("reason-missing", "reason", "请写明换班的原因。");

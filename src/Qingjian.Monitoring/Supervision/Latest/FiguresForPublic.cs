@@ -96,7 +96,9 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
         var exceedances = await Over(db.Verdicts.Where(v => v.StartAt >= since && v.StartAt < end && !v.AwaitsReview), ct);
         var orders = (
             await db
-                .Orders.Where(order => order.Day >= from && order.Day <= until && ExceededTriggers.Contains(order.Trigger) && order.State != OrderState.Withdrawn)
+                .Orders.Where(order =>
+                    order.Day >= from && order.Day <= until && ExceededTriggers.Contains(order.Trigger) && order.State != OrderState.Withdrawn
+                )
                 .Where(order => !db.CaseSeals.Any(seal => seal.ObjectId == order.Id))
                 .Select(order => new
                 {
@@ -108,7 +110,8 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
         ).ToLookup(order => order.EnterpriseId);
         return
         [
-            .. exceedances.GroupBy(v => v.EnterpriseId)
+            .. exceedances
+                .GroupBy(v => v.EnterpriseId)
                 .Select(same => new PublicExceedance(
                     same.Key,
                     [.. same.Select(v => BeijingTime.DayOf(v.StartAt)).Distinct().Order()],
@@ -126,7 +129,9 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
         var today = db.Today;
         var from = today.AddDays(-DaysShown);
         var since = BeijingTime.StartOf(from);
-        var exceedances = (await Over(db.Verdicts.Where(v => v.EnterpriseId == enterpriseId && v.StartAt >= since), ct)).ToLookup(v => BeijingTime.DayOf(v.StartAt));
+        var exceedances = (await Over(db.Verdicts.Where(v => v.EnterpriseId == enterpriseId && v.StartAt >= since), ct)).ToLookup(v =>
+            BeijingTime.DayOf(v.StartAt)
+        );
         var days = await LoadReasonsByDay(LimitPeriod.Day, outlets, from, ct);
         var hours = await LoadReasonsByDay(LimitPeriod.Hour, [.. shown.Where(row => row.Medium == Medium.Air).Select(row => row.Id)], from, ct);
         var unjudged = await db.Set<UnjudgedFactor>().AsNoTracking().Where(row => outlets.Contains(row.SubjectId) && row.WaivedBy == null).ToListAsync(ct);
@@ -144,7 +149,9 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
             var lackingFactors = factors
                 .Where(each => UnjudgedFactor.IsPollutant(each.Factor))
                 .GroupBy(each => (each.OutletId, each.Factor), each => each.Reason)
-                .Where(same => same.All(why => why is { Outcome: VerdictOutcome.NotJudged, Code: not ("no-limit" or "exempt") } && !StoppedReasons.Contains(why.Code)))
+                .Where(same =>
+                    same.All(why => why is { Outcome: VerdictOutcome.NotJudged, Code: not ("no-limit" or "exempt") } && !StoppedReasons.Contains(why.Code))
+                )
                 .Select(same => $"{shown.First(row => row.Id == same.Key.OutletId).Code}{ReadSource.NameOf(same.Key.Factor)}")
                 .Order(StringComparer.Ordinal)
                 .ToList();

@@ -190,7 +190,9 @@ internal sealed class GatherLatest(
 
         // The curve is calculated lazily, because few of the thousands of rows are shown.
         IEnumerable<decimal?> Curve(string? code) =>
-            periods.Select(period => code is not null && MergeCells(period).GetValueOrDefault(code) is { Flag: 'N' or 'T' } factor ? comparer.NumberOf(factor) : null);
+            periods.Select(period =>
+                code is not null && MergeCells(period).GetValueOrDefault(code) is { Flag: 'N' or 'T' } factor ? comparer.NumberOf(factor) : null
+            );
     }
 
     private static Dictionary<string, FactorReading> MergeCells(List<(Reading Reading, StationBinding Binding)>? period)
@@ -223,7 +225,13 @@ internal sealed class GatherLatest(
     internal static LatestState StateOf(bool plantStopped, List<LatestValue> values, Dictionary<string, JudgedReason>? judged, bool missing)
     {
         var limitedValues = values.Where(value => value.Limit is not null).ToList();
-        if (plantStopped || (limitedValues.Count > 0 && limitedValues.TrueForAll(value => judged?.GetValueOrDefault(value.Code) is { } reason && StoppedReasons.Contains(reason.Code))))
+        if (
+            plantStopped
+            || (
+                limitedValues.Count > 0
+                && limitedValues.TrueForAll(value => judged?.GetValueOrDefault(value.Code) is { } reason && StoppedReasons.Contains(reason.Code))
+            )
+        )
             return LatestState.Stopped;
         if (missing)
             return LatestState.Missing;

@@ -50,7 +50,11 @@ internal sealed class CountForReports(
             .Where(a => a.Division.StartsWith(area) && a.At >= since && a.At < until)
             .Select(a => new { a.At, a.AcknowledgedAt })
             .ToListAsync(ct);
-        var waitMinutes = alarms.Where(a => a.AcknowledgedAt is not null).Select(a => (a.AcknowledgedAt!.Value - a.At).TotalMinutes.ToDecimal()).Order().ToList();
+        var waitMinutes = alarms
+            .Where(a => a.AcknowledgedAt is not null)
+            .Select(a => (a.AcknowledgedAt!.Value - a.At).TotalMinutes.ToDecimal())
+            .Order()
+            .ToList();
 
         var query = new ListQuery(Division: division, From: from, To: to);
         var byClass = await OrderStatistics.Read(query, StatisticsBy.Class, db, book, divisions, ct);
@@ -69,7 +73,12 @@ internal sealed class CountForReports(
             .Select(day =>
             {
                 var dayVerdicts = verdicts.Where(v => BeijingTime.DayOf(v.StartAt) == day).ToList();
-                return new DayFigures(day, dayVerdicts.Count, dayVerdicts.Select(v => v.EnterpriseId).Distinct().Count(), issued.Count(at => BeijingTime.DayOf(at) == day))
+                return new DayFigures(
+                    day,
+                    dayVerdicts.Count,
+                    dayVerdicts.Select(v => v.EnterpriseId).Distinct().Count(),
+                    issued.Count(at => BeijingTime.DayOf(at) == day)
+                )
                 {
                     NothingArrived = daysWithoutData.Contains(day),
                 };
@@ -191,7 +200,8 @@ internal sealed class CountForReports(
         return await db.DayTransmissions.AnyAsync(day => day.Division.StartsWith(area) && day.Day >= from && day.Day <= to && day.Received > 0, ct)
             || await db.Verdicts.AnyAsync(v => v.Division.StartsWith(area) && v.StartAt >= since && v.StartAt < until, ct)
             || stations.All.Any(station =>
-                station.Division.StartsWith(area, StringComparison.Ordinal) && kinds.Any(kind => readings.FindLatest(station.Mn, kind, since, until) is not null)
+                station.Division.StartsWith(area, StringComparison.Ordinal)
+                && kinds.Any(kind => readings.FindLatest(station.Mn, kind, since, until) is not null)
             );
     }
 

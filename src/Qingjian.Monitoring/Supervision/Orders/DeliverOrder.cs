@@ -38,9 +38,7 @@ internal sealed class DeliverOrder(MonitoringDb db, IOfficers officers, IOfficia
     {
         if (to.ReceivedAt is not null)
             return true;
-        return to.To == "enterprise"
-            ? await officials.HasAccount(order.EnterpriseId!, ct)
-            : to.OrganisationId is { } id && await officials.HasStaff(id, ct);
+        return to.To == "enterprise" ? await officials.HasAccount(order.EnterpriseId!, ct) : to.OrganisationId is { } id && await officials.HasStaff(id, ct);
     }
 
     /// <summary>Whether the order can reach a level to which it has just been escalated.</summary>

@@ -74,7 +74,9 @@ internal sealed class EndEvent(MonitoringDb db, Rulebook book, Workflow<Supervis
     {
         ArgumentNullException.ThrowIfNull(message);
         var day = BeijingTime.DayOf(message.Since);
-        if (await db.Orders.FirstOrDefaultAsync(o => o.OutletId == message.OutletId && o.Trigger == "silence" && o.Day == day && o.Ongoing, ct) is not { } order)
+        if (
+            await db.Orders.FirstOrDefaultAsync(o => o.OutletId == message.OutletId && o.Trigger == "silence" && o.Day == day && o.Ongoing, ct) is not { } order
+        )
             return;
         order.Ongoing = false;
         order.ToAt = message.At;

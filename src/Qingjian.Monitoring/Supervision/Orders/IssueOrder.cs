@@ -140,7 +140,11 @@ internal sealed class IssueOrder(
         // Back-filled history is judged and shown, but nobody can act on it any more. An open order still follows the verdicts that it has.
         if (!cause.WasHeld && now - cause.Occurrence.To > options.Value.OrderWithin)
         {
-            if (existingOrder is { OfVerdicts: true } && !OrderStateMachine.DoneStates.Contains(existingOrder.State) && existingOrder.Standing.Any(each => each.From == cause.Occurrence.From))
+            if (
+                existingOrder is { OfVerdicts: true }
+                && !OrderStateMachine.DoneStates.Contains(existingOrder.State)
+                && existingOrder.Standing.Any(each => each.From == cause.Occurrence.From)
+            )
                 await AddOccurrence(existingOrder, cause with { IsPast = true }, trigger, ct);
             return;
         }
@@ -152,7 +156,11 @@ internal sealed class IssueOrder(
         {
             await AddOccurrence(existingOrder, cause, trigger, ct);
             if (existingOrder is { State: OrderState.Withdrawn, CloseNote: ReissueOrder.GroundlessReason, Standing.Count: > 0 })
-                await workflow.Run<ReissueOrder, ReissueOrder.Again>(existingOrder, new(orderClass, DueAfter(now, trigger, orderClass, rule), [.. levels.Distinct()]), ct);
+                await workflow.Run<ReissueOrder, ReissueOrder.Again>(
+                    existingOrder,
+                    new(orderClass, DueAfter(now, trigger, orderClass, rule), [.. levels.Distinct()]),
+                    ct
+                );
             return;
         }
         if (await sources.FindOutlet(cause.OutletId, ct) is not { } outlet)
@@ -169,7 +177,8 @@ internal sealed class IssueOrder(
         await deliver.DeliverTo(order, outlet, levels, ct);
         await workflow.Commit(
             order,
-            workflow.BeginCreate(order, "issue", $"下发{orderClass.Name}：{order.Title}", ct)
+            workflow
+                .BeginCreate(order, "issue", $"下发{orderClass.Name}：{order.Title}", ct)
                 .WithReason(cause.Occurrence.Sentence)
                 .Inform(orderClass.NeedsAnswer ? "order.issued" : "order.warning", order, levels.Distinct().ToList())
         );

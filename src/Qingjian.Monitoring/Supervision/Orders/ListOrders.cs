@@ -99,7 +99,12 @@ internal static class ListOrders
             o.Returns
         );
 
-    private static readonly ListDefinition<SupervisionOrder, Row> Definition = new("电子督办单", Permission.ReadOrders, ("order.export", "order", "list"), WithTabs)
+    private static readonly ListDefinition<SupervisionOrder, Row> Definition = new(
+        "电子督办单",
+        Permission.ReadOrders,
+        ("order.export", "order", "list"),
+        WithTabs
+    )
     {
         ToRows = View,
         ExportReads = o => new
@@ -184,7 +189,10 @@ internal static class ListOrders
             14
         ),
         ["issuedAt"] = new("下发时间", 18),
-        ["dueAt"] = new("反馈期限", r => r.Class == "warning" ? "不需反馈" : (object)r.DueAt) { IsRunning = r => OrderStateMachine.WaitingStates.Contains(r.State) },
+        ["dueAt"] = new("反馈期限", r => r.Class == "warning" ? "不需反馈" : (object)r.DueAt)
+        {
+            IsRunning = r => OrderStateMachine.WaitingStates.Contains(r.State),
+        },
         ["answeredAt"] = new("反馈时间", 18) { EmptyText = "未反馈" },
         ["closedAt"] = new("办结时间", 18) { EmptyText = "未办结" },
         ["returns"] = new("退回次数", 10),
@@ -204,9 +212,11 @@ internal static class ListOrders
             ? new Words(rule.Causes, rule.Marks, rule.Levels, rule.Classes)
             : Refusal.Of("no-supervision-rule", "没有载入电子督办规则，请联系系统管理员。");
 
-    internal static Expression<Func<SupervisionOrder, bool>> IsOverdueAt(DateTimeOffset now) => o => OrderStateMachine.WaitingStates.Contains(o.State) && o.DueAt < now;
+    internal static Expression<Func<SupervisionOrder, bool>> IsOverdueAt(DateTimeOffset now) =>
+        o => OrderStateMachine.WaitingStates.Contains(o.State) && o.DueAt < now;
 
-    private static Tabs<SupervisionOrder> BuildTabs(DateTimeOffset now) => new Tabs<SupervisionOrder, OrderState>(o => o.State) { ["overdue"] = IsOverdueAt(now) };
+    private static Tabs<SupervisionOrder> BuildTabs(DateTimeOffset now) =>
+        new Tabs<SupervisionOrder, OrderState>(o => o.State) { ["overdue"] = IsOverdueAt(now) };
 
     private static IQueryable<SupervisionOrder> QueryRows(MonitoringDb db, ListQuery query, Filter filter)
     {

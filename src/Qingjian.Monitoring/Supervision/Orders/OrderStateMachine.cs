@@ -52,8 +52,19 @@ internal static class OrderStateMachine
         .UserAction<AcceptOrder, CheckOrder.Request>("accept", "采纳", Permission.CheckOrders, From(Answered).To(OrderState.Accepted))
         .UserAction<SendBackOrder, CheckOrder.Request>("send-back", "退回", Permission.CheckOrders, From(Answered).To(SentBack))
         .UserAction<UpholdOrder, CheckOrder.Request>("uphold", "核实为超标", Permission.CheckOrders, From(OrderState.Issued, SentBack, Answered).To(Upheld))
-        .UserAction<UrgeOrder, UrgeOrder.Request>("urge", "催办", Permission.CheckOrders, From(OrderState.Issued, SentBack, Answered), refusalCode: "nothing-to-urge")
-        .UserAction<WithdrawOrder, CheckOrder.Request>("withdraw", "撤销", Permission.CheckOrders, From(Reminded, OrderState.Issued, SentBack, Answered).To(Withdrawn))
+        .UserAction<UrgeOrder, UrgeOrder.Request>(
+            "urge",
+            "催办",
+            Permission.CheckOrders,
+            From(OrderState.Issued, SentBack, Answered),
+            refusalCode: "nothing-to-urge"
+        )
+        .UserAction<WithdrawOrder, CheckOrder.Request>(
+            "withdraw",
+            "撤销",
+            Permission.CheckOrders,
+            From(Reminded, OrderState.Issued, SentBack, Answered).To(Withdrawn)
+        )
         .SystemAction<EscalateOrder, EscalateOrder.Late>("escalate", "升级", From(OrderState.Issued, SentBack))
         .SystemAction<UrgeCheck, UrgeCheck.Late>("urge", "催办核查", From(Answered))
         .SystemAction<ReissueOrder, ReissueOrder.Again>("reissue", "重新下发", From(Withdrawn).To(OrderState.Issued).Or(Reminded))

@@ -26,7 +26,9 @@ internal sealed class PublishEvents(MonitoringDb db, Rulebook book, IOptions<Jud
         if (!await QueryOrders(trigger, outletId, factor).AnyAsync(order => order.Ongoing, ct))
             return;
         await db.Commit(
-            new AuditRecord("supervision.event.end", "outlet", outletId, sentence).Publish(new SupervisionEventEnded(trigger, outletId, factor, db.Now, sentence)),
+            new AuditRecord("supervision.event.end", "outlet", outletId, sentence).Publish(
+                new SupervisionEventEnded(trigger, outletId, factor, db.Now, sentence)
+            ),
             ct
         );
     }

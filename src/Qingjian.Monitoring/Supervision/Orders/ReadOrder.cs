@@ -103,7 +103,16 @@ internal static class ReadOrder
 
     public static void Map(RouteGroupBuilder orders) => orders.MapGet("/{id}", Handle).Requires(Permission.ReadOrders).WithSummary("督办单详情");
 
-    private static async Task<Outcome<OrderFile>> Handle([ById<MonitoringDb>] SupervisionOrder o, MonitoringDb db, Rulebook book, IDivisions divisions, DeliverOrder deliver, FileStore files, Workflow<SupervisionOrder> workflow, CancellationToken ct)
+    private static async Task<Outcome<OrderFile>> Handle(
+        [ById<MonitoringDb>] SupervisionOrder o,
+        MonitoringDb db,
+        Rulebook book,
+        IDivisions divisions,
+        DeliverOrder deliver,
+        FileStore files,
+        Workflow<SupervisionOrder> workflow,
+        CancellationToken ct
+    )
     {
         var answers = await db
             .Answers.AsNoTracking()
@@ -119,94 +128,96 @@ internal static class ReadOrder
         foreach (var delivery in deliveries)
             if (await deliver.CanReach(o, delivery, ct))
                 reachedLevels.Add(delivery.To);
-        var level = rule?.Levels.Where(l => l.Level == 0 || (l.Level <= o.Level && reachedLevels.Contains(EscalateOrder.LevelWordOf(l.Level)))).MaxBy(l => l.Level);
+        var level = rule
+            ?.Levels.Where(l => l.Level == 0 || (l.Level <= o.Level && reachedLevels.Contains(EscalateOrder.LevelWordOf(l.Level))))
+            .MaxBy(l => l.Level);
         var next = await workflow.NextActions(o, ct);
         return new OrderFile(
-                o.Id,
-                o.Number,
-                o.Version,
-                o.State,
-                o.Class,
-                rule?.Classes.FirstOrDefault(c => c.Code == o.Class)?.Name ?? "督办",
-                o.Trigger,
-                rule?.Triggers.FirstOrDefault(t => t.Verdict == o.Trigger)?.Name ?? o.Title,
-                o.Colour,
-                o.EnterpriseId!,
-                o.EnterpriseName,
-                o.Division,
-                divisions.NameOf(o.Division),
-                o.OutletId,
-                o.OutletName,
-                o.Factor,
-                o.FactorName,
-                o.Day,
-                o.Title,
-                o.Summary,
-                o.LimitName,
-                o.Value,
-                o.Limit,
-                o.Unit,
-                o.Multiple,
-                o.Trust,
-                o.Occurrences,
-                o.FromAt,
-                o.ToAt,
-                o.Ongoing,
-                SupervisionOrder.IsGoingOn(o.Trigger, o.Ongoing, o.ToAt, db.Now),
-                o.IssuedAt,
-                o.DueAt,
-                o.CheckDueAt,
-                o.DueProvisional,
-                o.Level,
-                level?.Name ?? "",
-                o.ReceivedAt,
-                o.AnsweredAt,
-                o.CheckedAt,
-                o.CheckedBy,
-                o.ClosedAt,
-                o.CloseNote,
-                o.Returns,
-                o.Urged,
-                o.OfVerdicts,
-                await CountExceededDays(db, o, ct),
-                [
-                    .. answers.Select(a => new AnswerView(
-                        a.Id,
-                        a.At,
-                        a.PersonName,
-                        a.Post,
-                        a.Cause,
-                        a.CauseName,
-                        a.Text,
-                        a.Measures,
-                        a.Marks,
-                        [.. a.FileIds.Where(filesById.ContainsKey).Select(f => new FileLine(f, filesById[f].Name, filesById[f].Type, filesById[f].Size))],
-                        a.Late,
-                        a.Outcome,
-                        a.OutcomeReason,
-                        a.OutcomeAt,
-                        a.OutcomeBy
-                    )),
-                ],
-                [.. deliveries.Select(d => new DeliveryView(d.To, d.Name, d.At, d.ReceivedAt, d.ReceivedBy, reachedLevels.Contains(d.To)))],
-                [
-                    .. steps.Select(s => new StepView(
-                        s.Id,
-                        s.At,
-                        s.PersonName,
-                        s.Post,
-                        s.Kind,
-                        s.Title,
-                        s.Reason,
-                        ParseState(s.FromState),
-                        ParseState(s.ToState),
-                        db.Caller.EnterpriseId is null ? s.Path : null
-                    )),
-                ],
-                [.. next.Where(each => each.Blocked is null).Select(each => each.Act)],
-                next,
-                await ListImportedFiles(db, o, ct)
-            );
+            o.Id,
+            o.Number,
+            o.Version,
+            o.State,
+            o.Class,
+            rule?.Classes.FirstOrDefault(c => c.Code == o.Class)?.Name ?? "督办",
+            o.Trigger,
+            rule?.Triggers.FirstOrDefault(t => t.Verdict == o.Trigger)?.Name ?? o.Title,
+            o.Colour,
+            o.EnterpriseId!,
+            o.EnterpriseName,
+            o.Division,
+            divisions.NameOf(o.Division),
+            o.OutletId,
+            o.OutletName,
+            o.Factor,
+            o.FactorName,
+            o.Day,
+            o.Title,
+            o.Summary,
+            o.LimitName,
+            o.Value,
+            o.Limit,
+            o.Unit,
+            o.Multiple,
+            o.Trust,
+            o.Occurrences,
+            o.FromAt,
+            o.ToAt,
+            o.Ongoing,
+            SupervisionOrder.IsGoingOn(o.Trigger, o.Ongoing, o.ToAt, db.Now),
+            o.IssuedAt,
+            o.DueAt,
+            o.CheckDueAt,
+            o.DueProvisional,
+            o.Level,
+            level?.Name ?? "",
+            o.ReceivedAt,
+            o.AnsweredAt,
+            o.CheckedAt,
+            o.CheckedBy,
+            o.ClosedAt,
+            o.CloseNote,
+            o.Returns,
+            o.Urged,
+            o.OfVerdicts,
+            await CountExceededDays(db, o, ct),
+            [
+                .. answers.Select(a => new AnswerView(
+                    a.Id,
+                    a.At,
+                    a.PersonName,
+                    a.Post,
+                    a.Cause,
+                    a.CauseName,
+                    a.Text,
+                    a.Measures,
+                    a.Marks,
+                    [.. a.FileIds.Where(filesById.ContainsKey).Select(f => new FileLine(f, filesById[f].Name, filesById[f].Type, filesById[f].Size))],
+                    a.Late,
+                    a.Outcome,
+                    a.OutcomeReason,
+                    a.OutcomeAt,
+                    a.OutcomeBy
+                )),
+            ],
+            [.. deliveries.Select(d => new DeliveryView(d.To, d.Name, d.At, d.ReceivedAt, d.ReceivedBy, reachedLevels.Contains(d.To)))],
+            [
+                .. steps.Select(s => new StepView(
+                    s.Id,
+                    s.At,
+                    s.PersonName,
+                    s.Post,
+                    s.Kind,
+                    s.Title,
+                    s.Reason,
+                    ParseState(s.FromState),
+                    ParseState(s.ToState),
+                    db.Caller.EnterpriseId is null ? s.Path : null
+                )),
+            ],
+            [.. next.Where(each => each.Blocked is null).Select(each => each.Act)],
+            next,
+            await ListImportedFiles(db, o, ct)
+        );
     }
 
     // Imported files are not shown to an enterprise, because they may hold the values of other firms.

@@ -18,7 +18,8 @@ internal sealed class ReissueOrder(Rulebook book) : EntityAction<SupervisionOrde
         (entity.IssuedAt, entity.DueAt, entity.FirstDueAt) = (work.Now, request.DueAt, request.Kind.NeedsAnswer ? request.DueAt : null);
         (entity.ClosedAt, entity.CloseNote, entity.AnsweredAt, entity.CheckedAt, entity.CheckedBy, entity.Level) = (null, null, null, null, null, 0);
         IssueOrder.SetCheckDue(entity, book);
-        work.AddHistory($"重新下发{request.Kind.Name}：{entity.Title}").Inform(request.Kind.NeedsAnswer ? "order.issued" : "order.warning", entity, request.Levels);
+        work.AddHistory($"重新下发{request.Kind.Name}：{entity.Title}")
+            .Inform(request.Kind.NeedsAnswer ? "order.issued" : "order.warning", entity, request.Levels);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -14,7 +14,9 @@ internal sealed class ReleaseHeldOrders(MonitoringDb db, IRuleConfirmations conf
         var held = await db.Set<HeldOrder>().AsNoTracking().OrderBy(each => each.Id).ToListAsync(ct);
         if (held.Count == 0)
             return;
-        var missing = (await confirmations.ListUnconfirmed([.. held.SelectMany(each => each.Standards).Distinct()], ct)).Select(rule => rule.Digest).ToHashSet();
+        var missing = (await confirmations.ListUnconfirmed([.. held.SelectMany(each => each.Standards).Distinct()], ct))
+            .Select(rule => rule.Digest)
+            .ToHashSet();
         foreach (var ready in held.Where(each => !missing.Overlaps(each.Standards)))
         {
             if (await db.Verdicts.AsNoTracking().FirstOrDefaultAsync(each => each.Id == ready.Id && each.SupersededAt == null, ct) is { } verdict)

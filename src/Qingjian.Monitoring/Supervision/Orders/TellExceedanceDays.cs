@@ -16,7 +16,10 @@ internal sealed class TellExceedanceDays(ExceedanceDays days, ISources sources, 
         if (message.Trigger != "day_exceeded")
             return;
         var day = BeijingTime.DayOf(message.Start);
-        if (await sources.DutiesOf(message.OutletId, day, ct) is not { } duties || furnaces.FindRule(duties) is not ({ }, { ExceedanceDaysAMonth: { } max } rule))
+        if (
+            await sources.DutiesOf(message.OutletId, day, ct) is not { } duties
+            || furnaces.FindRule(duties) is not ({ }, { ExceedanceDaysAMonth: { } max } rule)
+        )
             return;
         var exceededDays = await days.ListThrough(message.EnterpriseId, new(day.Year, day.Month, DateTime.DaysInMonth(day.Year, day.Month)), ct);
         var count = exceededDays.Count;

@@ -10,7 +10,8 @@ internal sealed class UrgeOrder : EntityAction<SupervisionOrder, UrgeOrder.Reque
     public override Task<Refusal?> Execute(SupervisionOrder entity, Request request, UnitOfWork work)
     {
         (entity.Urged, entity.UrgedAt) = (entity.Urged + 1, work.Now);
-        work.AddHistory($"催办（第{entity.Urged}次）").Inform("order.urged", entity, OrderStateMachine.WaitingStates.Contains(entity.State) ? "enterprise" : "county");
+        work.AddHistory($"催办（第{entity.Urged}次）")
+            .Inform("order.urged", entity, OrderStateMachine.WaitingStates.Contains(entity.State) ? "enterprise" : "county");
         return Task.FromResult<Refusal?>(null);
     }
 }

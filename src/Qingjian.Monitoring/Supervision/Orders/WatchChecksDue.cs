@@ -35,7 +35,10 @@ internal sealed class WatchChecksDue(MonitoringDb db, Rulebook book, PublishEven
                 if (triggers.FindForMissedCheck(missed.Kind) is { } triggerRule)
                 {
                     overdueFactors.Add((outlet.Key.OutletId, missed.Factor));
-                    await tell.PublishOnce(BuildEvent(outlet.Key.OutletId, outlet.First(check => check.Factor == missed.Factor).FactorName, missed, triggerRule, rule), ct);
+                    await tell.PublishOnce(
+                        BuildEvent(outlet.Key.OutletId, outlet.First(check => check.Factor == missed.Factor).FactorName, missed, triggerRule, rule),
+                        ct
+                    );
                 }
         }
         var open = await db

@@ -15,7 +15,8 @@ internal sealed class WatchOrders(MonitoringDb db, Rulebook book, Workflow<Super
 
         // An enterprise cannot answer while the platform is down, so that time does not count against it.
         var platformOutages = (await outages.LoadExcusedHours(ct)).Ours;
-        EscalateOrder.Late? FindEscalation(SupervisionOrder order) => EscalateOrder.FindDueEscalation(order, now - platformOutages.MeasureOverlap(order.IssuedAt, now), rule);
+        EscalateOrder.Late? FindEscalation(SupervisionOrder order) =>
+            EscalateOrder.FindDueEscalation(order, now - platformOutages.MeasureOverlap(order.IssuedAt, now), rule);
         var unanswered = await ListDueIds(
             db.Orders.Where(o => OrderStateMachine.WaitingStates.Contains(o.State) && o.DueAt < now && !o.UnansweredTold).OrderBy(o => o.DueAt),
             order => FindEscalation(order) is not null,

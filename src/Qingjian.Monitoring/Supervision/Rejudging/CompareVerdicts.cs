@@ -68,7 +68,8 @@ internal sealed class CompareVerdicts(
             if (await BuildChange(row, ct) is { } change)
                 await workflow.Commit(
                     change,
-                    workflow.BeginCreate(change, "find", $"{row.Cause}：{change.Summary}", ct)
+                    workflow
+                        .BeginCreate(change, "find", $"{row.Cause}：{change.Summary}", ct)
                         .AddEvidenceDetail(
                             new
                             {
@@ -122,7 +123,9 @@ internal sealed class CompareVerdicts(
             ],
             Orders = orders,
             FoundAt = db.Now,
-            State = changed.Exists(each => IsExceededOrWarning(each.Before) || IsExceededOrWarning(each.After)) ? VerdictChangeState.Open : VerdictChangeState.Minor,
+            State = changed.Exists(each => IsExceededOrWarning(each.Before) || IsExceededOrWarning(each.After))
+                ? VerdictChangeState.Open
+                : VerdictChangeState.Minor,
         };
     }
 

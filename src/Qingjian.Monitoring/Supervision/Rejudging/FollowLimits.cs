@@ -24,11 +24,20 @@ internal sealed class FollowLimits(MonitoringDb db, Rulebook book, ISources sour
             return;
         // Without its minute values an hour could come out differently for that reason alone.
         var firstKeptDay = BeijingTime.DayOf(db.Now - options.Value.KeepMinutes).AddDays(1);
-        var days = Enumerable.Range(0, Math.Max(0, db.Today.DayNumber - first.DayNumber + 1)).Select(first.AddDays).Where(each => each >= firstKeptDay).ToList();
+        var days = Enumerable
+            .Range(0, Math.Max(0, db.Today.DayNumber - first.DayNumber + 1))
+            .Select(first.AddDays)
+            .Where(each => each >= firstKeptDay)
+            .ToList();
         var daysJudged = 0;
         foreach (var (outletId, judgedLimits, spans) in (await FindChangedOutlets(rows, ct)).OrderBy(each => each.Known is null))
         {
-            daysJudged += await rejudge.RejudgeDays(outletId, judgedLimits is null ? days : days.FindAll(each => judgedLimits.DiffersOn(each, spans)), judgedLimits is not null, ct);
+            daysJudged += await rejudge.RejudgeDays(
+                outletId,
+                judgedLimits is null ? days : days.FindAll(each => judgedLimits.DiffersOn(each, spans)),
+                judgedLimits is not null,
+                ct
+            );
             db.Entry(new JudgedLimits { Id = outletId, Spans = spans }).State = judgedLimits is null ? EntityState.Added : EntityState.Modified;
             await db.Commit(new AuditRecord("verdict.limits", "outlet", outletId, "核对已有判定所用的限值"), ct);
             db.ChangeTracker.Clear();

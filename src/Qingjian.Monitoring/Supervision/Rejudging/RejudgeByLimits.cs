@@ -24,8 +24,8 @@ internal sealed class RejudgeByLimits(
 
     /// <param name="outletId">Outlet.</param>
     /// <param name="days">In their order; those without verdicts are passed over.</param>
-    /// <param name="limitsChanged">The outlet's limits are known to have changed on these days. Otherwise the limits used were never recorded, and only the days
-    /// whose verdicts show other limits are written.</param>
+    /// <param name="limitsChanged">The outlet's limits are known to have changed on these days. Otherwise the limits used were never recorded, and only the
+    /// days whose verdicts show other limits are written.</param>
     /// <param name="ct">Cancels.</param>
     /// <returns>How many days were judged.</returns>
     public async Task<int> RejudgeDays(string outletId, List<DateOnly> days, bool limitsChanged, CancellationToken ct)
@@ -111,7 +111,8 @@ internal sealed class RejudgeByLimits(
             return true;
         return verdicts.Exists(verdict =>
             !outcomesBefore.TryGetValue(verdict.Pollutant, out var outcome) ? limitsChanged && IsExceededOrWarning(verdict.Outcome)
-            : outcome == verdict.Outcome ? IsExceededOrWarning(outcome) && !limits[(before.Period, before.Start, verdict.Pollutant)].Contains(verdict.Limit?.Text)
+            : outcome == verdict.Outcome
+                ? IsExceededOrWarning(outcome) && !limits[(before.Period, before.Start, verdict.Pollutant)].Contains(verdict.Limit?.Text)
             : limitsChanged ? IsExceededOrWarning(outcome) || IsExceededOrWarning(verdict.Outcome)
             : IsByLimit(outcome) && IsByLimit(verdict.Outcome)
         );

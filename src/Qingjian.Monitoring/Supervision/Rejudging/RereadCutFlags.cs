@@ -24,13 +24,7 @@ internal sealed class RereadCutFlags(MonitoringDb db, IStations stations, Flagge
                 done++;
                 // Realtime values are many and nothing is judged by them, so they are read only on days on which others were cut.
                 if (values.Find(station, day, FlaggedValues.Periods, Recovered) is { Count: > 0 } found)
-                    await values.Apply(
-                        station,
-                        day,
-                        [.. found, .. values.Find(station, day, [PeriodKind.Realtime], Recovered)],
-                        "按原始报文重读数据标记",
-                        ct
-                    );
+                    await values.Apply(station, day, [.. found, .. values.Find(station, day, [PeriodKind.Realtime], Recovered)], "按原始报文重读数据标记", ct);
 
                 IEnumerable<Cell> Recovered(StoredReading reading) => recover.RecoverCells(station, reading);
             }

@@ -50,7 +50,9 @@ internal sealed class VerdictChange : IStateful<VerdictChangeState>, IOfEnterpri
             OutletName,
             State.InChinese(),
             $"/verdict-changes/{Id}",
-            State == VerdictChangeState.Open ? [new InboxEntry("复核", FoundAt) { Permission = Orders.Count > 0 ? Permission.CheckOrders : Permission.ReviewData }] : []
+            State == VerdictChangeState.Open
+                ? [new InboxEntry("复核", FoundAt) { Permission = Orders.Count > 0 ? Permission.CheckOrders : Permission.ReviewData }]
+                : []
         )
         {
             Matter = Summary,

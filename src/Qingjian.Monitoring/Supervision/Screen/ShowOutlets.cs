@@ -126,7 +126,12 @@ internal static class ShowOutlets
         );
 
         Tally CountInState(LatestState state, string description) =>
-            Count(rows.Where(row => row.State == state), state.InChinese(), $"{description}{word}排放口", $"medium={medium}&state={new Word<LatestState>(state)}");
+            Count(
+                rows.Where(row => row.State == state),
+                state.InChinese(),
+                $"{description}{word}排放口",
+                $"medium={medium}&state={new Word<LatestState>(state)}"
+            );
     }
 
     private static Tally Count(IEnumerable<LatestRow> rows, string title, string definition, string query) =>

@@ -9,7 +9,8 @@ namespace Qingjian.Monitoring.Supervision.Sources;
 /// <summary>Supplies an enterprise's file with its supervision orders and the days on which a limit was exceeded.</summary>
 internal sealed class MonitoringHappenings(MonitoringDb db) : ISourceHappenings
 {
-    public IReadOnlyDictionary<string, Permission> Matters { get; } = new Dictionary<string, Permission> { ["order"] = Permission.ReadOrders, ["card"] = Permission.ReadOrders };
+    public IReadOnlyDictionary<string, Permission> Matters { get; } =
+        new Dictionary<string, Permission> { ["order"] = Permission.ReadOrders, ["card"] = Permission.ReadOrders };
 
     public IReadOnlyDictionary<string, Permission> Stepwise { get; } = new Dictionary<string, Permission> { ["card"] = Permission.ReadOrders };
 

@@ -27,7 +27,10 @@ internal sealed class SupervisionConduct(MonitoringDb db) : IConduct
                         && o.CloseNote != WithdrawExcused.Reason
                         && o.FirstDueAt >= begin
                         && o.FirstDueAt <= end
-                        && (o.FirstAnsweredAt > o.FirstDueAt || o.FirstAnsweredAt == null && o.FirstDueAt < now && OrderStateMachine.WaitingStates.Contains(o.State))
+                        && (
+                            o.FirstAnsweredAt > o.FirstDueAt
+                            || o.FirstAnsweredAt == null && o.FirstDueAt < now && OrderStateMachine.WaitingStates.Contains(o.State)
+                        )
                     )
             ),
             "yellow-card" => await ListCardDeeds(CardColour.Yellow),

@@ -83,7 +83,10 @@ internal static class CompareToday
         // Likewise, days before the installation issued its first order do not count as quiet days.
         var first = await db.Orders.AsNoTracking().MinAsync(order => (DateTimeOffset?)order.IssuedAt, ct);
         var daysWithOrders = days.FindAll(day => first is { } began && day >= BeijingTime.DayOf(began));
-        var overdue = await db.Orders.AsNoTracking().InDivision(division).CountAsync(o => OrderStateMachine.WaitingStates.Contains(o.State) && o.DueAt < now, ct);
+        var overdue = await db
+            .Orders.AsNoTracking()
+            .InDivision(division)
+            .CountAsync(o => OrderStateMachine.WaitingStates.Contains(o.State) && o.DueAt < now, ct);
         var latest = await gather.ListRows(PeriodKind.Hour, division, ct);
 
         var area = StageSpan.FormatDivisionQuery('&', division);

@@ -48,7 +48,11 @@ internal static class ShowMonth
         var days = Enumerable.Range(0, Length).Select(at => BuildDay(from.AddDays(at))).ToList();
         var endedDays = days.Where(day => day.Behind is not null && day.Day < today).ToList();
         return TypedResults.Ok(
-            new Month(days, endedDays.Count == 0 ? null : decimal.Round(endedDays.Average(day => day.Behind!.Value!.Value), 1), await ListWarnings(db, since, ct))
+            new Month(
+                days,
+                endedDays.Count == 0 ? null : decimal.Round(endedDays.Average(day => day.Behind!.Value!.Value), 1),
+                await ListWarnings(db, since, ct)
+            )
         );
 
         DayHours BuildDay(DateOnly day)

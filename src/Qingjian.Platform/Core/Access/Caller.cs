@@ -62,7 +62,12 @@ public sealed record Caller(
 
     /// <summary>The same person with the permissions of all his <see cref="Posts"/>. Only for reading: every write is made in one post.</summary>
     public Caller InAllPosts() =>
-        Posts.Count == 0 || AllPostsDuties is not null ? this : this with { AllPostsDuties = Posts.SelectMany(post => Access.Permissions.Of(post.Role)).ToFrozenSet() };
+        Posts.Count == 0 || AllPostsDuties is not null
+            ? this
+            : this with
+            {
+                AllPostsDuties = Posts.SelectMany(post => Access.Permissions.Of(post.Role)).ToFrozenSet(),
+            };
 
     /// <summary>The same person in each of his <see cref="Posts"/> by itself, this one first.</summary>
     public IEnumerable<Caller> InEachPost() =>

@@ -257,7 +257,13 @@ public static class Permissions
         ]),
         [Role.SuperiorReader] = Set(ReadPermissions),
         [Role.SystemAdministrator] = Set(Permission.SignedIn, Permission.ReadSettings, Permission.ManageSettings, Permission.ReadApiKeys),
-        [Role.SecurityAdministrator] = Set(Permission.SignedIn, Permission.ReadSettings, Permission.ReadPeople, Permission.ManagePeople, Permission.ReadApiKeys),
+        [Role.SecurityAdministrator] = Set(
+            Permission.SignedIn,
+            Permission.ReadSettings,
+            Permission.ReadPeople,
+            Permission.ManagePeople,
+            Permission.ReadApiKeys
+        ),
         [Role.AuditAdministrator] = Set(Permission.SignedIn, Permission.ReadSettings, Permission.ReadAudit, Permission.ReadEvidence),
         [Role.GridWorker] = Set(Permission.SignedIn, Permission.FindSources, Permission.ReadOwnReports, Permission.RegisterClues),
         [Role.Enterprise] = Set([.. EnterprisePermissions, Permission.SignStatements]),

@@ -69,6 +69,9 @@ public static class VisitLooks
         var seenToday = await looks.Where(same => same.Max(row => row.At) >= since).Select(same => same.Key).ToHashSetAsync();
         newLooks.RemoveAll(visit => seenToday.Contains(visit.ObjectId));
         if (newLooks.Count > 0)
-            await db.CommitAll(newLooks.ConvertAll(visit => new AuditRecord(Kind, "task", visit.ObjectId, $"查看尚未实施的任务 {visit.Number}")), CancellationToken.None);
+            await db.CommitAll(
+                newLooks.ConvertAll(visit => new AuditRecord(Kind, "task", visit.ObjectId, $"查看尚未实施的任务 {visit.Number}")),
+                CancellationToken.None
+            );
     }
 }

@@ -64,8 +64,11 @@ internal static class CheckBulkAction
                 var actIds = ids.FindAll(act.Barred.ContainsKey);
                 var can = actIds.FindAll(id => act.Barred[id] is null);
                 List<NotDone> cannot = [.. actIds.Except(can).Select(id => NotDone.Of(id, act.Barred[id]!))];
-                List<string> readFirstIds = act.Reviews && can.Count > 1 ? [.. can.OrderBy(id => DrawKey(db, id), StringComparer.Ordinal).Take(readFirstCount)] : [];
-                offers.Add(new(kind.StateMachine.Type, act.Name, act.Word, act.Usual, routes.FindRoute(act.Row, db.Caller), asks, text, can, cannot, readFirstIds));
+                List<string> readFirstIds =
+                    act.Reviews && can.Count > 1 ? [.. can.OrderBy(id => DrawKey(db, id), StringComparer.Ordinal).Take(readFirstCount)] : [];
+                offers.Add(
+                    new(kind.StateMachine.Type, act.Name, act.Word, act.Usual, routes.FindRoute(act.Row, db.Caller), asks, text, can, cannot, readFirstIds)
+                );
             }
         }
         return new Answer(versions, offers);

@@ -86,6 +86,8 @@ internal static class RunBulkAction
         }
 
         (int, Refusal?) FailWithProgress(Refusal why, int status = StatusCodes.Status422UnprocessableEntity) =>
-            doneSteps.Length == 0 ? (status, why) : (StatusCodes.Status422UnprocessableEntity, why with { Message = $"{doneSteps}下一步没有办成：{why.Message}" });
+            doneSteps.Length == 0
+                ? (status, why)
+                : (StatusCodes.Status422UnprocessableEntity, why with { Message = $"{doneSteps}下一步没有办成：{why.Message}" });
     }
 }

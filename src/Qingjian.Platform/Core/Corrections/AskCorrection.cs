@@ -94,7 +94,13 @@ internal sealed class AskCorrection(
         return await Run<Asked>(request, preview: false, (workflow, tried, approval) => SaveCorrection(request, workflow, tried, approval, ct), ct);
     }
 
-    private static async Task<Asked> SaveCorrection(Request request, Workflow<Correction> workflow, TriedCorrection tried, Approval approval, CancellationToken ct)
+    private static async Task<Asked> SaveCorrection(
+        Request request,
+        Workflow<Correction> workflow,
+        TriedCorrection tried,
+        Approval approval,
+        CancellationToken ct
+    )
     {
         var (db, run, needsApproval) = (workflow.Db, tried.Run, approval.Names.Count > 0);
         var labels = string.Join("、", run.Changes.Where(change => change.Key.Length > 0).Select(change => change.Label));
@@ -127,7 +133,8 @@ internal sealed class AskCorrection(
         };
         if (needsApproval)
             await db.DiscardChanges();
-        var work = workflow.BeginCreate(correction, "ask", needsApproval ? $"申请{request.Purpose.InChinese()}" : $"{request.Purpose.InChinese()}，当即生效", ct)
+        var work = workflow
+            .BeginCreate(correction, "ask", needsApproval ? $"申请{request.Purpose.InChinese()}" : $"{request.Purpose.InChinese()}，当即生效", ct)
             .WithReason(run.Reason);
         if (!needsApproval)
             Note(correction, tried, work);

@@ -128,7 +128,9 @@ internal sealed class CorrectedField<T>(string name, PropertyInfo? property, For
                 ? day
                 : null;
         if (Type == typeof(DateTimeOffset))
-            return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at) && IsPlausibleYear(at.Year) ? at : null;
+            return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at) && IsPlausibleYear(at.Year)
+                ? at
+                : null;
         if (!decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) || Math.Abs(number) > int.MaxValue)
             return null;
         if (Type == typeof(Money))

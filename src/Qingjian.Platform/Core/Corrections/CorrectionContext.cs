@@ -170,7 +170,9 @@ public sealed class CorrectionContext<T>
     /// <summary>The entry that the entity's history gets.</summary>
     internal string DescribeChange()
     {
-        var values = historyValues.Select(each => each.Value.Label + (each.Guarded ? "（前后内容见更正记录）" : $"：{DescribeDifference(each.Value.Old, each.Value.New)}"));
+        var values = historyValues.Select(each =>
+            each.Value.Label + (each.Guarded ? "（前后内容见更正记录）" : $"：{DescribeDifference(each.Value.Old, each.Value.New)}")
+        );
         return (isPrimary ? "" : $"随{run.Word}") + (withdrawn ? "撤回" : "更正" + string.Join("；", values));
     }
 

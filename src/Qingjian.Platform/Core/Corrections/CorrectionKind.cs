@@ -76,7 +76,8 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
 
     public bool IsAllowedFor(Caller caller) => caller is { EnterpriseId: null, IsOutside: false } && Rules.Permissions.Exists(caller.May);
 
-    public bool MayQuoteInformant(string key) => stateMachine is not null && KeptLines.InformantTypes.Contains(stateMachine.Type) && Rules.Fields.Exists(each => each.Key == key && each.Guarded);
+    public bool MayQuoteInformant(string key) =>
+        stateMachine is not null && KeptLines.InformantTypes.Contains(stateMachine.Type) && Rules.Fields.Exists(each => each.Key == key && each.Guarded);
 
     public Workflow<Correction> GetWorkflow(IServiceProvider services) => services.GetRequiredService<Workflow<T>>().For(CorrectionStateMachine.Table);
 
@@ -102,11 +103,19 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
             var choices = await field.ListChoices(services, entity, ct);
             var shown = await FormatForDisplay(field, entity, choices, lookups, ct);
             var (value, formField) = (field.ValueOf(entity), field.Asks);
-            fields.Add(new(field.Key, field.Label, field.Input, value, shown, !formField.Optional, formField.MaxLength, choices, formField.Picker) { Of = field.Part?.Of });
+            fields.Add(
+                new(field.Key, field.Label, field.Input, value, shown, !formField.Optional, formField.MaxLength, choices, formField.Picker)
+                {
+                    Of = field.Part?.Of,
+                }
+            );
         }
         var firstStep = await db.Set<Step>().AsNoTracking().Where(step => step.ObjectId == id).OrderBy(step => step.Position).FirstOrDefaultAsync(ct);
         var summary = entity.DescribeForInbox();
-        return offer with { Thing = new(stateMachine!.Label, summary.Title, summary.State, summary.Path, entity.Version, firstStep?.PersonName, firstStep?.At, fields) };
+        return offer with
+        {
+            Thing = new(stateMachine!.Label, summary.Title, summary.State, summary.Path, entity.Version, firstStep?.PersonName, firstStep?.At, fields),
+        };
     }
 
     public async Task<string?> CheckStale(IServiceProvider services, Correction request, CancellationToken ct)
@@ -114,7 +123,9 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
         if (await services.GetRequiredService<Workflow<T>>().All.FirstOrDefaultAsync(each => each.Id == request.ObjectId, ct) is not { } entity)
             return $"这个{stateMachine!.Label}已经撤回，或者不在您的管辖范围内";
         if (request.Purpose == CorrectionPurpose.Withdraw)
-            return $"{stateMachine!.StateOf(entity)}" == request.ObjectState ? null : $"申请之后{stateMachine.Label}又往下办了，现在是“{stateMachine.StateLabelOf(entity)}”";
+            return $"{stateMachine!.StateOf(entity)}" == request.ObjectState
+                ? null
+                : $"申请之后{stateMachine.Label}又往下办了，现在是“{stateMachine.StateLabelOf(entity)}”";
         var fields = await ListFields(services, entity, ct);
         var changedSince = request.Changes.FirstOrDefault(change =>
             change.Key.Length > 0 && fields.Find(field => field.Key == change.Key)?.ValueOf(entity) != change.OldValue
@@ -195,7 +206,10 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
         foreach (var entry in wish.Values.DistinctBy(each => each.Key))
         {
             if (fields.Find(each => each.Key == entry.Key) is not { } field || !field.IsOpen(entity, asker))
-                return Refusal.Of("correction-field", $"{stateMachine!.Label}现在是“{stateMachine.StateLabelOf(entity)}”，有一项不能在这里更正。请刷新后重新选择。");
+                return Refusal.Of(
+                    "correction-field",
+                    $"{stateMachine!.Label}现在是“{stateMachine.StateLabelOf(entity)}”，有一项不能在这里更正。请刷新后重新选择。"
+                );
             var choices = await field.ListChoices(run.Services, entity, run.Stop);
             if (!field.IsSecret && entry.Value == field.ValueOf(entity))
                 continue;
@@ -234,7 +248,13 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
         return null;
     }
 
-    private async Task<Refusal?> SetField(CorrectionContext<T> correction, CorrectionRun run, CorrectedField<T> field, object? value, ICorrectionLookups lookups)
+    private async Task<Refusal?> SetField(
+        CorrectionContext<T> correction,
+        CorrectionRun run,
+        CorrectedField<T> field,
+        object? value,
+        ICorrectionLookups lookups
+    )
     {
         if (field.Part is { } part)
         {
@@ -322,5 +342,6 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
         yield return Rules.WhyNotWithdrawn;
     }
 
-    private string DescribeActs(List<string> acts) => string.Join("、", stateMachine!.Actions.Where(row => acts.Contains(row.Name)).Select(row => row.Label).Distinct());
+    private string DescribeActs(List<string> acts) =>
+        string.Join("、", stateMachine!.Actions.Where(row => acts.Contains(row.Name)).Select(row => row.Label).Distinct());
 }

@@ -12,5 +12,6 @@ internal sealed class CorrectionKinds(IEnumerable<ICorrectionKind> all, Platform
         FindByType(await db.Set<TurnRow>().Where(row => row.ObjectId == id && row.Ordinal == 0).Select(row => row.ObjectType).FirstOrDefaultAsync(ct));
 
     /// <summary>The kinds that the caller may correct.</summary>
-    public List<string> ListAllowedTypes() => [.. all.Where(kind => kind.StateMachine is not null && kind.IsAllowedFor(db.Caller)).Select(kind => kind.StateMachine!.Type)];
+    public List<string> ListAllowedTypes() =>
+        [.. all.Where(kind => kind.StateMachine is not null && kind.IsAllowedFor(db.Caller)).Select(kind => kind.StateMachine!.Type)];
 }

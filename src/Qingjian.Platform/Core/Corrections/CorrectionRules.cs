@@ -140,7 +140,7 @@ public sealed class CorrectionRules<T>
     public CorrectionRules<T> NotWithdrawn(string why) => With(() => WhyNotWithdrawn = why);
 
     internal static PropertyInfo PropertyOf(LambdaExpression property) =>
-        (property.Body as MemberExpression)?.Member as PropertyInfo ?? throw new ArgumentException("Name a property of the thing.", nameof(property));
+        (property.Body as MemberExpression)?.Member as PropertyInfo ?? throw new ArgumentException("Name a property of the entity.", nameof(property));
 
     private CorrectionRules<T> With(Action change)
     {

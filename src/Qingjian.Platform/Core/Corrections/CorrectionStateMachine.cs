@@ -35,14 +35,7 @@ internal sealed class RefuseCorrection : EntityAction<Correction, ReasonRequest>
 /// <summary>批准: the correction is made anew on the entities as they are now, and all of it is committed with the approval.</summary>
 internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider services) : EntityAction<Correction, EmptyRequest>
 {
-    public static async Task<Refusal?> Handle(
-        string id,
-        EmptyRequest request,
-        PlatformDb db,
-        CorrectionKinds kinds,
-        HttpContext http,
-        CancellationToken ct
-    )
+    public static async Task<Refusal?> Handle(string id, EmptyRequest request, PlatformDb db, CorrectionKinds kinds, HttpContext http, CancellationToken ct)
     {
         if (kinds.FindByType(await db.Set<Correction>().Where(each => each.Id == id).Select(each => each.ObjectType).FirstOrDefaultAsync(ct)) is not { } kind)
             return Refusal.NotFound;
@@ -52,7 +45,9 @@ internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider 
 
     public override async Task<Refusal?> Guard(Correction entity, UnitOfWork work) =>
         CorrectionStateMachine.CheckApprover(entity, work.Caller)
-        ?? (kinds.FindByType(entity.ObjectType) is { } kind && await kind.CheckStale(services, entity, work.Cancellation) is { } why ? RefuseAsStale(why) : null);
+        ?? (
+            kinds.FindByType(entity.ObjectType) is { } kind && await kind.CheckStale(services, entity, work.Cancellation) is { } why ? RefuseAsStale(why) : null
+        );
 
     public override async Task<Refusal?> Execute(Correction entity, EmptyRequest request, UnitOfWork work)
     {

@@ -57,7 +57,9 @@ internal static class ListCorrections
         var (person, readsCases) = (caller.PersonId, caller.May(Permission.ReadCases));
         var types = readsCases ? kinds.ListAllowedTypes() : [];
         var approvesAsColleague = readsCases && caller.May(CorrectionSettings.Colleague);
-        return rows.Where(each => each.AskedById == person || types.Contains(each.ObjectType) || (approvesAsColleague && each.Approver == CorrectionSettings.Colleague));
+        return rows.Where(each =>
+            each.AskedById == person || types.Contains(each.ObjectType) || (approvesAsColleague && each.Approver == CorrectionSettings.Colleague)
+        );
     }
 
     public static async Task<Outcome<EntityDetails<View>>> ReadDetails(
@@ -70,10 +72,24 @@ internal static class ListCorrections
     {
         if (await QueryVisible(db, kinds).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } correction)
             return Refusal.NotFound;
-        var row = new Row(correction.Id, correction.Division, correction.Summary, correction.Kind, correction.Title, correction.Cause, correction.Reason, correction.State, correction.AskedBy, correction.AskedAt, correction.DecidedBy);
+        var row = new Row(
+            correction.Id,
+            correction.Division,
+            correction.Summary,
+            correction.Kind,
+            correction.Title,
+            correction.Cause,
+            correction.Reason,
+            correction.State,
+            correction.AskedBy,
+            correction.AskedAt,
+            correction.DecidedBy
+        );
         // A correction may have removed a name that the mask had missed. While the correction waits, the old text is still on the entity's page.
         var kind = correction.State == CorrectionState.Waiting || db.Caller.May(Permission.TriageClues) ? null : kinds.FindByType(correction.ObjectType);
-        var changes = correction.Changes.Select(each => kind?.MayQuoteInformant(each.Key) == true ? new CorrectedValue(each.Key, each.Label, SealedText, SealedText) : each).ToList();
+        var changes = correction
+            .Changes.Select(each => kind?.MayQuoteInformant(each.Key) == true ? new CorrectedValue(each.Key, each.Label, SealedText, SealedText) : each)
+            .ToList();
         var view = new View(row, correction.Purpose, correction.Path, changes, correction.Consequences, correction.FileIds, correction.ApprovalWhy);
         // The consequences would reveal how far a withheld planned visit has come, so they are hidden.
         var touched = correction.Touches.Split('|', StringSplitOptions.RemoveEmptyEntries).ToList();

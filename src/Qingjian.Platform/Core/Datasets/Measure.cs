@@ -72,6 +72,17 @@ public sealed record Measure(string Key, string Title, string Unit, string Defin
         where TRow : CountedRow
     {
         var (partValue, wholeValue) = (new RowExpression<TRow, decimal>(part), new RowExpression<TRow, decimal>(whole));
-        return new(key, title, "%", definition, Aggregate.Ratio, row => wholeValue.Evaluate(row) > 0 ? partValue.Evaluate(row) : null, partValue.Reads.Union(wholeValue.Reads)) { Whole = wholeValue.Evaluate };
+        return new(
+            key,
+            title,
+            "%",
+            definition,
+            Aggregate.Ratio,
+            row => wholeValue.Evaluate(row) > 0 ? partValue.Evaluate(row) : null,
+            partValue.Reads.Union(wholeValue.Reads)
+        )
+        {
+            Whole = wholeValue.Evaluate,
+        };
     }
 }

@@ -15,7 +15,9 @@ internal sealed class RowGroups
     {
         var (stored, initialiser) = (counted.Parameters[0], counted.Body as MemberInitExpression);
         var (construction, times) = (initialiser?.NewExpression ?? (NewExpression)counted.Body, Expression.Parameter(typeof(int)));
-        var arguments = construction.Constructor!.GetParameters().Zip(construction.Arguments, (field, value) => IsWanted(field.Name!) ? value : Expression.Default(value.Type));
+        var arguments = construction
+            .Constructor!.GetParameters()
+            .Zip(construction.Arguments, (field, value) => IsWanted(field.Name!) ? value : Expression.Default(value.Type));
         var bindings = (initialiser?.Bindings ?? []).Where(field => IsWanted(field.Member.Name));
         var timesBinding = Expression.Bind(typeof(CountedRow).GetProperty(nameof(CountedRow.Times))!, times);
         var finder = new ColumnFinder(stored);
@@ -67,7 +69,8 @@ internal sealed class RowGroups
     {
         public OrderedDictionary<string, (ParameterExpression Variable, Expression Value)> Columns { get; } = [];
 
-        protected override Expression VisitMember(MemberExpression node) => node.Expression == stored ? GetColumnVariable(node.Member.Name, node) : base.VisitMember(node);
+        protected override Expression VisitMember(MemberExpression node) =>
+            node.Expression == stored ? GetColumnVariable(node.Member.Name, node) : base.VisitMember(node);
 
         protected override Expression VisitMethodCall(MethodCallExpression node)
         {

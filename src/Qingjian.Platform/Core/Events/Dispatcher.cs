@@ -97,7 +97,9 @@ internal sealed class Dispatcher(
             .ToListAsync(ct);
         pending.AddRange(await waiting.Where(row => row.Attempts > 0 && row.NextAt <= now).OrderBy(row => row.NextAt).Take(1).ToListAsync(ct));
         // A large import publishes one event for each row, so events without a handler are marked as delivered all at once.
-        var unsubscribed = pending.Where(row => row.Attempts == 0 && !subscriptionsByType.Contains(row.Type) && declaredEvents.Value.Contains(row.Type)).ToList();
+        var unsubscribed = pending
+            .Where(row => row.Attempts == 0 && !subscriptionsByType.Contains(row.Type) && declaredEvents.Value.Contains(row.Type))
+            .ToList();
         if (unsubscribed.Count > 0)
             await MarkDelivered(db, unsubscribed, ct);
         var toDeliver = pending.Except(unsubscribed).ToList();
@@ -115,7 +117,8 @@ internal sealed class Dispatcher(
         return pending.Count;
     }
 
-    private bool CanBeBatched(OutboxRow row) => row.Attempts == 0 && subscriptionsByType.Contains(row.Type) && subscriptionsByType[row.Type].All(listener => listener.Many);
+    private bool CanBeBatched(OutboxRow row) =>
+        row.Attempts == 0 && subscriptionsByType.Contains(row.Type) && subscriptionsByType[row.Type].All(listener => listener.Many);
 
     private Task<int> MarkDelivered(PlatformDb db, List<OutboxRow> rows, CancellationToken ct)
     {
@@ -201,7 +204,11 @@ internal sealed class Dispatcher(
         foreach (var preparation in preparations.Where(each => each.Fact == listener.EventType))
             await preparation.Run(scope.ServiceProvider, ct);
         caller.Receipt = new Receipt(StoredNameAttribute.Of(listener.HandlerType), unhandledRows.ConvertAll(row => row.Position));
-        await listener.Deliver(scope.ServiceProvider, unhandledRows.ConvertAll(row => JsonSerializer.Deserialize(row.Content, listener.EventType, StoredJson.Options)!), ct);
+        await listener.Deliver(
+            scope.ServiceProvider,
+            unhandledRows.ConvertAll(row => JsonSerializer.Deserialize(row.Content, listener.EventType, StoredJson.Options)!),
+            ct
+        );
         caller.Receipt = null;
     }
 }

@@ -48,7 +48,9 @@ public static class EventHandlers
         static Task Deliver(IServiceProvider scope, IEnumerable<object> messages, CancellationToken ct)
         {
             var listener = scope.GetRequiredService<THandler>();
-            return listener is IHandleMany<TEvent> many ? many.HandleEvents([.. messages.Cast<TEvent>()], ct) : listener.HandleEvent((TEvent)messages.Single(), ct);
+            return listener is IHandleMany<TEvent> many
+                ? many.HandleEvents([.. messages.Cast<TEvent>()], ct)
+                : listener.HandleEvent((TEvent)messages.Single(), ct);
         }
     }
 }

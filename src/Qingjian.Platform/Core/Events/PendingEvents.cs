@@ -17,7 +17,12 @@ internal static class PendingEvents
     /// <param name="Fault">What went wrong the last time.</param>
     internal sealed record Row(long Id, string Undone, string Fact, DateTimeOffset Since, int Attempts, DateTimeOffset? NextAt, string? Fault);
 
-    private static readonly ListDefinition<OutboxRow, Row> Definition = new("未完成的后台处理", Permission.ManageSettings, ("fact.export", "list", "facts"), Rows)
+    private static readonly ListDefinition<OutboxRow, Row> Definition = new(
+        "未完成的后台处理",
+        Permission.ManageSettings,
+        ("fact.export", "list", "facts"),
+        Rows
+    )
     {
         ToRows = ShowAll,
         Topic = "facts",

@@ -33,7 +33,9 @@ public static class BodyLimits
         // The exception handler has taken the endpoint away.
         var endpoint = http.GetEndpoint() ?? http.Features.Get<IExceptionHandlerFeature>()?.Endpoint;
         var bytes = endpoint?.Metadata.GetMetadata<FileSizeLimit>()?.Largest ?? most ?? http.Features.Get<IHttpMaxRequestBodySizeFeature>()?.MaxRequestBodySize;
-        return Refusal.Of("too-large", $"提交的内容超过上限（{(bytes >= 1 << 20 ? $"{bytes >> 20} MB" : $"{bytes >> 10} KB")}），请压缩或分次提交。").WithStatus(413);
+        return Refusal
+            .Of("too-large", $"提交的内容超过上限（{(bytes >= 1 << 20 ? $"{bytes >> 20} MB" : $"{bytes >> 10} KB")}），请压缩或分次提交。")
+            .WithStatus(413);
     }
 
     /// <summary>Answers without reading the body.</summary>

@@ -11,8 +11,7 @@ internal sealed class CheckedJson(Stream body) : ReadOnlyStream
 
     public override int Read(byte[] buffer, int offset, int count) => CheckBytes(buffer.AsSpan(offset, body.Read(buffer, offset, count)));
 
-    public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken ct) =>
-        ReadAsync(buffer.AsMemory(offset, count), ct).AsTask();
+    public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken ct) => ReadAsync(buffer.AsMemory(offset, count), ct).AsTask();
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken ct = default)
     {

@@ -28,7 +28,9 @@ internal static partial class EmbeddingSites
             : throw new OptionsValidationException(
                 Setting,
                 typeof(string),
-                invalidSites.Select(site => $"{Setting} 里的“{site}”不能用。请写网站的地址，不带路径，例如 https://www.example.gov.cn；不许任何网站嵌入的，只写 none")
+                invalidSites.Select(site =>
+                    $"{Setting} 里的“{site}”不能用。请写网站的地址，不带路径，例如 https://www.example.gov.cn；不许任何网站嵌入的，只写 none"
+                )
             );
     }
 

@@ -56,7 +56,8 @@ public class FormFieldAttribute(string label) : Attribute
     /// <summary>What is declared on a property of an entity.</summary>
     /// <exception cref="InvalidOperationException">The property has no such attribute.</exception>
     public static FormFieldAttribute Of(Type entity, string property) =>
-        entity?.GetProperty(property)?.GetCustomAttribute<FormFieldAttribute>() ?? throw new InvalidOperationException($"{entity}.{property} has no [Asks].");
+        entity?.GetProperty(property)?.GetCustomAttribute<FormFieldAttribute>()
+        ?? throw new InvalidOperationException($"{entity}.{property} has no [FormField].");
 
     internal virtual FormFieldAttribute ResolveFor(string property) => this;
 
@@ -167,7 +168,9 @@ public static class FormFields
     }
 
     private static string? CheckLength(FormFieldAttribute formField, object? value) =>
-        value is string text && UserInput.Text(text).Length is var length && length > formField.MaxLength ? $"{formField.Label}不超过{formField.MaxLength}个字，现为{length}个字。" : null;
+        value is string text && UserInput.Text(text).Length is var length && length > formField.MaxLength
+            ? $"{formField.Label}不超过{formField.MaxLength}个字，现为{length}个字。"
+            : null;
 
     /// <summary>An earlier year was typed with too few digits.</summary>
     public const int FirstYear = 1900;
@@ -180,7 +183,11 @@ public static class FormFields
         value switch
         {
             string text when UserInput.Text(text) is { Length: > 0 } typed => CheckLength(formField, text)
-                ?? (formField.Phone && !PersonalText.IsMasked(typed) && !UserInput.ReadPhone(typed).Try(out _, out var why) ? formField.Label + why.Message : null),
+                ?? (
+                    formField.Phone && !PersonalText.IsMasked(typed) && !UserInput.ReadPhone(typed).Try(out _, out var why)
+                        ? formField.Label + why.Message
+                        : null
+                ),
             null or string or ICollection { Count: 0 } => formField.Optional ? null : $"请填写{formField.Label}。",
             int or long or decimal or double when !double.IsNaN(formField.Max) => Convert.ToDouble(value, CultureInfo.InvariantCulture) is var number
             && number >= formField.Min
@@ -189,7 +196,11 @@ public static class FormFields
                 : $"{formField.Label}应在{formField.Min}到{formField.Max}之间，请改正。",
             // A day that was left out is in the year 1.
             DateOnly { Year: > 1 and < FirstYear } or DateTimeOffset { Year: > 1 and < FirstYear } => DescribeWrongYear(formField.Label),
-            DateOnly day when formField.NotFuture || formField.DaysAhead > 0 => CheckDayBounds(formField, day, today ?? throw new ArgumentNullException(nameof(today))),
+            DateOnly day when formField.NotFuture || formField.DaysAhead > 0 => CheckDayBounds(
+                formField,
+                day,
+                today ?? throw new ArgumentNullException(nameof(today))
+            ),
             _ => null,
         };
 

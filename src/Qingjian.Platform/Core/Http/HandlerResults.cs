@@ -48,7 +48,12 @@ internal abstract class HandlerResults
         // A generic result, such as Created<T>, writes its type argument as JSON. Any other result is a file.
         protected override ProducesResponseTypeMetadata DescribeSuccess() =>
             !typeof(T).IsAssignableTo(typeof(IResult)) ? new(StatusCodes.Status200OK, typeof(T), ["application/json"])
-            : typeof(T).GenericTypeArguments is [var body] ? new(typeof(T).GetGenericTypeDefinition() == typeof(Created<>) ? StatusCodes.Status201Created : StatusCodes.Status200OK, body, ["application/json"])
+            : typeof(T).GenericTypeArguments is [var body]
+                ? new(
+                    typeof(T).GetGenericTypeDefinition() == typeof(Created<>) ? StatusCodes.Status201Created : StatusCodes.Status200OK,
+                    body,
+                    ["application/json"]
+                )
             : new(StatusCodes.Status200OK, typeof(Stream), ["application/octet-stream"]);
     }
 }

@@ -31,7 +31,10 @@ internal sealed class HandlerSteps
         if (call.HttpContext.Response.StatusCode >= StatusCodes.Status400BadRequest)
             return await handler(call);
         var services = call.HttpContext.RequestServices;
-        if (validatedPosition is { } body && FormFields.Validate(call.Arguments[body]!, BeijingTime.DayOf(services.GetRequiredService<TimeProvider>().GetUtcNow())) is { } refusal)
+        if (
+            validatedPosition is { } body
+            && FormFields.Validate(call.Arguments[body]!, BeijingTime.DayOf(services.GetRequiredService<TimeProvider>().GetUtcNow())) is { } refusal
+        )
             return refusal.ToProblem();
         loader?.ExpectVersion(call);
         var result = results.Convert(await handler(call));

@@ -44,7 +44,8 @@ internal sealed class KeptAnswers(TableWrites writes, IEnumerable<ViewOver> view
             var (moment, now) = (writes.Moment, clock.GetUtcNow());
             var cached = slot.Answer is { } last && (now - last.At).Duration() < question.Longest ? last : null;
             // An answer whose computation began after the caller arrived is fresh enough, whatever was written since.
-            var changedTables = cached is null || cached.Moment >= arrivalMoment ? [] : Array.FindAll(cached.Tables, table => writes.WasWrittenSince(cached.Moment, table));
+            var changedTables =
+                cached is null || cached.Moment >= arrivalMoment ? [] : Array.FindAll(cached.Tables, table => writes.WasWrittenSince(cached.Moment, table));
             TableReads.Current = question.Reads;
             if (cached is { Moment: var then } && changedTables is [var only] && only == question.Table && question.Mend is { } mend)
                 cached = cached with { Value = await mend((T)cached.Value!, state => writes.WasWrittenSince(then, only, state)), Moment = moment };

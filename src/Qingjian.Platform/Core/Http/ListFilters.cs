@@ -36,11 +36,17 @@ public static class ListFilters
         else if (SearchIndex.Covers<T>(exactly is null ? fields : [.. fields, exactly]))
             rows = rows.BySearchIndex(text);
         return rows.Where(
-            conditions.Aggregate((one, other) => Expression.Lambda<Func<T, bool>>(Expression.OrElse(one.Body, other.ApplyTo(one.Parameters[0])), one.Parameters))
+            conditions.Aggregate(
+                (one, other) => Expression.Lambda<Func<T, bool>>(Expression.OrElse(one.Body, other.ApplyTo(one.Parameters[0])), one.Parameters)
+            )
         );
     }
 
-    private static IEnumerable<Expression<Func<T, bool>>> BuildTextConditions<T>(string text, Expression<Func<T, string?>>[] fields, Expression<Func<T, string?>>? exactly)
+    private static IEnumerable<Expression<Func<T, bool>>> BuildTextConditions<T>(
+        string text,
+        Expression<Func<T, string?>>[] fields,
+        Expression<Func<T, string?>>? exactly
+    )
     {
         var pattern = Listing.ContainsAsTyped(text);
 #pragma warning disable CA1304, CA1311, CA1862 // The database does it, and knows no cultures.
@@ -52,8 +58,10 @@ public static class ListFilters
         // A row must not be found through the hidden part of its text.
         var (hiddenWords, hiddenTexts) = StoredQuotes.FindHiddenMatches(SplitWords(text));
         if (hiddenWords.Count + hiddenTexts.Count > 0)
-            conditions = conditions.Zip(fields.Select(field => field.Is(value => !hiddenWords.Any(words => value!.Contains(words)) && !hiddenTexts.Contains(value!))), (matches, notHidden) =>
-                Expression.Lambda<Func<T, bool>>(Expression.AndAlso(matches.Body, notHidden.ApplyTo(matches.Parameters[0])), matches.Parameters)
+            conditions = conditions.Zip(
+                fields.Select(field => field.Is(value => !hiddenWords.Any(words => value!.Contains(words)) && !hiddenTexts.Contains(value!))),
+                (matches, notHidden) =>
+                    Expression.Lambda<Func<T, bool>>(Expression.AndAlso(matches.Body, notHidden.ApplyTo(matches.Parameters[0])), matches.Parameters)
             );
         if (exactly is not null)
             conditions = conditions.Append(text.Any(char.IsLower) ? exactly.Is(value => value!.ToLower() == text) : exactly.Is(value => value == text));
@@ -77,7 +85,9 @@ public static class ListFilters
 
     /// <summary>The pairs of neighbouring characters that any value containing the text must contain too. No pair spans a blank or a bracket.</summary>
     internal static IEnumerable<string> ListCharacterPairs(string text) =>
-        text.Split((char[]?)null).SelectMany(SplitWords).SelectMany(word => word.EnumerateRunes().Zip(word.EnumerateRunes().Skip(1), (one, next) => $"{one}{next}"));
+        text.Split((char[]?)null)
+            .SelectMany(SplitWords)
+            .SelectMany(word => word.EnumerateRunes().Zip(word.EnumerateRunes().Skip(1), (one, next) => $"{one}{next}"));
 
     /// <summary>Rows of a division and of all divisions below it.</summary>
     public static IQueryable<T> InDivision<T>(this IQueryable<T> rows, string? division)

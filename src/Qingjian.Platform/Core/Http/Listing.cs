@@ -207,7 +207,9 @@ public static class Listing
         var isChosenOrder = orders.ContainsKey(name) && name != orders.Unasked?.TrimStart('-');
         var isByNumber = name.EndsWith("number", StringComparison.OrdinalIgnoreCase);
         var keys = isChosenOrder && isByNumber ? BuildNumberKeys(order) : [];
-        keys.Add((isChosenOrder && !isByNumber) || name.EndsWith("name", StringComparison.OrdinalIgnoreCase) ? PinyinOrder.ApplyTo(AsNumber(order)) : AsNumber(order));
+        keys.Add(
+            (isChosenOrder && !isByNumber) || name.EndsWith("name", StringComparison.OrdinalIgnoreCase) ? PinyinOrder.ApplyTo(AsNumber(order)) : AsNumber(order)
+        );
         var sorted = descending ? nullsLast?.ThenByDescending(keys[0]) ?? rows.OrderByDescending(keys[0]) : nullsLast?.ThenBy(keys[0]) ?? rows.OrderBy(keys[0]);
         foreach (var key in keys.Skip(1))
             sorted = descending ? sorted.ThenByDescending(key) : sorted.ThenBy(key);

@@ -41,6 +41,7 @@ internal static class PublicAddress
     {
         if (address.IsIPv4MappedToIPv6 || Nat64.Contains(address))
             address = new(address.GetAddressBytes().AsSpan(12));
-        return (address.AddressFamily == AddressFamily.InterNetwork || GlobalUnicast.Contains(address)) && !Array.Exists(SpecialNetworks, each => each.Contains(address));
+        return (address.AddressFamily == AddressFamily.InterNetwork || GlobalUnicast.Contains(address))
+            && !Array.Exists(SpecialNetworks, each => each.Contains(address));
     }
 }

@@ -14,7 +14,8 @@ public static partial class SearchedText
     internal static List<string> ListReadings(string text) => [.. new[] { text, Normalise(text), ToPaperNumber(text) }.Distinct()];
 
     /// <summary>The ending of the number that is searched for, without its 号. Leading zeros typed before the serial number are kept.</summary>
-    internal static string GetNumberEnding(string word) => (ZeroPaddedCount().IsMatch(Normalise(word)) ? Normalise(word) : ToPaperNumber(word)).TrimEnd('号').ToLowerInvariant();
+    internal static string GetNumberEnding(string word) =>
+        (ZeroPaddedCount().IsMatch(Normalise(word)) ? Normalise(word) : ToPaperNumber(word)).TrimEnd('号').ToLowerInvariant();
 
     private static string ToPaperNumber(string text) => OptionalFiller().Replace(YearAndCount().Replace(Normalise(text), "〔${year}〕${count}"), "");
 

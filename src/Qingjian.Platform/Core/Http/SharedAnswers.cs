@@ -52,8 +52,8 @@ public static class SharedAnswers
         return await request.Kept.GetOrCompute<T>(new(key, reads, WorkAge, work), ct);
     }
 
-    /// <summary>Caches an answer that is personal to the caller and is requested repeatedly. With <paramref name="longLived"/> it is cached as long as the answer
-    /// of a query.</summary>
+    /// <summary>Caches an answer that is personal to the caller and is requested repeatedly. With <paramref name="longLived"/> it is cached as long as the
+    /// answer of a query.</summary>
     internal static Task<T> CacheForAsker<T>(this ModuleDb db, string question, Func<Task<T>> work, CancellationToken ct, bool longLived = false) =>
         AnswerSharing.Current is { Caller: var caller } request && db.Caller == caller
             ? request.Kept.GetOrCompute<T>(
@@ -69,15 +69,17 @@ public static class SharedAnswers
             : work();
 
     /// <summary>Counts the rows in each state that occurs. The counts are cached: after a write only the states that it touched are counted again.</summary>
-    internal static Task<IReadOnlyDictionary<TState, int>> CountsBy<T, TState>(
-        this IQueryable<T> rows,
-        Expression<Func<T, TState>> state,
-        CancellationToken ct
-    )
+    internal static Task<IReadOnlyDictionary<TState, int>> CountsBy<T, TState>(this IQueryable<T> rows, Expression<Func<T, TState>> state, CancellationToken ct)
         where TState : struct, Enum
     {
         var isStateColumn = state.Body is MemberExpression { Member.Name: TableWrites.StateProperty, Expression: ParameterExpression };
-        return RunShared(GroupByState(rows), () => Count(rows), isStateColumn && FindQueryRoot(rows.Expression)?.ElementType == typeof(T) ? RecountTouched : null, false, ct);
+        return RunShared(
+            GroupByState(rows),
+            () => Count(rows),
+            isStateColumn && FindQueryRoot(rows.Expression)?.ElementType == typeof(T) ? RecountTouched : null,
+            false,
+            ct
+        );
 
         IQueryable<KeyValuePair<TState, int>> GroupByState(IQueryable<T> subset) =>
             subset.GroupBy(state).Select(group => new KeyValuePair<TState, int>(group.Key, group.Count()));

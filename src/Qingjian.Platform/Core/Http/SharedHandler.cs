@@ -2,17 +2,18 @@ using System.Reflection;
 
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>
-/// Maps the endpoints of a route group, and runs the <see cref="HandlerSteps"/> around each handler that can refuse. Each handler is compiled when its first request comes: the framework's own
-/// methods of these names compile all before the program answers anything, which takes most of its start.
-/// </summary>
+/// <summary>Maps the endpoints of a route group, and runs the <see cref="HandlerSteps"/> around each handler that can refuse. Each handler is compiled when its
+/// first request comes: the framework's own methods of these names compile all before the program answers anything, which takes most of its start.</summary>
 public static class SharedHandler
 {
-    public static RouteHandlerBuilder MapGet(this RouteGroupBuilder group, string pattern, Delegate handler) => group.MapMethods(pattern, [HttpMethods.Get], handler);
+    public static RouteHandlerBuilder MapGet(this RouteGroupBuilder group, string pattern, Delegate handler) =>
+        group.MapMethods(pattern, [HttpMethods.Get], handler);
 
-    public static RouteHandlerBuilder MapPost(this RouteGroupBuilder group, string pattern, Delegate handler) => group.MapMethods(pattern, [HttpMethods.Post], handler);
+    public static RouteHandlerBuilder MapPost(this RouteGroupBuilder group, string pattern, Delegate handler) =>
+        group.MapMethods(pattern, [HttpMethods.Post], handler);
 
-    public static RouteHandlerBuilder MapPut(this RouteGroupBuilder group, string pattern, Delegate handler) => group.MapMethods(pattern, [HttpMethods.Put], handler);
+    public static RouteHandlerBuilder MapPut(this RouteGroupBuilder group, string pattern, Delegate handler) =>
+        group.MapMethods(pattern, [HttpMethods.Put], handler);
 
     public static RouteHandlerBuilder MapDelete(this RouteGroupBuilder group, string pattern, Delegate handler) =>
         group.MapMethods(pattern, [HttpMethods.Delete], handler);

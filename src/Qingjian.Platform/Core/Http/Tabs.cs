@@ -104,7 +104,8 @@ public sealed record ShownTab(string Key, string Word, bool Across);
 public static class TabbedRows
 {
     /// <summary>The rows under a tab; all of them without one.</summary>
-    public static IQueryable<T> WhereInTab<T>(this IQueryable<T> rows, Tabs<T> tabs, string? name) => tabs.FindCondition(name) is { } condition ? rows.Where(condition) : rows;
+    public static IQueryable<T> WhereInTab<T>(this IQueryable<T> rows, Tabs<T> tabs, string? name) =>
+        tabs.FindCondition(name) is { } condition ? rows.Where(condition) : rows;
 
     /// <summary>Compiling to machine code takes a millisecond, which pays only for many rows.</summary>
     internal static Func<T, TValue> CompileFor<T, TValue>(this Expression<Func<T, TValue>> field, int rows) =>

@@ -57,7 +57,9 @@ public sealed class LawTable<T>
             List<LawVersion<T>> allVersions =
             [
                 .. folderVersions,
-                .. (files ?? []).Where(file => file.Path.StartsWith(uploadPrefix, StringComparison.Ordinal)).Select(file => ParseVersion(file.Path, file.Bytes.Span)),
+                .. (files ?? [])
+                    .Where(file => file.Path.StartsWith(uploadPrefix, StringComparison.Ordinal))
+                    .Select(file => ParseVersion(file.Path, file.Bytes.Span)),
             ];
             var corrected = allVersions.Select(version => version.Corrects).ToHashSet();
             return cachedVersions = new(files, allVersions, allVersions.FindAll(version => !corrected.Contains(version.Path)));

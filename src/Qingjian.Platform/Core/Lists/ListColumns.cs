@@ -35,7 +35,9 @@ internal sealed class ListColumns<TRow> : OrderedDictionary<string, ListColumn<T
     /// <summary>Returns the computed cells and the running deadlines of each row.</summary>
     public List<RowCells> BuildCells(IEnumerable<TRow> rows)
     {
-        var computedColumns = this.Where(each => IsComputed(each.Key, each.Value)).Select(each => (each.Key, Value: GetValueReader(each.Key, each.Value))).ToList();
+        var computedColumns = this.Where(each => IsComputed(each.Key, each.Value))
+            .Select(each => (each.Key, Value: GetValueReader(each.Key, each.Value)))
+            .ToList();
         return
         [
             .. rows.Select(row => new RowCells(

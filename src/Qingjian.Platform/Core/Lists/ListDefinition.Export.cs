@@ -23,10 +23,14 @@ public sealed partial class ListDefinition<T, TRow>
                 return new ExportRows(await ApplyFilters(rows, query).ToAll(query, GetOrders(query), tabs, View, ct));
             case IQueryable<T> rows when ConvertsInBatches && Listing.TieBreaker<T>.TextId is not null:
                 var tabRows = ApplyFilters(rows, query).WhereInTab(tabs, query.State);
-                return new ExportRows(await tabRows.ToAllInBatches(query, GetOrders(query), BuildExportSelector(), async batch => (await BuildRows(batch, call)).ToList(), ct));
+                return new ExportRows(
+                    await tabRows.ToAllInBatches(query, GetOrders(query), BuildExportSelector(), async batch => (await BuildRows(batch, call)).ToList(), ct)
+                );
             case IQueryable<T> rows:
                 var entities = await ApplyFilters(rows, query).ToAll(query, GetOrders(query), tabs, BuildExportSelector(), ct);
-                return ConvertsInBatches ? new ExportRows(await BuildRows([.. entities], call)) : new ExportRows(entities.Select(GetRowConverter(call)), entities.Count);
+                return ConvertsInBatches
+                    ? new ExportRows(await BuildRows([.. entities], call))
+                    : new ExportRows(entities.Select(GetRowConverter(call)), entities.Count);
             default:
                 return new ExportRows(await BuildRows(ApplyTabAndSort(ApplyFilters((IEnumerable<T>)found!, query), tabs, query), call));
         }
@@ -38,7 +42,7 @@ public sealed partial class ListDefinition<T, TRow>
             return entity => entity;
         // Viewing a planned visit is recorded only when the whole entity is read.
         if (ExportReads.Body is not NewExpression { Members: { } names } fields || typeof(ITellsOfTask).IsAssignableFrom(typeof(T)))
-            throw new InvalidOperationException($"ExportReads of the list {Title} must make an anonymous object, of a thing that tells of no task.");
+            throw new InvalidOperationException($"ExportReads of the list {Title} must make an anonymous object, of an entity that names no task.");
         var bindings = names.Zip(fields.Arguments, (name, value) => Expression.Bind(typeof(T).GetProperty(name.Name)!, value));
         return Expression.Lambda<Func<T, T>>(Expression.MemberInit(Expression.New(typeof(T)), bindings), ExportReads.Parameters);
     }

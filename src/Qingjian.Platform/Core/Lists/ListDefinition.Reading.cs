@@ -30,7 +30,9 @@ public sealed partial class ListDefinition<T, TRow>
                 );
             case IQueryable<T> rows:
                 var entities = await (
-                    tabs.IsEmpty ? ApplyFilters(rows, query).ToPage(query, GetOrders(query), ct) : ApplyFilters(rows, query).ToPage(query, GetOrders(query), tabs, ct)
+                    tabs.IsEmpty
+                        ? ApplyFilters(rows, query).ToPage(query, GetOrders(query), ct)
+                        : ApplyFilters(rows, query).ToPage(query, GetOrders(query), tabs, ct)
                 );
                 return entities.As(await BuildRows(entities.Items, call));
             default:
@@ -45,7 +47,9 @@ public sealed partial class ListDefinition<T, TRow>
         if (ListFilters.HasEnterprise<T>())
             await call.AddRenamedIds();
         var found = ListCall.UnwrapOutcome(await call.Call(from));
-        return found is Tabbed<T> tabbed ? (tabbed.Rows, tabbed.Tabs, call.Query with { State = tabbed.Under ?? call.Query.State }) : (found, declaredTabs, call.Query);
+        return found is Tabbed<T> tabbed
+            ? (tabbed.Rows, tabbed.Tabs, call.Query with { State = tabbed.Under ?? call.Query.State })
+            : (found, declaredTabs, call.Query);
     }
 
     // A list without a default order keeps the order of its source until the user sorts it.
@@ -87,7 +91,8 @@ public sealed partial class ListDefinition<T, TRow>
         return entity => (TRow)convert(entity)!;
     }
 
-    private Func<T, TValue> GetCompiled<TValue>(Expression<Func<T, TValue>> field) => (Func<T, TValue>)compiledFields.GetOrAdd(field, static each => each.Compile());
+    private Func<T, TValue> GetCompiled<TValue>(Expression<Func<T, TValue>> field) =>
+        (Func<T, TValue>)compiledFields.GetOrAdd(field, static each => each.Compile());
 }
 
 /// <summary>The result of a list's source whose tabs depend on the request, e.g. on the current time.</summary>

@@ -17,7 +17,7 @@ public sealed partial class ListDefinition<T, TRow>
     /// <returns>The endpoint of the list.</returns>
     public RouteHandlerBuilder Map<TFilter>(RouteGroupBuilder group, string path = "/")
         where TFilter : notnull =>
-        Map<TFilter>(group, path, Source ?? throw new InvalidOperationException($"The list {Title} needs From."), Tabs ?? [], Topic, ExportAudit);
+        Map<TFilter>(group, path, Source ?? throw new InvalidOperationException($"The list {Title} needs a Source."), Tabs ?? [], Topic, ExportAudit);
 
     /// <summary>Maps the list and its export, for a list without filters of its own.</summary>
     public RouteHandlerBuilder Map(RouteGroupBuilder group, string path = "/") => Map<NoFilter>(group, path);
@@ -72,10 +72,10 @@ public sealed partial class ListDefinition<T, TRow>
                         out var why
                     )
                         ? page with
-                            {
-                                Items = [.. page.Items.Select(caller.ShowToCaller)],
-                                Cells = cells == true ? columns.BuildCells(page.Items) : page.Cells,
-                            }
+                        {
+                            Items = [.. page.Items.Select(caller.ShowToCaller)],
+                            Cells = cells == true ? columns.BuildCells(page.Items) : page.Cells,
+                        }
                         : why
             )
             .Requires(Reads)
@@ -105,13 +105,19 @@ public sealed partial class ListDefinition<T, TRow>
             ToRows.Method.ReturnType is var returnType
             && !(ConvertsInBatches ? typeof(IEnumerable<TRow>).IsAssignableFrom(returnType.GenericTypeArguments[0]) : returnType == typeof(TRow))
         )
-            throw new InvalidOperationException($"Show of the list {Title} makes no {typeof(TRow).Name}.");
+            throw new InvalidOperationException($"ToRows of the list {Title} makes no {typeof(TRow).Name}.");
         return new(
             topic,
             DefaultOrder,
             columns.DescribeColumns(orders.Value.ContainsKey),
             [.. tabs.ListShownTabs()],
-            [.. filter.GetConstructors().SelectMany(each => each.GetParameters()).Where(each => each.IsDefined(typeof(OfferedAttribute))).Select(ToShownFilter)],
+            [
+                .. filter
+                    .GetConstructors()
+                    .SelectMany(each => each.GetParameters())
+                    .Where(each => each.IsDefined(typeof(OfferedAttribute)))
+                    .Select(ToShownFilter),
+            ],
             IsSelectable
         );
     }

@@ -17,7 +17,11 @@ public sealed partial class ListDefinition<T, TRow>
     // A list that needs a parameter, such as the parts of one entity, is not searched.
     private SearchedList? ToSearchedList(Type filterType, Delegate from, Tabs<T> tabs)
     {
-        if (Listing.TieBreaker<T>.TextId is null || filterType.GetConstructors() is not [var constructor] || !constructor.GetParameters().All(each => each.HasDefaultValue))
+        if (
+            Listing.TieBreaker<T>.TextId is null
+            || filterType.GetConstructors() is not [var constructor]
+            || !constructor.GetParameters().All(each => each.HasDefaultValue)
+        )
             return null;
         var filter = constructor.Invoke([.. constructor.GetParameters().Select(each => each.DefaultValue)]);
         return new(
@@ -25,7 +29,8 @@ public sealed partial class ListDefinition<T, TRow>
             HasOtherNumbers,
             // A list without searched fields would let every row through.
             async (ids, word, services, ct) =>
-                (word is null || FiltersItself || (searchFields ??= SearchFields).Length > 0) && await QueryRows(new(new(word), filter, services, ct)) is { } rows
+                (word is null || FiltersItself || (searchFields ??= SearchFields).Length > 0)
+                && await QueryRows(new(new(word), filter, services, ct)) is { } rows
                     ? await rows.WithoutSearchIndex().Where(IdField.Is(id => ids.Contains(id))).Select(IdField).ToListAsync(ct)
                     : [],
             SearchFields,
@@ -36,7 +41,8 @@ public sealed partial class ListDefinition<T, TRow>
             }
         );
 
-        async Task<IQueryable<T>?> QueryRows(ListCall call) => (await CallSource(from, tabs, call)).Found is IQueryable<T> rows ? ApplyFilters(rows, call.Query) : null;
+        async Task<IQueryable<T>?> QueryRows(ListCall call) =>
+            (await CallSource(from, tabs, call)).Found is IQueryable<T> rows ? ApplyFilters(rows, call.Query) : null;
     }
 
     private async Task<IReadOnlyList<DescribedRow>> Describe(IQueryable<T> rows, IReadOnlyList<string> ids, ListCall call, IServiceProvider services)

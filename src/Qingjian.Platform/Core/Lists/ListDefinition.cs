@@ -166,7 +166,7 @@ public sealed partial class ListDefinition<T, TRow>
             .Select(rowField =>
                 typeof(T).GetProperty(rowField.Name!) is { } field && rowField.ParameterType.IsAssignableFrom(field.PropertyType)
                     ? Expression.Property(EntityParameter, field)
-                    : throw new ArgumentException($"{typeof(T).Name} has no {rowField.Name} of the row's type. Give the register a view that makes the row.")
+                    : throw new ArgumentException($"{typeof(T).Name} has no {rowField.Name} of the row's type. Give the list a view that makes the row.")
             );
         return Expression.Lambda<Func<T, TRow>>(Expression.New(row, fields), EntityParameter);
     }
@@ -186,7 +186,8 @@ public sealed partial class ListDefinition<T, TRow>
             all[name] = order;
         var (sortOrders, defaultName) = (new Orders<T>(DefaultOrder), DefaultOrder?.TrimStart('-'));
         if (defaultName is not null)
-            sortOrders[defaultName] = all.GetValueOrDefault(defaultName) ?? throw new InvalidOperationException($"The list {Title} has no order {defaultName}.");
+            sortOrders[defaultName] = all.GetValueOrDefault(defaultName)
+                ?? throw new InvalidOperationException($"The list {Title} has no order {defaultName}.");
         foreach (var (name, order) in all)
             sortOrders[name] = order;
         return sortOrders;

@@ -36,7 +36,8 @@ public sealed record StageSpan(DateOnly From, DateOnly To)
     public DateOnly Before => From.AddDays(-Length);
 
     /// <summary>The days and the area as the query string of a list.</summary>
-    public string ToQueryString(string? division) => string.Create(CultureInfo.InvariantCulture, $"from={From:yyyy-MM-dd}&to={To:yyyy-MM-dd}{FormatDivisionQuery('&', division)}");
+    public string ToQueryString(string? division) =>
+        string.Create(CultureInfo.InvariantCulture, $"from={From:yyyy-MM-dd}&to={To:yyyy-MM-dd}{FormatDivisionQuery('&', division)}");
 
     /// <summary>The area as a query parameter, to append to a URL.</summary>
     /// <param name="separator">? or &amp;.</param>

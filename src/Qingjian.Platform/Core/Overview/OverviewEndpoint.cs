@@ -6,7 +6,8 @@ namespace Qingjian.Platform.Core.Overview;
 /// <summary>总览: the figures of every module that the caller's post may see, each with a link to its rows.</summary>
 internal static class OverviewEndpoint
 {
-    public static void Map(IEndpointRouteBuilder app) => app.MapGroup("/api").MapGet("/overview", Handle).Requires(Permission.SignedIn).WithTags("overview").WithSummary("总览");
+    public static void Map(IEndpointRouteBuilder app) =>
+        app.MapGroup("/api").MapGet("/overview", Handle).Requires(Permission.SignedIn).WithTags("overview").WithSummary("总览");
 
     private static async Task<Ok<Overview>> Handle(
         IEnumerable<IOverviewSource> sources,

@@ -12,12 +12,7 @@ internal static class StagesEndpoint
     public static void Map(IEndpointRouteBuilder app) =>
         app.MapGroup("/api").MapGet("/overview/stages", Handle).Requires(Permission.SignedIn).WithTags("overview").WithSummary("从督办到处罚各环节的数量");
 
-    private static async Task<Ok<IReadOnlyList<Stage>>> Handle(
-        IEnumerable<IStageSource> sources,
-        PlatformDb db,
-        CancellationToken ct,
-        string? division = null
-    )
+    private static async Task<Ok<IReadOnlyList<Stage>>> Handle(IEnumerable<IStageSource> sources, PlatformDb db, CancellationToken ct, string? division = null)
     {
         var today = db.Today;
         var span = new StageSpan(today.AddDays(1 - Days), today);

@@ -31,7 +31,9 @@ internal sealed class Candidates(MainDatabase database, PlatformDb db, IEnterpri
     {
         var (values, wordReadings) = (new List<object>(), words.ToList());
         static string ToLikePattern(string text) => $"%{string.Join('%', text.Split(' ').Select(Listing.EscapePattern))}%";
-        var likes = wordReadings.Select(readings => $"({string.Join(" OR ", readings.Select(text => $@"s.words LIKE {AddParameter(values, ToLikePattern(text))} ESCAPE '\'"))})");
+        var likes = wordReadings.Select(readings =>
+            $"({string.Join(" OR ", readings.Select(text => $@"s.words LIKE {AddParameter(values, ToLikePattern(text))} ESCAPE '\'"))})"
+        );
         var where = string.Join(" AND ", [.. likes, .. BuildScopeFilters(entities, values)]);
         // Whichever reading of a word a row matches, the row contains the character pairs that all readings share.
         var pairs = wordReadings.SelectMany(readings => readings.Select(ListFilters.ListCharacterPairs).Aggregate(Enumerable.Intersect)).Distinct().ToList();

@@ -50,7 +50,9 @@ internal sealed class MatterSearch(
         foreach (var ofKind in byKind.Where(ofKind => readable.ContainsKey(ofKind.Key)))
             found.UnionWith(await ConfirmMatches(readable[ofKind.Key], [.. ofKind], words, entries, ct));
 
-        var scores = candidates.GroupBy(each => each.Id).ToDictionary(same => same.Key, same => ScoreNumbers(same.SelectMany(each => each.Words.Split('\n')), ending));
+        var scores = candidates
+            .GroupBy(each => each.Id)
+            .ToDictionary(same => same.Key, same => ScoreNumbers(same.SelectMany(each => each.Words.Split('\n')), ending));
         var entities = entries.Where(rows => found.Contains(rows.Key) && readable.Values.Any(kind => kind.Life?.Type == rows.First().ObjectType)).ToList();
         var topEntities = entities
             .OrderByDescending(rows => scores[rows.Key])
@@ -87,7 +89,13 @@ internal sealed class MatterSearch(
         };
     }
 
-    private async Task<(List<Candidate> All, bool Cut)> FindCandidates(string[] words, string? ending, List<string> entities, int scanLimit, CancellationToken ct)
+    private async Task<(List<Candidate> All, bool Cut)> FindCandidates(
+        string[] words,
+        string? ending,
+        List<string> entities,
+        int scanLimit,
+        CancellationToken ct
+    )
     {
         var all = await index.FindByWords(entities, words.Select(word => SearchedText.ListReadings(word.ToLowerInvariant())), scanLimit, ct);
         var truncated = all.Count == scanLimit;
@@ -151,7 +159,8 @@ internal sealed class MatterSearch(
             .DefaultIfEmpty()
             .Max();
 
-    private static string UnifyBrackets(string number) => string.Concat(number.Select(sign => Listing.Brackets.Contains(sign, StringComparison.Ordinal) ? '|' : sign));
+    private static string UnifyBrackets(string number) =>
+        string.Concat(number.Select(sign => Listing.Brackets.Contains(sign, StringComparison.Ordinal) ? '|' : sign));
 
     // Related matters are listed only if the number leaves no doubt which matter is meant.
     private async Task<List<MatterHit>> FindRelated(List<MatterHit> hits, string? end, CancellationToken ct)

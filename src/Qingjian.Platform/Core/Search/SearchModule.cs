@@ -89,7 +89,8 @@ public static class SearchModule
             .AddScoped<MatterSearch>();
 
     internal static void MapMatterSearch(this IEndpointRouteBuilder app) =>
-        app.MapGroup("/api").MapGet("/search/matters", (string? q, int? max, MatterSearch search, CancellationToken ct) =>
+        app.MapGroup("/api")
+            .MapGet("/search/matters", (string? q, int? max, MatterSearch search, CancellationToken ct) =>
                 search.Find(q, Math.Clamp(max ?? DefaultHits, 1, MaxHits), ct)
             )
             .Requires(Permission.SignedIn)

@@ -26,7 +26,12 @@ public static class SettingsModule
     {
         var database = services.GetRequiredService<MainDatabase>();
         if (await database.HasTable("platform_setting", ct))
-            await SettingsStore.Reload(database, services.GetRequiredService<StoredSettings>(), services.GetRequiredService<Operations.Secrets.SecretBox>(), ct);
+            await SettingsStore.Reload(
+                database,
+                services.GetRequiredService<StoredSettings>(),
+                services.GetRequiredService<Operations.Secrets.SecretBox>(),
+                ct
+            );
     }
 
     internal static IServiceCollection AddSettings(this IServiceCollection services)
@@ -51,7 +56,8 @@ public static class SettingsModule
 
     private sealed class FollowOtherPrograms(Operations.Cluster.ClusterNotifications notifications, IServiceProvider services) : BackgroundService
     {
-        protected override Task ExecuteAsync(CancellationToken stoppingToken) => notifications.Follow(StoredSettings.Topic, services.LoadStoredSettings, stoppingToken);
+        protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+            notifications.Follow(StoredSettings.Topic, services.LoadStoredSettings, stoppingToken);
     }
 
     private sealed class StartupValidator<TOptions>(IOptions<TOptions> options) : IAsyncStartupValidator

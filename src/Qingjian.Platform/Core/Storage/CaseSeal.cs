@@ -27,7 +27,8 @@ public sealed class CaseSeal
     internal static string? FindSealKey(IReadOnlyEntityType type) =>
         type.ClrType == typeof(CaseSeal)
             ? null
-            : type.ClrType.GetProperties().FirstOrDefault(each => each.IsDefined(typeof(UnderSealAttribute)))?.Name ?? (BelongsToCase(type) ? CaseIdProperty : null);
+            : type.ClrType.GetProperties().FirstOrDefault(each => each.IsDefined(typeof(UnderSealAttribute)))?.Name
+                ?? (BelongsToCase(type) ? CaseIdProperty : null);
 
     /// <summary>Builds seals for whatever the pending change attaches to a sealed entity, and in turn for whatever it attaches to those.</summary>
     internal static async Task<IReadOnlyList<CaseSeal>> BuildInheritedSeals(ModuleDb db, IReadOnlyList<AuditRecord> audits, CancellationToken ct)

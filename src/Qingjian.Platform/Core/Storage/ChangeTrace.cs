@@ -50,7 +50,10 @@ public sealed class ChangeTrace : IVersioned
                     var from = rowChanges.Key as FileRowName;
                     // An entity that the row created has its own name, so the trace need not store text from the file.
                     var createsEntity = rowChanges.Any(each => each is { Change.Way: TraceWay.Added, Entry.Entity: Workflows.IStateful });
-                    return (Order: from?.Order ?? 0, Row: new TracedFileRow(from?.Place, createsEntity ? null : from?.Label, [.. rowChanges.Select(each => each.Change)]));
+                    return (
+                        Order: from?.Order ?? 0,
+                        Row: new TracedFileRow(from?.Place, createsEntity ? null : from?.Label, [.. rowChanges.Select(each => each.Change)])
+                    );
                 })
                 .OrderBy(each => each.Order)
                 .Select(each => each.Row),

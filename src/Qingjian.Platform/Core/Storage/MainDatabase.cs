@@ -79,7 +79,9 @@ public sealed class MainDatabase : IDisposable
     public bool RefreshShared()
     {
         isShared =
-            Kind == StorageKind.Postgres && HasRow("WHERE to_regclass('platform_key') IS NOT NULL") && HasRow($"FROM platform_key WHERE name = '{ClusterMark}'");
+            Kind == StorageKind.Postgres
+            && HasRow("WHERE to_regclass('platform_key') IS NOT NULL")
+            && HasRow($"FROM platform_key WHERE name = '{ClusterMark}'");
         return isShared.Value;
 
         bool HasRow(string sqlTail)
@@ -96,7 +98,7 @@ public sealed class MainDatabase : IDisposable
     public string SealingKeys => options.SealingKeys is { Length: > 0 } folder ? folder : Path.Combine(options.Folder, "keys", "sealing");
 
     /// <summary>Connections of PostgreSQL, pooled; only for that kind.</summary>
-    public PostgresServers Postgres => postgres ?? throw new InvalidOperationException("The house is embedded.");
+    public PostgresServers Postgres => postgres ?? throw new InvalidOperationException("The main database is embedded.");
 
     /// <summary>Connection string of <c>house.db</c>.</summary>
     public string SqliteConnectionString =>

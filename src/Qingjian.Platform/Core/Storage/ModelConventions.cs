@@ -47,7 +47,8 @@ public static class ModelConventions
         return text.ToString();
     }
 
-    private sealed class InstantConverter() : ValueConverter<DateTimeOffset, long>(v => v.ToUnixTimeMilliseconds(), v => DateTimeOffset.FromUnixTimeMilliseconds(v));
+    private sealed class InstantConverter()
+        : ValueConverter<DateTimeOffset, long>(v => v.ToUnixTimeMilliseconds(), v => DateTimeOffset.FromUnixTimeMilliseconds(v));
 
     private sealed class DateConverter()
         : ValueConverter<DateOnly, string>(

@@ -69,7 +69,7 @@ public abstract partial class ModuleDb
             EnsureTrustedClock();
         var stateful = WorkflowRecords.CollectChanged(ChangeTracker, steps);
         if (audits.Count != 1 && steps.Count > 0)
-            throw new InvalidOperationException("A step belongs to one act.");
+            throw new InvalidOperationException("A history entry belongs to one audit record.");
         var changed = ChangeTracker
             .Entries()
             .Where(e => e.State is EntityState.Added or EntityState.Modified or EntityState.Deleted && e.Entity is not (Step or Claim))
@@ -77,13 +77,20 @@ public abstract partial class ModuleDb
         await AssignPositions(changed, ct);
         // With several audit records, each digests its own entity and that entity's dependent rows.
         var changesById =
-            audits.Count == 1 ? null : changed.SelectMany(e => RowDigests.ListRelatedIds(e).Distinct().Select(id => (id, e))).ToLookup(pair => pair.id, pair => pair.e);
-        var digests = audits.Select(audit => RowDigests.Compute(changesById is null ? changed : audit.Rows?.Select(row => Entry(row)) ?? changesById[audit.ObjectId])).ToList();
+            audits.Count == 1
+                ? null
+                : changed.SelectMany(e => RowDigests.ListRelatedIds(e).Distinct().Select(id => (id, e))).ToLookup(pair => pair.id, pair => pair.e);
+        var digests = audits
+            .Select(audit => RowDigests.Compute(changesById is null ? changed : audit.Rows?.Select(row => Entry(row)) ?? changesById[audit.ObjectId]))
+            .ToList();
         var now = Now;
         List<object> newRows = [.. FormerRow.CaptureStates(ChangeTracker, now)];
         foreach (var entry in ChangeTracker.Entries<IVersioned>().Where(e => e.State is EntityState.Added or EntityState.Modified))
             entry.Property(row => row.Version).CurrentValue++;
-        if (Tracing is not null && await Tracing.BuildTrace(changed, audits.Select(audit => audit.Kind).Concat(steps.Select(step => step.Kind)), now, ct) is { } trace)
+        if (
+            Tracing is not null
+            && await Tracing.BuildTrace(changed, audits.Select(audit => audit.Kind).Concat(steps.Select(step => step.Kind)), now, ct) is { } trace
+        )
             newRows.Add(trace);
 
         foreach (var (audit, (before, after)) in audits.Zip(digests))
@@ -228,10 +235,11 @@ public abstract partial class ModuleDb
     public override Task<int> SaveChangesAsync(bool acceptAllChangesOnSuccess, CancellationToken ct = default) =>
         committing
             ? base.SaveChangesAsync(acceptAllChangesOnSuccess, ct)
-            : throw new InvalidOperationException("Write through Commit(act): no audit, no action.");
+            : throw new InvalidOperationException("Write through Commit, which adds the audit record.");
 
     /// <inheritdoc cref="SaveChangesAsync" />
-    public override int SaveChanges(bool acceptAllChangesOnSuccess) => throw new InvalidOperationException("Write through Commit(act): no audit, no action.");
+    public override int SaveChanges(bool acceptAllChangesOnSuccess) =>
+        throw new InvalidOperationException("Write through Commit, which adds the audit record.");
 
     // The area of the object, if its row is tracked; otherwise the area of another tracked row, or of the caller.
     private (string Division, string? EnterpriseId) FindArea(string objectId)

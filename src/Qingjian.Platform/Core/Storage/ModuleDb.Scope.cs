@@ -91,7 +91,11 @@ public abstract partial class ModuleDb
         if (hasEnterprise)
         {
             Expression<Func<string, bool>> isCallersEnterprise = id => IsAbsent(ScopeEnterprise) || ScopeEnterprises.Contains(id);
-            var enterpriseCondition = ReplacingExpressionVisitor.Replace(isCallersEnterprise.Parameters[0], Expression.Property(row, nameof(IOfEnterprise.EnterpriseId)), isCallersEnterprise.Body);
+            var enterpriseCondition = ReplacingExpressionVisitor.Replace(
+                isCallersEnterprise.Parameters[0],
+                Expression.Property(row, nameof(IOfEnterprise.EnterpriseId)),
+                isCallersEnterprise.Body
+            );
             body = body is null ? enterpriseCondition : Expression.AndAlso(body, enterpriseCondition);
         }
         if (hasSegmentFilter)

@@ -15,5 +15,9 @@ public abstract partial class ModuleDb
 
     /// <summary>Records that a table was written by plain SQL on this context's connection.</summary>
     public void NotePlainWrite(string table) =>
-        this.GetService<IDbContextOptions>().FindExtension<CoreOptionsExtension>()?.Interceptors?.OfType<TableWrites>().FirstOrDefault()?.RecordWrite(this, table);
+        this.GetService<IDbContextOptions>()
+            .FindExtension<CoreOptionsExtension>()
+            ?.Interceptors?.OfType<TableWrites>()
+            .FirstOrDefault()
+            ?.RecordWrite(this, table);
 }

@@ -32,7 +32,8 @@ public static class PostgresFitness
     /// <exception cref="UnfitStoreException">Nobody has forbidden it yet.</exception>
     public static void EnsurePrivateSchema(NpgsqlConnection connection)
     {
-        const string openSchemaSql = "SELECT quote_ident(current_user) FROM pg_namespace WHERE nspname = 'public' AND has_schema_privilege('public', oid, 'CREATE')";
+        const string openSchemaSql =
+            "SELECT quote_ident(current_user) FROM pg_namespace WHERE nspname = 'public' AND has_schema_privilege('public', oid, 'CREATE')";
         using var command = new NpgsqlCommand(openSchemaSql, connection);
         if (connection.PostgreSqlVersion.Major < 15 && command.ExecuteScalar() is string user)
             throw new UnfitStoreException(

@@ -42,7 +42,9 @@ public static class PostgresLock
             if (Stopwatch.GetElapsedTime(since) >= timeout)
                 throw LockHeldError(holder);
             if (!notified)
-                notify($"数据库正由另一个会话写入（{holder}）。它可能是断电前留下的，PostgreSQL 会在一分钟左右把它清除；最多等待 {timeout.TotalSeconds:0} 秒。");
+                notify(
+                    $"数据库正由另一个会话写入（{holder}）。它可能是断电前留下的，PostgreSQL 会在一分钟左右把它清除；最多等待 {timeout.TotalSeconds:0} 秒。"
+                );
             notified = true;
             await Task.Delay(TimeSpan.FromSeconds(1), ct);
         }

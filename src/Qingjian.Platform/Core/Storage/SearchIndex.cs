@@ -22,7 +22,9 @@ internal static class SearchIndex
 
     /// <summary>Whether all these fields are in the index of their table.</summary>
     public static bool Covers<T>(IEnumerable<Expression<Func<T, string?>>> fields) =>
-        fields.All(field => field.Body is MemberExpression { Expression: ParameterExpression, Member.Name: var name } && IndexedFields<T>.Fields.Contains(name));
+        fields.All(field =>
+            field.Body is MemberExpression { Expression: ParameterExpression, Member.Name: var name } && IndexedFields<T>.Fields.Contains(name)
+        );
 
     /// <summary>Rows whose indexed fields have every pair of characters of the words.</summary>
     public static IQueryable<T> WithPairsOf<T>(this IQueryable<T> rows, IEnumerable<string> words)
@@ -40,7 +42,8 @@ internal static class SearchIndex
 
     /// <summary>The same rows without the search index, which reads all matches before it returns the first. If the matches are many, or their ids are known,
     /// another index is quicker.</summary>
-    public static IQueryable<T> WithoutSearchIndex<T>(this IQueryable<T> rows) => rows.Provider.CreateQuery<T>(new IndexConditionRemover().Visit(rows.Expression));
+    public static IQueryable<T> WithoutSearchIndex<T>(this IQueryable<T> rows) =>
+        rows.Provider.CreateQuery<T>(new IndexConditionRemover().Visit(rows.Expression));
 
     public static void Map(ModelBuilder model, bool postgres)
     {
@@ -48,11 +51,18 @@ internal static class SearchIndex
         model
             .HasDbFunction(PairsMethod)
             .HasTranslation(arguments =>
-                CreateSqlFunction("search_pairs", [.. (arguments[0] as SqlFunctionExpression)?.Arguments ?? [], arguments[1]], typeof(string), arguments[0].TypeMapping)
+                CreateSqlFunction(
+                    "search_pairs",
+                    [.. (arguments[0] as SqlFunctionExpression)?.Arguments ?? [], arguments[1]],
+                    typeof(string),
+                    arguments[0].TypeMapping
+                )
             );
         model
             .HasDbFunction(((Delegate)ContainsPairs).Method)
-            .HasTranslation(arguments => postgres ? CreateSqlFunction("search_holds", arguments, typeof(bool), null) : new SqlConstantExpression(true, BoolTypeMapping.Default));
+            .HasTranslation(arguments =>
+                postgres ? CreateSqlFunction("search_holds", arguments, typeof(bool), null) : new SqlConstantExpression(true, BoolTypeMapping.Default)
+            );
     }
 
     private static SqlFunctionExpression CreateSqlFunction(string name, IReadOnlyList<SqlExpression> arguments, Type type, RelationalTypeMapping? mapping) =>

@@ -62,7 +62,10 @@ internal sealed class SearchRow
         // The short texts come first, because they are the entity's numbers and names.
         var lines = texts.Where(text => !string.IsNullOrEmpty(text)).Distinct().OrderBy(text => text!.Length).Select(text => $"{text}\n");
         var words = string.Concat(lines).ToLowerInvariant();
-        (Area, Words) = (guests.Length > 0 || entity.IsAssignableTo(typeof(IInstallationWide)) ? "" : division, words[..Math.Min(words.Length, MaxWordsLength)]);
+        (Area, Words) = (
+            guests.Length > 0 || entity.IsAssignableTo(typeof(IInstallationWide)) ? "" : division,
+            words[..Math.Min(words.Length, MaxWordsLength)]
+        );
         return this;
     }
 
@@ -107,6 +110,8 @@ internal sealed class SearchRow
                 field.IsModified
                 && (field.Metadata.Name is nameof(IDivisionScoped.Division) or nameof(IShared.Guests) || FieldsOf(entry.Metadata).Contains(field.Metadata))
             )
-            || GetTitleEntries(entry).Select(db.Entry).Any(turn => turn.State == EntityState.Detached || TurnTextFields.Any(name => turn.Property(name).IsModified));
+            || GetTitleEntries(entry)
+                .Select(db.Entry)
+                .Any(turn => turn.State == EntityState.Detached || TurnTextFields.Any(name => turn.Property(name).IsModified));
     }
 }

@@ -60,7 +60,6 @@ internal sealed class SqliteInterrupts : DbCommandInterceptor
     /// <summary>Keeps interrupted queries out of the error log.</summary>
     internal sealed class Detector : IExceptionDetector
     {
-        public bool IsCancellation(Exception exception, CancellationToken ct = default) =>
-            exception is OperationCanceledException || IsInterrupt(exception);
+        public bool IsCancellation(Exception exception, CancellationToken ct = default) => exception is OperationCanceledException || IsInterrupt(exception);
     }
 }

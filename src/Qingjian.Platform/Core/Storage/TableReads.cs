@@ -40,7 +40,8 @@ internal sealed partial class TableReads(string personId)
     }
 
     /// <summary>Whether the text or a value of a command holds the id of the person.</summary>
-    public bool IsNamedBy(DbCommand command) => MentionsPerson(command.CommandText) || command.Parameters.Cast<DbParameter>().Any(each => MentionsPerson(each.Value));
+    public bool IsNamedBy(DbCommand command) =>
+        MentionsPerson(command.CommandText) || command.Parameters.Cast<DbParameter>().Any(each => MentionsPerson(each.Value));
 
     private bool MentionsPerson(object? value) =>
         value is string text

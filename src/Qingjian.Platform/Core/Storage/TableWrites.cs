@@ -31,7 +31,8 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
 
     /// <summary>Whether a table was written after a moment. With a state: whether a row that was or now is in that state may have been written.</summary>
     public bool WasWrittenSince(long then, string table, string? state = null) =>
-        LastWriteOf(Wildcard) > then || (state is null ? LastWriteOf(table) : Math.Max(LastWriteOf($"{table}:{state}"), LastWriteOf($"{table}:{Wildcard}"))) > then;
+        LastWriteOf(Wildcard) > then
+        || (state is null ? LastWriteOf(table) : Math.Max(LastWriteOf($"{table}:{state}"), LastWriteOf($"{table}:{Wildcard}"))) > then;
 
     /// <param name="write">Table and state with a colon between them; null when anything may have been written.</param>
     public void Note(string? write)
@@ -70,11 +71,7 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
         AfterStatement(db);
     }
 
-    public ValueTask<InterceptionResult<int>> SavingChangesAsync(
-        DbContextEventData eventData,
-        InterceptionResult<int> result,
-        CancellationToken ct = default
-    )
+    public ValueTask<InterceptionResult<int>> SavingChangesAsync(DbContextEventData eventData, InterceptionResult<int> result, CancellationToken ct = default)
     {
         var writes = uncommitted.GetOrCreateValue(eventData.Context!);
         foreach (var row in eventData.Context!.ChangeTracker.Entries().Where(row => row.State is not EntityState.Unchanged))
@@ -103,12 +100,8 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
         return result;
     }
 
-    public ValueTask<int> NonQueryExecutedAsync(
-        DbCommand command,
-        CommandExecutedEventData eventData,
-        int result,
-        CancellationToken ct = default
-    ) => new(NonQueryExecuted(command, eventData, result));
+    public ValueTask<int> NonQueryExecutedAsync(DbCommand command, CommandExecutedEventData eventData, int result, CancellationToken ct = default) =>
+        new(NonQueryExecuted(command, eventData, result));
 
     public void TransactionCommitted(DbTransaction transaction, TransactionEndEventData eventData) => Publish(eventData.Context);
 

@@ -18,7 +18,8 @@ internal sealed class TamperEvidentTable(IEntityType type, TamperEvidentAttribut
         type.GetProperties().Where(column => column.Name is not (nameof(IVersioned.Version) or nameof(IOfEnterprise.EnterpriseId)));
 
     /// <summary>Null for a type that is not tamper-evident.</summary>
-    public static TamperEvidentTable? Of(IEntityType type) => type.ClrType.GetCustomAttribute<TamperEvidentAttribute>() is { } attribute ? new(type, attribute) : null;
+    public static TamperEvidentTable? Of(IEntityType type) =>
+        type.ClrType.GetCustomAttribute<TamperEvidentAttribute>() is { } attribute ? new(type, attribute) : null;
 
     /// <summary>The tamper-evident tables of all modules.</summary>
     public static List<TamperEvidentTable> ListAll(IServiceProvider scope) =>

@@ -37,7 +37,8 @@ public static class TemporaryFile
     private static string NewPathIn(string? folder) =>
         Path.Combine(folder is null ? Path.GetTempPath() : Directory.CreateDirectory(folder).FullName, "qj-" + Path.GetRandomFileName());
 
-    private sealed class ReserveAwareStream(string path) : FileStream(path, FileMode.CreateNew, FileAccess.ReadWrite, FileShare.Delete, 1 << 16, FileOptions.Asynchronous)
+    private sealed class ReserveAwareStream(string path)
+        : FileStream(path, FileMode.CreateNew, FileAccess.ReadWrite, FileShare.Delete, 1 << 16, FileOptions.Asynchronous)
     {
         private readonly DiskReserve.Watch reserveWatch = new(Path.GetDirectoryName(path)!);
 

@@ -80,6 +80,7 @@ public sealed record TornLog(string Path, long Offset)
         public bool Matches(ReadOnlySpan<byte> written) =>
             first == BinaryPrimitives.ReadUInt32BigEndian(written) && second == BinaryPrimitives.ReadUInt32BigEndian(written[4..]);
 
-        private uint ReadWord(ReadOnlySpan<byte> bytes) => bigEndian ? BinaryPrimitives.ReadUInt32BigEndian(bytes) : BinaryPrimitives.ReadUInt32LittleEndian(bytes);
+        private uint ReadWord(ReadOnlySpan<byte> bytes) =>
+            bigEndian ? BinaryPrimitives.ReadUInt32BigEndian(bytes) : BinaryPrimitives.ReadUInt32LittleEndian(bytes);
     }
 }

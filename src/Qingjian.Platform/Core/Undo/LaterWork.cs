@@ -26,7 +26,10 @@ internal static class LaterWork
             // For an entity that existed before, only actual changes count: its history also lists imports that were undone.
             if (!isChanged && !(record.Made && entity is not null))
                 continue;
-            var laterActivities = (entity is null ? RowDigests.ListRelatedIds(record.Entry) : [entity.Id]).SelectMany(id => activities[id]).OrderBy(activity => activity.At).ToList();
+            var laterActivities = (entity is null ? RowDigests.ListRelatedIds(record.Entry) : [entity.Id])
+                .SelectMany(id => activities[id])
+                .OrderBy(activity => activity.At)
+                .ToList();
             if (laterActivities.FindLast(activity => activity.PersonId != Caller.System.PersonId) is { } last)
                 record.Reason ??= new(null, "", null, entity is null ? "导入以后改动过。" : "导入以后已经办理。", last.PersonName, last.At);
             else if (record.Made && entity is not null && paperOwnerIds.Contains(entity.Id))
@@ -37,7 +40,13 @@ internal static class LaterWork
         }
     }
 
-    private static async Task<ILookup<string, Activity>> LoadActivities(ModuleDb db, ChangeTrace trace, List<string> entities, List<string> changed, CancellationToken ct)
+    private static async Task<ILookup<string, Activity>> LoadActivities(
+        ModuleDb db,
+        ChangeTrace trace,
+        List<string> entities,
+        List<string> changed,
+        CancellationToken ct
+    )
     {
         var (since, importKinds, activities) = (trace.At, trace.Kinds.Split(' '), new List<Activity>());
         var (lastStep, lastAudit) = (trace.LastStep, trace.LastAudit);
@@ -56,6 +65,8 @@ internal static class LaterWork
                     .Select(row => new Activity(row.ObjectId, row.At, row.PersonId, row.PersonName, row.Kind))
                     .ToListAsync(ct)
             );
-        return activities.Where(activity => activity.Kind != UndoTraces.ActKind && !(activity.At <= since && importKinds.Contains(activity.Kind))).ToLookup(activity => activity.ObjectId);
+        return activities
+            .Where(activity => activity.Kind != UndoTraces.ActKind && !(activity.At <= since && importKinds.Contains(activity.Kind)))
+            .ToLookup(activity => activity.ObjectId);
     }
 }

@@ -21,7 +21,14 @@ internal sealed class Referrers(ModuleDb db, ILookup<string, UndoRule> rules)
         storedCounts.Clear();
         foreach (var sameType in records.Where(each => each.Made).GroupBy(each => each.Entry.Metadata))
         foreach (var reference in (await FindReferences(sameType.Key, ct)).Where(each => each.Way == ReferenceWay.Holds))
-        foreach (var (value, count) in await db.CountReferences(reference.Table!, reference.Column, [.. sameType.Select(each => GetReferencedValue(each, reference))], ct))
+        foreach (
+            var (value, count) in await db.CountReferences(
+                reference.Table!,
+                reference.Column,
+                [.. sameType.Select(each => GetReferencedValue(each, reference))],
+                ct
+            )
+        )
             storedCounts[(reference.Table!, reference.Column, value)] = count;
     }
 

@@ -107,7 +107,9 @@ public sealed class UndoTraces
             {
                 var audit = createAudit();
                 var undoneRecords = rows.Where(row => row.Reason is null).SelectMany(row => row.Records).ToList();
-                var recordsByRule = undoneRecords.SelectMany(each => rules[each.Change.Table].Select(rule => (rule, each))).ToLookup(pair => pair.rule, pair => pair.each);
+                var recordsByRule = undoneRecords
+                    .SelectMany(each => rules[each.Change.Table].Select(rule => (rule, each)))
+                    .ToLookup(pair => pair.rule, pair => pair.each);
                 NoteSteps(rows, audit);
                 await referrers.RemoveDerived(undoneRecords, ct);
                 foreach (var same in recordsByRule)

@@ -99,7 +99,8 @@ internal abstract class ActionDefinition<T>(Type act, string name, string word, 
 }
 
 /// <summary>An action that the system takes by itself, or that has a route of its own.</summary>
-internal class ActionDefinition<T, TState, TAction, TRequest>(string name, string word, Permission? permission, Transition<TState> transition) : ActionDefinition<T>(typeof(TAction), name, word, permission)
+internal class ActionDefinition<T, TState, TAction, TRequest>(string name, string word, Permission? permission, Transition<TState> transition)
+    : ActionDefinition<T>(typeof(TAction), name, word, permission)
     where T : class, IStateful<TState>
     where TState : struct, Enum
     where TAction : EntityAction<T, TRequest>
@@ -128,7 +129,8 @@ internal class ActionDefinition<T, TState, TAction, TRequest>(string name, strin
             throw new InvalidOperationException($"{Act.Name} leads to {chosen}, which its way does not name.");
     }
 
-    public override Task<bool> IsOffered(IServiceProvider services, T entity, UnitOfWork work) => services.GetRequiredService<TAction>().IsOffered(entity, work);
+    public override Task<bool> IsOffered(IServiceProvider services, T entity, UnitOfWork work) =>
+        services.GetRequiredService<TAction>().IsOffered(entity, work);
 
     public override Task<Vocabulary.Refusal?> Guard(IServiceProvider services, T entity, UnitOfWork work) =>
         Blocks is null ? services.GetRequiredService<TAction>().Guard(entity, work) : Task.FromResult(Blocks(entity, work.Caller));
@@ -140,11 +142,11 @@ internal class ActionDefinition<T, TState, TAction, TRequest>(string name, strin
     {
         try
         {
-            return body.Deserialize<TRequest>(options) ?? throw new BadHttpRequestException("An act needs a body.");
+            return body.Deserialize<TRequest>(options) ?? throw new BadHttpRequestException("An action needs a body.");
         }
         catch (JsonException fault)
         {
-            throw new BadHttpRequestException("The body does not fit the act.", fault);
+            throw new BadHttpRequestException("The body does not fit the action.", fault);
         }
     }
 
@@ -152,8 +154,14 @@ internal class ActionDefinition<T, TState, TAction, TRequest>(string name, strin
 }
 
 /// <summary>A user action, with its route.</summary>
-internal class UserActionDefinition<T, TState, TAction, TRequest>(StateMachine<T> stateMachine, string name, string word, Permission permission, Transition<TState> transition, string path)
-    : ActionDefinition<T, TState, TAction, TRequest>(name, word, permission, transition)
+internal class UserActionDefinition<T, TState, TAction, TRequest>(
+    StateMachine<T> stateMachine,
+    string name,
+    string word,
+    Permission permission,
+    Transition<TState> transition,
+    string path
+) : ActionDefinition<T, TState, TAction, TRequest>(name, word, permission, transition)
     where T : class, IStateful<TState>
     where TState : struct, Enum
     where TAction : EntityAction<T, TRequest>
@@ -163,26 +171,19 @@ internal class UserActionDefinition<T, TState, TAction, TRequest>(StateMachine<T
 
     public override bool Previews => Act.IsDefined(typeof(IssuesAttribute), inherit: false);
 
-    public override void Map<TAnswer>(RouteGroupBuilder group, Permission? permission, Func<T, UnitOfWork, Task<TAnswer>>? answer) => MapRoute(group, permission!.Value, answer);
+    public override void Map<TAnswer>(RouteGroupBuilder group, Permission? permission, Func<T, UnitOfWork, Task<TAnswer>>? answer) =>
+        MapRoute(group, permission!.Value, answer);
 
     protected void MapRoute<TAnswer>(RouteGroupBuilder group, Permission permission, Func<T, UnitOfWork, Task<TAnswer>>? answer)
     {
         // An action without a path of its own edits the entity itself.
         var (method, pattern) = path.Length == 0 ? (HttpMethods.Put, "/{id}") : (HttpMethods.Post, $"/{{id}}/{path}");
         var route = answer is null
-            ? group.MapMethods(
-                pattern,
-                [method],
-                async Task<Refusal?> (string id, TRequest request, Workflow<T> workflow, CancellationToken ct) =>
-                    (await workflow.RunForUser(this, id, request, ct)).Try(out _, out var problem) ? null : problem
+            ? group.MapMethods(pattern, [method], async Task<Refusal?> (string id, TRequest request, Workflow<T> workflow, CancellationToken ct) =>
+                (await workflow.RunForUser(this, id, request, ct)).Try(out _, out var problem) ? null : problem
             )
-            : group.MapMethods(
-                pattern,
-                [method],
-                async Task<Outcome<TAnswer>> (string id, TRequest request, Workflow<T> workflow, CancellationToken ct) =>
-                    (await workflow.RunForUser(this, id, request, ct)).Try(out var done, out var problem)
-                        ? await answer(done.Entity, done.Work)
-                        : problem
+            : group.MapMethods(pattern, [method], async Task<Outcome<TAnswer>> (string id, TRequest request, Workflow<T> workflow, CancellationToken ct) =>
+                (await workflow.RunForUser(this, id, request, ct)).Try(out var done, out var problem) ? await answer(done.Entity, done.Work) : problem
             );
         route.Requires(permission).WithMetadata(new DeclaredAction($"{stateMachine.AuditPrefix}.{Name}", Act)).WithSummary($"{stateMachine.Label}：{Label}");
         if (IsPosted)
@@ -210,7 +211,8 @@ internal sealed class AnsweringActionDefinition<T, TState, TAction, TRequest, TO
     // In a bulk action the response would be lost.
     public override bool IsPosted => false;
 
-    public override void Map<TAnswer>(RouteGroupBuilder group, Permission? permission, Func<T, UnitOfWork, Task<TAnswer>>? answer) => MapRoute(group, permission!.Value, ownAnswer);
+    public override void Map<TAnswer>(RouteGroupBuilder group, Permission? permission, Func<T, UnitOfWork, Task<TAnswer>>? answer) =>
+        MapRoute(group, permission!.Value, ownAnswer);
 }
 
 /// <summary>Metadata on an action's endpoint, by which a bulk action finds that endpoint.</summary>

@@ -84,12 +84,7 @@ internal interface IBulkActions
 
     /// <summary>The versions of the entities that the caller can find, and each of his actions that is available on any of them, or only the named
     /// action.</summary>
-    Task<(Dictionary<string, long> Versions, List<BulkAction> Acts)> Check(
-        IServiceProvider scope,
-        List<string> ids,
-        CancellationToken ct,
-        string? only = null
-    );
+    Task<(Dictionary<string, long> Versions, List<BulkAction> Acts)> Check(IServiceProvider scope, List<string> ids, CancellationToken ct, string? only = null);
 
     /// <summary>Whether the caller may take the user action of this name; null where there is no such action.</summary>
     bool? IsPermittedFor(string act, Caller caller);
@@ -111,7 +106,10 @@ internal sealed class BulkActions<T>(StateMachine<T> stateMachine) : IBulkAction
 
     /// <summary>A holder of one of these permissions can take some action in bulk.</summary>
     public IEnumerable<Permission> Duties =>
-        stateMachine.Actions.Where(row => !row.OfPart && (row.Singly is not null || DescribeWhySingly(row) is null)).SelectMany(row => new[] { row.Permission, row.Also }).OfType<Permission>();
+        stateMachine
+            .Actions.Where(row => !row.OfPart && (row.Singly is not null || DescribeWhySingly(row) is null))
+            .SelectMany(row => new[] { row.Permission, row.Also })
+            .OfType<Permission>();
 
     public bool? IsPermittedFor(string act, Caller caller) => ListActions().Find(each => each.Name == act).Rows?.Exists(row => row.IsPermittedFor(caller));
 
@@ -123,7 +121,8 @@ internal sealed class BulkActions<T>(StateMachine<T> stateMachine) : IBulkAction
     )
     {
         var (workflow, caller) = (scope.GetRequiredService<Workflow<T>>(), scope.GetRequiredService<CallerContext>().Current);
-        var callerActions = ListActions().FindAll(each => each.Chain ? each.Rows.TrueForAll(row => row.IsPermittedFor(caller)) : each.Rows.Exists(row => row.IsPermittedFor(caller)));
+        var callerActions = ListActions()
+            .FindAll(each => each.Chain ? each.Rows.TrueForAll(row => row.IsPermittedFor(caller)) : each.Rows.Exists(row => row.IsPermittedFor(caller)));
         callerActions.RemoveAll(each => only is not null && each.Name != only);
         var entities = callerActions.Count == 0 ? [] : await LoadVisible(workflow, ids, ct);
         var acts = new List<BulkAction>();
@@ -134,7 +133,9 @@ internal sealed class BulkActions<T>(StateMachine<T> stateMachine) : IBulkAction
             {
                 var row = rows.Find(each => each.IsAllowedFor(entity) && each.IsPermittedFor(caller));
                 var (offered, why) = row is null ? (false, null) : await workflow.CheckGuard(row, entity, ct);
-                refusals[entity.Id] = offered ? why ?? CheckBulkAllowed(chain ? rows.SkipWhile(each => each != row) : [row!], entity) : RefuseForState(entity, word);
+                refusals[entity.Id] = offered
+                    ? why ?? CheckBulkAllowed(chain ? rows.SkipWhile(each => each != row) : [row!], entity)
+                    : RefuseForState(entity, word);
                 offeredOnAny |= offered;
             }
             var first = rows.Find(row => row.IsPermittedFor(caller))!;
@@ -150,7 +151,10 @@ internal sealed class BulkActions<T>(StateMachine<T> stateMachine) : IBulkAction
         var caller = scope.GetRequiredService<CallerContext>().Current;
         if (await LoadVisible(scope.GetRequiredService<Workflow<T>>(), [id], ct) is not [var entity])
             return new(null, word, 0, 0, NotFound);
-        var remaining = rows.TakeLast(left).SkipWhile(row => !row.IsAllowedFor(entity) || !(chain || row.IsPermittedFor(caller))).Take(chain ? left : 1).ToList();
+        var remaining = rows.TakeLast(left)
+            .SkipWhile(row => !row.IsAllowedFor(entity) || !(chain || row.IsPermittedFor(caller)))
+            .Take(chain ? left : 1)
+            .ToList();
         var why = remaining.Count == 0 ? RefuseForState(entity, word) : CheckBulkAllowed(remaining, entity);
         return why is null ? new(remaining[0], remaining[0].Label, entity.Version, remaining.Count - 1, null) : new(null, word, entity.Version, 0, why);
     }
@@ -184,7 +188,8 @@ internal sealed class BulkActions<T>(StateMachine<T> stateMachine) : IBulkAction
     private Refusal RefuseForState(T entity, string word) => Refusal.Of(stateMachine.Refusal, $"现在是“{stateMachine.StateLabelOf(entity)}”，不能{word}。");
 
     private Refusal? CheckBulkAllowed(IEnumerable<ActionDefinition<T>> rows, T entity) =>
-        rows.Select(row => row is { Singly: { } whySingly, IsPosted: true } ? whySingly(entity) : DescribeWhySingly(row)).FirstOrDefault(why => why is not null) is { } reason
+        rows.Select(row => row is { Singly: { } whySingly, IsPosted: true } ? whySingly(entity) : DescribeWhySingly(row)).FirstOrDefault(why => why is not null)
+            is { } reason
             ? Refusal.Of("taken-singly", reason)
             : null;
 
@@ -199,5 +204,6 @@ internal sealed class BulkActions<T>(StateMachine<T> stateMachine) : IBulkAction
         );
 
     // A form that leaves the state unchanged edits the entity, or records what happened to it.
-    private static bool RecordsFacts(ActionDefinition<T> row) => row is { Asks: InputKind.Form, MovesOn: false } && !typeof(IHasReason).IsAssignableFrom(row.Request);
+    private static bool RecordsFacts(ActionDefinition<T> row) =>
+        row is { Asks: InputKind.Form, MovesOn: false } && !typeof(IHasReason).IsAssignableFrom(row.Request);
 }

@@ -28,7 +28,9 @@ public static class CountedDues
         services.AddSingleton(
             new DueRecounter(
                 (scope, ct) =>
-                    scope.GetRequiredService<Workflow<T>>().RecountDue(name, isRunning, due, entity => recalculate(entity, scope.GetRequiredService<TBy>()), caveat, ct)
+                    scope
+                        .GetRequiredService<Workflow<T>>()
+                        .RecountDue(name, isRunning, due, entity => recalculate(entity, scope.GetRequiredService<TBy>()), caveat, ct)
             )
         );
 

@@ -46,7 +46,12 @@ internal sealed class EnterEarlierSteps(PlatformDb db) : IDataMigration
             step.EntryId = own.Id;
         }
         await db.Commit(
-            new AuditRecord("evidence.catch-up", "log", "steps", late == 0 ? $"核对{steps.Count}条办理步骤的存证" : $"核对{steps.Count}条办理步骤的存证，补录{late}条"),
+            new AuditRecord(
+                "evidence.catch-up",
+                "log",
+                "steps",
+                late == 0 ? $"核对{steps.Count}条办理步骤的存证" : $"核对{steps.Count}条办理步骤的存证，补录{late}条"
+            ),
             ct
         );
         db.ChangeTracker.Clear();

@@ -11,7 +11,15 @@ namespace Qingjian.Platform.Core.Workflows;
 /// <param name="State">Chinese word for its state.</param>
 /// <param name="Path">Address of its page in the console.</param>
 /// <param name="Entries">Whose turn it is; none once it has ended.</param>
-public sealed record InboxSummary(string ObjectType, string Kind, string Title, string From, string State, string Path, params IReadOnlyList<InboxEntry> Entries)
+public sealed record InboxSummary(
+    string ObjectType,
+    string Kind,
+    string Title,
+    string From,
+    string State,
+    string Path,
+    params IReadOnlyList<InboxEntry> Entries
+)
 {
     /// <summary>The enterprise whose file lists the entity while it is open. Entities that belong to an enterprise (<see cref="IOfEnterprise"/>) need not set
     /// this.</summary>
@@ -192,7 +200,8 @@ internal sealed class TurnRow : ITellsOfTask
 
     /// <summary>The entry's section of the workbench. What only a head may do is an approval, unless the entry says otherwise.</summary>
     public WorkGroup GetSection() =>
-        Duty is not (Access.Permission.ApproveFiling or Access.Permission.DecideCases or Access.Permission.ManageSeals or Access.Permission.ApproveReports) ? WorkGroup
+        Duty is not (Access.Permission.ApproveFiling or Access.Permission.DecideCases or Access.Permission.ManageSeals or Access.Permission.ApproveReports)
+            ? WorkGroup
         : WorkGroup is WorkGroup.Depart or WorkGroup.Approve or WorkGroup.Seal or WorkGroup.Watch ? WorkGroup
         : WorkGroup == WorkGroup.Cases ? WorkGroup.Approve
         : WorkGroup.Consent;

@@ -102,7 +102,7 @@ public abstract class StateMachine<T> : IStateMachine
         var rows = Actions.Where(row => row.Act == act).ToList();
         return rows.Find(row => row.IsAllowedFor(entity))
             ?? rows.FirstOrDefault()
-            ?? throw new InvalidOperationException($"{act.Name} is not declared in the life of {Type}.");
+            ?? throw new InvalidOperationException($"{act.Name} is not declared in the state machine of {Type}.");
     }
 
     // The refusal for an action that the state does not allow, with the labels of what the caller may do instead.
@@ -148,11 +148,25 @@ public sealed class StateMachine<T, TState> : StateMachine<T>
     /// <param name="path">Last part of the route, where it is not the name; empty for <c>PUT /{id}</c>, which edits the entity itself.</param>
     /// <param name="refusalCode">Refusal code in other states, if it differs from the state machine's.</param>
     /// <param name="also">A further permission that also allows the action, on the route that <see cref="WorkflowsModule"/> maps for that permission.</param>
-    public StateMachine<T, TState> UserAction<TAction, TRequest>(string name, string word, Permission permission, Transition<TState> transition, string? path = null, string? refusalCode = null, Permission? also = null)
+    public StateMachine<T, TState> UserAction<TAction, TRequest>(
+        string name,
+        string word,
+        Permission permission,
+        Transition<TState> transition,
+        string? path = null,
+        string? refusalCode = null,
+        Permission? also = null
+    )
         where TAction : EntityAction<T, TRequest>
         where TRequest : IRequest
     {
-        Actions.Add(new UserActionDefinition<T, TState, TAction, TRequest>(this, name, word, permission, transition, path ?? name) { Refusal = refusalCode, Also = also });
+        Actions.Add(
+            new UserActionDefinition<T, TState, TAction, TRequest>(this, name, word, permission, transition, path ?? name)
+            {
+                Refusal = refusalCode,
+                Also = also,
+            }
+        );
         return this;
     }
 
@@ -162,7 +176,13 @@ public sealed class StateMachine<T, TState> : StateMachine<T>
     /// <param name="permission">Permission needed for the action.</param>
     /// <param name="transition">From where to where.</param>
     /// <param name="guard">Why this caller cannot do it now; null when he can.</param>
-    public StateMachine<T, TState> UserAction<TRequest>(string name, string word, Permission permission, Transition<TState> transition, Func<T, Caller, Refusal?>? guard = null)
+    public StateMachine<T, TState> UserAction<TRequest>(
+        string name,
+        string word,
+        Permission permission,
+        Transition<TState> transition,
+        Func<T, Caller, Refusal?>? guard = null
+    )
         where TRequest : IRequest
     {
         Actions.Add(new UserActionDefinition<T, TState, StateChange<T, TRequest>, TRequest>(this, name, word, permission, transition, name) { Blocks = guard });

@@ -140,7 +140,17 @@ public static class EntityHistory
         string? line = null
     ) => db.Note(audit, from, to, sha256, path, detail, line, declared: false);
 
-    internal static Step Note(this ModuleDb db, AuditRecord audit, object? from, object? to, string? sha256, string? path, object? detail, string? line, bool declared)
+    internal static Step Note(
+        this ModuleDb db,
+        AuditRecord audit,
+        object? from,
+        object? to,
+        string? sha256,
+        string? path,
+        object? detail,
+        string? line,
+        bool declared
+    )
     {
         ArgumentNullException.ThrowIfNull(db);
         ArgumentNullException.ThrowIfNull(audit);

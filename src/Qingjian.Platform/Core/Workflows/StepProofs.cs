@@ -47,7 +47,8 @@ public sealed class StepProofs
     private readonly LocalEvidenceLog evidenceLog;
     private readonly Sequencer sequencer;
 
-    internal StepProofs(PlatformDb db, LocalEvidenceLog evidenceLog, Sequencer sequencer) => (this.db, this.evidenceLog, this.sequencer) = (db, evidenceLog, sequencer);
+    internal StepProofs(PlatformDb db, LocalEvidenceLog evidenceLog, Sequencer sequencer) =>
+        (this.db, this.evidenceLog, this.sequencer) = (db, evidenceLog, sequencer);
 
     /// <summary>Verifies the histories of some objects that the caller may see.</summary>
     /// <param name="objects">The objects.</param>

@@ -34,7 +34,9 @@ public sealed partial class Workflow<T>
             {
                 db.Caller = post;
                 var work = CreateWork(entity, row.Name, row.Label, ct, part);
-                PostCandidate candidate = await row.IsOffered(services, entity, work) ? new(post, true, await row.Guard(services, entity, work)) : new(post, false, null);
+                PostCandidate candidate = await row.IsOffered(services, entity, work)
+                    ? new(post, true, await row.Guard(services, entity, work))
+                    : new(post, false, null);
                 if (best is null || candidate.Distance < best.Distance)
                     best = candidate;
                 if (best.Distance == 0)

@@ -90,8 +90,8 @@ public sealed partial class Workflow<T>
         );
     }
 
-    /// <summary>Applies a change that leaves the state as it is to many entities, each in its own commit, if they meet <paramref name="stillApplies"/>. The change
-    /// returns its history text, or null if nothing changed.</summary>
+    /// <summary>Applies a change that leaves the state as it is to many entities, each in its own commit, if they meet <paramref name="stillApplies"/>. The
+    /// change returns its history text, or null if nothing changed.</summary>
     internal Task<int> AmendEach(IEnumerable<string> ids, Expression<Func<T, bool>> stillApplies, string name, Func<T, string?> change, CancellationToken ct) =>
         ProcessEach(ids, async id =>
         {
@@ -119,7 +119,12 @@ public sealed partial class Workflow<T>
                 await db.DiscardChanges();
             }
             // A commit scans everything that the context tracks. Without detaching, the thousandth entity would pay for all those before it.
-            foreach (var newlyTracked in db.ChangeTracker.Entries().Where(entry => entry.State == EntityState.Unchanged && !trackedBefore.Contains(entry.Entity)).ToList())
+            foreach (
+                var newlyTracked in db
+                    .ChangeTracker.Entries()
+                    .Where(entry => entry.State == EntityState.Unchanged && !trackedBefore.Contains(entry.Entity))
+                    .ToList()
+            )
                 newlyTracked.State = EntityState.Detached;
         }
         return done;
@@ -165,7 +170,9 @@ public sealed partial class Workflow<T>
         try
         {
             foreach (
-                var row in stateMachine.Actions.Where(row => row.OfPart == (part is not null) && row.IsPermittedFor(db.Caller) && row.IsAllowedFor(entity) && !IsViewOnlyGuest(row, entity))
+                var row in stateMachine.Actions.Where(row =>
+                    row.OfPart == (part is not null) && row.IsPermittedFor(db.Caller) && row.IsAllowedFor(entity) && !IsViewOnlyGuest(row, entity)
+                )
             )
             {
                 var (_, useful, blocked) = await FindBestPost(row, entity, part, ct);
@@ -198,7 +205,8 @@ public sealed partial class Workflow<T>
     /// <summary>Runs a user's action on a part of the entity; the part is null where it does not exist, which the action then reports.</summary>
     public async Task<Outcome<(T Entity, UnitOfWork Work)>> RunForUser<TAction, TRequest>(string id, object? part, TRequest request, CancellationToken ct)
         where TAction : EntityAction<T, TRequest>
-        where TRequest : notnull => await Find(id, ct) is { } entity ? await RunForUser(stateMachine.FindAction(typeof(TAction), entity), entity, part, request, ct) : Refusal.NotFound;
+        where TRequest : notnull =>
+        await Find(id, ct) is { } entity ? await RunForUser(stateMachine.FindAction(typeof(TAction), entity), entity, part, request, ct) : Refusal.NotFound;
 
     internal async Task<Outcome<(T Entity, UnitOfWork Work)>> RunForUser(ActionDefinition<T> row, string id, IRequest request, CancellationToken ct) =>
         await Find(id, ct) is { } entity ? await RunForUser(row, entity, null, request, ct) : Refusal.NotFound;
@@ -240,16 +248,17 @@ public sealed partial class Workflow<T>
         {
             return await TryExecute(row, entity, row.ReadRequest(body, json), work) is { } why
                 ? why
-                : (IReadOnlyList<ReadPaper.PaperSheet>)[
-                    .. work.Papers.Select(paper =>
-                        ReadPaper.PaperSheet.Of(PaperContent.FromJson(paper.Content)) with
-                        {
-                            Number = null,
-                            Head = null,
-                            Margins = null,
-                        }
-                    ),
-                ];
+                : (IReadOnlyList<ReadPaper.PaperSheet>)
+                    [
+                        .. work.Papers.Select(paper =>
+                            ReadPaper.PaperSheet.Of(PaperContent.FromJson(paper.Content)) with
+                            {
+                                Number = null,
+                                Head = null,
+                                Margins = null,
+                            }
+                        ),
+                    ];
         }
         finally
         {
@@ -346,14 +355,19 @@ public sealed partial class Workflow<T>
     private string? PreviewPath(ActionDefinition<T> row, T entity) =>
         row.Previews && db.Caller.May(ReadPaper.Reads) ? PreviewAction.PathOf(stateMachine.Type, entity.Id, ToCamelCase(row.Name)) : null;
 
-    private Refusal RefuseGuest(ActionDefinition<T> row) => Refusal.OfCaller("guest-watches", $"这个{stateMachine.Label}由其他单位主办，您可以查看，不能{row.Label}。");
+    private Refusal RefuseGuest(ActionDefinition<T> row) =>
+        Refusal.OfCaller("guest-watches", $"这个{stateMachine.Label}由其他单位主办，您可以查看，不能{row.Label}。");
 
     private bool IsViewOnlyGuest(ActionDefinition<T> row, T entity) =>
         entity is IShared && !row.ForGuests && !entity.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
 
     private async Task<Refusal> RefuseForState(ActionDefinition<T> row, T entity, CancellationToken ct) =>
         row.FindStateRefusal(services, entity)
-        ?? stateMachine.StateRefusal(row, entity, [.. (await NextActions(entity, ct)).Where(next => next.Blocked is null).Select(next => next.Word).Distinct()]);
+        ?? stateMachine.StateRefusal(
+            row,
+            entity,
+            [.. (await NextActions(entity, ct)).Where(next => next.Blocked is null).Select(next => next.Word).Distinct()]
+        );
 
     private void Note(T entity, UnitOfWork work, object? from, object to)
     {
@@ -372,7 +386,11 @@ public sealed partial class Workflow<T>
     }
 
     private UnitOfWork CreateWork(T entity, string name, string title, CancellationToken ct, object? part = null) =>
-        new(db, services, entity, new AuditRecord($"{stateMachine.AuditPrefix}.{name}", stateMachine.Type, entity.Id, title), ct) { Topics = { stateMachine.Topic }, Part = part };
+        new(db, services, entity, new AuditRecord($"{stateMachine.AuditPrefix}.{name}", stateMachine.Type, entity.Id, title), ct)
+        {
+            Topics = { stateMachine.Topic },
+            Part = part,
+        };
 
     /// <summary>The entities in the caller's area, read-only.</summary>
     internal IQueryable<T> All => db.Set<T>().AsNoTracking();

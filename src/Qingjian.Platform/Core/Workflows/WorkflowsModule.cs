@@ -105,7 +105,12 @@ public static class WorkflowsModule
         where T : class, IStateful => EntityDetails<TRow>.Map(group, reads, view, isRunning);
 
     /// <summary>Maps the actions that a further permission also allows, on a route of their own: e.g. for the party on its own cases.</summary>
-    public static void MapWorkflow<T, TAnswer>(this RouteGroupBuilder group, StateMachine<T> stateMachine, Permission also, Func<T, UnitOfWork, Task<TAnswer>> answer)
+    public static void MapWorkflow<T, TAnswer>(
+        this RouteGroupBuilder group,
+        StateMachine<T> stateMachine,
+        Permission also,
+        Func<T, UnitOfWork, Task<TAnswer>> answer
+    )
         where T : class, IStateful
     {
         ArgumentNullException.ThrowIfNull(stateMachine);

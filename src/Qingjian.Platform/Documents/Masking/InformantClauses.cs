@@ -48,7 +48,8 @@ public static partial class InformantClauses
         return Sentence().Replace(text, sentence => DescribesInformant(sentence.Value) ? Clause().Replace(sentence.Value, KeepIfQuestion) : sentence.Value);
 
         static bool DescribesInformant(string words) => InformantDescription().IsMatch(PlainText.Of(words).Text);
-        static string KeepIfQuestion(Match clause) => QuestionWords().IsMatch(clause.Value) && !DescribesInformant(clause.Value) ? clause.Value : Omitted + clause.Groups["end"].Value;
+        static string KeepIfQuestion(Match clause) =>
+            QuestionWords().IsMatch(clause.Value) && !DescribesInformant(clause.Value) ? clause.Value : Omitted + clause.Groups["end"].Value;
     }
 
     [GeneratedRegex(@"[^。？?！!\n]+[。？?！!]*")]

@@ -82,7 +82,11 @@ internal static partial class InformantTraces
         var surname = vocabulary.SurnameCost(words[..1]) ?? vocabulary.SurnameCost(words[..2]);
         return afterLabel
             ? surname is not null || vocabulary.WordCost(words) is null
-            : surname is not null && words.Length <= 3 && vocabulary.WordCost(words) is null && vocabulary.WordCost(words[..2]) is null && vocabulary.WordCost(words[^2..]) is null;
+            : surname is not null
+                && words.Length <= 3
+                && vocabulary.WordCost(words) is null
+                && vocabulary.WordCost(words[..2]) is null
+                && vocabulary.WordCost(words[^2..]) is null;
     }
 
     private const string Label = "(?<!被)(?:来电人|举报人|投诉人|信访人|反映人|诉求人|来信人|来访人|报料人|爆料人|留言人|写信人|检举人|求助人|服务对象)";

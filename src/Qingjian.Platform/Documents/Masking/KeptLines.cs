@@ -16,7 +16,8 @@ public static partial class KeptLines
     /// <param name="kind">The action, e.g. <c>clue.add</c>.</param>
     /// <param name="text">As it is stored.</param>
     [return: NotNullIfNotNull(nameof(text))]
-    public static string? MaskForDisplay(string objectType, string kind, string? text) => text is null ? null : MaskInformant(objectType, kind, StoredQuotes.Hide(text));
+    public static string? MaskForDisplay(string objectType, string kind, string? text) =>
+        text is null ? null : MaskInformant(objectType, kind, StoredQuotes.Hide(text));
 
     private static string MaskInformant(string objectType, string kind, string text) =>
         !InformantTypes.Contains(objectType) ? text

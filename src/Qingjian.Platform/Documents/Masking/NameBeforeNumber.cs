@@ -27,7 +27,11 @@ internal static class NameBeforeNumber
         {
             var from = Math.Max(0, end - Window);
             foreach (var piece in PersonNames.Find(text[from..end], knownNames))
-                if (piece is { Kind: "姓名", Hidden: true } && from + piece.End == end && !GrammarWords.Contains(text[from + piece.Start], StringComparison.Ordinal))
+                if (
+                    piece is { Kind: "姓名", Hidden: true }
+                    && from + piece.End == end
+                    && !GrammarWords.Contains(text[from + piece.Start], StringComparison.Ordinal)
+                )
                     yield return new(from + piece.Start, end, "姓名", "紧挨着文号，请核对哪几个字是姓名");
         }
     }

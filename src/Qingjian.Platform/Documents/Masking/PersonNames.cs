@@ -65,7 +65,9 @@ internal sealed class PersonNames
                 end++;
             var (cost, cuts) = Segment(start, end, without: null);
             foreach (var cut in cuts.Where(cut => cut.Token != Token.Word && !_text.AsSpan(cut.Start, cut.End - cut.Start).Contains('某')))
-                if (ToPiece(cut, Math.Min(Segment(start, end, without: cut).Cost - cost, IsEntity(cut) ? PossibleMargin : double.PositiveInfinity)) is { } piece)
+                if (
+                    ToPiece(cut, Math.Min(Segment(start, end, without: cut).Cost - cost, IsEntity(cut) ? PossibleMargin : double.PositiveInfinity)) is { } piece
+                )
                     yield return piece;
             start = end;
         }
@@ -85,7 +87,10 @@ internal sealed class PersonNames
         return name.Length == 3
             && _words.WordCost(name[..2]) is not null
             && !_context.HasActionAt(cut.Start + 2)
-            && (places.Contains(name[2], StringComparison.Ordinal) || (things.Contains(name[1], StringComparison.Ordinal) && _words.GivenNameCost(name[2]) > unusual));
+            && (
+                places.Contains(name[2], StringComparison.Ordinal)
+                || (things.Contains(name[1], StringComparison.Ordinal) && _words.GivenNameCost(name[2]) > unusual)
+            );
     }
 
     private static Piece? ToPiece(Cut cut, double margin) =>
@@ -190,7 +195,9 @@ internal sealed class PersonNames
         if (end - start == 2)
             return !_context.HasActionAt(end);
         // 周围军 is a name, unless its last character begins the next word or is a common word itself.
-        return end - start != 3 || _words.GivenNameCost(_text[end - 1]) >= rareInNames || (end < _text.Length && _words.WordCost(_text.Substring(end - 1, 2)) < everyday);
+        return end - start != 3
+            || _words.GivenNameCost(_text[end - 1]) >= rareInNames
+            || (end < _text.Length && _words.WordCost(_text.Substring(end - 1, 2)) < everyday);
     }
 
     // Transliterated names such as 阿卜杜拉·热西提 and 哈维尔. A dot makes them nearly certain.

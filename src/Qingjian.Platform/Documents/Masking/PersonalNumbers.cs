@@ -55,7 +55,8 @@ internal static partial class PersonalNumbers
     private static bool IsOfEntity(string text, Match found)
     {
         var before = text[Math.Max(0, found.Index - 60)..found.Index];
-        return ThingLabel().IsMatch(before) && !PersonLabel().IsMatch(before) || !PhoneLabel().IsMatch(before) && Unit().IsMatch(text[(found.Index + found.Length)..]);
+        return ThingLabel().IsMatch(before) && !PersonLabel().IsMatch(before)
+            || !PhoneLabel().IsMatch(before) && Unit().IsMatch(text[(found.Index + found.Length)..]);
     }
 
     // Codes of firms begin with 9; some hold digits alone.

@@ -105,7 +105,10 @@ public static partial class StoredQuotes
     /// <summary>The passages, and the whole values, in which a search for these words could match something hidden.</summary>
     internal static (List<string> Within, List<string> Whole) FindHiddenMatches(string[] searched)
     {
-        var forms = (quoteIndex?.Quotes ?? []).Where(quote => searched.Any(words => OverlapsHidden(words, quote))).SelectMany(BuildForms).ToLookup(form => form.Whole);
+        var forms = (quoteIndex?.Quotes ?? [])
+            .Where(quote => searched.Any(words => OverlapsHidden(words, quote)))
+            .SelectMany(BuildForms)
+            .ToLookup(form => form.Whole);
         return ([.. forms[false].Select(form => form.Words).Distinct()], [.. forms[true].Select(form => form.Words).Distinct()]);
     }
 

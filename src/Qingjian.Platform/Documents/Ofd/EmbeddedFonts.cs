@@ -16,7 +16,10 @@ internal sealed class EmbeddedFonts(string tag)
     {
         var (code, glyph) = (char.ConvertToUtf32(letter.Text, 0), letter.Glyph);
         foreach (var (source, name, glyphs) in fonts)
-            if (source == glyph.Font && (glyphs.TryGetValue(code, out var existing) ? existing == glyph : glyphs.Count < MaxGlyphs && glyphs.TryAdd(code, glyph)))
+            if (
+                source == glyph.Font
+                && (glyphs.TryGetValue(code, out var existing) ? existing == glyph : glyphs.Count < MaxGlyphs && glyphs.TryAdd(code, glyph))
+            )
                 return name;
         // Windows allows a name 31 characters.
         var family = string.Concat(glyph.Font.Where(char.IsAsciiLetter).DefaultIfEmpty('F').Take(20));

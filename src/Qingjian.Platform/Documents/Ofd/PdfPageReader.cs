@@ -69,7 +69,16 @@ internal sealed class PdfPageReader(PdfPages file, int number, CropBox crop, Use
         // Not every reader can render a ligature such as fi, or the rare character of a name. These become shapes, over invisible text that a search finds.
         var drawnAsText = filled && characters is [[var single]] && char.GetUnicodeCategory(single) != UnicodeCategory.PrivateUse;
         foreach (var character in characters)
-            Add(new PageLetter(glyph.Box.Transform(matrix), clip, character, drawnAsText ? glyph : glyph with { Outline = [] }, matrix, drawnAsText ? FillInk() : default));
+            Add(
+                new PageLetter(
+                    glyph.Box.Transform(matrix),
+                    clip,
+                    character,
+                    drawnAsText ? glyph : glyph with { Outline = [] },
+                    matrix,
+                    drawnAsText ? FillInk() : default
+                )
+            );
         // A font without a bold weight, such as 仿宋, is made bold by a line around each glyph.
         if (stroked || !drawnAsText)
             AddShape([.. glyph.Outline.Select(step => step.Transform(matrix))], filled && !drawnAsText ? FillingRule.NonZeroWinding : null, stroked);

@@ -45,7 +45,14 @@ internal sealed class SealDrawing(PaperFaces faces)
         var (arc, height) = (line.Count == 0 ? 280.0 : 224.0, name.Count > 16 ? 5.2 : 6.4);
         var (pitch, baseline) = (Math.Min(32, arc / name.Count), Radius - 2.1 - height * 0.86);
         foreach (var (at, character) in name.Index())
-            DrawCharacter(character, (at - (name.Count - 1) / 2.0) * pitch, 0, -baseline, Math.Min(height * 0.8, double.DegreesToRadians(pitch) * baseline), height);
+            DrawCharacter(
+                character,
+                (at - (name.Count - 1) / 2.0) * pitch,
+                0,
+                -baseline,
+                Math.Min(height * 0.8, double.DegreesToRadians(pitch) * baseline),
+                height
+            );
         var step = Math.Min(3.8, 24.0 / Math.Max(1, line.Count));
         foreach (var (at, character) in line.Index())
             DrawCharacter(character, 0, (at - (line.Count - 1) / 2.0) * step, 12.8, step, 4.8);

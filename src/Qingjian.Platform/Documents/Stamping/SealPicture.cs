@@ -17,7 +17,9 @@ public sealed record SealPicture(byte[] Png, int Millimetres = SealPicture.Usual
     private const uint Pixels = 496;
 
     internal static Refusal? CheckWidth(int millimetres) =>
-        millimetres is < MinWidth or > MaxWidth ? Refusal.OfField("seal-size", "millimetres", $"印章的直径应在 {MinWidth} 到 {MaxWidth} 毫米之间，请按实物印章填写。") : null;
+        millimetres is < MinWidth or > MaxWidth
+            ? Refusal.OfField("seal-size", "millimetres", $"印章的直径应在 {MinWidth} 到 {MaxWidth} 毫米之间，请按实物印章填写。")
+            : null;
 
     /// <param name="ink">White where the seal prints, black elsewhere.</param>
     internal static SealPicture FromInk(MagickImage ink, int millimetres)

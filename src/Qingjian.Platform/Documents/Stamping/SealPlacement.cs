@@ -84,7 +84,10 @@ internal static partial class SealPlacement
                 row.Add(letter);
             else
                 rows.Add([letter]);
-        return rows.ConvertAll(row => new Line(KeepLetters(string.Concat(row.Select(letter => letter.Text))), PageBox.Around(row.Select(letter => letter.Box))));
+        return rows.ConvertAll(row => new Line(
+            KeepLetters(string.Concat(row.Select(letter => letter.Text))),
+            PageBox.Around(row.Select(letter => letter.Box))
+        ));
     }
 
     private static string JoinText(List<Line> lines) => string.Concat(lines.Select(line => line.Text));

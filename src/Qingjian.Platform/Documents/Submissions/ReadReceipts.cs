@@ -16,8 +16,11 @@ internal static class ReadReceipts
     /// <param name="CheckAddress">Where anybody can have it checked.</param>
     internal sealed record View(Row Receipt, ReadPaper.PaperSheet Sheet, string ContentSha256, string? CheckAddress);
 
-    private static readonly ListDefinition<Receipt, Row> Definition = new("报送回执", Permission.ReadOrders, ("receipt.export", "list", "receipts"), (PlatformDb db) =>
-        db.Set<Receipt>().AsNoTracking()
+    private static readonly ListDefinition<Receipt, Row> Definition = new(
+        "报送回执",
+        Permission.ReadOrders,
+        ("receipt.export", "list", "receipts"),
+        (PlatformDb db) => db.Set<Receipt>().AsNoTracking()
     )
     {
         Topic = "submissions",
@@ -44,11 +47,11 @@ internal static class ReadReceipts
     private static async Task<Outcome<View>> Read(string id, PlatformDb db, PublicSite site, CancellationToken ct) =>
         await Find(id, db, ct) is { } receipt
             ? new View(
-                    new(receipt.Id, receipt.Number, receipt.EnterpriseId, receipt.Title, receipt.At, receipt.SignedBy, receipt.FilledBy),
-                    ReadPaper.PaperSheet.Of(PaperContent.FromJson(receipt.Content)),
-                    receipt.ContentSha256,
-                    site.AddressOnScreen(PublicSite.CheckPath(receipt.Number, receipt.ContentSha256))
-                )
+                new(receipt.Id, receipt.Number, receipt.EnterpriseId, receipt.Title, receipt.At, receipt.SignedBy, receipt.FilledBy),
+                ReadPaper.PaperSheet.Of(PaperContent.FromJson(receipt.Content)),
+                receipt.ContentSha256,
+                site.AddressOnScreen(PublicSite.CheckPath(receipt.Number, receipt.ContentSha256))
+            )
             : Refusal.NotFound;
 
     // The DOCX is generated on request. What counts is the text, whose digest is in the check code.

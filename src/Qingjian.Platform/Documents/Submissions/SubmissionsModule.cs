@@ -11,7 +11,10 @@ namespace Qingjian.Platform.Documents.Submissions;
 internal static class SubmissionsModule
 {
     public static void AddSubmissions(this IServiceCollection services) =>
-        services.AddWorkflow<PlatformDb, Submission>(SubmissionStateMachine.Table).AddScoped<IIssued, IssuedReceipts>().AddScoped<IKeptEvidence, KeptReceipts>();
+        services
+            .AddWorkflow<PlatformDb, Submission>(SubmissionStateMachine.Table)
+            .AddScoped<IIssued, IssuedReceipts>()
+            .AddScoped<IKeptEvidence, KeptReceipts>();
 
     public static void MapSubmissions(this IEndpointRouteBuilder app)
     {

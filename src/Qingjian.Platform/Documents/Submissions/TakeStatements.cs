@@ -105,7 +105,8 @@ internal static class TakeStatements
             Division = unsigned.Division,
             EnterpriseId = unsigned.EnterpriseId,
             Title = unsigned.Act.Title,
-            Content = type is null || body.Length == 0 ? [] : FilledIn.ListFields(JsonSerializer.Deserialize(body, type, GetJsonOptions(http))!, statement.Names),
+            Content =
+                type is null || body.Length == 0 ? [] : FilledIn.ListFields(JsonSerializer.Deserialize(body, type, GetJsonOptions(http))!, statement.Names),
             AboutId = aboutId,
             Method = http.Request.Method,
             Pattern = endpoint.RoutePattern.RawText!,
@@ -118,7 +119,11 @@ internal static class TakeStatements
         };
         var workflow = http.RequestServices.GetRequiredService<Workflow<Submission>>();
         await workflow.Commit(submission, workflow.BeginCreate(submission, "fill", "填报", ct));
-        return TypedResults.Json(new Kept(submission.Id, "已填好，等企业负责人签署；签署后才算报送。"), GetJsonOptions(http), statusCode: StatusCodes.Status202Accepted);
+        return TypedResults.Json(
+            new Kept(submission.Id, "已填好，等企业负责人签署；签署后才算报送。"),
+            GetJsonOptions(http),
+            statusCode: StatusCodes.Status202Accepted
+        );
     }
 
     private static Statement CreateStatement(HttpContext http, byte[] digest, string? signs = null) =>
@@ -127,5 +132,6 @@ internal static class TakeStatements
             Signs = signs,
         };
 
-    private static JsonSerializerOptions GetJsonOptions(HttpContext http) => http.RequestServices.GetRequiredService<IOptions<JsonOptions>>().Value.SerializerOptions;
+    private static JsonSerializerOptions GetJsonOptions(HttpContext http) =>
+        http.RequestServices.GetRequiredService<IOptions<JsonOptions>>().Value.SerializerOptions;
 }

@@ -42,7 +42,9 @@ internal static class IsoMedia
         {
             awaitsData = box.Name == "moof" || (awaitsData && box.Name != "mdat");
             if (box.Name == "moof")
-                ticks += box.Children().Where(part => part.Name == "traf" && part.Require("tfhd").ReadNumber(4) == track).Sum(part => TicksOf(part, defaultTicks));
+                ticks += box.Children()
+                    .Where(part => part.Name == "traf" && part.Require("tfhd").ReadNumber(4) == track)
+                    .Sum(part => TicksOf(part, defaultTicks));
         }
         return awaitsData ? throw UnopenableException.Truncated() : ticks;
     }

@@ -10,7 +10,8 @@ internal static partial class IsoTags
     {
         var userData = movie.Find("udta");
         var tags = ReadUserTags(userData).Concat(ReadMetaTags(movie.Find("meta"))).Concat(ReadMetaTags(userData?.Find("meta"))).Take(MaxTags).ToList();
-        string? FindTag(params string[] names) => names.Select(name => tags.Find(tag => tag.Name == name).Value).FirstOrDefault(static text => text?.Length > 0);
+        string? FindTag(params string[] names) =>
+            names.Select(name => tags.Find(tag => tag.Name == name).Value).FirstOrDefault(static text => text?.Length > 0);
 
         var (longitude, latitude) = PlaceOf(FindTag("com.apple.quicktime.location.ISO6709", "©xyz", "location")) ?? PlaceOf(userData?.Find("loci")) ?? (0, 0);
         return MediaFacts.None with

@@ -15,7 +15,8 @@ internal static class Riff
             reader.EnsureRange(at + 8, reader.ReadLittleEndian(at + 4, 4));
         var root = new Chunk("AVI ", 12, 8 + reader.ReadLittleEndian(4, 4));
         var head = Find(reader, root, "hdrl") ?? throw UnopenableException.Damaged();
-        var videoList = Children(reader, head).FirstOrDefault(list => list.Name == "strl" && Find(reader, list, "strh") is { } stream && reader.Has(stream.Start, "vids"u8))
+        var videoList = Children(reader, head)
+            .FirstOrDefault(list => list.Name == "strl" && Find(reader, list, "strh") is { } stream && reader.Has(stream.Start, "vids"u8))
             ?? throw UnopenableException.NoTracks();
         if ((Find(reader, root, "idx1") ?? Find(reader, videoList, "indx")) is null)
             throw UnopenableException.NoIndex();
@@ -31,7 +32,11 @@ internal static class Riff
             },
             Width = (int)reader.ReadLittleEndian(format + 4, 4),
             Height = (int)Math.Abs((long)(int)reader.ReadLittleEndian(format + 8, 4)),
-            Length = ChunkedReader.ToDuration((double)reader.ReadLittleEndian(streamHeader + 32, 4) * reader.ReadLittleEndian(streamHeader + 20, 4) / reader.ReadLittleEndian(streamHeader + 24, 4)),
+            Length = ChunkedReader.ToDuration(
+                (double)reader.ReadLittleEndian(streamHeader + 32, 4)
+                    * reader.ReadLittleEndian(streamHeader + 20, 4)
+                    / reader.ReadLittleEndian(streamHeader + 24, 4)
+            ),
             MadeAt = dateChunk is null ? null : TimeOf(reader.ReadText(dateChunk.Start, dateChunk.End)),
         };
     }

@@ -61,5 +61,7 @@ internal static class SoundFrames
     }
 
     private static (long, double) ParseAacFrame(long head) =>
-        head >> 44 == 0xFFF && ((head >> 34) & 15) is < 13 and var rateIndex ? ((head >> 13) & 0x1FFF, 1024.0 * ((head & 3) + 1) / AacRates[rateIndex]) : default;
+        head >> 44 == 0xFFF && ((head >> 34) & 15) is < 13 and var rateIndex
+            ? ((head >> 13) & 0x1FFF, 1024.0 * ((head & 3) + 1) / AacRates[rateIndex])
+            : default;
 }

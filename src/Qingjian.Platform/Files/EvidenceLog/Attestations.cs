@@ -33,7 +33,8 @@ public sealed class Attestations
     private readonly LocalEvidenceLog evidenceLog;
     private readonly Sequencer sequencer;
 
-    internal Attestations(PlatformDb db, LocalEvidenceLog evidenceLog, Sequencer sequencer) => (this.db, this.evidenceLog, this.sequencer) = (db, evidenceLog, sequencer);
+    internal Attestations(PlatformDb db, LocalEvidenceLog evidenceLog, Sequencer sequencer) =>
+        (this.db, this.evidenceLog, this.sequencer) = (db, evidenceLog, sequencer);
 
     /// <summary>The public keys by which others check this installation's attestations, one per line; empty while the log is not open.</summary>
     public string Keys => FilterUsableKeys(evidenceLog.Keys);

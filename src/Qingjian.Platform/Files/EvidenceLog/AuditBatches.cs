@@ -23,7 +23,8 @@ internal sealed class AuditBatches(PlatformDb db, TimeProvider clock) : IRecurri
     /// <summary>Enters the next batch; returns how many records it holds.</summary>
     public async Task<int> EnterNextBatch(CancellationToken ct)
     {
-        var minPosition = await db.Database.SqlQuery<long>($"SELECT COALESCE(MAX(row_position), 0) AS \"Value\" FROM platform_audit_batch").SingleAsync(ct) - MaxLateness;
+        var minPosition =
+            await db.Database.SqlQuery<long>($"SELECT COALESCE(MAX(row_position), 0) AS \"Value\" FROM platform_audit_batch").SingleAsync(ct) - MaxLateness;
         var batched = db.Database.SqlQuery<long>($"SELECT row_position AS \"Value\" FROM platform_audit_batch WHERE row_position > {minPosition}");
         var rows = await db
             .Audit.AsNoTracking()

@@ -74,7 +74,10 @@ internal static class EvidenceEndpoints
         CallerContext caller,
         LocalEvidenceLog evidenceLog,
         CancellationToken ct
-    ) => TypedResults.Ok(await QueryEntries(query, type, objectType, objectId, db, caller).ToPage(query, Sorting, BuildTabs(CountSigned(evidenceLog)), View(db), ct));
+    ) =>
+        TypedResults.Ok(
+            await QueryEntries(query, type, objectType, objectId, db, caller).ToPage(query, Sorting, BuildTabs(CountSigned(evidenceLog)), View(db), ct)
+        );
 
     internal static readonly Orders<EvidenceRow> Sorting = new("-position")
     {
@@ -107,7 +110,14 @@ internal static class EvidenceEndpoints
     internal static Tabs<EvidenceRow> BuildTabs(long signed) =>
         new() { ["signed"] = r => r.LogIndex < signed, ["waiting"] = r => r.LogIndex == null || r.LogIndex >= signed };
 
-    internal static IQueryable<EvidenceRow> QueryEntries(ListQuery query, string? type, string? objectType, string? objectId, PlatformDb db, CallerContext caller)
+    internal static IQueryable<EvidenceRow> QueryEntries(
+        ListQuery query,
+        string? type,
+        string? objectType,
+        string? objectId,
+        PlatformDb db,
+        CallerContext caller
+    )
     {
         var rows = db
             .Evidence.AsNoTracking()

@@ -28,7 +28,9 @@ internal static class LogEndpoints
     }
 
     private static Outcome<ContentHttpResult> Checkpoint(LocalEvidenceLog evidenceLog, string? tree = null) =>
-        CheckHead(evidenceLog, tree, out var head) is { } problem ? problem : TypedResults.Text(Encoding.UTF8.GetString(head!.Note.Span), "text/plain; charset=utf-8");
+        CheckHead(evidenceLog, tree, out var head) is { } problem
+            ? problem
+            : TypedResults.Text(Encoding.UTF8.GetString(head!.Note.Span), "text/plain; charset=utf-8");
 
     private static ContentHttpResult Keys(LocalEvidenceLog evidenceLog) => TypedResults.Text(evidenceLog.Keys, "text/plain; charset=utf-8");
 

@@ -38,5 +38,6 @@ public sealed class LogOptions
         : null;
 
     // The configured place belongs to the original installation until a restored copy is declared the real system.
-    internal string SecondPlaceOf(MainDatabase database) => (database.Restored.OnlyReads ? null : GivenPlaceOf(database)) ?? Path.Combine(database.Folder, "evidence-second");
+    internal string SecondPlaceOf(MainDatabase database) =>
+        (database.Restored.OnlyReads ? null : GivenPlaceOf(database)) ?? Path.Combine(database.Folder, "evidence-second");
 }

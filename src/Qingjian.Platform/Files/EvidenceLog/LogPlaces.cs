@@ -9,7 +9,8 @@ public sealed class LogPlaces
 
     internal LogPlaces(PlatformDb db) => this.db = db;
 
-    /// <summary>The index, from 0, of the first entry of an object with a plain digest, as <see cref="AuditRecord.AddEvidence(string, string, long)"/> entered it.</summary>
+    /// <summary>The index, from 0, of the first entry of an object with a plain digest, as <see cref="AuditRecord.AddEvidence(string, string, long)"/> entered
+    /// it.</summary>
     /// <param name="objectId">Id of the action's object.</param>
     /// <param name="sha256">Lower-case hexadecimal SHA-256 of the content.</param>
     /// <param name="ct">Cancels.</param>

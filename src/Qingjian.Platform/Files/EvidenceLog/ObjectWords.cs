@@ -54,7 +54,11 @@ public sealed class ObjectWords(IEnumerable<KindWord> workflowKinds)
 
     /// <summary>Every kind with its word.</summary>
     public IReadOnlyDictionary<string, string> All { get; } =
-        workflowKinds.Select(kind => KeyValuePair.Create(kind.Type, kind.Word)).Concat(OtherLabels).OrderBy(kind => kind.Key, StringComparer.Ordinal).ToDictionary();
+        workflowKinds
+            .Select(kind => KeyValuePair.Create(kind.Type, kind.Word))
+            .Concat(OtherLabels)
+            .OrderBy(kind => kind.Key, StringComparer.Ordinal)
+            .ToDictionary();
 
     /// <summary>The word of a kind, 其他 for one that is not on the list.</summary>
     public string GetLabel(string type) => All.GetValueOrDefault(type, "其他");

@@ -8,7 +8,8 @@ namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>Exports a bundle: describes what belongs to it, enters the export into the log with the digests of description and index, and writes the
 /// zip.</summary>
-internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceLog evidenceLog, Sequencer sequencer, Custody custody, ObjectWords words) : IEvidenceBundles
+internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceLog evidenceLog, Sequencer sequencer, Custody custody, ObjectWords words)
+    : IEvidenceBundles
 {
     private static readonly Refusal EntriesWaiting = Refusal.Of("evidence-waiting", "存证条目正在写入日志，请几秒后再试。");
 
@@ -26,7 +27,9 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceL
             return EntriesWaiting;
 
         var contents = await CollectContents(request, ct);
-        var entries = rows.ConvertAll(row => (Row: row, File: ToRecordFile(row) ?? (row.Salt.Length == 0 ? contents.GetValueOrDefault(row.Sha256)?.File : null)));
+        var entries = rows.ConvertAll(row =>
+            (Row: row, File: ToRecordFile(row) ?? (row.Salt.Length == 0 ? contents.GetValueOrDefault(row.Sha256)?.File : null))
+        );
         var keys = evidenceLog.Keys;
         // The entry takes the area of the object. In the area of a caller who sees all areas, it would open the object to everybody.
         var areaRow = rows.FindLast(row => row.ObjectId == request.About.Id) ?? rows[^1];

@@ -65,18 +65,14 @@ internal static class ExportsModule
             : FileGone;
     }
 
-    private static async Task<Outcome<FileStreamHttpResult>> Fetch(
-        string id,
-        PlatformDb db,
-        ExportFiles files,
-        HttpResponse response,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<FileStreamHttpResult>> Fetch(string id, PlatformDb db, ExportFiles files, HttpResponse response, CancellationToken ct)
     {
         if (await db.QueryOwnExports().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } export)
             return Refusal.NotFound;
         if (!files.Has(export))
-            return Refusal.Of("export-no-file", export.Failure ?? (export.Size is null ? "这份导出没有完成，请在“我的导出”中查看进度。" : FileGone)).WithStatus(422);
+            return Refusal
+                .Of("export-no-file", export.Failure ?? (export.Size is null ? "这份导出没有完成，请在“我的导出”中查看进度。" : FileGone))
+                .WithStatus(422);
         if (export.MayShow(await db.ListCasesSealedFromCaller(ct)))
             return Refusal.Of("export-no-file", RightsChanged).WithStatus(422);
         await db.Commit(new AuditRecord("export.fetch", "list", id, $"下载导出的文件 {export.FileName}"), ct);
@@ -89,7 +85,10 @@ internal static class ExportsModule
         if (await db.QueryOwnExports().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } export)
             return Refusal.NotFound;
         db.Remove(export);
-        await db.Commit(new AuditRecord("export.delete", "list", id, export.Size is null ? $"取消导出{export.Title}" : $"删除导出的文件 {export.FileName}"), ct);
+        await db.Commit(
+            new AuditRecord("export.delete", "list", id, export.Size is null ? $"取消导出{export.Title}" : $"删除导出的文件 {export.FileName}"),
+            ct
+        );
         files.Delete(export);
         return null;
     }

@@ -19,7 +19,9 @@ internal static class PreferBackground
         var caller = http.RequestServices.GetRequiredService<CallerContext>().Current;
         // The session may have changed its post between the outer request and the inner one.
         if (http.Features.Get<ExportCall>() is { } call)
-            return call.Post == KeptExport.PostOf(caller) ? next(http) : Refusal.Of("post-changed", "您刚切换了岗位，请重新导出。").WithStatus(409).ExecuteAsync(http);
+            return call.Post == KeptExport.PostOf(caller)
+                ? next(http)
+                : Refusal.Of("post-changed", "您刚切换了岗位，请重新导出。").WithStatus(409).ExecuteAsync(http);
         // The API key of another system has no list of exports.
         return caller is { Role: not null, Granted: null } ? Answer(http, caller, wait) : next(http);
     }

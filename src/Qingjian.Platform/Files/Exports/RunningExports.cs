@@ -27,8 +27,7 @@ internal sealed class RunningExports(
 
     public Task StartAsync(CancellationToken ct) => Task.CompletedTask;
 
-    public async Task StopAsync(CancellationToken ct) =>
-        await Ended.WaitAsync(ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    public async Task StopAsync(CancellationToken ct) => await Ended.WaitAsync(ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     /// <summary>Lets a call go on in the background, or ends it where a limit is reached. Either way it is disposed of here.</summary>
     public async Task<Outcome<KeptExport>> TakeOver(ExportCall call, PlatformDb db)

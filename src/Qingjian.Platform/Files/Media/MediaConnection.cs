@@ -8,7 +8,8 @@ public sealed class MediaServerException(string sentence, Exception? reason = nu
 /// <summary>HTTP requests to the media server, with the password that never leaves the server side.</summary>
 internal sealed class MediaConnection(IOptions<MediaOptions> options) : IDisposable
 {
-    public const string DisabledMessage = "还没有启用视频服务，不能看实时画面、视频连线和留存录像片段；其他功能不受影响。系统管理员可以在“系统设置 › 视频服务”中启用。",
+    public const string DisabledMessage =
+            "还没有启用视频服务，不能看实时画面、视频连线和留存录像片段；其他功能不受影响。系统管理员可以在“系统设置 › 视频服务”中启用。",
         NoAnswerMessage = "视频服务没有应答，暂时不能看实时画面和视频连线。请稍后再试；一直这样的，请系统管理员查看“系统健康”。";
 
     private readonly string ownPassword = NewPassword();
@@ -30,14 +31,7 @@ internal sealed class MediaConnection(IOptions<MediaOptions> options) : IDisposa
     public static string NewPassword() => RandomNumberGenerator.GetHexString(48);
 
     /// <summary>The response, whatever its status. A streamed one is returned as soon as its headers have come.</summary>
-    public async Task<HttpResponseMessage> Send(
-        MediaPort port,
-        HttpMethod method,
-        string path,
-        HttpContent? body,
-        CancellationToken ct,
-        bool streamed = false
-    )
+    public async Task<HttpResponseMessage> Send(MediaPort port, HttpMethod method, string path, HttpContent? body, CancellationToken ct, bool streamed = false)
     {
         if (!options.Value.Enabled)
             throw new MediaServerException(DisabledMessage);

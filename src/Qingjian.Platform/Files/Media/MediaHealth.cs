@@ -41,7 +41,10 @@ internal sealed class MediaHealth(IOptions<MediaOptions> options, MediaServer se
         try
         {
             using var answer = await connection.Send(MediaPort.Control, HttpMethod.Get, "v3/config/global/get", null, ct);
-            return string.Join('、', MediaConfiguration.ListUnwantedServers(await MediaConnection.Read<Dictionary<string, JsonElement>>(answer, ct)).Distinct());
+            return string.Join(
+                '、',
+                MediaConfiguration.ListUnwantedServers(await MediaConnection.Read<Dictionary<string, JsonElement>>(answer, ct)).Distinct()
+            );
         }
         catch (MediaServerException)
         {
@@ -63,7 +66,8 @@ internal sealed class MediaHealth(IOptions<MediaOptions> options, MediaServer se
         return process switch
         {
             { Installed: null } => NotInstalled,
-            { Failure: { } failure } when failure.Contains("already in use", StringComparison.Ordinal) => $"端口被别的程序占用，请换一个端口或者停掉那个程序：{failure}",
+            { Failure: { } failure } when failure.Contains("already in use", StringComparison.Ordinal) =>
+                $"端口被别的程序占用，请换一个端口或者停掉那个程序：{failure}",
             { Failure: { } failure } => $"MediaMTX 没能启动，请核对它是 1.17 版、可以执行：{failure}",
             _ => node.Clustered ? "正在启动，请稍候。有多台服务器的，请填写运行视频服务的那一台的内网地址。" : "正在启动，请稍候。",
         };

@@ -112,9 +112,7 @@ public sealed class MediaServer
     // A path that was never recorded has no folder, which the media server answers with 400.
     private static async Task<bool> HasNothing(HttpResponseMessage answer, CancellationToken ct) =>
         answer.StatusCode == HttpStatusCode.NotFound
-        || (
-            answer.StatusCode == HttpStatusCode.BadRequest && (await answer.Content.ReadAsStringAsync(ct)).Contains("no such file", StringComparison.Ordinal)
-        );
+        || (answer.StatusCode == HttpStatusCode.BadRequest && (await answer.Content.ReadAsStringAsync(ct)).Contains("no such file", StringComparison.Ordinal));
 
     private static string FormatInstant(DateTimeOffset at) => at.UtcDateTime.ToString("O", CultureInfo.InvariantCulture);
 

@@ -31,13 +31,7 @@ internal static class MediaSettings
         return TypedResults.Ok(new View(state, set.Enabled, set.Port, set.Hosts, node.Clustered ? set.Machine : null, await health.GetAdvice(ct)));
     }
 
-    private static async Task<Refusal?> Set(
-        Request request,
-        SettingsStore settingsStore,
-        IOptions<MediaOptions> options,
-        Node node,
-        CancellationToken ct
-    )
+    private static async Task<Refusal?> Set(Request request, SettingsStore settingsStore, IOptions<MediaOptions> options, Node node, CancellationToken ct)
     {
         if (request.Port is < 1024 or > 65535 || request.Port - options.Value.ControlPort is >= 0 and <= 2)
             return RefuseField("port", "请填写 1024 至 65535 之间没有被占用的端口，一般用 8189。");

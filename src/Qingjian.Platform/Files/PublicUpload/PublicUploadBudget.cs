@@ -26,7 +26,8 @@ internal sealed class PublicUploadBudget(MainDatabase database, IOptions<PublicU
     {
         var (day, addressLimit, dailyLimit) = (Day, (long)options.Value.AddressMegabytes << 20, (long)options.Value.DailyMegabytes << 20);
         var network = NetworkOf(address ?? IPAddress.None, day);
-        var wanted = bytes ?? Math.Min(max, Math.Min(addressLimit - await CountUsedBytes(day, network, ct), dailyLimit - await CountUsedBytes(day, TotalKey, ct)));
+        var wanted = bytes
+            ?? Math.Min(max, Math.Min(addressLimit - await CountUsedBytes(day, network, ct), dailyLimit - await CountUsedBytes(day, TotalKey, ct)));
         await database.Execute("DELETE FROM platform_stranger_budget WHERE day < @p0", ct, day);
         if (wanted <= 0 || !await Add(day, network, wanted, addressLimit))
             return null;
@@ -72,5 +73,11 @@ internal sealed class PublicUploadBudget(MainDatabase database, IOptions<PublicU
             is [_];
 
     private Task Subtract(string day, string network, long bytes) =>
-        database.Execute("UPDATE platform_stranger_budget SET bytes = bytes - @p2 WHERE day = @p0 AND network = @p1", CancellationToken.None, day, network, bytes);
+        database.Execute(
+            "UPDATE platform_stranger_budget SET bytes = bytes - @p2 WHERE day = @p0 AND network = @p1",
+            CancellationToken.None,
+            day,
+            network,
+            bytes
+        );
 }

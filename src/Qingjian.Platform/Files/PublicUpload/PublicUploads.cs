@@ -58,7 +58,10 @@ public sealed class PublicUploads
                     continue;
                 }
                 db.Remove(file);
-                await db.Commit(new AuditRecord("file.remove", "file", id, $"删除公众上传的文件 {file.Name}").AddEvidence(EntryTypes.CaseStep, sha256, file.Size), ct);
+                await db.Commit(
+                    new AuditRecord("file.remove", "file", id, $"删除公众上传的文件 {file.Name}").AddEvidence(EntryTypes.CaseStep, sha256, file.Size),
+                    ct
+                );
             }
             // Until the log records the removal, a check would report the content as missing.
             if (!await WasRemovedLongAgo(id, ct))

@@ -38,7 +38,10 @@ internal static class UploadRoom
 
     private static async Task RunWithinBudget(HttpContext http, RequestDelegate next)
     {
-        var (budget, limit) = (http.RequestServices.GetRequiredService<PublicUploadBudget>(), http.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>());
+        var (budget, limit) = (
+            http.RequestServices.GetRequiredService<PublicUploadBudget>(),
+            http.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>()
+        );
         var max = limit.MaxRequestBodySize ?? FileKinds.MaxBytes;
         if (await budget.TryClaim(http.Connection.RemoteIpAddress, http.Request.ContentLength, max, http.RequestAborted) is not { } claim)
         {
@@ -61,5 +64,6 @@ internal static class UploadRoom
     private static Refusal RefuseOverBudget() =>
         Refusal.Of("upload-budget", $"今天能收的照片和录像已经到了上限，这个文件没有收下。{ComplaintReceivedText}明天凭查询码补传。").WithStatus(429);
 
-    private static Refusal RefuseDiskFull() => Refusal.Of("disk-full", $"现在不能接收照片和录像，这个文件没有收下。{ComplaintReceivedText}过几天凭查询码补传。").WithStatus(507);
+    private static Refusal RefuseDiskFull() =>
+        Refusal.Of("disk-full", $"现在不能接收照片和录像，这个文件没有收下。{ComplaintReceivedText}过几天凭查询码补传。").WithStatus(507);
 }

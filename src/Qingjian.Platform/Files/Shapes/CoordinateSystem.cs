@@ -91,7 +91,11 @@ internal sealed partial record CoordinateSystem(string Words, bool DatumIsKnown,
         // Exporters that convert to degrees sometimes leave the old declaration.
         if (!inMetres && Unproject is not null)
             return new(shapes, "", false);
-        return new(Unproject is null ? shapes : shapes.ConvertAll(shape => shape with { Geometry = shape.Geometry?.ConvertCorners(Unproject) }), Words, DatumIsKnown);
+        return new(
+            Unproject is null ? shapes : shapes.ConvertAll(shape => shape with { Geometry = shape.Geometry?.ConvertCorners(Unproject) }),
+            Words,
+            DatumIsKnown
+        );
     }
 
     private static CoordinateSystem CreateGaussKruger(double meridian, double east, double north = 0, double scale = 1) =>

@@ -11,12 +11,15 @@ internal static class GpxShapes
         var entities = root.Elements().Where(each => each.Name.LocalName is "trk" or "rte" or "wpt").ToList();
         return entities.Count > ShapeReader.MaxShapes
             ? throw new ShapeException(ShapeReader.TooLarge)
-            : CoordinateSystem.Undeclared.ToDegrees(entities.ConvertAll(entity => new Shape(Properties(entity), ClosingFactory.ReadOrNull(() => GeometryOf(entity)))));
+            : CoordinateSystem.Undeclared.ToDegrees(
+                entities.ConvertAll(entity => new Shape(Properties(entity), ClosingFactory.ReadOrNull(() => GeometryOf(entity))))
+            );
     }
 
     private static IEnumerable<XElement> FindChildren(XElement outer, string name) => outer.Elements().Where(each => each.Name.LocalName == name);
 
-    private static Dictionary<string, string> Properties(XElement entity) => FindChildren(entity, "name").Take(1).ToDictionary(_ => "name", name => name.Value.Trim());
+    private static Dictionary<string, string> Properties(XElement entity) =>
+        FindChildren(entity, "name").Take(1).ToDictionary(_ => "name", name => name.Value.Trim());
 
     // Between two segments of a track the receiver was off.
     private static Geometry GeometryOf(XElement entity) =>

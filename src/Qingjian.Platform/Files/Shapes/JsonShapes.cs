@@ -25,7 +25,10 @@ internal static class JsonShapes
                 : GetGeometryJson(feature).Deserialize<Geometry>(GeometryOptions)
             )
         ));
-        var declared = FindMember(root, "crs") is { } crs && FindMember(crs, "properties") is { } crsProperties ? FindMember(crsProperties, "name") ?? FindMember(crsProperties, "code") : null;
+        var declared =
+            FindMember(root, "crs") is { } crs && FindMember(crs, "properties") is { } crsProperties
+                ? FindMember(crsProperties, "name") ?? FindMember(crsProperties, "code")
+                : null;
         var system = features.Take(1).Select(GetGeometryJson).Prepend(root).Select(ArcGisShapes.SystemOf).FirstOrDefault(each => each is not null);
         return (system ?? CoordinateSystem.FromName(declared?.ToString() ?? "")).ToDegrees(shapes);
     }

@@ -42,7 +42,10 @@ public static class Outlines
             if (lines.Count == 0)
                 return Refusal.Of("shape-no-area", "只有点，没有找到封闭的边界。请导出面，每圈至少三个点。");
             if (lines.Find(line => line.NumPoints < 3 || line.StartPoint.Distance(line.EndPoint) > OpenShare * line.Length) is { } open)
-                return Refusal.Of("shape-no-area", $"这是没有闭合的线，两端相距{FormatDistance(open.StartPoint.Coordinate, open.EndPoint.Coordinate)}。请导出面。");
+                return Refusal.Of(
+                    "shape-no-area",
+                    $"这是没有闭合的线，两端相距{FormatDistance(open.StartPoint.Coordinate, open.EndPoint.Coordinate)}。请导出面。"
+                );
             polygons = [.. NestRings(lines.Select(line => line.Coordinates)).Geometries.Cast<Polygon>()];
         }
         var multiPolygon = ClosingFactory.Instance.CreateMultiPolygon([.. polygons]);
@@ -99,7 +102,9 @@ public static class Outlines
         }
         var holes = Enumerable.Range(0, all.Count).ToLookup(ring => outer[ring]);
         var factory = ClosingFactory.Instance;
-        return factory.CreateMultiPolygon([.. holes[null].Select(ring => factory.CreatePolygon(all[ring].Shell, [.. holes[ring].Select(hole => all[hole].Shell)]))]);
+        return factory.CreateMultiPolygon([
+            .. holes[null].Select(ring => factory.CreatePolygon(all[ring].Shell, [.. holes[ring].Select(hole => all[hole].Shell)])),
+        ]);
     }
 
     private static List<LineString> JoinLines(Geometry geometry)
@@ -149,7 +154,8 @@ public static class Outlines
         var holes = PolygonExtracter.GetPolygons(shape).Cast<Polygon>().Sum(polygon => polygon.NumInteriorRings);
         var degree = double.DegreesToRadians(Coordinates.EarthRadius);
         var squareMetres = shape.Area * degree * degree * Math.Cos(double.DegreesToRadians(shape.EnvelopeInternal.Centre.Y));
-        var size = squareMetres < 100_000 ? FormattableString.Invariant($"{squareMetres:0}平方米") : FormattableString.Invariant($"{squareMetres / 1e6:0.##}平方公里");
+        var size =
+            squareMetres < 100_000 ? FormattableString.Invariant($"{squareMetres:0}平方米") : FormattableString.Invariant($"{squareMetres / 1e6:0.##}平方公里");
         return $"{shape.NumGeometries}块，{(holes > 0 ? $"中间挖去{holes}处，" : "")}{shape.NumPoints - shape.NumGeometries - holes}个拐点，面积约{size}";
     }
 }

@@ -109,11 +109,15 @@ public static class ShapeReader
             .Select(end => (End: end, Found: entries.FindAll(entry => entry.Name.EndsWith(end, StringComparison.OrdinalIgnoreCase))))
             .FirstOrDefault(each => each.Found.Count > 0);
         if (found is null)
-            throw new ShapeException(entries.Exists(entry => entry.Name.EndsWith(".gdbtable", StringComparison.OrdinalIgnoreCase)) ? DatabaseRefusal : Unreadable);
+            throw new ShapeException(
+                entries.Exists(entry => entry.Name.EndsWith(".gdbtable", StringComparison.OrdinalIgnoreCase)) ? DatabaseRefusal : Unreadable
+            );
         if (found.Count > MaxLayers)
             throw new ShapeException(Refusal.Of("shape-layers", $"压缩包里有{found.Count}个图层，一次最多{MaxLayers}个。请只把要用的图层压在一起。"));
         var layers = found.ConvertAll(entry =>
-            ending == ".shp" ? EsriShapes.Read(Unpack(entry), UnpackSibling(entry, ".dbf"), UnpackSibling(entry, ".prj")) : FromText(EncodedText.Read(Unpack(entry)) ?? "")
+            ending == ".shp"
+                ? EsriShapes.Read(Unpack(entry), UnpackSibling(entry, ".dbf"), UnpackSibling(entry, ".prj"))
+                : FromText(EncodedText.Read(Unpack(entry)) ?? "")
         );
         return layers.Sum(layer => layer.Shapes.Count) > MaxShapes
             ? throw new ShapeException(TooLarge)

@@ -38,7 +38,8 @@ public sealed partial record ShapeText(Geometry Geometry, string How)
         };
 
     /// <summary>The words of a title or a heading that name a coordinate system, as <see cref="Read"/> understands them before the corners.</summary>
-    public static string ExtractSystemWords(string words) => string.Join(' ', SystemWords().Matches(UserInput.ToHalfWidth(words)).Select(found => found.Value).Distinct());
+    public static string ExtractSystemWords(string words) =>
+        string.Join(' ', SystemWords().Matches(UserInput.ToHalfWidth(words)).Select(found => found.Value).Distinct());
 
     /// <summary>Whether some words name a datum that cannot be converted.</summary>
     public static bool NamesOldDatum(string words) => SystemWords().Matches(UserInput.ToHalfWidth(words)).Any(found => found.Groups["old"].Success);
@@ -94,7 +95,10 @@ public sealed partial record ShapeText(Geometry Geometry, string How)
         var geometry = Keyword().IsMatch(coordinateText) ? ParseWkt(coordinateText) : CornerList.Read(coordinateText, area);
         if (geometry.IsEmpty)
             throw new ShapeException(Refusal.Of("shape-empty", "图形是空的，没有坐标。"));
-        if (FindGroup("srid") is { } srid && CoordinateSystem.FromName(srid).ToDegrees([new(new Dictionary<string, string>(), geometry)]) is { InMetres: false } moved)
+        if (
+            FindGroup("srid") is { } srid
+            && CoordinateSystem.FromName(srid).ToDegrees([new(new Dictionary<string, string>(), geometry)]) is { InMetres: false } moved
+        )
             return new(moved.Shapes[0].Geometry!, geometry.Coordinate.X > 360 ? $"已由{moved.System}换算。" : "");
         if (geometry.Coordinates.All(corner => Math.Min(corner.X, corner.Y) > 360))
             return FromMetres(geometry, FindGroup("meridian") is { } meridian ? double.Parse(meridian, CultureInfo.InvariantCulture) : null);

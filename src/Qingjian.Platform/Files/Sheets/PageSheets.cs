@@ -79,7 +79,10 @@ internal static class PageSheets
             .. XDocument
                 .Parse(text)
                 .Descendants(BookNamespace + "Worksheet")
-                .Select(sheet => new SheetTable((string?)sheet.Attribute(BookNamespace + "Name") ?? "", [.. ReadRows(sheet, budget).Where(row => !row.IsEmpty)]))
+                .Select(sheet => new SheetTable(
+                    (string?)sheet.Attribute(BookNamespace + "Name") ?? "",
+                    [.. ReadRows(sheet, budget).Where(row => !row.IsEmpty)]
+                ))
                 .Where(table => table.Rows.Count > 0),
         ];
     }
@@ -98,7 +101,9 @@ internal static class PageSheets
                 var data = cell.Element(BookNamespace + "Data");
                 var value = budget.CountText(data?.Value ?? "");
                 cells.Add(
-                    SheetText.Read((string?)data?.Attribute(BookNamespace + "Type") == "DateTime" ? value.Replace("T00:00:00.000", "", StringComparison.Ordinal) : value)
+                    SheetText.Read(
+                        (string?)data?.Attribute(BookNamespace + "Type") == "DateTime" ? value.Replace("T00:00:00.000", "", StringComparison.Ordinal) : value
+                    )
                 );
             }
             budget.CountCells(cells.Count);

@@ -22,8 +22,14 @@ public sealed record SheetRequest(
 )
 {
     /// <summary>Exports the rows that a list's own filter found.</summary>
-    public Task<FileStreamHttpResult> Answer<T>(string title, ListQuery query, SheetColumns<T> columns, IEnumerable<T> rows, AuditRecord audit, CancellationToken ct) =>
-        Answer(title, query.Scope, columns, rows, audit, ct);
+    public Task<FileStreamHttpResult> Answer<T>(
+        string title,
+        ListQuery query,
+        SheetColumns<T> columns,
+        IEnumerable<T> rows,
+        AuditRecord audit,
+        CancellationToken ct
+    ) => Answer(title, query.Scope, columns, rows, audit, ct);
 
     /// <summary>Writes the audit record, then returns the rows.</summary>
     /// <param name="title">Title of the table and name of the file.</param>

@@ -37,9 +37,16 @@ public static partial class SheetText
     {
         // Old systems pad their fields with U+0000, which no office program shows.
         var visibleText = UserInput.Text(StoredText.Sanitise(text.Replace("\0", "", StringComparison.Ordinal)));
-        if (visibleText.Length > 3 && visibleText.StartsWith("=\"", StringComparison.Ordinal) && visibleText[^1] == '"' && !visibleText.AsSpan(2, visibleText.Length - 3).Contains('"'))
+        if (
+            visibleText.Length > 3
+            && visibleText.StartsWith("=\"", StringComparison.Ordinal)
+            && visibleText[^1] == '"'
+            && !visibleText.AsSpan(2, visibleText.Length - 3).Contains('"')
+        )
             visibleText = visibleText[2..^1];
-        return visibleText.Length > 1 && visibleText[0] == '\'' && (char.IsAsciiLetterOrDigit(visibleText[1]) || StartsLikeFormula(visibleText.AsSpan(1))) ? visibleText[1..] : visibleText;
+        return visibleText.Length > 1 && visibleText[0] == '\'' && (char.IsAsciiLetterOrDigit(visibleText[1]) || StartsLikeFormula(visibleText.AsSpan(1)))
+            ? visibleText[1..]
+            : visibleText;
     }
 
     internal static bool StartsLikeFormula(ReadOnlySpan<char> text)

@@ -63,7 +63,10 @@ public sealed class XlsxBook : IDisposable
             if (plan.FilterRow is { } heads)
                 Write(writer, new AutoFilter { Reference = $"A{heads}:{ToColumnLetters(plan.Widths.Count - 1)}{Math.Max(heads, rowWriter.Count)}" });
             if (plan.WideRows.Count > 0 && plan.Widths.Count > 1)
-                Write(writer, new MergeCells(plan.WideRows.Select(row => new MergeCell { Reference = $"A{row}:{ToColumnLetters(plan.Widths.Count - 1)}{row}" })));
+                Write(
+                    writer,
+                    new MergeCells(plan.WideRows.Select(row => new MergeCell { Reference = $"A{row}:{ToColumnLetters(plan.Widths.Count - 1)}{row}" }))
+                );
             if (plan.Rules.Count > 0)
                 Write(writer, Rules(plan));
             if (plan.OnePageWide)
@@ -150,7 +153,12 @@ public sealed class XlsxBook : IDisposable
             <xfrm><a:off x="0" y="0"/><a:ext cx="0" cy="0"/></xfrm>
             <a:graphic><a:graphicData uri="{schemas}chart"><c:chart r:id="rId1"/></a:graphicData></a:graphic></graphicFrame><clientData/></oneCellAnchor></wsDr>
             """;
-        AddChildPart(AddChildPart(parts[$"worksheets/sheet{sheets.Count}.xml"], "drawing", "drawing", Encoding.UTF8.GetBytes(frame)), "chart", "drawingml.chart", chart.Xml);
+        AddChildPart(
+            AddChildPart(parts[$"worksheets/sheet{sheets.Count}.xml"], "drawing", "drawing", Encoding.UTF8.GetBytes(frame)),
+            "chart",
+            "drawingml.chart",
+            chart.Xml
+        );
     }
 
     // Adds a part as the only child of its kind under another part.

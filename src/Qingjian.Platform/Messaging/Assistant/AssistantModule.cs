@@ -14,8 +14,14 @@ internal static class AssistantModule
             .AddOptions<AssistantOptions>()
             .BindConfiguration("Assistant")
             .Validate(settings => Networks.AreReadable(settings.Networks), "Assistant:Networks 应是用逗号隔开的 IP 地址或者网段。")
-            .Validate(settings => settings.Address == "" || settings.Endpoint() is not null, "Assistant:Address 应以 https:// 或者 http:// 开头，不带账号和参数。")
-            .Validate(settings => settings is { WaitSeconds: >= 1 and <= 600, AtOnce: >= 1 }, "Assistant:WaitSeconds 应在 1 至 600 之间，Assistant:AtOnce 至少是 1。");
+            .Validate(
+                settings => settings.Address == "" || settings.Endpoint() is not null,
+                "Assistant:Address 应以 https:// 或者 http:// 开头，不带账号和参数。"
+            )
+            .Validate(
+                settings => settings is { WaitSeconds: >= 1 and <= 600, AtOnce: >= 1 },
+                "Assistant:WaitSeconds 应在 1 至 600 之间，Assistant:AtOnce 至少是 1。"
+            );
         return services
             .AddSetting<AssistantOptions>(AssistantSettings.Group)
             .AddSingleton<RunningCalls>()

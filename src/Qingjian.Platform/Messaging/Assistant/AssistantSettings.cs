@@ -42,15 +42,12 @@ internal static class AssistantSettings
     private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<AssistantOptions> options, CancellationToken ct)
     {
         var (state, settings) = (await settingsStore.LoadState(Group, ct), options.Value);
-        return TypedResults.Ok(new View(state, settings.IsOn(), settings.Address, settings.Model, settings.Key != "", settings.WaitSeconds, settings.AtOnce, settings.MaxTokens));
+        return TypedResults.Ok(
+            new View(state, settings.IsOn(), settings.Address, settings.Model, settings.Key != "", settings.WaitSeconds, settings.AtOnce, settings.MaxTokens)
+        );
     }
 
-    private static async Task<Refusal?> Set(
-        Request request,
-        SettingsStore settingsStore,
-        IOptions<AssistantOptions> options,
-        CancellationToken ct
-    )
+    private static async Task<Refusal?> Set(Request request, SettingsStore settingsStore, IOptions<AssistantOptions> options, CancellationToken ct)
     {
         if (await settingsStore.CheckChangeable(Group, request.Version, ct) is { } refusal)
             return refusal;

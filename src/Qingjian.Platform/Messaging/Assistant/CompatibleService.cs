@@ -38,11 +38,19 @@ internal sealed class CompatibleService(HttpMessageHandler inner, bool hasKey, C
             }
             using (answer)
             {
-                var (status, errorText) = ((int)answer.StatusCode, ExtractError(await Events(answer, ct).Select(each => Parse(each.Json)).FirstOrDefaultAsync(ct)));
+                var (status, errorText) = (
+                    (int)answer.StatusCode,
+                    ExtractError(await Events(answer, ct).Select(each => Parse(each.Json)).FirstOrDefaultAsync(ct))
+                );
                 // Each change can be made only once.
                 if (
                     status is not (400 or 422)
-                    || !(TryDropField(UsageField) || TryDropField(TopP) || TryDropField(Temperature) || (ErrorMentions("unsupported") && Rename(body, OldLimitField, LimitField)))
+                    || !(
+                        TryDropField(UsageField)
+                        || TryDropField(TopP)
+                        || TryDropField(Temperature)
+                        || (ErrorMentions("unsupported") && Rename(body, OldLimitField, LimitField))
+                    )
                 )
                     throw new ModelServiceException(ModelRefusals.FromServiceError(status, errorText), $"HTTP {status} {errorText}".Trim());
 
@@ -141,7 +149,8 @@ internal sealed class CompatibleService(HttpMessageHandler inner, bool hasKey, C
     private static string ExtractError(JsonObject? payload)
     {
         var error = payload?["error"] as JsonObject ?? payload;
-        var errorText = $"{FindText(error, "code")} {FindText(error, "message") ?? FindText(error, "msg") ?? FindText(error, "error") ?? error?["detail"]?.ToString()}".Trim();
+        var errorText =
+            $"{FindText(error, "code")} {FindText(error, "message") ?? FindText(error, "msg") ?? FindText(error, "error") ?? error?["detail"]?.ToString()}".Trim();
         return errorText[..Math.Min(errorText.Length, 4000)];
     }
 

@@ -141,7 +141,8 @@ public sealed class LanguageModel
         new()
         {
             Id = NewId.Make(),
-            Division = question.Division is { } division && division.StartsWith(db.Caller.Division, StringComparison.Ordinal) ? division : db.Caller.DivisionCode,
+            Division =
+                question.Division is { } division && division.StartsWith(db.Caller.Division, StringComparison.Ordinal) ? division : db.Caller.DivisionCode,
             At = db.Now,
             PersonId = db.Caller.PersonId,
             Person = db.Caller.Name,
@@ -153,7 +154,8 @@ public sealed class LanguageModel
             Model = service.Model,
         };
 
-    private static AuditRecord BuildAuditRecord(string kind, ModelCall call, string word) => new(kind, "assistant-call", call.Id, $"智能助手“{call.Purpose}”：{word}");
+    private static AuditRecord BuildAuditRecord(string kind, ModelCall call, string word) =>
+        new(kind, "assistant-call", call.Id, $"智能助手“{call.Purpose}”：{word}");
 }
 
 /// <summary>Counts the calls of this process.</summary>

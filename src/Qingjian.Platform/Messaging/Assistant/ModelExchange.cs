@@ -45,7 +45,9 @@ internal sealed class ModelExchange(AssistantOptions service, TimeProvider clock
             ConnectTimeout = TimeSpan.FromSeconds(15),
             MaxResponseDrainSize = 0,
         };
-        using var http = new HttpClient(new CompatibleService(new OutboundConnection(service.Networks).Guard(handler, httpsOnly: true), service.Key != "", any.Token));
+        using var http = new HttpClient(
+            new CompatibleService(new OutboundConnection(service.Networks).Guard(handler, httpsOnly: true), service.Key != "", any.Token)
+        );
         http.Timeout = Timeout.InfiniteTimeSpan;
         using var client = CreateClient(http);
         try
@@ -64,7 +66,9 @@ internal sealed class ModelExchange(AssistantOptions service, TimeProvider clock
         {
             ct.ThrowIfCancellationRequested();
             if (fault is ModelServiceException { Message: { Length: > 0 } serviceError })
-                Said = string.Concat((service.Key == "" ? serviceError : serviceError.Replace(service.Key, "***", StringComparison.Ordinal)).EnumerateRunes().Take(300));
+                Said = string.Concat(
+                    (service.Key == "" ? serviceError : serviceError.Replace(service.Key, "***", StringComparison.Ordinal)).EnumerateRunes().Take(300)
+                );
             return overall.IsCancellationRequested ? ModelRefusals.Endless
                 : silence.IsCancellationRequested ? ModelRefusals.Stalled
                 : why;

@@ -25,7 +25,12 @@ internal sealed class CachedInbox(PlatformDb db, OpenInboxEntries openEntries)
         while (true)
         {
             var secretsBefore = openEntries.Secrets;
-            var (secretsAtCaching, hidden) = await db.CacheForAsker("things that are hidden", async () => (secretsBefore, await LoadHiddenIds(ct)), ct, longLived: true);
+            var (secretsAtCaching, hidden) = await db.CacheForAsker(
+                "things that are hidden",
+                async () => (secretsBefore, await LoadHiddenIds(ct)),
+                ct,
+                longLived: true
+            );
             var found = openEntries.Find(query, secretsAtCaching < secretsBefore ? await LoadHiddenIds(ct) : hidden);
             // Otherwise something secret may have been added after the hidden entities were read.
             if (openEntries.Secrets == secretsBefore)
@@ -38,7 +43,8 @@ internal sealed class CachedInbox(PlatformDb db, OpenInboxEntries openEntries)
     {
         var (isForCaller, now) = (BuildCallerFilter(InboxBox.Todo), db.Now);
         return openEntries.FilterIds(ids, entries =>
-            Array.Exists(entries, row => row.Box == InboxBox.Todo) && !Array.Exists(entries, row => isForCaller(row) && !(row.ShowsFrom > now || row.ShowsUntil <= now))
+            Array.Exists(entries, row => row.Box == InboxBox.Todo)
+            && !Array.Exists(entries, row => isForCaller(row) && !(row.ShowsFrom > now || row.ShowsUntil <= now))
         );
     }
 

@@ -31,7 +31,17 @@ internal sealed class InboxEntryGroups
     private readonly Dictionary<Address, EntryGroup> groups = [];
     private readonly Dictionary<string, HashSet<EntryGroup>> groupsByPerson = [];
 
-    private sealed record Address(InboxBox Box, string Type, string Kind, string Division, Permission? Duty, string People, string Not, string Roles, string? Unit);
+    private sealed record Address(
+        InboxBox Box,
+        string Type,
+        string Kind,
+        string Division,
+        Permission? Duty,
+        string People,
+        string Not,
+        string Roles,
+        string? Unit
+    );
 
     /// <summary>The times are copied beside the row, so that counting need not dereference the row.</summary>
     /// <param name="Earlier">The earlier inbox entries of the same entity in the same box; null for none.</param>
@@ -120,7 +130,8 @@ internal sealed class InboxEntryGroups
         var earlier = Array.FindAll(entities[row.ObjectId], other => other.ObjectType == row.ObjectType && other.Box == row.Box && other.Ordinal < row.Ordinal);
         return CreateLine(row) with { Earlier = earlier.Length == 0 ? null : Array.ConvertAll(earlier, CreateLine) };
 
-        Line CreateLine(TurnRow one) => new(one, groups[AddressOf(one)], one.ShowsFrom?.UtcTicks ?? 0, one.ShowsUntil?.UtcTicks ?? long.MaxValue, DueOf(one), null);
+        Line CreateLine(TurnRow one) =>
+            new(one, groups[AddressOf(one)], one.ShowsFrom?.UtcTicks ?? 0, one.ShowsUntil?.UtcTicks ?? long.MaxValue, DueOf(one), null);
     }
 
     private sealed class EntryGroup(TurnRow sample)

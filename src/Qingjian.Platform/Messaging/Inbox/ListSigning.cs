@@ -27,7 +27,9 @@ internal static class ListSigning
             var kindBriefs = await services.LoadBriefs(kind.Key, [.. kind.Select(item => item.Id)], ct);
             foreach (var brief in kindBriefs)
                 briefs[brief.Id] = brief;
-            foreach (var routine in kindBriefs.Where(brief => brief is { Routine: not null, Warning: null }).GroupBy(brief => brief.Routine!.Act, brief => brief.Id))
+            foreach (
+                var routine in kindBriefs.Where(brief => brief is { Routine: not null, Warning: null }).GroupBy(brief => brief.Routine!.Act, brief => brief.Id)
+            )
             {
                 var acts = services.GetServices<IBulkActions>().First(each => each.StateMachine.Type == kind.Key);
                 var actCheck = (await acts.Check(services, [.. routine], ct, routine.Key)).Acts.FirstOrDefault();

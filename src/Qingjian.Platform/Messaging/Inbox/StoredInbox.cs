@@ -21,7 +21,9 @@ internal sealed class StoredInbox(PlatformDb db, CachedInbox cache)
         && row.Duty != null
         && (
             (!dispatches && (row.Duty == Permission.TriageClues || row.Duty == Permission.CheckOrders) && TeamworkTypes.Contains(row.ObjectType))
-            || ((row.Duty == Permission.KeepEquipment || row.Duty == Permission.KeepStaffFiles) && (!dispatches || (row.Division != area && row.Division != "")))
+            || (
+                (row.Duty == Permission.KeepEquipment || row.Duty == Permission.KeepStaffFiles) && (!dispatches || (row.Division != area && row.Division != ""))
+            )
         );
     private static readonly Func<TurnRow, bool, string, bool> IsOfAnotherPost = OfAnotherPost.Compile();
     private HashSet<string>? handledIds;
@@ -57,7 +59,9 @@ internal sealed class StoredInbox(PlatformDb db, CachedInbox cache)
         var total = await (box is InboxBox.Done or InboxBox.Started && string.IsNullOrEmpty(kind) ? CountHandled(box, ct) : rows.CountAsync(ct));
         if (total == 0 || max == 0)
             return new([], total);
-        var sorted = IsHistoryBox(box) ? rows.OrderByDescending(row => row.Since) : OrderByDue(rows, MayActForOthers && (box is InboxBox.Todo or InboxBox.Overdue));
+        var sorted = IsHistoryBox(box)
+            ? rows.OrderByDescending(row => row.Since)
+            : OrderByDue(rows, MayActForOthers && (box is InboxBox.Todo or InboxBox.Overdue));
         var firstRows = await sorted.ThenBy(row => row.ObjectId).Take(max).ToListAsync(ct);
         // Enterprises and grid workers are not shown the bureau's next step or its deadline here.
         if (box is InboxBox.Waiting or InboxBox.Started && db.Caller is { EnterpriseId: null, OnlyReports: false })
@@ -211,7 +215,10 @@ internal sealed class StoredInbox(PlatformDb db, CachedInbox cache)
         {
             // With the caller's history entries as a subquery, PostgreSQL reads all inbox entries for somebody who has done much.
             var actedOnIds = await QueryHandledIds(InboxBox.Done).Distinct().ToListAsync(ct);
-            handledIds = await QueryVisible().Where(row => row.Box == InboxBox.Done && actedOnIds.Contains(row.ObjectId)).Select(row => row.ObjectId).ToHashSetAsync(ct);
+            handledIds = await QueryVisible()
+                .Where(row => row.Box == InboxBox.Done && actedOnIds.Contains(row.ObjectId))
+                .Select(row => row.ObjectId)
+                .ToHashSetAsync(ct);
         }
         return box == InboxBox.Done ? handledIds.Count : (await QueryHandledIds(box).ToHashSetAsync(ct)).Count(handledIds.Contains);
     }

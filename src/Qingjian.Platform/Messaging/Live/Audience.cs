@@ -18,7 +18,14 @@ internal sealed class Audience(IReadOnlyList<string> topics, Change change, IRea
     private static readonly string[] LocalTopics = [.. FirmTopics, .. OfficeTopics, "cases", "problems"];
 
     // Permissions of those to whom an IInboxSource shows rows derived from other people's entities of the local topics.
-    private static readonly Permission[] OverseerPermissions = [Permission.DispatchTasks, Permission.TriageClues, Permission.DecideCases, Permission.ConfirmRules, Permission.ReviewData];
+    private static readonly Permission[] OverseerPermissions =
+    [
+        Permission.DispatchTasks,
+        Permission.TriageClues,
+        Permission.DecideCases,
+        Permission.ConfirmRules,
+        Permission.ReviewData,
+    ];
 
     private static readonly (string Topic, string Type, Permission Reads)[] IdentifiedKinds =
     [
@@ -68,7 +75,9 @@ internal sealed class Audience(IReadOnlyList<string> topics, Change change, IRea
         return topic switch
         {
             LiveTopics.Turns => post.May(Permission.ReadCases),
-            LiveTopics.Inbox => post.Granted is not null || !IsOnlyAbout([.. FirmTopics, .. OfficeTopics]) || (concernsReader && subjectTopics.Any(each => FirmTopics.Contains(each))),
+            LiveTopics.Inbox => post.Granted is not null
+                || !IsOnlyAbout([.. FirmTopics, .. OfficeTopics])
+                || (concernsReader && subjectTopics.Any(each => FirmTopics.Contains(each))),
             _ => concernsReader || !FirmTopics.Contains(topic),
         };
     }

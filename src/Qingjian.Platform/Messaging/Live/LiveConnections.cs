@@ -102,7 +102,11 @@ internal sealed class LiveConnections(LiveSignals signals, IServiceScopeFactory 
         async Task NotifyConcerned(IServiceProvider services, CancellationToken limit)
         {
             await RefreshReaders([.. connections.Keys.Where(connection => connection.Posts is null)], services, limit);
-            var entities = await ChangedEntity.FindAmong(services.GetRequiredService<PlatformDb>(), [.. batch.SelectMany(each => each.Change!.Ids).Distinct()], limit);
+            var entities = await ChangedEntity.FindAmong(
+                services.GetRequiredService<PlatformDb>(),
+                [.. batch.SelectMany(each => each.Change!.Ids).Distinct()],
+                limit
+            );
             foreach (var each in batch)
                 NotifyAll(TopicsOf(each), new(each.Topics, each.Change!, entities.FindAll(entity => each.Change!.Ids.Contains(entity.Id))));
         }
@@ -118,7 +122,10 @@ internal sealed class LiveConnections(LiveSignals signals, IServiceScopeFactory 
         var posts = (await signedIn.ListPosts(toRefresh.ConvertAll(connection => connection.Reader.PersonId), ct)).ToLookup(post => post.PersonId);
         foreach (var connection in toRefresh)
         {
-            (connection.SignedIn, connection.Posts) = (validSessions.Contains(connection.Session ?? "") && !endedPosts.Contains(connection.Reader.PostId), [.. posts[connection.Reader.PersonId]]);
+            (connection.SignedIn, connection.Posts) = (
+                validSessions.Contains(connection.Session ?? "") && !endedPosts.Contains(connection.Reader.PostId),
+                [.. posts[connection.Reader.PersonId]]
+            );
             if (endedPosts.Contains(connection.Reader.PostId))
                 connection.End();
         }

@@ -8,7 +8,8 @@ namespace Qingjian.Platform.Messaging.Live;
 /// <summary>The stream of server-sent events. The framework's own result would send each event by itself; here all that wait go in one write.</summary>
 internal static class LiveEndpoint
 {
-    public static void Map(IEndpointRouteBuilder app) => app.MapGroup("/api").MapGet("/live", Listen).Requires(Permission.SignedIn).WithTags("live").ExcludeFromDescription();
+    public static void Map(IEndpointRouteBuilder app) =>
+        app.MapGroup("/api").MapGet("/live", Listen).Requires(Permission.SignedIn).WithTags("live").ExcludeFromDescription();
 
     [NoReadLimit]
     private static async Task Listen(

@@ -79,5 +79,6 @@ public static class LiveTopics
     ];
 
     /// <summary>The named topics and the topic of each state machine, in alphabetical order.</summary>
-    public static IReadOnlyList<string> ListAll(IEnumerable<string> stateMachineTopics) => [.. Named.Union(stateMachineTopics).Append(Turns).Order(StringComparer.Ordinal)];
+    public static IReadOnlyList<string> ListAll(IEnumerable<string> stateMachineTopics) =>
+        [.. Named.Union(stateMachineTopics).Append(Turns).Order(StringComparer.Ordinal)];
 }

@@ -132,13 +132,7 @@ internal static class ChannelActions
             states.Where(each => each.ChannelId == channel.Id && of.Contains(each.State)).Sum(each => each.Count);
     }
 
-    private static async Task<Outcome<Changed>> Create(
-        Request request,
-        PlatformDb db,
-        SecretBox box,
-        IEnumerable<MessageKind> kinds,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Changed>> Create(Request request, PlatformDb db, SecretBox box, IEnumerable<MessageKind> kinds, CancellationToken ct)
     {
         if (ValidateChannel(request) is { } why)
             return why;
@@ -157,7 +151,14 @@ internal static class ChannelActions
         return await Write(channel, request, db, box, tooLong, "message.channel.create", "新增消息通道", ct);
     }
 
-    private static async Task<Outcome<Changed>> Edit([ById<PlatformDb>] MessageChannel channel, Request request, PlatformDb db, SecretBox box, IEnumerable<MessageKind> kinds, CancellationToken ct)
+    private static async Task<Outcome<Changed>> Edit(
+        [ById<PlatformDb>] MessageChannel channel,
+        Request request,
+        PlatformDb db,
+        SecretBox box,
+        IEnumerable<MessageKind> kinds,
+        CancellationToken ct
+    )
     {
         if (request.Kind != channel.Kind)
             return Refusal.OfField("channel-kind", "kind", "通道的类别不能改，请停用它另建一个。");
@@ -165,7 +166,10 @@ internal static class ChannelActions
             return why;
         var tooLong = TemplateParameters.DescribeOverlong(request.Kind, request.Settings, kinds);
         // A channel that is already stored with overlong variables can still be switched off or given a new key.
-        if (tooLong != TemplateParameters.DescribeOverlong(channel.Kind, channel.Settings, kinds) && db.CheckNow([VariableLengthRule], tooLong) is { } lengthRefusal)
+        if (
+            tooLong != TemplateParameters.DescribeOverlong(channel.Kind, channel.Settings, kinds)
+            && db.CheckNow([VariableLengthRule], tooLong) is { } lengthRefusal
+        )
             return lengthRefusal;
         db.Entry(channel).Property(c => c.Version).OriginalValue = request.Version;
         return await Write(channel, request, db, box, tooLong, "message.channel.edit", "修改消息通道", ct);
@@ -197,7 +201,11 @@ internal static class ChannelActions
         (channel.Name, channel.Enabled, channel.Settings) = (request.Name.Trim(), request.Enabled, request.Settings);
         // The fault that paused the channel may be fixed now.
         channel.FreeAt = null;
-        (channel.QuietFrom, channel.QuietTo, channel.QuietPasses) = (UserInput.Optional(request.QuietFrom), UserInput.Optional(request.QuietTo), request.QuietPasses);
+        (channel.QuietFrom, channel.QuietTo, channel.QuietPasses) = (
+            UserInput.Optional(request.QuietFrom),
+            UserInput.Optional(request.QuietTo),
+            request.QuietPasses
+        );
         if (request.Token is { } token)
             channel.SealedToken = token.Length > 0 ? box.Seal(token) : null;
         if (request.SigningKey is { } signing)
@@ -239,7 +247,10 @@ internal static class ChannelActions
             return Refusal.OfField("channel-passes", "quietPasses", "请选择静默时段仍然发送的级别。");
         if (UserInput.Optional(request.QuietFrom) is null != (UserInput.Optional(request.QuietTo) is null))
             return Refusal.OfField("channel-quiet", "quietTo", "静默时段的起止时间须一起填写，或者都不填。");
-        if (UserInput.Optional(request.QuietFrom) is not null && (QuietHours.ParseTime(request.QuietFrom) is null || QuietHours.ParseTime(request.QuietTo) is null))
+        if (
+            UserInput.Optional(request.QuietFrom) is not null
+            && (QuietHours.ParseTime(request.QuietFrom) is null || QuietHours.ParseTime(request.QuietTo) is null)
+        )
             return Refusal.OfField("channel-quiet", "quietFrom", "静默时段请写成 22:00 这样的时间。");
         if (request.Kind == ChannelKind.Email)
         {

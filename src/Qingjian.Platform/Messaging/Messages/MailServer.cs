@@ -98,5 +98,6 @@ internal sealed class MailServer(Certificates certificates, IOptions<MessageOpti
         string.Create(CultureInfo.InvariantCulture, $"{(int)refusal.StatusCode} {FixEncoding(refusal.Message)}").Trim();
 
     // The library reads a reply that is not UTF-8 as Latin-1.
-    private static string FixEncoding(string reply) => reply.All(sign => sign <= byte.MaxValue) ? EncodedText.ReadResponse(Encoding.Latin1.GetBytes(reply)) : reply;
+    private static string FixEncoding(string reply) =>
+        reply.All(sign => sign <= byte.MaxValue) ? EncodedText.ReadResponse(Encoding.Latin1.GetBytes(reply)) : reply;
 }

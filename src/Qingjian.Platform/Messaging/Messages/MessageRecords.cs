@@ -35,7 +35,12 @@ internal static class MessageRecords
         DateTimeOffset? DeliveredAt
     );
 
-    private static readonly ListDefinition<OutsideMessage, Row> Definition = new("外发消息发送记录", Permission.ManageSettings, ("message.export", "list", "messages"), Rows)
+    private static readonly ListDefinition<OutsideMessage, Row> Definition = new(
+        "外发消息发送记录",
+        Permission.ManageSettings,
+        ("message.export", "list", "messages"),
+        Rows
+    )
     {
         ToRows = Show,
         Topic = "messages",

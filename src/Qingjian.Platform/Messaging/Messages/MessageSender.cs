@@ -25,7 +25,14 @@ internal sealed partial class MessageSender : IDisposable
     private readonly WeComApp weCom;
     private readonly HttpClient http;
 
-    public MessageSender(SecretBox box, IOptions<MessageOptions> options, TimeProvider clock, MachineClock machineClock, Certificates certificates, MailServer mail)
+    public MessageSender(
+        SecretBox box,
+        IOptions<MessageOptions> options,
+        TimeProvider clock,
+        MachineClock machineClock,
+        Certificates certificates,
+        MailServer mail
+    )
     {
         (this.box, this.options, this.clock, this.machineClock, this.certificates, this.mail) = (box, options, clock, machineClock, certificates, mail);
         weCom = new(clock);
@@ -53,8 +60,16 @@ internal sealed partial class MessageSender : IDisposable
             {
                 ChannelKind.Email => await mail.Deliver(channel.Settings, token, message, limit.Token),
                 ChannelKind.Sms => await SendToGateway(channel.Settings, token, message, limit.Token),
-                ChannelKind.AliyunSms => await SendToService(AliyunSms.BuildRequest(channel.Settings, token, message, clock.GetUtcNow()), AliyunSms.Read, limit.Token),
-                ChannelKind.TencentSms => await SendToService(TencentSms.BuildRequest(channel.Settings, token, message, clock.GetUtcNow()), TencentSms.Read, limit.Token),
+                ChannelKind.AliyunSms => await SendToService(
+                    AliyunSms.BuildRequest(channel.Settings, token, message, clock.GetUtcNow()),
+                    AliyunSms.Read,
+                    limit.Token
+                ),
+                ChannelKind.TencentSms => await SendToService(
+                    TencentSms.BuildRequest(channel.Settings, token, message, clock.GetUtcNow()),
+                    TencentSms.Read,
+                    limit.Token
+                ),
                 ChannelKind.WeComApp => await weCom.Deliver(channel, token, message, (call, read) => SendToService(call, read, limit.Token, "企业微信")),
                 _ => await SendToRobot(channel, token, key, message, limit.Token),
             };
@@ -136,18 +151,26 @@ internal sealed partial class MessageSender : IDisposable
             }
             : new($"短信网关没有确认：{Shorten(responseText)}", Over: settings.Final.Split('|', StringSplitOptions.RemoveEmptyEntries).Any(ResponseContains));
 
-        bool ResponseContains(string words) => responseText.Contains(words, StringComparison.Ordinal) || UnescapeUnicode(responseText).Contains(words, StringComparison.Ordinal);
+        bool ResponseContains(string words) =>
+            responseText.Contains(words, StringComparison.Ordinal) || UnescapeUnicode(responseText).Contains(words, StringComparison.Ordinal);
     }
 
     // The codes of a service say more than its status, also with a status of refusal.
-    private async Task<DeliveryResult> SendToService(HttpRequestMessage call, Func<JsonElement, DeliveryResult?> read, CancellationToken ct, string receiverName = "短信服务")
+    private async Task<DeliveryResult> SendToService(
+        HttpRequestMessage call,
+        Func<JsonElement, DeliveryResult?> read,
+        CancellationToken ct,
+        string receiverName = "短信服务"
+    )
     {
         using var request = call;
         using var answer = await http.SendAsync(request, ct);
         RecordServerTime(answer);
         var responseText = await answer.Content.ReadAsStringAsync(ct);
         using var json = TryParseObject(responseText);
-        return (json is null ? null : read(json.RootElement)) ?? CheckStatus(answer, receiverName) ?? new($"{receiverName}没有说明是否收下，可能已经发出：{Shorten(responseText)}", Over: true);
+        return (json is null ? null : read(json.RootElement))
+            ?? CheckStatus(answer, receiverName)
+            ?? new($"{receiverName}没有说明是否收下，可能已经发出：{Shorten(responseText)}", Over: true);
     }
 
     private async Task<DeliveryResult> SendToRobot(MessageChannel channel, string token, string key, OutsideMessage message, CancellationToken ct)

@@ -47,7 +47,8 @@ public sealed record MessageKind(string Code, string Name)
     /// <summary>The short name of a notice whose matter has ended; null for a kind that has none.</summary>
     internal string? ShortNameWhenEnded { get; init; }
 
-    internal string ShortNameOf(OutsideNotice notice) => notice.Number.EndsWith(EndedSuffix, StringComparison.Ordinal) ? ShortNameWhenEnded ?? ShortName : ShortName;
+    internal string ShortNameOf(OutsideNotice notice) =>
+        notice.Number.EndsWith(EndedSuffix, StringComparison.Ordinal) ? ShortNameWhenEnded ?? ShortName : ShortName;
 
     internal static MessageKind FindByCode(IEnumerable<MessageKind> kinds, string code) => kinds.FirstOrDefault(kind => kind.Code == code) ?? new(code, "提醒");
 

@@ -30,10 +30,19 @@ internal static class Receipts
 
     /// <summary>The address that the administrator enters at the gateway, relative to the installation's address; null when the channel has no key that can be
     /// decrypted.</summary>
-    public static string? PathOf(MessageChannel channel, SecretBox box) => DecryptKey(channel, box) is { } key ? $"/api/messages/receipts/{channel.Id}/{key}" : null;
+    public static string? PathOf(MessageChannel channel, SecretBox box) =>
+        DecryptKey(channel, box) is { } key ? $"/api/messages/receipts/{channel.Id}/{key}" : null;
 
     [Signals("messages")]
-    private static async Task<Outcome<Heard>> Handle(string channelId, string key, HttpRequest request, PlatformDb db, CallerContext caller, SecretBox box, CancellationToken ct)
+    private static async Task<Outcome<Heard>> Handle(
+        string channelId,
+        string key,
+        HttpRequest request,
+        PlatformDb db,
+        CallerContext caller,
+        SecretBox box,
+        CancellationToken ct
+    )
     {
         caller.Current = Caller.System;
         var channel = await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == channelId, ct);
@@ -68,7 +77,10 @@ internal static class Receipts
             return new AuditRecord("message.delivered", "message", message.Id, $"{message.Number} 经{message.ChannelName}送达手机");
         }
         (message.State, message.Fault) = (MessageState.Undelivered, $"手机没有收到：{report.Says}");
-        return new AuditRecord("message.undelivered", "message", message.Id, $"{message.Number} 经{message.ChannelName}没有送达手机") { Reason = message.Fault };
+        return new AuditRecord("message.undelivered", "message", message.Id, $"{message.Number} 经{message.ChannelName}没有送达手机")
+        {
+            Reason = message.Fault,
+        };
     }
 
     private static string? DecryptKey(MessageChannel channel, SecretBox box)

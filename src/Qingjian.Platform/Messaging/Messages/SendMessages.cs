@@ -75,7 +75,10 @@ internal sealed class SendMessages(
                 due = due.Where(message => message.Kind == MessageKind.SystemAlarm);
             var waitingChannelIds = await due.Select(message => message.ChannelId).Distinct().ToListAsync(ct);
             waitingChannelIds.RemoveAll(channel => sendingByChannel.TryGetValue(channel, out var sending) && !sending.IsCompleted);
-            var freeChannels = waitingChannelIds.Count == 0 ? [] : await QueryFreeChannels(db, now).Where(channel => waitingChannelIds.Contains(channel.Id)).AsNoTracking().ToListAsync(ct);
+            var freeChannels =
+                waitingChannelIds.Count == 0
+                    ? []
+                    : await QueryFreeChannels(db, now).Where(channel => waitingChannelIds.Contains(channel.Id)).AsNoTracking().ToListAsync(ct);
             foreach (var channel in freeChannels)
             {
                 // In a long queue the most urgent message goes first.
@@ -131,13 +134,15 @@ internal sealed class SendMessages(
         // Another program of the same installation may be sending too: the first to advance the robot's next sending time and the message's lease gets the
         // message.
         DateTimeOffset? freeAt = now + MessageChannel.GetMinInterval(channel.Kind);
-        if (freeAt > now && await QueryFreeChannels(db, now).Where(c => c.Id == channel.Id).ExecuteUpdateAsync(set => set.SetProperty(c => c.FreeAt, freeAt), ct) == 0)
+        if (
+            freeAt > now
+            && await QueryFreeChannels(db, now).Where(c => c.Id == channel.Id).ExecuteUpdateAsync(set => set.SetProperty(c => c.FreeAt, freeAt), ct) == 0
+        )
             return;
         DateTimeOffset? lease = now.AddSeconds(options.Value.AnswerSeconds * 3);
         if (
-            await db
-                .Messages.Where(m => m.Id == id && m.NextAt != null && m.NextAt <= now)
-                .ExecuteUpdateAsync(set => set.SetProperty(m => m.NextAt, lease), ct) == 0
+            await db.Messages.Where(m => m.Id == id && m.NextAt != null && m.NextAt <= now).ExecuteUpdateAsync(set => set.SetProperty(m => m.NextAt, lease), ct)
+            == 0
         )
             return;
         var message = await db.Messages.SingleAsync(m => m.Id == id, ct);
@@ -173,7 +178,10 @@ internal sealed class SendMessages(
         if (result.Pause is { } pause && !message.Test)
         {
             (message.State, message.NextAt) = (MessageState.Retrying, QuietHours.GetSendTime(now + pause, channel, message.Level));
-            return new AuditRecord("message.pause", "message", message.Id, $"{message.Number} 经{message.ChannelName}暂缓，对方限制发送速度") { Reason = result.Fault };
+            return new AuditRecord("message.pause", "message", message.Id, $"{message.Number} 经{message.ChannelName}暂缓，对方限制发送速度")
+            {
+                Reason = result.Fault,
+            };
         }
         message.Attempts++;
         if (result.Fault is null)
@@ -187,7 +195,10 @@ internal sealed class SendMessages(
             return new AuditRecord("message.dead", "message", message.Id, $"{message.Number} 经{message.ChannelName}发送失败") { Reason = result.Fault };
         }
         (message.State, message.NextAt) = (MessageState.Retrying, QuietHours.GetSendTime(now.AddSeconds(waits[message.Attempts - 1]), channel, message.Level));
-        return new AuditRecord("message.retry", "message", message.Id, $"{message.Number} 经{message.ChannelName}第{message.Attempts}次未送达") { Reason = result.Fault };
+        return new AuditRecord("message.retry", "message", message.Id, $"{message.Number} 经{message.ChannelName}第{message.Attempts}次未送达")
+        {
+            Reason = result.Fault,
+        };
     }
 
     /// <inheritdoc />

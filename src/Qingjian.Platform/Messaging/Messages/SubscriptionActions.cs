@@ -84,12 +84,7 @@ internal static partial class SubscriptionActions
         );
     }
 
-    private static async Task<Outcome<ChannelActions.Changed>> Create(
-        Request request,
-        PlatformDb db,
-        IEnumerable<MessageKind> kinds,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<ChannelActions.Changed>> Create(Request request, PlatformDb db, IEnumerable<MessageKind> kinds, CancellationToken ct)
     {
         if (db.Caller.Together.Count > 0)
             return Problems.ChooseEnterprise;
@@ -106,8 +101,7 @@ internal static partial class SubscriptionActions
         var caller = db.Caller;
         var group = request.Group?.Trim() is { Length: > 0 and <= 50 } named ? named : null;
         if (group is null && channel.IsRobot)
-            return Refusal
-                .OfField("robot-needs-group", "channelId", "群机器人的消息整个群都看得到，由系统管理员为工作群订阅；个人请选择邮件或者短信。");
+            return Refusal.OfField("robot-needs-group", "channelId", "群机器人的消息整个群都看得到，由系统管理员为工作群订阅；个人请选择邮件或者短信。");
         if (group is not null && !caller.May(Permission.ManageSettings))
             return Refusal.OfField("group-by-administrator", "group", "工作群由系统管理员订阅。");
         var area = group is null ? caller.Division : DivisionScope.Prefix(request.Division ?? "");
@@ -150,7 +144,9 @@ internal static partial class SubscriptionActions
         {
             ChannelKind.Email => MailAddress.TryCreate(text, out var mail) && mail.Address == text ? text : null,
             ChannelKind.WeComApp => WeComAccount.Parse(text),
-            _ when MessageChannel.IsText(kind) => string.Concat(UserInput.ToHalfWidth(text).Split(' ', '-')) is var number && Phone().IsMatch(number) ? number : null,
+            _ when MessageChannel.IsText(kind) => string.Concat(UserInput.ToHalfWidth(text).Split(' ', '-')) is var number && Phone().IsMatch(number)
+                ? number
+                : null,
             _ => "",
         };
     }
@@ -181,7 +177,8 @@ internal static partial class SubscriptionActions
     private static bool IsOwnedBy(MessageSubscription subscription, Caller caller) =>
         subscription.PostId is { Length: > 0 } post && post == caller.PostId && caller.Is(subscription.PersonId);
 
-    private static bool IsVisibleTo(MessageSubscription subscription, Caller caller) => IsOwnedBy(subscription, caller) || caller.May(Permission.ManageSettings);
+    private static bool IsVisibleTo(MessageSubscription subscription, Caller caller) =>
+        IsOwnedBy(subscription, caller) || caller.May(Permission.ManageSettings);
 
     [GeneratedRegex(@"^\+?[0-9]{6,20}$")]
     private static partial Regex Phone();

@@ -22,7 +22,9 @@ internal static class TemplateParameters
         var max = settings.LongestVariable > 0 ? settings.LongestVariable : usual;
         var overlong = (
             from parameter in Read(ToLines(settings.Parameters))
-            let longest = kinds.Select(kind => Fill(parameter.Value, kind, MessageText.CreateExample(kind.Code, LongestDate), LongestDate)).MaxBy(text => text.Length)
+            let longest = kinds
+                .Select(kind => Fill(parameter.Value, kind, MessageText.CreateExample(kind.Code, LongestDate), LongestDate))
+                .MaxBy(text => text.Length)
             where longest?.Length > max
             select $"{parameter.Value}可达{longest.Length}个字（{longest}）"
         ).ToList();
@@ -57,7 +59,11 @@ internal static class TemplateParameters
     {
         var unknown = MessageText.FindUnknownPlaceholders(parameters);
         if (unknown.Count > 0)
-            return Refusal.OfField("channel-parameters", "settings.parameters", $"模板参数里只能用{MessageText.KnownPlaceholders}，不认识{string.Join("、", unknown)}。");
+            return Refusal.OfField(
+                "channel-parameters",
+                "settings.parameters",
+                $"模板参数里只能用{MessageText.KnownPlaceholders}，不认识{string.Join("、", unknown)}。"
+            );
         return named && Read(ToLines(parameters)).Any(each => each.Name.Length == 0)
             ? Refusal.OfField("channel-parameters", "settings.parameters", "每个模板参数都要写明变量名，例如 kind={简称}，number={序号}。")
             : null;

@@ -19,10 +19,18 @@ internal static class TestChannel
     /// <param name="Text">The text that was sent.</param>
     internal sealed record Result(bool Sent, string? Fault, string Text);
 
-    public static void Map(RouteGroupBuilder channels) => channels.MapPost("/{id}/test", Handle).Requires(Permission.ManageSettings).WithSummary("测试消息通道");
+    public static void Map(RouteGroupBuilder channels) =>
+        channels.MapPost("/{id}/test", Handle).Requires(Permission.ManageSettings).WithSummary("测试消息通道");
 
     [Signals("messages")]
-    private static async Task<Outcome<Result>> Handle(string id, Request request, PlatformDb db, MessageSender sender, IEnumerable<MessageKind> kinds, CancellationToken ct)
+    private static async Task<Outcome<Result>> Handle(
+        string id,
+        Request request,
+        PlatformDb db,
+        MessageSender sender,
+        IEnumerable<MessageKind> kinds,
+        CancellationToken ct
+    )
     {
         if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == id, ct) is not { } channel)
             return Refusal.NotFound;

@@ -55,7 +55,9 @@ internal sealed class WeComApp(TimeProvider clock)
             if (token is null)
             {
                 var query = $"corpid={Uri.EscapeDataString(settings.UserName)}&corpsecret={Uri.EscapeDataString(secret)}";
-                var tokenResult = await call(new(HttpMethod.Get, $"{baseUrl}/cgi-bin/gettoken?{query}"), answer => Read(answer, () => token = CacheToken(key, answer)));
+                var tokenResult = await call(new(HttpMethod.Get, $"{baseUrl}/cgi-bin/gettoken?{query}"), answer =>
+                    Read(answer, () => token = CacheToken(key, answer))
+                );
                 if (token is null)
                     return tokenResult;
             }

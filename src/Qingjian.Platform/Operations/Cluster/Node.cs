@@ -7,7 +7,8 @@ public sealed class Node(IOptions<ClusterOptions> options)
     public const NodeRoles AnyRole = NodeRoles.Gateway | NodeRoles.Worker | NodeRoles.Web | NodeRoles.Public;
 
     /// <summary>Its roles as the setting names them; none for a program that serves alone.</summary>
-    public IReadOnlyList<string> Roles => [.. Enum.GetValues<NodeRoles>().Where(role => Clustered && HasAnyRole(role)).Select(role => $"{role}".ToLowerInvariant())];
+    public IReadOnlyList<string> Roles =>
+        [.. Enum.GetValues<NodeRoles>().Where(role => Clustered && HasAnyRole(role)).Select(role => $"{role}".ToLowerInvariant())];
 
     /// <summary>Whether other programs may serve the installation alongside this program.</summary>
     public bool Clustered => options.Value.Roles is not null;

@@ -12,7 +12,14 @@ namespace Qingjian.Platform.Operations.ClusterSetup;
 
 /// <summary>The first start of a cluster: copies keys, evidence log and files of a standalone installation from its folder into the database, or begins a new
 /// log there. The cluster mark is written last, so an interrupted start begins again, and the folder stays as it was until then.</summary>
-internal sealed class FoundCluster(MainDatabase database, SharedKeys keys, LocalEvidenceLog localLog, SharedLog sharedLog, SharedContents contents, IServiceScopeFactory scopes)
+internal sealed class FoundCluster(
+    MainDatabase database,
+    SharedKeys keys,
+    LocalEvidenceLog localLog,
+    SharedLog sharedLog,
+    SharedContents contents,
+    IServiceScopeFactory scopes
+)
 {
     public async Task Run(Action<string> say, CancellationToken ct)
     {
@@ -87,7 +94,8 @@ internal sealed class FoundCluster(MainDatabase database, SharedKeys keys, Local
     }
 
     private bool HasRow(byte[] entryBytes) =>
-        EntryReader.TryRead(entryBytes, out var entry, out _) && database.Postgres.Sql("SELECT true FROM platform_evidence WHERE id = $1", entry!.Id).ReadValue() is true;
+        EntryReader.TryRead(entryBytes, out var entry, out _)
+        && database.Postgres.Sql("SELECT true FROM platform_evidence WHERE id = $1", entry!.Id).ReadValue() is true;
 
     private void CopyKeys(IEnumerable<string> files, string prefix)
     {

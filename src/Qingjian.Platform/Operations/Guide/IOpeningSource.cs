@@ -92,7 +92,16 @@ public sealed record OpeningLack(string Title, string Detail, string Action, str
 /// <param name="Path">Console address of the page on which the step is done.</param>
 /// <param name="Duty">The permission needed to do the step.</param>
 /// <param name="Lacks">What is missing, the weightiest first; empty when the step is done.</param>
-public sealed record OpeningPart(OpeningStep Step, int Ready, int Of, string Unit, string Summary, string Path, Permission Duty, IReadOnlyList<OpeningLack> Lacks);
+public sealed record OpeningPart(
+    OpeningStep Step,
+    int Ready,
+    int Of,
+    string Unit,
+    string Summary,
+    string Path,
+    Permission Duty,
+    IReadOnlyList<OpeningLack> Lacks
+);
 
 /// <summary>A module's share of the opening guide, computed from its data. Register with <c>AddScoped&lt;IOpeningSource, …&gt;()</c>.</summary>
 public interface IOpeningSource

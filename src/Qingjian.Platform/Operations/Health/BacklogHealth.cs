@@ -25,7 +25,13 @@ internal sealed class BacklogHealth(PlatformDb db, MainDatabase database) : IHea
             await using var sizeQuery = database.Postgres.CreateCommand("SELECT pg_database_size(current_database())");
             var size = HealthPart.FormatSize((long)(await sizeQuery.ExecuteScalarAsync(ct))!);
             var part = new HealthPart("数据库", Sound, size, "PostgreSQL。它所在的磁盘这里看不到，请在数据库服务器上监视。");
-            return PostgresFitness.DescribeOldVersion(await database.Postgres.ServerVersion(ct)) is { } warning ? part with { State = Doubtful, Advice = warning } : part;
+            return PostgresFitness.DescribeOldVersion(await database.Postgres.ServerVersion(ct)) is { } warning
+                ? part with
+                {
+                    State = Doubtful,
+                    Advice = warning,
+                }
+                : part;
         }
         var files = new DirectoryInfo(database.Folder).GetFiles("*.db*");
         var (totalBytes, businessBytes) = (

@@ -28,7 +28,11 @@ internal static class DiskRoom
                 : free < DiskReserve.TimesForStrangers * reserve ? "公众网站已经停收照片和录像，投诉照常接收。"
                 : ""
             );
-        return new HealthPart("磁盘", Sound, $"剩余 {HealthPart.FormatSize(free)}", detail) { Percent = percent, Grave = percent >= FullPercent || free < reserve }
+        return new HealthPart("磁盘", Sound, $"剩余 {HealthPart.FormatSize(free)}", detail)
+        {
+            Percent = percent,
+            Grave = percent >= FullPercent || free < reserve,
+        }
             .WorsenIf(percent >= TightPercent, Doubtful, "请安排扩容，或者把这块磁盘上的备份等其他文件移走。")
             .WorsenIf(
                 percent >= AlarmPercent || fullSoon || free < DiskReserve.TimesForStrangers * reserve,

@@ -39,7 +39,8 @@ public sealed record HealthPart(string Name, HealthLevel State, string Figure, s
     public bool Grave { get; init; }
 
     /// <summary>Returns the part with the given state and advice if the condition holds; the worst state applied wins.</summary>
-    public HealthPart WorsenIf(bool condition, HealthLevel state, string advice) => condition && state > State ? this with { State = state, Advice = advice } : this;
+    public HealthPart WorsenIf(bool condition, HealthLevel state, string advice) =>
+        condition && state > State ? this with { State = state, Advice = advice } : this;
 
     /// <summary>Formats a size for users.</summary>
     public static string FormatSize(long bytes) => bytes >= 1L << 30 ? $"{bytes / (double)(1L << 30):0.#} GB" : $"{bytes / (double)(1 << 20):0.#} MB";

@@ -41,7 +41,12 @@ internal static class JobEndpoints
         string? Machine
     );
 
-    private static readonly ListDefinition<Row, Row> Definition = new ListDefinition<Row, Row>("定时任务", Permission.ManageSettings, ("job.export", "list", "jobs"), ListRows)
+    private static readonly ListDefinition<Row, Row> Definition = new ListDefinition<Row, Row>(
+        "定时任务",
+        Permission.ManageSettings,
+        ("job.export", "list", "jobs"),
+        ListRows
+    )
     {
         Tabs = new Tabs<Row, JobState>(row => row.State),
         OnlyOwnOrders = true,

@@ -10,7 +10,8 @@ internal sealed class KeyHealth(DataKeys keys, LocalEvidenceLog log, MainDatabas
 {
     private const string ManualPath = "/manual/backup";
 
-    public Task<IReadOnlyList<HealthPart>> CheckHealth(CancellationToken ct) => Task.FromResult<IReadOnlyList<HealthPart>>([CheckSealingKeys(), CheckSigningKey()]);
+    public Task<IReadOnlyList<HealthPart>> CheckHealth(CancellationToken ct) =>
+        Task.FromResult<IReadOnlyList<HealthPart>>([CheckSealingKeys(), CheckSigningKey()]);
 
     private HealthPart CheckSealingKeys()
     {

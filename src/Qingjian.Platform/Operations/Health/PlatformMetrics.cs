@@ -30,7 +30,11 @@ internal sealed class PlatformMetrics(IMeterFactory meters, ProcessHealth proces
     public Task StartAsync(CancellationToken ct)
     {
         var meter = meters.Create("Qingjian.House");
-        meter.CreateObservableCounter("qingjian.audit.failures", () => ErrorCounters.AuditFailures, description: "Acts that could not be written with their record");
+        meter.CreateObservableCounter(
+            "qingjian.audit.failures",
+            () => ErrorCounters.AuditFailures,
+            description: "Acts that could not be written with their record"
+        );
         meter.CreateObservableCounter("qingjian.sign_in.failures", () => ErrorCounters.SignInFailures, description: "Attempts to sign in that failed");
         Gauge("disk.free", "By", "Free on the disk of the data folder", () => processHealth.Disk.AvailableFreeSpace);
         Gauge("report.age", "s", "Since this program last wrote its report into the database", () => Age(processHealth.Last?.At ?? startedAt));
@@ -51,7 +55,9 @@ internal sealed class PlatformMetrics(IMeterFactory meters, ProcessHealth proces
         );
         meter.CreateObservableGauge(
             "qingjian.health",
-            () => from part in processHealth.Last?.Parts ?? [] select new Measurement<int>((int)part.State, KeyValuePair.Create<string, object?>("part", part.Name)),
+            () =>
+                from part in processHealth.Last?.Parts ?? []
+                select new Measurement<int>((int)part.State, KeyValuePair.Create<string, object?>("part", part.Name)),
             description: "0 sound, 1 doubtful, 2 faulty"
         );
         return Task.CompletedTask;

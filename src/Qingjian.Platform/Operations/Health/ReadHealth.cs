@@ -30,7 +30,14 @@ internal static class ReadHealth
         IReadOnlyList<string> Roles
     );
 
-    public static async Task<Ok<View>> Handle(ProcessHealth processHealth, Standbys standbys, StandbyWatch watch, AlarmNotifier notifier, PlatformDb db, CancellationToken ct)
+    public static async Task<Ok<View>> Handle(
+        ProcessHealth processHealth,
+        Standbys standbys,
+        StandbyWatch watch,
+        AlarmNotifier notifier,
+        PlatformDb db,
+        CancellationToken ct
+    )
     {
         var ownReport = await processHealth.BuildReport(ct);
         List<Process> programs =

@@ -32,8 +32,16 @@ internal static class RunningModule
     public static void MapRunning(this IEndpointRouteBuilder app)
     {
         app.MapGroup("/api").MapGet("/system-health", ReadHealth.Handle).Requires(Permission.ManageSettings).WithTags("running").WithSummary("系统健康");
-        app.MapGroup("/api").MapGet("/system-health/curves", ReadCurves.Handle).Requires(Permission.ManageSettings).WithTags("running").WithSummary("查看各程序的运行曲线");
-        app.MapGroup("/api").MapPost("/system-health/forget", ForgetProgram.Handle).Requires(Permission.ManageSettings).WithTags("running").WithSummary("忘记一个不再运行的程序");
+        app.MapGroup("/api")
+            .MapGet("/system-health/curves", ReadCurves.Handle)
+            .Requires(Permission.ManageSettings)
+            .WithTags("running")
+            .WithSummary("查看各程序的运行曲线");
+        app.MapGroup("/api")
+            .MapPost("/system-health/forget", ForgetProgram.Handle)
+            .Requires(Permission.ManageSettings)
+            .WithTags("running")
+            .WithSummary("忘记一个不再运行的程序");
         app.MapGroup("/api/system-alarms").WithTags("running").MapWorkflow(SystemAlarmStateMachine.Table, ListSystemAlarms.Definition);
         JobEndpoints.Map(app);
     }

@@ -109,7 +109,11 @@ internal sealed partial class Standbys(MainDatabase database, Node node, Platfor
             )
             .WorsenIf(noSynchronous && needed, HealthLevel.Faulty, "没有同步备库，数据库不能安全写入。请立即恢复备库所在的服务器。")
             .WorsenIf(all.Any(one => one.State == StandbyState.CatchingUp), HealthLevel.Doubtful, "有备库正在追赶，追上之前不能接替主库。")
-            .WorsenIf(missing > 0, HealthLevel.Faulty, "同步备库全部失去后，数据库就不能写入。请检查未连接的那台服务器和它的数据库服务，办法见手册《三台服务器》。")
+            .WorsenIf(
+                missing > 0,
+                HealthLevel.Faulty,
+                "同步备库全部失去后，数据库就不能写入。请检查未连接的那台服务器和它的数据库服务，办法见手册《三台服务器》。"
+            )
             .WorsenIf(all.Any(one => one.LagSeconds > LongestLagSeconds), HealthLevel.Faulty, "有备库落后一分钟以上。请检查它的磁盘和网络。");
     }
 
@@ -118,7 +122,9 @@ internal sealed partial class Standbys(MainDatabase database, Node node, Platfor
         [
             .. parts
                 .OrderBy(part => part.Name != Name)
-                .Select(part => part is { Name: not Name, Advice: { } ownAdvice } ? part with { Advice = $"请先恢复数据库备库。恢复后如果仍有此项：{ownAdvice}" } : part),
+                .Select(part =>
+                    part is { Name: not Name, Advice: { } ownAdvice } ? part with { Advice = $"请先恢复数据库备库。恢复后如果仍有此项：{ownAdvice}" } : part
+                ),
         ];
 
     [GeneratedRegex("""^[\s"]+|[\s")]+$""")]

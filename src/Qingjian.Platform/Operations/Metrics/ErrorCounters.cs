@@ -23,7 +23,9 @@ public static class ErrorCounters
     {
         var harmless =
             fault is DbUpdateConcurrencyException or OperationCanceledException
-            || fault.InnerException is SqliteException { SqliteErrorCode: ConstraintErrorCode } or PostgresException { SqlState: PostgresErrorCodes.UniqueViolation };
+            || fault.InnerException
+                is SqliteException { SqliteErrorCode: ConstraintErrorCode }
+                    or PostgresException { SqlState: PostgresErrorCodes.UniqueViolation };
         if (!harmless)
             Interlocked.Increment(ref auditFailures);
     }

@@ -14,7 +14,10 @@ internal static class ColumnCipher
 
     private static readonly AsyncLocal<DbContext?> Writer = new();
     private static readonly AsyncLocal<bool> IsListing = new();
-    private static readonly ValueConverter BytesConverter = new ValueConverter<byte[], byte[]>(clear => GetWriteKey().Encrypt(clear), stored => Decrypt(stored));
+    private static readonly ValueConverter BytesConverter = new ValueConverter<byte[], byte[]>(
+        clear => GetWriteKey().Encrypt(clear),
+        stored => Decrypt(stored)
+    );
 
     /// <summary>Adds the encryption to a property; call it after the property's own conversion is set.</summary>
     public static void Map(IMutableProperty property)
@@ -90,5 +93,5 @@ internal static class ColumnCipher
         (Writer.Value ?? throw new InvalidOperationException("An encrypted column cannot be compared, and is written by Commit or within Encrypting."))
             .GetService<DataKeys>()
             .Newest
-        ?? throw new InvalidOperationException("The house has no data key: its start makes one.");
+        ?? throw new InvalidOperationException("The installation has no data key: its start makes one.");
 }

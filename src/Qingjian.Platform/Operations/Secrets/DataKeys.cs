@@ -60,7 +60,8 @@ internal sealed class DataKeys(IServiceScopeFactory scopes, IDataProtectionProvi
         foreach (var (installation, _) in Installations)
             if (installation.keysByHead.TryGetValue(head, out var key))
                 return key;
-        return Installations.Keys.Select(installation => installation.ReloadAndFind(head)).FirstOrDefault(key => key is not null) ?? throw new LostKeyException();
+        return Installations.Keys.Select(installation => installation.ReloadAndFind(head)).FirstOrDefault(key => key is not null)
+            ?? throw new LostKeyException();
     }
 
     /// <summary>The key that a stored value names, looked up in this installation only.</summary>

@@ -83,7 +83,11 @@ internal static class FontSettings
         var removedFamilies = removed.Select(file => file.GetDisplayName()).Except(remainingFiles.Select(file => file.GetDisplayName())).ToList();
         var chosen = request.Faces.Where(pair => !removedFamilies.Contains(pair.Value)).ToDictionary();
         string[] summary = [.. chosen.Select(pair => $"{pair.Key}用{pair.Value}"), .. removed.Select(file => $"移除{file.Name}")];
-        var saved = await settingsStore.Save(Group, BuildChange(request.Version, summary.Length > 0 ? string.Join("，", summary) : "自动选用", chosen, remainingFiles), ct);
+        var saved = await settingsStore.Save(
+            Group,
+            BuildChange(request.Version, summary.Length > 0 ? string.Join("，", summary) : "自动选用", chosen, remainingFiles),
+            ct
+        );
         await faces.Refresh(ct);
         return saved;
     }

@@ -37,7 +37,11 @@ internal static class SiteSettings
     }
 
     public static async Task<MessagesView> BuildMessagesView(SettingsStore settingsStore, PlatformDb db, IConfiguration configuration, CancellationToken ct) =>
-        new(await settingsStore.LoadState(NoChannel, ct), await db.Channels.CountAsync(channel => channel.Enabled, ct), configuration.GetValue<bool>(NoChannelKey));
+        new(
+            await settingsStore.LoadState(NoChannel, ct),
+            await db.Channels.CountAsync(channel => channel.Enabled, ct),
+            configuration.GetValue<bool>(NoChannelKey)
+        );
 
     private static async Task<Ok<AddressView>> ShowAddress(SettingsStore settingsStore, IConfiguration configuration, CancellationToken ct) =>
         TypedResults.Ok(new AddressView(await settingsStore.LoadState(Address, ct), configuration[AddressKey] ?? ""));
@@ -69,5 +73,9 @@ internal static class SiteSettings
         TypedResults.Ok(await BuildMessagesView(settingsStore, db, configuration, ct));
 
     private static Task<Refusal?> SetMessages(NewMessages request, SettingsStore settingsStore, CancellationToken ct) =>
-        settingsStore.Save(NoChannel, new(request.Version, request.NotUsed ? "暂不使用" : "需要使用") { Values = { [NoChannelKey] = $"{request.NotUsed}" } }, ct);
+        settingsStore.Save(
+            NoChannel,
+            new(request.Version, request.NotUsed ? "暂不使用" : "需要使用") { Values = { [NoChannelKey] = $"{request.NotUsed}" } },
+            ct
+        );
 }

@@ -39,7 +39,10 @@ public sealed partial class Cells
     {
         ArgumentNullException.ThrowIfNull(divisions);
         var before = why is null ? storedValues.GetValueOrDefault(GetColumnIndex(title)) : null;
-        if (divisions.Find(code) is { } division && !UserInput.NameKey(row.Cells[GetColumnIndex(title)]).EndsWith(UserInput.NameKey(division.Name), StringComparison.Ordinal))
+        if (
+            divisions.Find(code) is { } division
+            && !UserInput.NameKey(row.Cells[GetColumnIndex(title)]).EndsWith(UserInput.NameKey(division.Name), StringComparison.Ordinal)
+        )
             ReportStored(title, divisions.NameOf(code), why ?? before?.Why, before?.ByDefault ?? byDefault);
     }
 

@@ -21,7 +21,8 @@ public sealed partial class Cells
         return degrees;
     }
 
-    /// <summary>A number, see <see cref="UserInput.ReadNumber"/>, in the unit that the title of the column names; null when the cell is empty or wrong.</summary>
+    /// <summary>A number, see <see cref="UserInput.ReadNumber"/>, in the unit that the title of the column names; null when the cell is empty or
+    /// wrong.</summary>
     public decimal? Number(string title)
     {
         if (Optional(title) is not { } text)
@@ -190,8 +191,8 @@ public sealed partial class Cells
         return yes;
     }
 
-    /// <summary>One of the named choices, see <see cref="UserInput.MatchChoice{T}"/>; the default when empty. The sender is asked about an unclear word. Of several
-    /// words for one value, the first is the one that the pages show.</summary>
+    /// <summary>One of the named choices, see <see cref="UserInput.MatchChoice{T}"/>; the default when empty. The sender is asked about an unclear word. Of
+    /// several words for one value, the first is the one that the pages show.</summary>
     public T Choice<T>(string title, IReadOnlyList<(string Word, T Value)> choices, T otherwise)
     {
         ArgumentNullException.ThrowIfNull(choices);
@@ -206,7 +207,8 @@ public sealed partial class Cells
     }
 
     /// <summary>Some of the named choices, with 、 between them; each is read as <see cref="Choice{T}"/> reads one.</summary>
-    public IReadOnlyList<string> ReadChoices(string title, IReadOnlyList<string> choices) => ReadChoices(title, [.. choices.Select(choice => (choice, choice))]);
+    public IReadOnlyList<string> ReadChoices(string title, IReadOnlyList<string> choices) =>
+        ReadChoices(title, [.. choices.Select(choice => (choice, choice))]);
 
     /// <summary>Reads several choices, where more than one word may mean the same choice.</summary>
     public IReadOnlyList<string> ReadChoices(string title, IReadOnlyList<(string Word, string Value)> words)
@@ -334,7 +336,9 @@ public sealed partial class Cells
     }
 
     private bool HasLostDigits(string title, string text) =>
-        CodeText.IsInExponentForm(text, isCode: true) && !columns[GetColumnIndex(title)].Measured && CodeText.IsInExponentForm(text, CodeTitle().IsMatch(title));
+        CodeText.IsInExponentForm(text, isCode: true)
+        && !columns[GetColumnIndex(title)].Measured
+        && CodeText.IsInExponentForm(text, CodeTitle().IsMatch(title));
 
     private DateTime? Moment(string title, string text, Outcome<DateTime> read, bool withClock)
     {

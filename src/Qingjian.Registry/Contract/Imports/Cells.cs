@@ -128,7 +128,9 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
                 .SelectMany(f => f.Messages.Take(f.Own ? 1 : int.MaxValue).Select(message => new CellRemark(FindColumn(f.Title), message))),
         ];
         List<CellRemark> notes = [.. Notes.Distinct().Select(n => new CellRemark(FindColumn(titles.GetValueOrDefault(n.Field, n.Field)), n.Message))];
-        var values = storedValues.Values.Concat(emptiedColumns.Except(verbatimColumns).Except(storedValues.Keys).Select(column => new CellValue(column, "", null)));
+        var values = storedValues.Values.Concat(
+            emptiedColumns.Except(verbatimColumns).Except(storedValues.Keys).Select(column => new CellValue(column, "", null))
+        );
         return new(row, faults, notes, faults.Count == 0 ? take : null)
         {
             Stored = [.. values.Where(value => !faults.Exists(fault => fault.Column == value.Column)).OrderBy(value => value.Column)],

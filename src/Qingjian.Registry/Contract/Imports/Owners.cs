@@ -74,7 +74,13 @@ public sealed class Owners
             return Pick(matches, text, cells, title);
         return matches.Count > 1
             ? cells.AskWhich(title, matches, Label, $"有{matches.Count}家企业叫这个名称。", $"有{matches.Count}家企业叫“{text}”，请改填统一社会信用代码。")
-            : cells.AskWhich(title, FindSimilar(text), Label, "没有登记这个名称，只有相近的。", $"管辖范围内没有登记“{text}”，请先登记企业，或者核对代码和名称。");
+            : cells.AskWhich(
+                title,
+                FindSimilar(text),
+                Label,
+                "没有登记这个名称，只有相近的。",
+                $"管辖范围内没有登记“{text}”，请先登记企业，或者核对代码和名称。"
+            );
     }
 
     /// <summary>The enterprise of a row that has separate columns for code and name. The code decides; the name chooses among the code's plants, and is used
@@ -103,7 +109,12 @@ public sealed class Owners
         var similar = FindSimilar(name).Where(each => string.IsNullOrEmpty(code) || each.CreditCode is null).DistinctBy(Label).ToList();
         if (similar.Count == 0)
             return null;
-        var chosen = cells.AskMeaning(title, name, [.. similar.Select(Label).Order(StringComparer.Ordinal), Cells.NoneOfThem], "没有登记这个名称，只有相近的。");
+        var chosen = cells.AskMeaning(
+            title,
+            name,
+            [.. similar.Select(Label).Order(StringComparer.Ordinal), Cells.NoneOfThem],
+            "没有登记这个名称，只有相近的。"
+        );
         if (chosen == Cells.NoneOfThem)
             cells.ReportStored(title, name);
         return similar.Find(each => Label(each) == chosen);
@@ -123,7 +134,8 @@ public sealed class Owners
         var key = UserInput.NameKey(text);
         var containedStems = stems.Value.Where(e => e.Stem.Length >= ShortestStem && key.Contains(e.Stem, StringComparison.Ordinal)).ToList();
         // The name of a plant contains the name of its company.
-        return containedStems.Where(e => !containedStems.Exists(other => other.Stem != e.Stem && other.Stem.Contains(e.Stem, StringComparison.Ordinal)))
+        return containedStems
+                .Where(e => !containedStems.Exists(other => other.Stem != e.Stem && other.Stem.Contains(e.Stem, StringComparison.Ordinal)))
                 .Select(e => key.Contains(UserInput.NameKey(e.Source.Name), StringComparison.Ordinal) ? e.Source.Name : e.Stem)
                 .Distinct()
                 .ToList()
@@ -197,7 +209,13 @@ public sealed class Owners
             return one;
         }
         if (matches.Count > 1)
-            return cells.AskWhich(title, matches, FormatCodeAndName, "有几个排放口叫这个名称。", $"“{owner.Name}”有{matches.Count}个排放口叫“{text}”，请改填排放口编号。");
+            return cells.AskWhich(
+                title,
+                matches,
+                FormatCodeAndName,
+                "有几个排放口叫这个名称。",
+                $"“{owner.Name}”有{matches.Count}个排放口叫“{text}”，请改填排放口编号。"
+            );
         cells.AddFault(title, $"“{owner.Name}”没有编号为{code}的排放口，请先登记排放口。");
         return null;
 

@@ -114,14 +114,7 @@ internal static class ManyFiles
             : Refusal.NotFound;
 
     /// <summary>Checks the files that are new, and again those that need a person or were not judged for a reason.</summary>
-    private static async Task<Outcome<View>> Check(
-        string id,
-        Request request,
-        ImportKinds kinds,
-        RegistryDb db,
-        TakeImports importQueue,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<View>> Check(string id, Request request, ImportKinds kinds, RegistryDb db, TakeImports importQueue, CancellationToken ct)
     {
         if (await FindKind(id, kinds, db, ct) is not { } kind)
             return Refusal.NotFound;
@@ -141,17 +134,19 @@ internal static class ManyFiles
                 return Refusal.OfField("import-answer", "answers", "请从列出的选项中选择。");
         if (db.ChangeTracker.HasChanges())
             await db.Commit(new AuditRecord("import.remember", "import", id, $"记住导入{kind.Name}时选定的写法"), ct);
-        return await Start(id, kind, FileStep.Check, file => file.Waits || file.Check.Remarks.Count > 0 || file.Step != FileStep.None, false, db, importQueue, ct);
+        return await Start(
+            id,
+            kind,
+            FileStep.Check,
+            file => file.Waits || file.Check.Remarks.Count > 0 || file.Step != FileStep.None,
+            false,
+            db,
+            importQueue,
+            ct
+        );
     }
 
-    private static async Task<Outcome<View>> Take(
-        string id,
-        bool? judge,
-        ImportKinds kinds,
-        RegistryDb db,
-        TakeImports importQueue,
-        CancellationToken ct
-    ) =>
+    private static async Task<Outcome<View>> Take(string id, bool? judge, ImportKinds kinds, RegistryDb db, TakeImports importQueue, CancellationToken ct) =>
         await FindKind(id, kinds, db, ct) is not { } kind ? Refusal.NotFound
         : !kinds.FindAllowed(kind.Key)!.Value.Try(out _, out var why) ? why.WithStatus(403)
         : await Start(id, kind, FileStep.Take, file => file.Check.Good > 0 || file.Step != FileStep.None, judge == true, db, importQueue, ct);
@@ -231,11 +226,7 @@ internal static class ManyFiles
             files.Count(file => file.Step != FileStep.None),
             files.Count(file => file.Waits),
             sum,
-            [
-                .. shown
-                    .Take(MaxShown)
-                    .Select(file => new FileView(file.Number, file.Name, file.FileId is not null, file.Waits, file.Check with { Doubts = [] })),
-            ]
+            [.. shown.Take(MaxShown).Select(file => new FileView(file.Number, file.Name, file.FileId is not null, file.Waits, file.Check with { Doubts = [] }))]
         );
     }
 }

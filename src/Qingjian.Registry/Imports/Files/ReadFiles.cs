@@ -89,7 +89,10 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
                 }
             }
             (file.Step, file.Waits, files) = (FileStep.None, file.Check.Problem is not null || file.Check.Waiting > 0, files + (isTaking ? 1 : 0));
-            await db.Commit(new AuditRecord("import.file", "import", id, isTaking ? $"导入“{file.Name}”：收下{taken - takenBefore}行" : $"检查“{file.Name}”"), ct);
+            await db.Commit(
+                new AuditRecord("import.file", "import", id, isTaking ? $"导入“{file.Name}”：收下{taken - takenBefore}行" : $"检查“{file.Name}”"),
+                ct
+            );
             db.ChangeTracker.Clear();
             await ExtendClaim(id, ct);
         }

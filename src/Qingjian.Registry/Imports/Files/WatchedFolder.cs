@@ -44,7 +44,9 @@ internal sealed class WatchedFolder : IDivisionScoped, IVersioned
         var (since, division, files) = (db.Now.AddDays(-7), db.Caller.DivisionCode, db.Set<ImportFile>());
         return PastImports
             .QueryVisible(db, kinds)
-            .Where(b => b.At > since && b.Division == division && files.Any(file => file.ImportId == b.Id && file.Number > 0 && (file.Waits || b.TakenAt == null)))
+            .Where(b =>
+                b.At > since && b.Division == division && files.Any(file => file.ImportId == b.Id && file.Number > 0 && (file.Waits || b.TakenAt == null))
+            )
             .OrderByDescending(b => b.At)
             .ThenBy(b => b.Id)
             .Take(20)
@@ -73,7 +75,13 @@ internal sealed class WatchedFolder : IDivisionScoped, IVersioned
             return why.WithStatus(403);
         var division = db.Caller.DivisionCode;
         var folder = await db.Set<WatchedFolder>().AsNoTracking().SingleOrDefaultAsync(each => each.Division == division && each.Kind == kind, ct);
-        return new View(PathOf(division, options.Value, database), folder?.PersonName, folder?.Judges ?? true, folder?.Fault, await ListOpenBatches(db, kinds, ct));
+        return new View(
+            PathOf(division, options.Value, database),
+            folder?.PersonName,
+            folder?.Judges ?? true,
+            folder?.Fault,
+            await ListOpenBatches(db, kinds, ct)
+        );
     }
 
     private static async Task<Outcome<View>> Set(

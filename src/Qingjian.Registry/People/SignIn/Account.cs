@@ -104,5 +104,7 @@ internal sealed class Session
     /// <summary>Whether the user must still set up a second factor. An account that has one cannot open a session without it, so only accounts without one are
     /// affected.</summary>
     public bool IsFactorDue(Account account, SignInPolicy policy, Caller caller) =>
-        Kind == Sessions.Browser && !account.TwoFactorEnabled && caller.Together.Append(caller).Any(post => policy.RequiresFactor(post.Role!.Value, post.Address));
+        Kind == Sessions.Browser
+        && !account.TwoFactorEnabled
+        && caller.Together.Append(caller).Any(post => policy.RequiresFactor(post.Role!.Value, post.Address));
 }

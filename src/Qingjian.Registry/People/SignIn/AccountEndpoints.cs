@@ -71,7 +71,12 @@ internal static class AccountEndpoints
 
     internal sealed record NewPassword(string Password);
 
-    private static readonly ListDefinition<Account, AccountView> Definition = new("账号与岗位", Permission.ManagePeople, ("account.export", "list", "accounts"), QueryAccounts)
+    private static readonly ListDefinition<Account, AccountView> Definition = new(
+        "账号与岗位",
+        Permission.ManagePeople,
+        ("account.export", "list", "accounts"),
+        QueryAccounts
+    )
     {
         ToRows = Rows,
         Head = () => new ExportHead("账号与岗位", null),
@@ -113,7 +118,11 @@ internal static class AccountEndpoints
         Definition.Map(accounts);
         accounts.MapPost("/", Create).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("新建账号");
         accounts.MapPost("/{id}/posts", GivePost).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("给账号增加岗位");
-        accounts.MapPost("/{id}/posts/{postId}/end", EndPost).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("结束账号的一个岗位");
+        accounts
+            .MapPost("/{id}/posts/{postId}/end", EndPost)
+            .Requires(Permission.ManagePeople)
+            .WithMetadata(Reauthentication.ByPolicy)
+            .WithSummary("结束账号的一个岗位");
         accounts.MapPost("/{id}/disabled", Disable).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("停用或启用账号");
         accounts.MapPost("/{id}/password", SetPassword).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("重设账号的口令");
         RestoreAccess.Map(accounts);
@@ -217,7 +226,10 @@ internal static class AccountEndpoints
         if (PasswordRules.CheckPassword(await policies.GetCurrent(ct), account, [post], request.Password) is { } passwordFault)
             return Vocabulary.Refusal.OfField("weak-password", "password", passwordFault);
         (account.MustChange, account.PasswordSince) = (true, clock.GetUtcNow());
-        await db.Commit(new AuditRecord("account.create", "account", account.Id, $"新建账号 {account.UserName}（{account.DisplayName}），岗位：{post.DescribeForAudit()}"), ct);
+        await db.Commit(
+            new AuditRecord("account.create", "account", account.Id, $"新建账号 {account.UserName}（{account.DisplayName}），岗位：{post.DescribeForAudit()}"),
+            ct
+        );
         return account.Id;
     }
 

@@ -41,7 +41,11 @@ internal sealed class Accounts(SignInDb db, UserManager<Account> users)
         var firstError = result.Errors.First();
         return firstError.Code == nameof(IdentityErrorDescriber.DuplicateUserName)
             ? Refusal.OfField("account-name-taken", "name", $"登录名“{name}”已有人使用，请换一个。")
-            : Refusal.OfField("account-input", "password", firstError.Code == "weak-password" ? firstError.Description : $"登录名或口令不符合要求（{firstError.Code}）。");
+            : Refusal.OfField(
+                "account-input",
+                "password",
+                firstError.Code == "weak-password" ? firstError.Description : $"登录名或口令不符合要求（{firstError.Code}）。"
+            );
     }
 
     /// <summary>Adds a post to the pending changes. A post that combines an administrator's role with another is refused, or in a small office awaits the
@@ -53,7 +57,8 @@ internal sealed class Accounts(SignInDb db, UserManager<Account> users)
         if (post.Until < post.Since)
             return Refusal.OfField("post-days", "until", "代理的最后一天不能早于第一天，也不能早于今天。");
         var storedPosts = await db.Posts.Where(p => p.PersonId == post.PersonId).ToListAsync(ct);
-        var roles = storedPosts.Concat(db.Posts.Local.Where(p => p.PersonId == post.PersonId))
+        var roles = storedPosts
+            .Concat(db.Posts.Local.Where(p => p.PersonId == post.PersonId))
             .Where(p => p.Until is null || p.Until >= post.Since)
             .Select(p => p.Role)
             .Append(post.Role)
@@ -68,7 +73,8 @@ internal sealed class Accounts(SignInDb db, UserManager<Account> users)
     }
 
     /// <summary>Whether the roles combine an administrator's role with any other role.</summary>
-    public static bool MixesAdministratorRole(IEnumerable<Role> roles) => roles.Distinct().ToList() is { Count: > 1 } all && all.Exists(Administrators.Contains);
+    public static bool MixesAdministratorRole(IEnumerable<Role> roles) =>
+        roles.Distinct().ToList() is { Count: > 1 } all && all.Exists(Administrators.Contains);
 
     /// <summary>Why one person may not hold these roles; null when he may.</summary>
     public static Refusal? CheckRoleSeparation(IReadOnlyList<Role> roles, bool smallOffice) =>

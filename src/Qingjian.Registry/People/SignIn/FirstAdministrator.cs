@@ -20,7 +20,8 @@ internal static class FirstAdministrator
     /// <summary>The code of the link when the installation has no account yet; null otherwise.</summary>
     public static async Task<string?> Code(SignInDb db, SetupCode code, CancellationToken ct) => await db.Accounts.AnyAsync(ct) ? null : code.Value;
 
-    public static void Map(IEndpointRouteBuilder app) => app.MapGroup("/api").MapPost("/setup", Handle).Open().WithTags("session").WithSummary("创建首个管理员");
+    public static void Map(IEndpointRouteBuilder app) =>
+        app.MapGroup("/api").MapPost("/setup", Handle).Open().WithTags("session").WithSummary("创建首个管理员");
 
     private static async Task<Refusal?> Handle(
         Request request,
@@ -33,10 +34,15 @@ internal static class FirstAdministrator
         CancellationToken ct
     )
     {
-        var isCodeCorrect = CryptographicOperations.FixedTimeEquals(System.Text.Encoding.UTF8.GetBytes(request.Code), System.Text.Encoding.UTF8.GetBytes(code.Value));
+        var isCodeCorrect = CryptographicOperations.FixedTimeEquals(
+            System.Text.Encoding.UTF8.GetBytes(request.Code),
+            System.Text.Encoding.UTF8.GetBytes(code.Value)
+        );
         if (!isCodeCorrect || await db.Accounts.AnyAsync(ct))
-            return Refusal
-                .Of("setup-code", "链接无效或已经用过。清鉴每次启动都会换一个链接，请在服务器上执行 sudo qingjian address 查看；已有管理员时请直接登录。");
+            return Refusal.Of(
+                "setup-code",
+                "链接无效或已经用过。清鉴每次启动都会换一个链接，请在服务器上执行 sudo qingjian address 查看；已有管理员时请直接登录。"
+            );
         caller.Current = Caller.System;
         var person = NewId.Make();
         if (!(await accounts.Create(request.UserName, request.Password, person, request.Name)).Try(out var account, out var why))

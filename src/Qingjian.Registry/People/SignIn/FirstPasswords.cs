@@ -65,8 +65,10 @@ internal static class ReissuePasswords
         if (accounts.Exists(account => db.Caller.Is(account.PersonId)))
             return Refusal.Of("own-account", "自己的口令请在右上角菜单“修改口令”中修改。");
         if (!request.Forgotten && accounts.Find(account => !account.MustChange) is { } accountInUse)
-            return Refusal
-                .Of("password-chosen", $"{accountInUse.DisplayName}已经设了自己的口令，不再重发。请刷新后重新选择；本人忘记口令的，打开其账号“重设口令”。");
+            return Refusal.Of(
+                "password-chosen",
+                $"{accountInUse.DisplayName}已经设了自己的口令，不再重发。请刷新后重新选择；本人忘记口令的，打开其账号“重设口令”。"
+            );
         using var turn = await HashingLine.Enter(ct);
         if (turn is null)
             return Refusal.TooMany;

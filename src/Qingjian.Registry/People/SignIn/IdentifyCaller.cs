@@ -37,10 +37,15 @@ internal static class IdentifyCaller
             context.Current = Sessions.CallerOf(account, posts, address);
             services.GetRequiredService<Sessions>().InUse = session;
             context.Current = await services.GetRequiredService<Sessions>().WithJoinedPosts(context.Current, account, http.RequestAborted);
-            if (CheckSessionDemands(http, session, account, context.Current, await LoadPolicy(), services.GetRequiredService<TimeProvider>().GetUtcNow()) is { } refusal)
+            if (
+                CheckSessionDemands(http, session, account, context.Current, await LoadPolicy(), services.GetRequiredService<TimeProvider>().GetUtcNow()) is
+                { } refusal
+            )
                 return refusal;
         }
-        return http.Request.Path.StartsWithSegments("/api") ? services.GetRequiredService<CallRates>().CheckRate(http, context.Current, await LoadPolicy()) : null;
+        return http.Request.Path.StartsWithSegments("/api")
+            ? services.GetRequiredService<CallRates>().CheckRate(http, context.Current, await LoadPolicy())
+            : null;
 
         Task<SignInPolicy> LoadPolicy() => services.GetRequiredService<Policies>().GetCurrent(http.RequestAborted);
     }
@@ -69,7 +74,10 @@ internal static class IdentifyCaller
         // A token was made without the second factor, perhaps before there was one.
         if (session.Kind != Sessions.Browser && caller.May(permission) && endpoint.GetMetadata<Reauthentication>() == Reauthentication.Always)
             return Refusal.Of("browser-only", "这一步不能用令牌办理，请登录后在页面上办理。").WithStatus(StatusCodes.Status403Forbidden);
-        return !HttpMethods.IsGet(http.Request.Method) && caller.May(permission) && endpoint.GetMetadata<Reauthentication>()?.NeedsConfirmation(session, policy, now) == true
+        return
+            !HttpMethods.IsGet(http.Request.Method)
+            && caller.May(permission)
+            && endpoint.GetMetadata<Reauthentication>()?.NeedsConfirmation(session, policy, now) == true
             ? ConfirmIdentity.RefuseUnconfirmed()
             : null;
     }

@@ -10,7 +10,11 @@ internal static class NetworkList
     /// <summary>Parses a typed list of networks with any of the usual separators between them.</summary>
     public static Outcome<string> Read(string? typed, string field)
     {
-        var texts = UserInput.ToHalfWidth(typed ?? "").Split([',', ';', '、', ' ', '\n', '\r', '\t'], StringSplitOptions.RemoveEmptyEntries).Distinct().ToList();
+        var texts = UserInput
+            .ToHalfWidth(typed ?? "")
+            .Split([',', ';', '、', ' ', '\n', '\r', '\t'], StringSplitOptions.RemoveEmptyEntries)
+            .Distinct()
+            .ToList();
         if (texts.Count > MaxNetworks)
             return Refusal.OfField("networks", field, $"最多写{MaxNetworks}个地址或网段，请把相邻的合成一个网段。");
         if (texts.Find(text => Networks.ParseNetwork(text) is null) is { } invalidText)

@@ -9,11 +9,12 @@ internal sealed class PostHolders(SignInDb db) : IPostHolders, IEndedPosts
 
     public async Task<IReadOnlyList<string>> ListHolderNames(Permission permission, CancellationToken ct)
     {
-        var people = (await ListActivePosts(permission, ct)).OrderBy(post => DivisionScope.Prefix(post.Division).Length).Select(post => post.PersonId).Distinct().ToList();
-        var accounts = await db
-            .Accounts.Where(each => people.Contains(each.PersonId))
-            .Select(each => new { each.PersonId, each.DisplayName })
-            .ToListAsync(ct);
+        var people = (await ListActivePosts(permission, ct))
+            .OrderBy(post => DivisionScope.Prefix(post.Division).Length)
+            .Select(post => post.PersonId)
+            .Distinct()
+            .ToList();
+        var accounts = await db.Accounts.Where(each => people.Contains(each.PersonId)).Select(each => new { each.PersonId, each.DisplayName }).ToListAsync(ct);
         return [.. accounts.DistinctBy(each => each.PersonId).OrderBy(each => people.IndexOf(each.PersonId)).Select(each => each.DisplayName)];
     }
 

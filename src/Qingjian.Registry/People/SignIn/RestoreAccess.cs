@@ -10,7 +10,11 @@ internal static class RestoreAccess
 
     public static void Map(RouteGroupBuilder accounts)
     {
-        accounts.MapPost("/{id}/factor/reset", ResetFactor).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("重置账号的动态码");
+        accounts
+            .MapPost("/{id}/factor/reset", ResetFactor)
+            .Requires(Permission.ManagePeople)
+            .WithMetadata(Reauthentication.ByPolicy)
+            .WithSummary("重置账号的动态码");
         accounts.MapPost("/{id}/unlock", Unlock).Requires(Permission.ManagePeople).WithSummary("解除账号的锁定");
     }
 

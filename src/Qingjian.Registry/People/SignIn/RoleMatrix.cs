@@ -30,7 +30,13 @@ internal static class RoleMatrix
         foreach (var role in roles)
         {
             var rolePosts = heldPosts.Where(each => each.post.Role == role);
-            var holders = rolePosts.Select(each => new Holder(each.DisplayName, each.post.Title, each.post.OrganisationName, each.post.DivisionName, each.post.Until));
+            var holders = rolePosts.Select(each => new Holder(
+                each.DisplayName,
+                each.post.Title,
+                each.post.OrganisationName,
+                each.post.DivisionName,
+                each.post.Until
+            ));
             columns.Add(maySeeHolders ? new(role, await rolePosts.CountAsync(ct), await holders.Take(MaxHoldersShown).ToListAsync(ct)) : new(role, null, []));
         }
         var lines = PermissionLabels.All.Select(each => new Line(each.Group, each.Words, [.. roles.Where(role => Permissions.Of(role).Contains(each.Duty))]));

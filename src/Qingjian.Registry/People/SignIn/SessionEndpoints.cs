@@ -58,9 +58,9 @@ internal static class SessionEndpoints
         var firms = posts.Select(p => p.EnterpriseId).OfType<string>().ToList();
         var names = await registry.Enterprises.IgnoreQueryFilters().Where(e => firms.Contains(e.Id)).ToDictionaryAsync(e => e.Id, e => e.Name, ct);
         return view with
-            {
-                Posts = [.. view.Posts.Select(post => post with { Enterprise = post.EnterpriseId is { } firm ? names.GetValueOrDefault(firm) : null })],
-            };
+        {
+            Posts = [.. view.Posts.Select(post => post with { Enterprise = post.EnterpriseId is { } firm ? names.GetValueOrDefault(firm) : null })],
+        };
     }
 
     // Counts the to-do items of the user's other posts. Posts for enterprises are left out because they are viewed together, and joined posts because their
@@ -124,13 +124,7 @@ internal static class SessionEndpoints
         return TypedResults.Ok(rows.ConvertAll(s => new TokenView(s.Hash, s.Name, s.Kind, s.CreatedAt, s.SeenAt, s.EndsAt, s.Address, s.Hash == currentHash)));
     }
 
-    private static async Task<Outcome<TokenMade>> CreateToken(
-        NewToken request,
-        SignInDb db,
-        CallerContext caller,
-        TimeProvider clock,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<TokenMade>> CreateToken(NewToken request, SignInDb db, CallerContext caller, TimeProvider clock, CancellationToken ct)
     {
         if (request.Days is < 1 or > MaxTokenDays || string.IsNullOrWhiteSpace(request.Name) || request.Name.Length > 100)
             return Vocabulary.Refusal.Of("token-input", $"请填写令牌名称（100 字以内），有效期 1 到 {MaxTokenDays} 天。");

@@ -38,5 +38,6 @@ internal sealed record SessionView(
         public string? Enterprise { get; init; }
     }
 
-    public static PostView ToPostView(Post post) => new(post.Id, post.Title, post.OrganisationName, post.Division, post.DivisionName, post.Role, post.EnterpriseId);
+    public static PostView ToPostView(Post post) =>
+        new(post.Id, post.Title, post.OrganisationName, post.Division, post.DivisionName, post.Role, post.EnterpriseId);
 }

@@ -58,7 +58,8 @@ internal sealed class SignInDb(DbContextOptions<SignInDb> options, CallerContext
     public IQueryable<Post> PostsInTermOn(DateOnly day) => Posts.AsNoTracking().Where(post => post.Since <= day && (post.Until == null || post.Until >= day));
 
     /// <summary>The posts that are held today by somebody who can sign in.</summary>
-    public IQueryable<Post> QueryActivePosts() => PostsHeldOn(Today).Where(post => Accounts.Any(account => account.PersonId == post.PersonId && !account.Disabled));
+    public IQueryable<Post> QueryActivePosts() =>
+        PostsHeldOn(Today).Where(post => Accounts.Any(account => account.PersonId == post.PersonId && !account.Disabled));
 
     /// <summary>The posts that an account holds today, the oldest first. Those of an administrator come last, so that he signs in for his daily work.</summary>
     public async Task<List<Post>> ListHeldPosts(Account account, CancellationToken ct)

@@ -30,7 +30,14 @@ internal sealed class DutiesCheck(ISourceRules rules, FactorWords words)
     }
 
     /// <summary>Checks one limit against the outlet's factors; also used row by row by the import.</summary>
-    public OwnLimit CheckLimit(OwnLimit limit, string field, IReadOnlyCollection<OutletFactor> factors, Medium medium, List<Refusal> faults, List<FormNote> notes)
+    public OwnLimit CheckLimit(
+        OwnLimit limit,
+        string field,
+        IReadOnlyCollection<OutletFactor> factors,
+        Medium medium,
+        List<Refusal> faults,
+        List<FormNote> notes
+    )
     {
         var code = ReadFactorCode(limit.Code, field, medium, faults);
         var unit = UnitText.Normalise(limit.Unit);
@@ -46,7 +53,10 @@ internal sealed class DutiesCheck(ISourceRules rules, FactorWords words)
             if (factor is null)
                 notes.Add(new($"{field}.code", $"该排放口还没有登记因子{GetFactorName(code)}。"));
             if (expected is not null && !rules.AreComparable(unit, expected))
-                faults.Add($"{field}.unit", $"限值单位“{UnitText.Format(limit.Unit)}”与{GetFactorName(code)}的单位“{UnitText.Format(expected)}”不能换算，请核对。");
+                faults.Add(
+                    $"{field}.unit",
+                    $"限值单位“{UnitText.Format(limit.Unit)}”与{GetFactorName(code)}的单位“{UnitText.Format(expected)}”不能换算，请核对。"
+                );
         }
         if (limit.Lower is null && limit.Upper is null)
             faults.Add($"{field}.upper", "请填写限值。");

@@ -93,7 +93,12 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
         var needsIndustry = kind.HasIndustry && !fromList && !(stored is { Industry: "" } && stored.Kind == kind.Code);
         var industry = needsIndustry || !string.IsNullOrWhiteSpace(form.Industry) ? ReadIndustry(form.Industry, faults, notes) : "";
         var industryRow = faults.HasField("industry") ? null : divisions.Industries.Find(industry);
-        var entry = new EnterpriseRules.Entry(form, industryRow is null ? null : (industryRow.Name, industryRow.Level), codeMayBeMissing, fromList || industry == stored?.Industry);
+        var entry = new EnterpriseRules.Entry(
+            form,
+            industryRow is null ? null : (industryRow.Name, industryRow.Level),
+            codeMayBeMissing,
+            fromList || industry == stored?.Industry
+        );
         foreach (var rule in EnterpriseRules.All)
             if (rule.CheckNow(entry) is { } why)
                 faults.Add(why);

@@ -67,7 +67,12 @@ internal sealed class PlaceCheck(Divisions divisions, Borders borders)
         }
         at = new(at.Longitude.RoundTo(7), at.Latitude.RoundTo(7));
         if (datum is Datum.Gcj02 or Datum.Bd09)
-            notes.Add(new("longitude", $"已由{(datum == Datum.Gcj02 ? "GCJ-02" : "BD-09")}换算为CGCS2000：{FormatDegrees(at.Longitude)}，{FormatDegrees(at.Latitude)}。"));
+            notes.Add(
+                new(
+                    "longitude",
+                    $"已由{(datum == Datum.Gcj02 ? "GCJ-02" : "BD-09")}换算为CGCS2000：{FormatDegrees(at.Longitude)}，{FormatDegrees(at.Latitude)}。"
+                )
+            );
         if (division.Length < 6)
             return at;
 

@@ -36,7 +36,9 @@ internal static class ApplyAsModelUnit
         if (!ModelUnitMark.ValidateMarks(sheet.Body.Items, request.Marks, needsReasons: false).Try(out var marks, out why))
             return why;
         if (
-            !(await holders.ListHolders(Permission.KeepStaffFiles, ct)).Values.Any(post => FindReviewArea(unit).StartsWith(DivisionScope.Prefix(post), StringComparison.Ordinal))
+            !(await holders.ListHolders(Permission.KeepStaffFiles, ct)).Values.Any(post =>
+                FindReviewArea(unit).StartsWith(DivisionScope.Prefix(post), StringComparison.Ordinal)
+            )
         )
             return Refusal.Of("model-unit-no-reviewer", "上一级机关在本系统里没有可以评审的岗位，请先请安全管理员为其设置岗位。");
         var review = new ModelUnitReview
@@ -56,7 +58,10 @@ internal static class ApplyAsModelUnit
         };
         try
         {
-            await workflow.Commit(review, workflow.BeginCreate(review, "apply", $"申报，自评{review.OwnPoints}分", ct).AddEvidenceDetail(new { Sheet = sheet.Sha256, marks }));
+            await workflow.Commit(
+                review,
+                workflow.BeginCreate(review, "apply", $"申报，自评{review.OwnPoints}分", ct).AddEvidenceDetail(new { Sheet = sheet.Sha256, marks })
+            );
         }
         catch (DbUpdateException)
         {
@@ -69,7 +74,8 @@ internal static class ApplyAsModelUnit
         return new Applied(review.Id);
     }
 
-    private static Refusal RefuseDuplicate(OrganisationCard unit) => Refusal.Of("model-unit-twice", $"{unit.ShortName}已经申报或者已是示范单位，请在列表里查看。");
+    private static Refusal RefuseDuplicate(OrganisationCard unit) =>
+        Refusal.Of("model-unit-twice", $"{unit.ShortName}已经申报或者已是示范单位，请在列表里查看。");
 
     // The city reviews its counties and its own team; the province its cities' bureaus.
     private static string FindReviewArea(OrganisationCard unit) =>

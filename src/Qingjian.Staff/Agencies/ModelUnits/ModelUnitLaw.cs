@@ -39,5 +39,6 @@ internal sealed record ModelUnitItem(
 )
 {
     /// <summary>Points in the ratio of the achieved percentage to the required one, rounded down.</summary>
-    public int? SuggestPoints(int part, int whole) => Percent is > 0 && whole > 0 ? (int)Math.Min(Worth, 100L * Worth * part / ((long)whole * Percent.Value)) : null;
+    public int? SuggestPoints(int part, int whole) =>
+        Percent is > 0 && whole > 0 ? (int)Math.Min(Worth, 100L * Worth * part / ((long)whole * Percent.Value)) : null;
 }

@@ -9,13 +9,7 @@ internal static class ReadUnitSheet
 
     internal sealed record Line(ModelUnitItem Item, GaugeReading? Reading, int? Own, string? OwnNote, int? Points, string? Note, string? Seen);
 
-    public static async Task<Outcome<Sheet>> ShowEmptySheet(
-        StaffDb db,
-        IPersonnel personnel,
-        ModelUnitLaw law,
-        UnitGauges gauges,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Sheet>> ShowEmptySheet(StaffDb db, IPersonnel personnel, ModelUnitLaw law, UnitGauges gauges, CancellationToken ct)
     {
         if (!(await ApplyAsModelUnit.FindApplicant(db, personnel, ct)).Try(out var unit, out var why))
             return why;

@@ -26,7 +26,10 @@ internal sealed class UnitGauges(StaffDb db, IPersonnel personnel, ListStaff sta
         var lines = (await gaps.CountInArea(unit.Division, ct)).Where(each => units.Contains(each.Holder.Card.Id)).SelectMany(each => each.Lines).ToList();
         var (present, established) = (FilterByTab("onPost", people), FilterByTab("established", people));
         var enforcing = present.FindAll(row => row.Certified || row.Lapsed || row.Work == StaffWork.Enforcement);
-        var (allHaveFiles, listPath) = (people.TrueForAll(row => row.Tenure is not null), $"/staff-files?agency={unit.Id}{(includesLower ? "" : "&own=true")}&state=");
+        var (allHaveFiles, listPath) = (
+            people.TrueForAll(row => row.Tenure is not null),
+            $"/staff-files?agency={unit.Id}{(includesLower ? "" : "&own=true")}&state="
+        );
         return item => item.Measure is { } gauge ? ToReading(item, Count(gauge)) : null;
 
         Counted Count(UnitGauge gauge) =>
@@ -98,7 +101,12 @@ internal sealed class UnitGauges(StaffDb db, IPersonnel personnel, ListStaff sta
     private static GaugeReading ToReading(ModelUnitItem item, Counted counted) =>
         counted.Whole == 0
             ? new(null, null, counted.Otherwise, counted.Path)
-            : new(100 * counted.Part / counted.Whole, item.SuggestPoints(counted.Part, counted.Whole), counted.Words(counted.Part, counted.Whole), counted.Path);
+            : new(
+                100 * counted.Part / counted.Whole,
+                item.SuggestPoints(counted.Part, counted.Whole),
+                counted.Words(counted.Part, counted.Whole),
+                counted.Path
+            );
 
     /// <param name="Words">Formats the part and the whole as text.</param>
     /// <param name="Otherwise">The text shown when the whole is zero.</param>

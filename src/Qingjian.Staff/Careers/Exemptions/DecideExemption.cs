@@ -3,7 +3,8 @@ namespace Qingjian.Staff.Careers.Exemptions;
 /// <summary>认定.</summary>
 internal sealed class DecideExemption : EntityAction<Exemption, DecideExemption.Request>
 {
-    internal sealed record Request(long Version, [FormField("结论")] ExemptionResult Result, [FormField("依据和理由", MaxLength = 2000)] string Grounds) : IRequest;
+    internal sealed record Request(long Version, [FormField("结论")] ExemptionResult Result, [FormField("依据和理由", MaxLength = 2000)] string Grounds)
+        : IRequest;
 
     public override Task<Refusal?> Guard(Exemption entity, UnitOfWork work) => Task.FromResult(entity.CheckNotInvolved(work.Caller));
 

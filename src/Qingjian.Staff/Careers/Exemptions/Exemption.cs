@@ -70,7 +70,10 @@ internal sealed class Exemption : IStateful<ExemptionState>
             State switch
             {
                 ExemptionState.Applied => [new InboxEntry("核查", AppliedAt) { Permission = Permission.LegalReview, Except = [PersonId] }],
-                ExemptionState.Reviewed => [new InboxEntry("认定", ReviewedAt ?? AppliedAt) { Permission = Permission.DecideCases, Except = [PersonId, ReviewerId ?? PersonId] }],
+                ExemptionState.Reviewed =>
+                [
+                    new InboxEntry("认定", ReviewedAt ?? AppliedAt) { Permission = Permission.DecideCases, Except = [PersonId, ReviewerId ?? PersonId] },
+                ],
                 _ => [],
             }
         );

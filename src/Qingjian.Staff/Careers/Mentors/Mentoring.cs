@@ -63,7 +63,10 @@ internal sealed class Mentoring : IStateful<MentoringState>
                         EscalatesWhenDue = true,
                     },
                 ],
-                MentoringState.Summed => [new InboxEntry("考核合格", SummedAt ?? BegunAt) { Permission = Permission.KeepStaffFiles, Except = [MentorId, LearnerId] }],
+                MentoringState.Summed =>
+                [
+                    new InboxEntry("考核合格", SummedAt ?? BegunAt) { Permission = Permission.KeepStaffFiles, Except = [MentorId, LearnerId] },
+                ],
                 _ => [],
             }
         );

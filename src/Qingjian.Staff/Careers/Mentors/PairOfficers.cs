@@ -12,7 +12,14 @@ internal static class PairOfficers
 
     internal sealed record Paired(string Id);
 
-    public static async Task<Outcome<Paired>> Handle([Validated] Request request, StaffDb db, IPersonnel personnel, IAssignmentBars bars, Workflow<Mentoring> workflow, CancellationToken ct)
+    public static async Task<Outcome<Paired>> Handle(
+        [Validated] Request request,
+        StaffDb db,
+        IPersonnel personnel,
+        IAssignmentBars bars,
+        Workflow<Mentoring> workflow,
+        CancellationToken ct
+    )
     {
         if (await personnel.Find(request.MentorId, ct) is not { Certified: true, Left: false } mentor)
             return Refusal.OfField("mentor-unfit", "mentorId", "师傅须是没有离岗、执法证有效的人员，请重新选择。");

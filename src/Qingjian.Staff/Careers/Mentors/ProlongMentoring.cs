@@ -3,7 +3,9 @@ namespace Qingjian.Staff.Careers.Mentors;
 /// <summary>延长带教.</summary>
 internal sealed class ProlongMentoring : EntityAction<Mentoring, ProlongMentoring.Request>
 {
-    internal sealed record Request(long Version, [FormField("带教至")] DateOnly Until, [FormField("理由", MaxLength = 500)] string Reason) : IRequest, IHasReason;
+    internal sealed record Request(long Version, [FormField("带教至")] DateOnly Until, [FormField("理由", MaxLength = 500)] string Reason)
+        : IRequest,
+            IHasReason;
 
     public override Task<Refusal?> Guard(Mentoring entity, UnitOfWork work) => Task.FromResult(entity.CheckNotInPair(work.Caller));
 

@@ -54,7 +54,9 @@ internal static class ListGaps
 
     private static async Task<List<Computed<GapLine>>> LoadLines(CountGaps gaps, IPersonnel personnel, ListQuery query, Filter filter, CancellationToken ct)
     {
-        var agencyIds = string.IsNullOrEmpty(filter.Agency) ? null : new AgencyTree(await personnel.ListEmployers(ct)).ListSubtreeIds(filter.Agency).ToHashSet();
+        var agencyIds = string.IsNullOrEmpty(filter.Agency)
+            ? null
+            : new AgencyTree(await personnel.ListEmployers(ct)).ListSubtreeIds(filter.Agency).ToHashSet();
         return
         [
             .. from equipped in await gaps.CountInArea(query.Division, ct)

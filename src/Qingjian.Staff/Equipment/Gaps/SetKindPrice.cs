@@ -18,17 +18,11 @@ internal sealed class KindPrice
 internal static class SetKindPrice
 {
     internal sealed record Request(
-        [FormField("参考单价（元）", Optional = true, Hint = "用于您管辖范围内的各单位。留空则用上级的参考单价，再没有就用本市的购置均价。")] Money? Price = null
+        [FormField("参考单价（元）", Optional = true, Hint = "用于您管辖范围内的各单位。留空则用上级的参考单价，再没有就用本市的购置均价。")]
+            Money? Price = null
     );
 
-    public static async Task<Refusal?> Handle(
-        string kind,
-        Request request,
-        StaffDb db,
-        EquipmentLaw law,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    public static async Task<Refusal?> Handle(string kind, Request request, StaffDb db, EquipmentLaw law, LiveSignals live, CancellationToken ct)
     {
         if (law.Now.Find(kind) is not { } equipmentKind)
             return Refusal.NotFound;

@@ -21,14 +21,7 @@ internal static class SetPremises
         [FormField("办公室间数", Optional = true, Hint = "不知道的留空，按间数配备的装备显示为未知。")] decimal? Offices = null
     );
 
-    public static async Task<Refusal?> Handle(
-        string id,
-        Request request,
-        StaffDb db,
-        Holders holders,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    public static async Task<Refusal?> Handle(string id, Request request, StaffDb db, Holders holders, LiveSignals live, CancellationToken ct)
     {
         if ((await holders.ListHolders(ct)).FirstOrDefault(each => each.Card.Id == id) is not { Card: var card })
             return Refusal.NotFound;

@@ -9,9 +9,15 @@ internal static class SumAgencyGaps
     public static async Task<Ok<List<OfAgency>>> Handle(CountGaps gaps, IPersonnel personnel, CancellationToken ct)
     {
         var employers = await personnel.ListEmployers(ct);
-        var (tree, lines) = (new AgencyTree(employers), (await gaps.CountInArea(null, ct)).SelectMany(each => each.Lines).ToLookup(line => line.OrganisationId));
-        return TypedResults.Ok(employers.Select(each => new OfAgency(each.Card.Id, SumAgencies([each.Card.Id]), SumAgencies(tree.ListSubtreeIds(each.Card.Id)))).ToList());
+        var (tree, lines) = (
+            new AgencyTree(employers),
+            (await gaps.CountInArea(null, ct)).SelectMany(each => each.Lines).ToLookup(line => line.OrganisationId)
+        );
+        return TypedResults.Ok(
+            employers.Select(each => new OfAgency(each.Card.Id, SumAgencies([each.Card.Id]), SumAgencies(tree.ListSubtreeIds(each.Card.Id)))).ToList()
+        );
 
-        SumGaps.Sum? SumAgencies(IEnumerable<string> ids) => ids.SelectMany(id => lines[id]).ToList() is { Count: > 0 } agencyLines ? SumGaps.SumLines(agencyLines) : null;
+        SumGaps.Sum? SumAgencies(IEnumerable<string> ids) =>
+            ids.SelectMany(id => lines[id]).ToList() is { Count: > 0 } agencyLines ? SumGaps.SumLines(agencyLines) : null;
     }
 }

@@ -13,13 +13,7 @@ internal static class DescribeModel
         [FormField("说明书", Optional = true)] IReadOnlyList<string>? ManualIds = null
     );
 
-    public static async Task<Refusal?> Handle(
-        string id,
-        Request request,
-        StaffDb db,
-        GuideFiles guideFiles,
-        CancellationToken ct
-    )
+    public static async Task<Refusal?> Handle(string id, Request request, StaffDb db, GuideFiles guideFiles, CancellationToken ct)
     {
         if (await ReadModel.Find(db, id, ct) is not { } model)
             return Refusal.NotFound;

@@ -40,7 +40,8 @@ internal sealed class ExamQuestion : IDivisionScoped, IVersioned
     public long Version { get; set; }
 
     /// <summary>A key that is equal for two questions that differ only in blanks, character width or the order of their options.</summary>
-    public string GetDuplicateKey() => $"{CourseId}|{Kind}|{UserInput.NameKey(Stem)}|{string.Join('|', Options.Select(UserInput.NameKey).Order(StringComparer.Ordinal))}";
+    public string GetDuplicateKey() =>
+        $"{CourseId}|{Kind}|{UserInput.NameKey(Stem)}|{string.Join('|', Options.Select(UserInput.NameKey).Order(StringComparer.Ordinal))}";
 
     public static ExamQuestion Of(Course course, ExamQuestionKind kind, DateTimeOffset now) =>
         new()

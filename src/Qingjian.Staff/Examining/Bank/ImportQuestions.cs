@@ -92,7 +92,10 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
             {
                 QuestionForm.Fill(question, cells.Text(Stem), options, solution, cells.Text(Explanation), cells.Faults);
                 if (cells.IsGood && question.Kind != ExamQuestionKind.CaseAnalysis)
-                    cells.ReportStored(Solution, question.Kind == ExamQuestionKind.Judgement ? question.Options[question.Solution[0] - 'A'] : question.Solution);
+                    cells.ReportStored(
+                        Solution,
+                        question.Kind == ExamQuestionKind.Judgement ? question.Options[question.Solution[0] - 'A'] : question.Solution
+                    );
                 if (storedKeys.Contains(question.GetDuplicateKey()))
                     cells.MarkKnown(Stem, "题库里已经有这道题。");
                 else if (cells.IsGood && !keysInSheet.Add(question.GetDuplicateKey()))

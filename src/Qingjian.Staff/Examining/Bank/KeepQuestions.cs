@@ -37,14 +37,7 @@ internal static class KeepQuestions
         return new Entered(question.Id);
     }
 
-    public static async Task<Refusal?> Correct(
-        string id,
-        Correction request,
-        StaffDb db,
-        Banks banks,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    public static async Task<Refusal?> Correct(string id, Correction request, StaffDb db, Banks banks, LiveSignals live, CancellationToken ct)
     {
         if (await (await banks.QueryQuestions(ct)).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } question)
             return Refusal.NotFound;
@@ -65,8 +58,7 @@ internal static class KeepQuestions
         var stock = (await banks.CountByKind(question.CourseId, ct))[question.Kind];
         var openExams = await db.Exams.AsNoTracking().Where(exam => exam.CourseId == question.CourseId && exam.State == ExamState.Open).ToListAsync(ct);
         if (openExams.Find(exam => exam.Parts.Any(part => part.Kind == question.Kind && part.Count >= stock)) is { } affectedExam)
-            return Refusal
-                .Of("exam-question-needed", $"删除后，“{affectedExam.Title}”就抽不够{question.Kind.InChinese()}了。请先补充一道，或者等考试结束。");
+            return Refusal.Of("exam-question-needed", $"删除后，“{affectedExam.Title}”就抽不够{question.Kind.InChinese()}了。请先补充一道，或者等考试结束。");
         db.Remove(question);
         await db.Commit(new AuditRecord($"{Type}.remove", Type, id, $"删除{question.Kind.InChinese()}"), ct);
         live.Raise(Topic);

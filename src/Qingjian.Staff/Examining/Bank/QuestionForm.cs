@@ -15,7 +15,8 @@ internal static class QuestionForm
         List<string> cleanOptions =
         [
             .. options.Select(
-                (option, at) => FormFields.ReadText(Option, "options", UserInput.Line(WrittenAnswers.StripLetter(UserInput.Text(ReplaceTabs(option)), at)), faults)
+                (option, at) =>
+                    FormFields.ReadText(Option, "options", UserInput.Line(WrittenAnswers.StripLetter(UserInput.Text(ReplaceTabs(option)), at)), faults)
             ),
         ];
         cleanOptions = cleanOptions[..(cleanOptions.FindLastIndex(option => option.Length > 0) + 1)];

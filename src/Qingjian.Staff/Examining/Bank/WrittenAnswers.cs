@@ -30,7 +30,9 @@ internal static partial class WrittenAnswers
                         : -1
             )
             : [text is [>= 'A' and <= 'H' and var first, _, ..] && keys.ElementAtOrDefault(first - 'A') == ToKey(text[1..]) ? first - 'A' : -1];
-        var byText = keys.Contains(ToKey(text)) ? [keys.IndexOf(ToKey(text))] : text.Split(['、', ',', ';', '|', '\n']).Select(part => keys.IndexOf(ToKey(part)));
+        var byText = keys.Contains(ToKey(text))
+            ? [keys.IndexOf(ToKey(text))]
+            : text.Split(['、', ',', ';', '|', '\n']).Select(part => keys.IndexOf(ToKey(part)));
         var byPosition = PlacesPattern().IsMatch(text) ? text.Where(char.IsAsciiDigit).Select(digit => digit - '1') : [];
         return
         [
@@ -56,7 +58,9 @@ internal static partial class WrittenAnswers
 
     /// <summary>An option without the letter before it.</summary>
     public static string StripLetter(string option, int at) =>
-        Label().Match(option) is { Success: true, Index: 0 } label && ReadLetters(label.Groups[1].Value) == LetterOf(at) ? option[label.Length..].Trim() : option;
+        Label().Match(option) is { Success: true, Index: 0 } label && ReadLetters(label.Groups[1].Value) == LetterOf(at)
+            ? option[label.Length..].Trim()
+            : option;
 
     /// <summary>Splits options that share one cell at their letters, or, without letters, at line breaks and bars.</summary>
     public static IReadOnlyList<string> SplitOptions(string cell)

@@ -24,13 +24,7 @@ internal static class SetExam
 
     internal sealed record Published(string Id);
 
-    public static async Task<Outcome<Published>> Handle(
-        Request request,
-        StaffDb db,
-        Banks banks,
-        Workflow<Exam> workflow,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Published>> Handle(Request request, StaffDb db, Banks banks, Workflow<Exam> workflow, CancellationToken ct)
     {
         if (await (await banks.QueryCourses(ct)).FirstOrDefaultAsync(c => c.Id == request.CourseId && c.State == CourseState.Offered, ct) is not { } course)
             return Refusal.OfField("exam-course", "courseId", "请选择本单位正在开设的课程。");
@@ -71,7 +65,8 @@ internal static class SetExam
         };
         await workflow.Commit(
             exam,
-            workflow.BeginCreate(exam, "set", "发布考试", ct)
+            workflow
+                .BeginCreate(exam, "set", "发布考试", ct)
                 .AddEvidenceDetail(
                     new
                     {
@@ -94,7 +89,8 @@ internal static class SetExam
             ? Refusal.OfField("exam-parts", "parts", $"请填写各题型的题数，一份试卷共1到{MaxQuestions}道题。")
         : parts.Exists(part => part.Points is <= 0 or > 100 || !SatQuestion.IsInHalves(part.Points))
             ? Refusal.OfField("exam-points", "parts", "每题分值应在0.5到100之间，以0.5分为单位。")
-        : request.PassScore <= 0 || request.PassScore > SumPoints(parts) ? Refusal.OfField("exam-pass", "passScore", $"合格线应大于0，不超过满分{SumPoints(parts)}分。")
+        : request.PassScore <= 0 || request.PassScore > SumPoints(parts)
+            ? Refusal.OfField("exam-pass", "passScore", $"合格线应大于0，不超过满分{SumPoints(parts)}分。")
         : request.Minutes is < 1 or > MaxMinutes ? Refusal.OfField("exam-minutes", "minutes", $"答题时间应在1到{MaxMinutes}分钟之间。")
         : null;
 }

@@ -18,9 +18,18 @@ internal sealed class SetMakeUp(StaffDb db, Banks banks) : EntityAction<Exam, Se
 
     public override async Task<Refusal?> Execute(Exam entity, Request request, UnitOfWork work)
     {
-        if ((Exam.CheckTimes(request.OpensAt, request.ClosesAt, entity.Minutes, work.Now) ?? await banks.CheckEnoughQuestions(entity.CourseId, entity.Parts, work.Cancellation)) is { } why)
+        if (
+            (
+                Exam.CheckTimes(request.OpensAt, request.ClosesAt, entity.Minutes, work.Now)
+                ?? await banks.CheckEnoughQuestions(entity.CourseId, entity.Parts, work.Cancellation)
+            ) is
+            { } why
+        )
             return why;
-        var earlierExams = await db.Exams.Where(each => each.FirstId == entity.FirstId).Select(each => new { each.Id, each.Title }).ToListAsync(work.Cancellation);
+        var earlierExams = await db
+            .Exams.Where(each => each.FirstId == entity.FirstId)
+            .Select(each => new { each.Id, each.Title })
+            .ToListAsync(work.Cancellation);
         var originalTitle = earlierExams.Single(each => each.Id == entity.FirstId).Title;
         var makeUp = new Exam
         {

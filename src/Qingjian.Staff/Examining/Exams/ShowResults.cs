@@ -16,21 +16,21 @@ internal static class ShowResults
         var sat = await db.Sittings.Where(s => s.ExamId == exam.Id).Select(s => new { s.State, s.Score }).ToListAsync(ct);
         var path = $"/sittings?examId={exam.Id}";
         return new View(
-                [
-                    new("参考", sat.Count, "人", "已经开始答题的人", path),
-                    .. Enum.GetValues<SittingState>()
-                        .Select(state => new Figure(
-                            state.InChinese(),
-                            sat.Count(s => s.State == state),
-                            "人",
-                            $"答卷现在是“{state.InChinese()}”的人",
-                            $"{path}&state={state.ToString().ToLowerInvariant()}"
-                        )),
-                ],
-                [.. Enumerable.Range(0, 10).Select(BuildTenthFigure)],
-                sat.Average(s => s.Score),
-                Centre.IsRunBy(exam.Division, db.Caller)
-            );
+            [
+                new("参考", sat.Count, "人", "已经开始答题的人", path),
+                .. Enum.GetValues<SittingState>()
+                    .Select(state => new Figure(
+                        state.InChinese(),
+                        sat.Count(s => s.State == state),
+                        "人",
+                        $"答卷现在是“{state.InChinese()}”的人",
+                        $"{path}&state={state.ToString().ToLowerInvariant()}"
+                    )),
+            ],
+            [.. Enumerable.Range(0, 10).Select(BuildTenthFigure)],
+            sat.Average(s => s.Score),
+            Centre.IsRunBy(exam.Division, db.Caller)
+        );
 
         Figure BuildTenthFigure(int at)
         {

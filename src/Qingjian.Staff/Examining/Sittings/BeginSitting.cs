@@ -13,14 +13,7 @@ internal static class BeginSitting
         : now < exam.OpensAt ? Refusal.Of("exam-early", $"{PaperWords.Of(exam.OpensAt)}开考，请到时再来。")
         : null;
 
-    public static async Task<Outcome<Begun>> Handle(
-        string id,
-        StaffDb db,
-        Candidacy candidacy,
-        Units units,
-        Workflow<Sitting> workflow,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Begun>> Handle(string id, StaffDb db, Candidacy candidacy, Units units, Workflow<Sitting> workflow, CancellationToken ct)
     {
         if (await db.Exams.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } exam)
             return Refusal.NotFound;

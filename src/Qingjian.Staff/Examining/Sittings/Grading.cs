@@ -34,8 +34,14 @@ internal sealed class Grading(StaffDb db, AnswerWriter writer, IAgencies agencie
     private async Task RevokeCertificate(Sitting sitting, UnitOfWork work)
     {
         const string why = "更正评分后不合格";
-        await db.Cancel(await db.Set<Paper>().IgnoreQueryFilters().SingleAsync(paper => paper.Id == sitting.PaperId, work.Cancellation), why, work.Cancellation);
-        var earnedQualification = db.Qualifications.IgnoreQueryFilters().Where(q => q.PersonId == sitting.PersonId && q.Number == sitting.Number && q.EarnedAt != null);
+        await db.Cancel(
+            await db.Set<Paper>().IgnoreQueryFilters().SingleAsync(paper => paper.Id == sitting.PaperId, work.Cancellation),
+            why,
+            work.Cancellation
+        );
+        var earnedQualification = db
+            .Qualifications.IgnoreQueryFilters()
+            .Where(q => q.PersonId == sitting.PersonId && q.Number == sitting.Number && q.EarnedAt != null);
         (await earnedQualification.SingleAsync(work.Cancellation)).WithdrawnFor ??= why;
         (sitting.PaperId, sitting.Number) = (null, null);
     }
@@ -45,7 +51,8 @@ internal sealed class Grading(StaffDb db, AnswerWriter writer, IAgencies agencie
         var until = award.Kind == QualificationKind.PostTraining ? postTraining.GetLastValidDay(work.Today, work.Today) : award.GetLastValidDay(work.Today);
         var person = await officers.FindPerson(sitting.PersonId, work.Cancellation);
         // The centre numbers its certificates, even in an installation that has registered no bureau yet.
-        var agency = await agencies.FindForDivision(sitting.CentreDivision, work.Cancellation) ?? new("", "生态环境局", "环境局", sitting.CentreDivision, "环", "", "");
+        var agency = await agencies.FindForDivision(sitting.CentreDivision, work.Cancellation)
+            ?? new("", "生态环境局", "环境局", sitting.CentreDivision, "环", "", "");
         var paper = await work.Issue(
             "STAFF-PASS",
             head =>

@@ -22,7 +22,12 @@ internal static class ListSittings
     /// <param name="Tenth">The tenth of the full score in which the result lies, from 0 to 9.</param>
     internal sealed record Filter(string? ExamId = null, string? CourseId = null, int? Tenth = null);
 
-    private static readonly ListDefinition<Sitting, Row> Definition = new("考试成绩", Permission.RunTraining, ("sitting.export", "sitting", "list"), QuerySittings)
+    private static readonly ListDefinition<Sitting, Row> Definition = new(
+        "考试成绩",
+        Permission.RunTraining,
+        ("sitting.export", "sitting", "list"),
+        QuerySittings
+    )
     {
         Topic = "sittings",
         Numbers = [s => s.Number],

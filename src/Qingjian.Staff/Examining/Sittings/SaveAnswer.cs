@@ -9,15 +9,7 @@ internal static class SaveAnswer
 
     internal sealed record Request(string Text, long Turn);
 
-    public static async Task<Refusal?> Handle(
-        string id,
-        int place,
-        Request request,
-        StaffDb db,
-        AnswerWriter writer,
-        Candidacy candidacy,
-        CancellationToken ct
-    )
+    public static async Task<Refusal?> Handle(string id, int place, Request request, StaffDb db, AnswerWriter writer, Candidacy candidacy, CancellationToken ct)
     {
         if (request.Text.Length > MaxAnswerLength)
             return Refusal.Of("sitting-long", $"一道题的作答不超过{MaxAnswerLength}个字，请删减。");

@@ -21,7 +21,9 @@ internal static class ShowSitting
         var hideSolutions = isWriting || (await candidacy.ListExaminedCourses(ct)).Contains(sitting.CourseId);
         if (!isOwn && (hideSolutions || !Centre.IsRunBy(sitting.CentreDivision, db.Caller)))
             return Refusal.NotFound;
-        var drafts = isWriting ? await db.DraftAnswers.AsNoTracking().Where(each => each.SittingId == sitting.Id).ToDictionaryAsync(each => each.Place, ct) : [];
+        var drafts = isWriting
+            ? await db.DraftAnswers.AsNoTracking().Where(each => each.SittingId == sitting.Id).ToDictionaryAsync(each => each.Place, ct)
+            : [];
         var questions = sitting.Questions.Select(
             (q, place) =>
                 new Question(

@@ -5,7 +5,8 @@ internal sealed class AcceptInvitation : EntityAction<ExpertInvitation, AcceptIn
 {
     internal sealed record Request(
         long Version,
-        [FormField("声明没有利害关系", Hint = "专家与当事人没有亲属、任职、投资关系，也没有为其提供过与此事有关的咨询、评价、运维或者代理服务。")] bool Impartial
+        [FormField("声明没有利害关系", Hint = "专家与当事人没有亲属、任职、投资关系，也没有为其提供过与此事有关的咨询、评价、运维或者代理服务。")]
+            bool Impartial
     ) : IRequest;
 
     public override Task<Refusal?> Guard(ExpertInvitation entity, UnitOfWork work) => Task.FromResult(entity.CheckMayAnswer(work.Caller));

@@ -5,7 +5,10 @@ internal static class InvitationStateMachine
     private const InvitationState Invited = InvitationState.Invited,
         Accepted = InvitationState.Accepted;
 
-    public static readonly StateMachine<ExpertInvitation, InvitationState> Table = new StateMachine<ExpertInvitation, InvitationState>("expert-invitation", "专家咨询")
+    public static readonly StateMachine<ExpertInvitation, InvitationState> Table = new StateMachine<ExpertInvitation, InvitationState>(
+        "expert-invitation",
+        "专家咨询"
+    )
         .UserAction<AcceptInvitation, AcceptInvitation.Request>("accept", "接受邀请", Permission.ReadCases, Transition.From(Invited).To(Accepted))
         .ForGuests()
         .UserAction<GiveOpinion, GiveOpinion.Request>("opine", "出具意见", Permission.ReadCases, Transition.From(Accepted).To(InvitationState.Given))
@@ -14,5 +17,10 @@ internal static class InvitationStateMachine
         .ForGuests()
         .UserAction<DeclareConflict, ReasonRequest>("recuse", "申明回避", Permission.ReadCases, Transition.From(Invited, Accepted).To(InvitationState.Recused))
         .ForGuests()
-        .UserAction<WithdrawInvitation, ReasonRequest>("withdraw", "撤回邀请", Permission.ReadCases, Transition.From(Invited, Accepted).To(InvitationState.Withdrawn));
+        .UserAction<WithdrawInvitation, ReasonRequest>(
+            "withdraw",
+            "撤回邀请",
+            Permission.ReadCases,
+            Transition.From(Invited, Accepted).To(InvitationState.Withdrawn)
+        );
 }

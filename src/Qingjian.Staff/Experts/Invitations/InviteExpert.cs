@@ -16,8 +16,7 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
 
     internal sealed record Invited(string Id);
 
-    public static Task<Outcome<Invited>> Handle(Request request, InviteExpert inviting, CancellationToken ct) =>
-        inviting.Invite(request, ct);
+    public static Task<Outcome<Invited>> Handle(Request request, InviteExpert inviting, CancellationToken ct) => inviting.Invite(request, ct);
 
     public async Task<AdvisedMatter?> FindMatter(string id, CancellationToken ct)
     {
@@ -47,7 +46,9 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
         var today = db.Today;
         if (await db.Set<Expert>().AsNoTracking().FirstOrDefaultAsync(e => e.Id == request.ExpertId && e.State == ExpertState.Listed, ct) is not { } expert)
             return Refusal.OfField("invitation-unlisted", "expertId", "请选择在库的专家。");
-        var colleague = expert.PersonId is null ? null : (await officers.ListColleagues(expert.Division, ct)).FirstOrDefault(c => c.PersonId == expert.PersonId);
+        var colleague = expert.PersonId is null
+            ? null
+            : (await officers.ListColleagues(expert.Division, ct)).FirstOrDefault(c => c.PersonId == expert.PersonId);
         if ((await CheckExpertEligible(expert, colleague, matter, ct) ?? await CheckEarlierInvitations(expert, matter, ct)) is { } refusal)
             return refusal;
         if (!(await guideFiles.ResolveFiles(request.FileIds, [], "fileIds", ct)).Try(out var material, out var why))
@@ -92,7 +93,8 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
             .Where(each => each.MatterId == matter.Id && (each.ExpertId == expert.Id || (each.PersonId != null && each.PersonId == expert.PersonId)))
             .Select(each => each.State)
             .ToListAsync(ct);
-        return earlierStates.Contains(InvitationState.Recused) ? Refusal.OfField("invitation-recused", "expertId", $"{expert.Name}已就该事项申明回避，请另选专家。")
+        return earlierStates.Contains(InvitationState.Recused)
+                ? Refusal.OfField("invitation-recused", "expertId", $"{expert.Name}已就该事项申明回避，请另选专家。")
             : earlierStates.Exists(state => state is InvitationState.Invited or InvitationState.Accepted)
                 ? Refusal.OfField("invitation-open", "expertId", $"对{expert.Name}的上一次邀请还没有结束，请等其答复，或者先撤回。")
             : null;

@@ -42,5 +42,6 @@ internal static class ListInvitations
 
     public static void Map(RouteGroupBuilder invitations) => Definition.Map<Filter>(invitations);
 
-    private static IQueryable<ExpertInvitation> QueryInvitations(Filter filter, StaffDb db) => db.Set<ExpertInvitation>().WhereEquals(i => i.ExpertId, filter.ExpertId);
+    private static IQueryable<ExpertInvitation> QueryInvitations(Filter filter, StaffDb db) =>
+        db.Set<ExpertInvitation>().WhereEquals(i => i.ExpertId, filter.ExpertId);
 }

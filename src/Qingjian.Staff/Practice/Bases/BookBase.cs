@@ -15,13 +15,7 @@ internal static class BookBase
 
     internal sealed record Booked(string Id);
 
-    public static async Task<Outcome<Booked>> Handle(
-        Request request,
-        StaffDb db,
-        Units units,
-        Workflow<BaseBooking> workflow,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Booked>> Handle(Request request, StaffDb db, Units units, Workflow<BaseBooking> workflow, CancellationToken ct)
     {
         var today = db.Today;
         if (FormFields.Validate(request, db.Today) is { } fault)
@@ -41,13 +35,7 @@ internal static class BookBase
             }
     }
 
-    private static async Task<Outcome<Booked>> Book(
-        Request request,
-        string unit,
-        StaffDb db,
-        Workflow<BaseBooking> workflow,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Booked>> Book(Request request, string unit, StaffDb db, Workflow<BaseBooking> workflow, CancellationToken ct)
     {
         if (await db.Set<TrainingBase>().FirstOrDefaultAsync(each => each.Id == request.BaseId, ct) is not { } site)
             return Refusal.NotFound;

@@ -15,13 +15,7 @@ internal static class OpenBase
 
     internal sealed record Opened(string Id);
 
-    public static async Task<Outcome<Opened>> Handle(
-        Request request,
-        StaffDb db,
-        IDivisions divisions,
-        Workflow<TrainingBase> workflow,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Opened>> Handle(Request request, StaffDb db, IDivisions divisions, Workflow<TrainingBase> workflow, CancellationToken ct)
     {
         if ((FormFields.Validate(request) ?? TrainingBase.CheckSeats(request.Seats)) is { } fault)
             return fault;

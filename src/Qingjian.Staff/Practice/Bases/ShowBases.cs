@@ -23,15 +23,23 @@ internal static class ShowBases
         var sites = await db.Set<TrainingBase>().AsNoTracking().OrderBy(each => each.Name).ToListAsync(ct);
         var bookings = (await BaseBooking.QueryActive(db, from).Where(each => each.StartsAt < until).ToListAsync(ct)).ToLookup(each => each.BaseId);
         return TypedResults.Ok(
-            sites.OrderBy(site => (site.State, site.Kind)).Select(site => new Card(ToView(site), site.CanBeBookedBy(db.Caller), [.. ListFreeDays(site)])).ToList()
+            sites
+                .OrderBy(site => (site.State, site.Kind))
+                .Select(site => new Card(ToView(site), site.CanBeBookedBy(db.Caller), [.. ListFreeDays(site)]))
+                .ToList()
         );
 
         IEnumerable<FreeDay> ListFreeDays(TrainingBase site) =>
             Enumerable
                 .Range(0, DaysShown)
                 .Select(first.AddDays)
-                .Select(day => new FreeDay(day, CountFreeSeats(site, BeijingTime.StartOf(day)), CountFreeSeats(site, BeijingTime.StartOf(day) + BaseBooking.HalfDay)));
+                .Select(day => new FreeDay(
+                    day,
+                    CountFreeSeats(site, BeijingTime.StartOf(day)),
+                    CountFreeSeats(site, BeijingTime.StartOf(day) + BaseBooking.HalfDay)
+                ));
 
-        int? CountFreeSeats(TrainingBase site, DateTimeOffset half) => half + BaseBooking.HalfDay <= now ? null : site.Seats - BaseBooking.CountSeatsTaken(bookings[site.Id], half);
+        int? CountFreeSeats(TrainingBase site, DateTimeOffset half) =>
+            half + BaseBooking.HalfDay <= now ? null : site.Seats - BaseBooking.CountSeatsTaken(bookings[site.Id], half);
     }
 }

@@ -43,7 +43,8 @@ internal sealed class TrainingBase : IStateful<TrainingBaseState>, IShared
     public TrainingBaseState State { get; set; }
     public long Version { get; set; }
 
-    public static Refusal? CheckSeats(int seats) => seats is < 1 or > MaxSeats ? Refusal.OfField("base-seats", "seats", $"容量应在1到{MaxSeats}人之间。") : null;
+    public static Refusal? CheckSeats(int seats) =>
+        seats is < 1 or > MaxSeats ? Refusal.OfField("base-seats", "seats", $"容量应在1到{MaxSeats}人之间。") : null;
 
     public bool CanBeBookedBy(Caller caller) => State == TrainingBaseState.Open && caller.May(Permission.KeepStaffFiles) && Centre.Serves(Division, caller);
 

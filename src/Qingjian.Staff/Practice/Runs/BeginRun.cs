@@ -19,13 +19,7 @@ internal static class BeginRun
         return BaseBooking.QueryActive(db, now).Where(each => each.StartsAt <= now && each.Division == area);
     }
 
-    public static async Task<Outcome<Begun>> Handle(
-        Request request,
-        StaffDb db,
-        Units units,
-        Workflow<SceneRun> workflow,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Begun>> Handle(Request request, StaffDb db, Units units, Workflow<SceneRun> workflow, CancellationToken ct)
     {
         if (await ReadScene.Find(db, request.SceneId, ct) is not { State: SceneState.Published } scene)
             return Refusal.NotFound;

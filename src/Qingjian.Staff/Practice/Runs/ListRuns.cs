@@ -25,7 +25,12 @@ internal static class ListRuns
 
     public static readonly Expression<Func<SceneRun, bool>> Counted = r => r.Counts && r.State == SceneRunState.Finished;
 
-    public static readonly ListDefinition<SceneRun, Row> Definition = new("实训成绩", Permission.ReadPeople, ("scene-run.export", "scene-run", "list"), QueryRuns)
+    public static readonly ListDefinition<SceneRun, Row> Definition = new(
+        "实训成绩",
+        Permission.ReadPeople,
+        ("scene-run.export", "scene-run", "list"),
+        QueryRuns
+    )
     {
         Texts = [r => r.Name, r => r.Unit, r => r.Title, r => r.BaseName],
         County = r => r.Division,

@@ -49,7 +49,8 @@ internal sealed class SceneRun : IStateful<SceneRunState>
 
     public Refusal? CheckIsPlayer(Caller caller) => caller.Is(PersonId) ? null : Refusal.OfCaller("run-player", "实训由本人完成。");
 
-    public Refusal? CheckMayPlay(UnitOfWork work) => CheckIsPlayer(work.Caller) ?? (work.Now < EndsAt ? null : Refusal.Of("run-over", "时间已到，请结束实训查看成绩。"));
+    public Refusal? CheckMayPlay(UnitOfWork work) =>
+        CheckIsPlayer(work.Caller) ?? (work.Now < EndsAt ? null : Refusal.Of("run-over", "时间已到，请结束实训查看成绩。"));
 
     public void ReplaceSpot(int place, PlayedSpot played) => Spots = [.. Spots.Select((each, at) => at == place ? played : each)];
 

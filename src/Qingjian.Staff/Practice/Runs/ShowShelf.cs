@@ -32,7 +32,11 @@ internal static class ShowShelf
                 runs[scene.Id].Max(run => run.Score),
                 runs[scene.Id].Any(run => run.State == SceneRunState.Playing)
             );
-        var places = await BeginRun.QueryCurrentBookings(db).OrderBy(each => each.BaseName).Select(each => new Place(each.Id, each.BaseName, each.Unit)).ToListAsync(ct);
+        var places = await BeginRun
+            .QueryCurrentBookings(db)
+            .OrderBy(each => each.BaseName)
+            .Select(each => new Place(each.Id, each.BaseName, each.Unit))
+            .ToListAsync(ct);
         return TypedResults.Ok(new Shelf([.. cards], places));
     }
 }

@@ -36,7 +36,13 @@ internal static class SumScores
                 select new Mean(
                     name(same.First())!,
                     score,
-                    new("实训", same.Count(), "次", "每人每个场景第一次完成的实训；重练的不计。", $"/scene-runs?{filter}={same.Key}&state=counted{divisionFilter}")
+                    new(
+                        "实训",
+                        same.Count(),
+                        "次",
+                        "每人每个场景第一次完成的实训；重练的不计。",
+                        $"/scene-runs?{filter}={same.Key}&state=counted{divisionFilter}"
+                    )
                 ),
             ];
     }

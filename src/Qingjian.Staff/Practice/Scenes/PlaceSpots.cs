@@ -9,7 +9,10 @@ internal sealed class PlaceSpots : EntityAction<Scene, PlaceSpots.Request>
 
     public override Task<Refusal?> Execute(Scene entity, Request request, UnitOfWork work)
     {
-        (entity.Pictures, entity.Spots) = ([.. entity.Pictures.Intersect(request.Pictures)], [.. request.Spots.OfType<HotSpot>().Select(spot => spot.Normalise())]);
+        (entity.Pictures, entity.Spots) = (
+            [.. entity.Pictures.Intersect(request.Pictures)],
+            [.. request.Spots.OfType<HotSpot>().Select(spot => spot.Normalise())]
+        );
         work.AddHistory($"保存{entity.Spots.Count}个热点");
         return Task.FromResult(ValidateScene(entity));
     }

@@ -18,9 +18,7 @@ internal static class ReadScene
     public static bool CanReadSolutions(Scene scene, StaffDb db) => ShippedScenes.Find(scene.Id) is null && Centre.IsRunBy(scene.Division, db.Caller);
 
     public static async Task<Outcome<Drawn>> ShowSpots(string id, StaffDb db, CancellationToken ct) =>
-        await Find(db, id, ct) is { } scene && CanReadSolutions(scene, db)
-            ? new Drawn(scene.Version, scene.Pictures, scene.Spots)
-            : Refusal.NotFound;
+        await Find(db, id, ct) is { } scene && CanReadSolutions(scene, db) ? new Drawn(scene.Version, scene.Pictures, scene.Spots) : Refusal.NotFound;
 
     public static async Task<Outcome<FileStreamHttpResult>> ShowPicture(
         string id,

@@ -25,12 +25,7 @@ internal sealed class ScenePictures(GuideFiles guideFiles, FileStore store, Mark
     }
 
     /// <param name="pictures">The pictures of a scene or run that the caller may see; null where there is no such scene or run.</param>
-    public async Task<Outcome<FileStreamHttpResult>> Show(
-        List<string>? pictures,
-        string picture,
-        HttpContext http,
-        CancellationToken ct
-    ) =>
+    public async Task<Outcome<FileStreamHttpResult>> Show(List<string>? pictures, string picture, HttpContext http, CancellationToken ct) =>
         pictures?.Contains(picture) != true ? Refusal.NotFound
         : ShippedScenes.Open(picture) is { } drawing ? TypedResults.File(drawing, "image/svg+xml")
         : await store.ShowNamed(picture, http, ct);

@@ -45,7 +45,12 @@ internal sealed class CourseForm(StaffDb db, EquipmentLaw law, PostTrainingLaw p
         if (!ids.TrueForAll(id => id is not null && filesById.ContainsKey(id)))
             return Refusal.OfField("course-file", "fileIds", "有的资料没有找到，请重新上传。");
         (course.Title, course.Kind, course.Tier, course.DeviceKind) = (title, facts.Kind, facts.Tier, forDevice ? facts.DeviceKind : null);
-        (course.Hours, course.ValidMonths, course.About, course.Material) = (facts.Hours, months, UserInput.Text(facts.About), ids.ConvertAll(id => filesById[id]));
+        (course.Hours, course.ValidMonths, course.About, course.Material) = (
+            facts.Hours,
+            months,
+            UserInput.Text(facts.About),
+            ids.ConvertAll(id => filesById[id])
+        );
         return null;
     }
 }

@@ -15,7 +15,13 @@ internal static class OrderTraining
 
     internal sealed record Ordered(string Id);
 
-    public static async Task<Outcome<Ordered>> Handle([Validated] Request request, StaffDb db, Units units, Workflow<TrainingOrder> workflow, CancellationToken ct)
+    public static async Task<Outcome<Ordered>> Handle(
+        [Validated] Request request,
+        StaffDb db,
+        Units units,
+        Workflow<TrainingOrder> workflow,
+        CancellationToken ct
+    )
     {
         var course = await db.Courses.AsNoTracking().FirstOrDefaultAsync(c => c.Id == request.CourseId && c.State == CourseState.Offered, ct);
         if (course is null || !Centre.Serves(course.Division, db.Caller))

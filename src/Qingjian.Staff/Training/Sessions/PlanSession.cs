@@ -20,7 +20,13 @@ internal static class PlanSession
 
     internal sealed record Planned(string Id);
 
-    public static async Task<Outcome<Planned>> Handle([Validated] Request request, StaffDb db, Trainers trainers, Workflow<TrainingSession> workflow, CancellationToken ct)
+    public static async Task<Outcome<Planned>> Handle(
+        [Validated] Request request,
+        StaffDb db,
+        Trainers trainers,
+        Workflow<TrainingSession> workflow,
+        CancellationToken ct
+    )
     {
         var course = await db.Courses.AsNoTracking().FirstOrDefaultAsync(c => c.Id == request.CourseId && c.State == CourseState.Offered, ct);
         if (course is null || !Centre.IsRunBy(course.Division, db.Caller))

@@ -33,15 +33,17 @@ internal static class ShowRoll
             roll.Where(each => each.Present == true).Select(each => each.Feedback).OfType<SessionFeedback>().ToList()
         );
         return new View(
-                [
-                    .. roll.Where(each => isLeader || each.Area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-                        .Select(each => new Pupil(each.PersonId, each.Name, each.Unit, each.Present)),
-                ],
-                await db.TrainingOrders.Where(o => o.SessionId == session.Id).OrderBy(o => o.Division).Select(ListTrainingOrders.Definition.View).ToListAsync(ct),
-                feedback.Count == 0 ? null : new(feedback.Count, feedback.Average(one => one.Content), feedback.Average(one => one.Trainer), feedback.Average(one => one.Use)),
-                // In an order that does not tell who wrote them.
-                isLeader ? [.. feedback.Select(one => one.Remark).Where(remark => remark.Length > 0).Order(StringComparer.Ordinal)] : [],
-                Centre.IsRunBy(session.Division, db.Caller)
-            );
+            [
+                .. roll.Where(each => isLeader || each.Area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
+                    .Select(each => new Pupil(each.PersonId, each.Name, each.Unit, each.Present)),
+            ],
+            await db.TrainingOrders.Where(o => o.SessionId == session.Id).OrderBy(o => o.Division).Select(ListTrainingOrders.Definition.View).ToListAsync(ct),
+            feedback.Count == 0
+                ? null
+                : new(feedback.Count, feedback.Average(one => one.Content), feedback.Average(one => one.Trainer), feedback.Average(one => one.Use)),
+            // In an order that does not tell who wrote them.
+            isLeader ? [.. feedback.Select(one => one.Remark).Where(remark => remark.Length > 0).Order(StringComparer.Ordinal)] : [],
+            Centre.IsRunBy(session.Division, db.Caller)
+        );
     }
 }

@@ -7,7 +7,10 @@ internal static class TrainingSessionStateMachine
         Enrolling = TrainingSessionState.Enrolling,
         Held = TrainingSessionState.Held;
 
-    public static readonly StateMachine<TrainingSession, TrainingSessionState> Table = new StateMachine<TrainingSession, TrainingSessionState>("training-session", "培训班")
+    public static readonly StateMachine<TrainingSession, TrainingSessionState> Table = new StateMachine<TrainingSession, TrainingSessionState>(
+        "training-session",
+        "培训班"
+    )
         .UserAction<EmptyRequest>("accept", "接受授课", Permission.ReadPeople, Transition.From(Proposed).To(Enrolling), CheckIsTrainer)
         .ForGuests()
         .UserAction<ReasonRequest>("decline", "谢绝", Permission.ReadPeople, Transition.From(Proposed).To(Declined), CheckIsTrainer)
@@ -20,8 +23,18 @@ internal static class TrainingSessionStateMachine
         .ForGuests()
         .UserAction<RecordAttendance, RecordAttendance.Request>("attend", "登记出勤", Permission.ReadPeople, Transition.From(Enrolling, Held).To(Held))
         .ForGuests()
-        .UserAction<InviteTrainer, InviteTrainer.Request>("invite", "另请讲师", Permission.RunTraining, Transition.From(Proposed, Declined, Enrolling).To(Proposed))
-        .UserAction<CancelSession, ReasonRequest>("cancel", "取消培训班", Permission.RunTraining, Transition.From(Proposed, Declined, Enrolling).To(TrainingSessionState.Cancelled));
+        .UserAction<InviteTrainer, InviteTrainer.Request>(
+            "invite",
+            "另请讲师",
+            Permission.RunTraining,
+            Transition.From(Proposed, Declined, Enrolling).To(Proposed)
+        )
+        .UserAction<CancelSession, ReasonRequest>(
+            "cancel",
+            "取消培训班",
+            Permission.RunTraining,
+            Transition.From(Proposed, Declined, Enrolling).To(TrainingSessionState.Cancelled)
+        );
 
     private static Refusal? CheckIsTrainer(TrainingSession session, Caller caller) =>
         (session.TrainerId is null ? Centre.IsRunBy(session.Division, caller) : caller.Is(session.TrainerId))

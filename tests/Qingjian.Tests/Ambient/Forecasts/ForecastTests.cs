@@ -194,7 +194,9 @@ public abstract partial class ForecastTests(HostFixture host)
         (await plant.Box("todo")).ShouldNotContain(bound);
         await Take("extend", new { untilAt = "2026-11-22T00:00:00+08:00", reason = "持续" });
         (await plant.Box("todo")).ShouldContain(bound);
-        var told = await host.InScope(all => all.GetRequiredService<PlatformDb>().Outbox.Where(row => row.Content.Contains(Episode.OrderedMessageKind)).ToListAsync());
+        var told = await host.InScope(all =>
+            all.GetRequiredService<PlatformDb>().Outbox.Where(row => row.Content.Contains(Episode.OrderedMessageKind)).ToListAsync()
+        );
         told.Select(row => JsonSerializer.Deserialize<JsonElement>(row.Content))
             .Where(notice => notice.Text("enterpriseId") == kiln.Scene.EnterpriseId)
             .Select(notice => notice.Text("level"))

@@ -258,7 +258,10 @@ public abstract partial class LaboratoryTests(HostFixture host)
         (await analyst.Read($"/api/lab-samples/{second}")).ToString().ShouldNotContain("造纸厂");
         await host.InScope(async all =>
         {
-            (await all.GetRequiredService<ILaboratoryRecords>().ListRecordIds([bottle.InspectionId], default)).ShouldBe([first.Last(), second], ignoreOrder: true);
+            (await all.GetRequiredService<ILaboratoryRecords>().ListRecordIds([bottle.InspectionId], default)).ShouldBe(
+                [first.Last(), second],
+                ignoreOrder: true
+            );
             var db = all.GetRequiredService<AmbientDb>();
             db.Add(
                 new CaseSeal

@@ -34,7 +34,9 @@ public sealed class CauseFormTests
     };
 
     private static string Faults(CauseEntry entry) =>
-        string.Concat(new CauseFaults(Shipped, area => area.StartsWith("61", StringComparison.Ordinal)).ListFaults(Tidying.Tidy(entry)).Select(fault => fault.Says));
+        string.Concat(
+            new CauseFaults(Shipped, area => area.StartsWith("61", StringComparison.Ordinal)).ListFaults(Tidying.Tidy(entry)).Select(fault => fault.Says)
+        );
 
     private static CauseEntry Own(params CauseBasis[] bases) => new("L001", "在河道内清洗罐车", "water", bases);
 

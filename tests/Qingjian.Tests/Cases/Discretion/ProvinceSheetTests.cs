@@ -224,7 +224,8 @@ public sealed class ProvinceSheetTests(SqliteHost host, ITestOutputHelper output
             );
             var tier = TierChoice.All(Qingjian.Tests.Judgement.Law.Book, new(2026, 9, 1), "611000").First(each => own.TierKeys().Contains(each.Key));
             var choices = grades.Index().ToDictionary(each => $"F{each.Index + 1}", IReadOnlyList<string> (each) => [$"{each.Item}"]);
-            Qingjian.Judgement.Discretion.Discretion.Suggest(own.Read().ForTier(tier.Basis.Tier!.Fine!, counted), choices)
+            Qingjian
+                .Judgement.Discretion.Discretion.Suggest(own.Read().ForTier(tier.Basis.Tier!.Fine!, counted), choices)
                 .Try(out var result, out var why)
                 .ShouldBeTrue(why?.Message);
             result.Unknown.ShouldBeEmpty();
@@ -280,7 +281,10 @@ public sealed class ProvinceSheetTests(SqliteHost host, ITestOutputHelper output
     private static DiscretionTable Table(ReadSheet sheet)
     {
         sheet.Faults.ShouldBeEmpty();
-        OwnTable.Read(ImportSheets.ComposeLawFile("own", new("表", "厅", "文号", new(2022, 1, 1)), sheet)).Try(out var table, out var why).ShouldBeTrue(why?.Message);
+        OwnTable
+            .Read(ImportSheets.ComposeLawFile("own", new("表", "厅", "文号", new(2022, 1, 1)), sheet))
+            .Try(out var table, out var why)
+            .ShouldBeTrue(why?.Message);
         return table;
     }
 }

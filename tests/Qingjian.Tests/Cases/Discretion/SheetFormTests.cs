@@ -202,7 +202,10 @@ public sealed class SheetFormTests
     private static DiscretionTable Table(ReadSheet sheet)
     {
         sheet.Faults.ShouldBeEmpty();
-        OwnTable.Read(ImportSheets.ComposeLawFile("own", new("表", "厅", "文号", new(2022, 1, 1)), sheet)).Try(out var table, out var why).ShouldBeTrue(why?.Message);
+        OwnTable
+            .Read(ImportSheets.ComposeLawFile("own", new("表", "厅", "文号", new(2022, 1, 1)), sheet))
+            .Try(out var table, out var why)
+            .ShouldBeTrue(why?.Message);
         return table;
     }
 }

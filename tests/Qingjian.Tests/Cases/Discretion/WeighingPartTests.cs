@@ -123,7 +123,8 @@ public sealed class WeighingPartTests
     [InlineData("氨氮超标0.2倍，总磷超标12倍", 12.0)]
     [InlineData("超过限值，是限值的2倍", null)]
     [InlineData("超过了限值的2.5倍", null)]
-    public void The_multiple_is_taken_from_words_only_where_they_are_plain(string facts, double? times) => Multiple.FindInText(facts).ShouldBe(times?.ToDecimal());
+    public void The_multiple_is_taken_from_words_only_where_they_are_plain(string facts, double? times) =>
+        Multiple.FindInText(facts).ShouldBe(times?.ToDecimal());
 
     [Fact]
     public void The_flow_is_that_of_the_greatest_Beijing_day_or_hour_of_normal_readings()

@@ -132,7 +132,9 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
         told["step"].Word().ShouldContain("重新选定依据");
         told["arrivedAt"]!.GetValue<DateTimeOffset>().ShouldBeGreaterThanOrEqualTo(CaseStory.Beijing(2026, 8, 15, 0));
         var open = await host.InScope(all => all.GetRequiredService<MattersDb>().Set<Case>().SingleAsync(caseFile => caseFile.Id == story.Case));
-        var printed = await host.InScope(all => Task.FromResult(all.GetRequiredService<CaseLaw>().RefreshBasisOn(open, open.Violations()[0], new(2026, 9, 17))));
+        var printed = await host.InScope(all =>
+            Task.FromResult(all.GetRequiredService<CaseLaw>().RefreshBasisOn(open, open.Violations()[0], new(2026, 9, 17)))
+        );
         printed!.Candidates.ShouldContain(each => !each.InForceOnActDay);
         var choices = await story.Ask("choices");
         choices["candidates"]!.AsArray().Select(each => each!["regime"].Word()).Distinct().ShouldBe(["pre_code", "code"], ignoreOrder: true);

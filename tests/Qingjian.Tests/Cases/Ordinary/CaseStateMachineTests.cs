@@ -90,7 +90,10 @@ public class CaseStateMachineTests
     public void A_case_that_has_not_ended_waits_in_somebodys_inbox()
     {
         foreach (var state in Enum.GetValues<CaseState>())
-            ((IStateful)In(state)).DescribeForInbox().Entries.Any(entry => entry.Box == InboxBox.Todo && entry.Permission is not null).ShouldBe(!Ended.Contains(state), $"{state}");
+            ((IStateful)In(state))
+                .DescribeForInbox()
+                .Entries.Any(entry => entry.Box == InboxBox.Todo && entry.Permission is not null)
+                .ShouldBe(!Ended.Contains(state), $"{state}");
     }
 
     [Fact]

@@ -64,7 +64,10 @@ internal sealed partial class CaseStory
             {
                 var known = await db.Organisations.FirstAsync(o => o.Kind == OrganisationKind.Bureau);
                 bureau = known.Id;
-                (known.Address, known.Phone) = (UserInput.Optional(known.Address) ?? "演示市商州区环城路1号", UserInput.Optional(known.Phone) ?? "0914-0000001");
+                (known.Address, known.Phone) = (
+                    UserInput.Optional(known.Address) ?? "演示市商州区环城路1号",
+                    UserInput.Optional(known.Phone) ?? "0914-0000001"
+                );
                 (known.ReviewBody, known.Court, known.Bank) = (known.ReviewBody ?? "演示市人民政府", known.Court ?? "商州区人民法院", known.Bank ?? "演示银行");
             }
             foreach (

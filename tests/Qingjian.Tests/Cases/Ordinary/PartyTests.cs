@@ -150,7 +150,9 @@ public abstract class PartyTests(HostFixture host)
         var (text, deeds) = await host.InScope(async all =>
             (
                 await all.GetRequiredService<IDecisions>().Find(his, default),
-                await ActivatorUtilities.CreateInstance<CaseConduct>(all).ListDeeds("penalty", [story.EnterpriseId], new(2026, 1, 1), new(2026, 12, 31), default)
+                await ActivatorUtilities
+                    .CreateInstance<CaseConduct>(all)
+                    .ListDeeds("penalty", [story.EnterpriseId], new(2026, 1, 1), new(2026, 12, 31), default)
             )
         );
         deeds.ShouldBeEmpty();

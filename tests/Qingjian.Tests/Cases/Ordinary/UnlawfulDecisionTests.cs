@@ -74,7 +74,9 @@ public abstract partial class UnlawfulDecisionTests(HostFixture host)
     {
         var (faults, day) = (new List<Refusal>(), DateOnly.Parse(actTo, CultureInfo.InvariantCulture));
         var catalogue = host.Services.GetRequiredService<Rulebook>().Causes(day);
-        await host.InScope(all => Task.FromResult(TypedBasis.ReadPenaltyCitations(faults, "penalty", typed, day, catalogue, all.GetRequiredService<Statutes>())));
+        await host.InScope(all =>
+            Task.FromResult(TypedBasis.ReadPenaltyCitations(faults, "penalty", typed, day, catalogue, all.GetRequiredService<Statutes>()))
+        );
         faults.GroupByField()["penalty"][0].ShouldContain(why);
     }
 
@@ -83,7 +85,9 @@ public abstract partial class UnlawfulDecisionTests(HostFixture host)
     [InlineData("某条例第70条、第70条第2款", "某条例第70条第2款")]
     [InlineData("某条例第70条第1款第1项、第3项、第2款、第71条", "某条例第70条第1款第1项、第3项、第2款、第71条")]
     public async Task A_typed_basis_names_each_article_once(string typed, string written) =>
-        (await host.InScope(all => Task.FromResult(TypedBasis.FormatCitations(TypedBasis.ParseCitations(typed, all.GetRequiredService<Statutes>())!)))).ShouldBe(written);
+        (
+            await host.InScope(all => Task.FromResult(TypedBasis.FormatCitations(TypedBasis.ParseCitations(typed, all.GetRequiredService<Statutes>())!)))
+        ).ShouldBe(written);
 
     [Theory]
     [InlineData("V030/code", Later, "2026年4月9日没有收集粉尘。", "适用的法律不同")]

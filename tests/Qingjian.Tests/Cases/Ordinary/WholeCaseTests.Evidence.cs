@@ -33,7 +33,9 @@ public sealed partial class WholeCaseTests
             foreach (var (outlet, day, hour) in new[] { ("filmed", 8, 3), ("filmed", 8, 4), ("filmed", 9, 5), ("other", 8, 2) })
             {
                 using var film = new MemoryStream([.. Fixtures.MediaStandIn.Film, (byte)hour]);
-                (await all.GetRequiredService<FileStore>().SaveEvidence(film, "球机.mp4", CaseStory.County, null, default)).Try(out var file, out _).ShouldBeTrue();
+                (await all.GetRequiredService<FileStore>().SaveEvidence(film, "球机.mp4", CaseStory.County, null, default))
+                    .Try(out var file, out _)
+                    .ShouldBeTrue();
                 var at = CaseStory.Beijing(2026, 9, day, hour);
                 files.Add(file!);
                 db.Add(

@@ -49,7 +49,9 @@ public sealed class CrimeHintTests
     {
         Found(Oxygen).ShouldBe("");
         Found(Oxygen with { Factor = "w20117", Value = 0.15m, Limit = 0.05m }).ShouldBe("metals-3:Reached again-toxic:Below");
-        CrimeHints.Evaluate(Rules.Body, Oxygen with { Factor = "w20121", Value = 9.999m, Limit = 1 }, new())[0].Working.ShouldEndWith("9.99倍（超标8.99倍） < 10倍");
+        CrimeHints
+            .Evaluate(Rules.Body, Oxygen with { Factor = "w20121", Value = 9.999m, Limit = 1 }, new())[0]
+            .Working.ShouldEndWith("9.99倍（超标8.99倍） < 10倍");
     }
 
     [Fact]

@@ -108,7 +108,8 @@ public sealed partial class TransferTests(SqliteHost host) : IClassFixture<Sqlit
         without.ShouldBe(["curb.end"]);
 
         static IEnumerable<string> Without<T>(StateMachine<T> stateMachine)
-            where T : class, IStateful => stateMachine.Actions.Where(row => row is { Permission: not null, Article: null }).Select(row => $"{stateMachine.Type}.{row.Name}");
+            where T : class, IStateful =>
+            stateMachine.Actions.Where(row => row is { Permission: not null, Article: null }).Select(row => $"{stateMachine.Type}.{row.Name}");
     }
 
     private async Task<CaseStory> Investigating()

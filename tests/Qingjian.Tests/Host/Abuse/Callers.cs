@@ -34,7 +34,8 @@ internal sealed class Callers : ILoggerProvider, ILogger
     }
 
     /// <summary>A role with the permission: an official's, where there is one.</summary>
-    public static Role RoleOf(Permission permission) => Enum.GetValues<Role>().Where(role => Permissions.Of(role).Contains(permission)).MinBy(role => role >= Role.Enterprise);
+    public static Role RoleOf(Permission permission) =>
+        Enum.GetValues<Role>().Where(role => Permissions.Of(role).Contains(permission)).MinBy(role => role >= Role.Enterprise);
 
     /// <param name="permission">Null for somebody who is not signed in.</param>
     /// <param name="division">Area of the post.</param>

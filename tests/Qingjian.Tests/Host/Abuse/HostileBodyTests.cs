@@ -81,7 +81,12 @@ public sealed class HostileBodyTests(ReleasedSqliteHost host, ITestOutputHelper 
     [InlineData("""{"title":"课","kind":"skill","tier":"basic","hours":1,"fileIds":[null]}""", "/api/courses", "fileIds", 422)]
     public async Task A_number_that_is_none_of_a_choice_and_a_null_in_a_list_are_refused_by_their_field(string body, string path, string field, int status)
     {
-        var answer = await callers.Ask(await callers.Holding(Qingjian.Platform.Core.Access.Permission.RunTraining, "611000"), "POST", path, JsonNode.Parse(body));
+        var answer = await callers.Ask(
+            await callers.Holding(Qingjian.Platform.Core.Access.Permission.RunTraining, "611000"),
+            "POST",
+            path,
+            JsonNode.Parse(body)
+        );
         answer.Status.ShouldBe(status, answer.Text);
         JsonNode.Parse(answer.Text)!["errors"]![field].ShouldNotBeNull();
     }

@@ -89,7 +89,11 @@ public sealed class MutatedInputTests(ITestOutputHelper output)
                 .Select(name => (Bytes: SomeMedia.Named(name), Type: FileKinds.DetectType(SomeMedia.Named(name), name)!))
                 .ToList();
         var file = files[0];
-        Run(20_000, () => mutations.Of((file = mutations.OneOf(files)).Bytes), bytes => Examination.Examine(new MemoryStream(bytes), file.Type).Try(out _, out _));
+        Run(
+            20_000,
+            () => mutations.Of((file = mutations.OneOf(files)).Bytes),
+            bytes => Examination.Examine(new MemoryStream(bytes), file.Type).Try(out _, out _)
+        );
     }
 
     [Fact]

@@ -118,7 +118,9 @@ public sealed class SettingsOfClusterTests
             await worker.Start();
             await using var scope = web.Get<IServiceScopeFactory>().AsSystem();
             var change = new SettingChange(0, "测试") { Secrets = { ["Site:PublicAddress"] = "https://sthjj.example.test" } };
-            await scope.ServiceProvider.GetRequiredService<SettingsStore>().Save(Qingjian.Platform.Operations.SettingsPage.SiteSettings.Address, change, default);
+            await scope
+                .ServiceProvider.GetRequiredService<SettingsStore>()
+                .Save(Qingjian.Platform.Operations.SettingsPage.SiteSettings.Address, change, default);
 
             using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(1));
             while (worker.Get<IConfiguration>()["Site:PublicAddress"] is null)

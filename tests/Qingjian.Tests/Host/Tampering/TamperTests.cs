@@ -247,7 +247,8 @@ public abstract class TamperTests(HostFixture host)
         (await host.Services.GetRequiredService<CheckIntegrity>().Run(default)).Faults.ShouldBeEmpty();
     }
 
-    private async Task<List<string>> Places() => [.. (await host.Services.GetRequiredService<CheckIntegrity>().Run(default)).Faults.Select(fault => fault.Place)];
+    private async Task<List<string>> Places() =>
+        [.. (await host.Services.GetRequiredService<CheckIntegrity>().Run(default)).Faults.Select(fault => fault.Place)];
 
     private Task<Scene> Set() => Scenes.GetValue(host, _ => Inspect());
 

@@ -33,8 +33,10 @@ public sealed class AnalysisDaysTests
     {
         var day = DateOnly.Parse(today, CultureInfo.InvariantCulture);
         AnalysisDays.Of(Enum.Parse<AnalysisPeriod>(period), null, null, day, day).Try(out var found, out _).ShouldBeTrue();
-        (found.Describe(), found.GetComparisonDays(AnalysisCompare.Before)!.Describe(), found.GetComparisonDays(AnalysisCompare.YearBefore)!.Describe()).ShouldBe(
-            (days, before, yearBefore)
-        );
+        (
+            found.Describe(),
+            found.GetComparisonDays(AnalysisCompare.Before)!.Describe(),
+            found.GetComparisonDays(AnalysisCompare.YearBefore)!.Describe()
+        ).ShouldBe((days, before, yearBefore));
     }
 }

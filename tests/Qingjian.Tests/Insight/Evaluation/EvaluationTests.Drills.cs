@@ -114,6 +114,10 @@ public abstract partial class EvaluationTests
             );
 
         async Task<List<string>> Ranks(HttpClient who) =>
-            [.. (await Read<DrillRanks>(who, $"{drill}/ranks")).Officers.Select(one => $"{one.Rank} {one.Person.Name} {Gauge.FormatNumber(one.Points)}{one.Honour}")];
+            [
+                .. (await Read<DrillRanks>(who, $"{drill}/ranks")).Officers.Select(one =>
+                    $"{one.Rank} {one.Person.Name} {Gauge.FormatNumber(one.Points)}{one.Honour}"
+                ),
+            ];
     }
 }

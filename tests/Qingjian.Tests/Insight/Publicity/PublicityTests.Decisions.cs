@@ -151,7 +151,17 @@ public sealed partial class PublicityOnSqlite
                     On = new(2026, 10, 27),
                     Penalty = new(false, new Money(200000), []),
                 };
-                audit.Publish(new CaseDecided(caseFile.Id, caseFile.Decision.PaperId, caseFile.Decision.Number, caseFile.Division, caseFile.EnterpriseId, caseFile.Decision.On, false));
+                audit.Publish(
+                    new CaseDecided(
+                        caseFile.Id,
+                        caseFile.Decision.PaperId,
+                        caseFile.Decision.Number,
+                        caseFile.Division,
+                        caseFile.EnterpriseId,
+                        caseFile.Decision.On,
+                        false
+                    )
+                );
             }
         );
         // Nobody had sent it yet, so no platform hears of it.
@@ -202,7 +212,17 @@ public sealed partial class PublicityOnSqlite
                     "V011",
                     new(new(false, new Money(100000), []), false, "", "演环罚〔2026〕900号", NewId.Make(), new(2026, 12, 1), "沈卫东", default)
                 );
-                audit.Publish(new CaseDecided(caseFile.Id, caseFile.Decision.PaperId, caseFile.Decision.Number, caseFile.Division, caseFile.EnterpriseId, caseFile.Decision.On, false));
+                audit.Publish(
+                    new CaseDecided(
+                        caseFile.Id,
+                        caseFile.Decision.PaperId,
+                        caseFile.Decision.Number,
+                        caseFile.Division,
+                        caseFile.EnterpriseId,
+                        caseFile.Decision.On,
+                        false
+                    )
+                );
             }
         );
         await Host.InScope(async all =>

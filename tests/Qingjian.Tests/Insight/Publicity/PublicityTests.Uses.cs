@@ -88,7 +88,10 @@ public sealed partial class PublicityOnSqlite
         var publication = await story.ToPrepared();
         await story.Change(
             (caseFile, _) =>
-                caseFile.Decision = caseFile.Decision! with { Penalty = caseFile.Decision.Penalty with { Other = ["吊销许可证件", "责令停产整治"], Licence = licence } }
+                caseFile.Decision = caseFile.Decision! with
+                {
+                    Penalty = caseFile.Decision.Penalty with { Other = ["吊销许可证件", "责令停产整治"], Licence = licence },
+                }
         );
         // The public text was prepared before the scene changed the decision.
         await Host.InScope(async all =>

@@ -53,7 +53,9 @@ public class TrendTests
     [Fact]
     public void A_gap_ends_a_rise_and_the_last_hour_of_a_day_forecasts_nothing()
     {
-        Trends.FindTrends([(Day, 60m), (Day.AddHours(1), 70m), (Day.AddHours(3), 80m), (Day.AddHours(4), 90m)], Day.AddHours(5), 100m, null, Rule).ShouldBeEmpty();
+        Trends
+            .FindTrends([(Day, 60m), (Day.AddHours(1), 70m), (Day.AddHours(3), 80m), (Day.AddHours(4), 90m)], Day.AddHours(5), 100m, null, Rule)
+            .ShouldBeEmpty();
         Trend([.. Enumerable.Repeat(60m, 24)], null, 50m).ShouldBeEmpty();
     }
 

@@ -13,7 +13,11 @@ public class ExceedancesTests
     [Fact]
     public void Each_hour_is_named_and_what_they_share_is_said_once() =>
         Exceedances
-            .JoinSentences([Hour("2026年12月23日1时", "507.72", "0.269"), Hour("2026年12月23日7时", "1039.7", "1.599"), Hour("2026年12月24日2时", "495.97", "0.24")])
+            .JoinSentences([
+                Hour("2026年12月23日1时", "507.72", "0.269"),
+                Hour("2026年12月23日7时", "1039.7", "1.599"),
+                Hour("2026年12月24日2时", "495.97", "0.24"),
+            ])
             .ShouldBe(
                 $"2026年12月23日1时、7时、2026年12月24日2时（共3小时），氮氧化物小时均值（折算）495.97至1039.7 mg/m³，均超过{Limit}，超出0.24至1.599倍。"
             );

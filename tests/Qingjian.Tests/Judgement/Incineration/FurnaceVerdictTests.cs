@@ -61,7 +61,9 @@ public class FurnaceVerdictTests
     public void Article_12_marked_and_unmarked_hours_count_together()
     {
         (Upkeep(20, 10).Total, Upkeep(20, 11).Total).ShouldBe((30 * 60, 31 * 60));
-        FurnaceVerdict.BuildVerdict("o", Upkeep(20, 10, 9), Rule).Sentence.ShouldContain("已达到允许时长的100%", Case.Sensitive, "thirty hours are within the allowance");
+        FurnaceVerdict
+            .BuildVerdict("o", Upkeep(20, 10, 9), Rule)
+            .Sentence.ShouldContain("已达到允许时长的100%", Case.Sensitive, "thirty hours are within the allowance");
         var beyond = FurnaceVerdict.BuildVerdict("o", Upkeep(20, 11, 9), Rule);
         (beyond.Outcome, beyond.Reason, beyond.Value, beyond.Trust).ShouldBe((VerdictOutcome.Exceeded, "upkeep-beyond", 31m, Trust.Memory));
         beyond.Rules.Single().Clause.ShouldBe("第十二条");

@@ -72,7 +72,8 @@ public class OutOfControlPeriodTests
         Days(OutOfControlPeriods.FindPeriods([Sample(0, 3m), Sample(5, 14m), Sample(6, 2m)], Start.AddDays(7), Water)).ShouldBe([(0, 6)]);
 
     [Fact]
-    public void Without_any_record_nothing_is_known_and_nothing_is_out_of_control() => OutOfControlPeriods.FindPeriods([], Start.AddDays(100), Air).ShouldBeEmpty();
+    public void Without_any_record_nothing_is_known_and_nothing_is_out_of_control() =>
+        OutOfControlPeriods.FindPeriods([], Start.AddDays(100), Air).ShouldBeEmpty();
 
     [Fact]
     public void Factors_and_kinds_do_not_mix()

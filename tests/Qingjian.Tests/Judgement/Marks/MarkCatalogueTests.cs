@@ -107,7 +107,10 @@ public class MarkCatalogueTests
         if (example.TryGetProperty("late", out var late))
         {
             var at = DateTime.Parse(example.GetProperty("from").GetString()!);
-            StateMark.SplitByDeadline(at, at.AddHours(1), DateTime.Parse(example.GetProperty("made").GetString()!), catalogue).Single().Late.ShouldBe(late.GetBoolean());
+            StateMark
+                .SplitByDeadline(at, at.AddHours(1), DateTime.Parse(example.GetProperty("made").GetString()!), catalogue)
+                .Single()
+                .Late.ShouldBe(late.GetBoolean());
         }
     }
 }

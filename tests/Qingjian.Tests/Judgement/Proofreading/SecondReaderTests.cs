@@ -144,7 +144,9 @@ public sealed class SecondReaderTests
     [InlineData("2019年5月取得环评批复，检查时没有收集粉尘。", "2026-12-28", null)]
     [InlineData("2026年7月1日倾倒废渣，2026年9月3日自行清理。", "2026-07-01", null)]
     public void Facts_contradict_the_last_day_only_with_a_day_of_the_act_itself(string facts, string ended, string? told) =>
-        (SecondReader.FindConflictingEnd(facts, DateOnly.Parse(ended, CultureInfo.InvariantCulture))?.ToString("O", CultureInfo.InvariantCulture)).ShouldBe(told);
+        (SecondReader.FindConflictingEnd(facts, DateOnly.Parse(ended, CultureInfo.InvariantCulture))?.ToString("O", CultureInfo.InvariantCulture)).ShouldBe(
+            told
+        );
 
     [Fact]
     public void A_repealed_law_names_the_articles_that_hold()

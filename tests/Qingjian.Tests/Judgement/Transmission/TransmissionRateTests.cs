@@ -84,7 +84,10 @@ public class TransmissionRateTests
                 .ToList();
             var whole = TransmissionRate.CountHours(hours, Rule).Completed;
             var backwards = TransmissionRate.CountHours(hours.AsEnumerable().Reverse(), Rule).Completed;
-            var parts = hours.GroupBy(hour => hour.Start.Date).Select(day => TransmissionRate.CountHours(day, Rule).Completed).Aggregate((one, other) => one + other);
+            var parts = hours
+                .GroupBy(hour => hour.Start.Date)
+                .Select(day => TransmissionRate.CountHours(day, Rule).Completed)
+                .Aggregate((one, other) => one + other);
             return whole == backwards
                 && whole == parts
                 && whole.Valid <= whole.Received

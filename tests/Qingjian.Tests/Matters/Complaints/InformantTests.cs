@@ -242,7 +242,9 @@ public abstract class InformantTests(HostFixture host)
         // Senders at other addresses, all at once, share what is left of the day.
         await Budget(address: 2, daily: 5);
         var budget = host.Services.GetRequiredService<PublicUploadBudget>();
-        var claims = await Task.WhenAll(Enumerable.Range(1, 8).Select(last => Task.Run(() => budget.TryClaim(new([192, 0, 2, (byte)last]), 1 << 20, 0, default))));
+        var claims = await Task.WhenAll(
+            Enumerable.Range(1, 8).Select(last => Task.Run(() => budget.TryClaim(new([192, 0, 2, (byte)last]), 1 << 20, 0, default)))
+        );
         claims.Count(claim => claim is not null).ShouldBe(3);
 
         await lead.Take($"/api/complaints/{gone.Id}", "decline", new { reason = "不属实" }).Done();

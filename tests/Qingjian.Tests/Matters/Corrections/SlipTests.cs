@@ -53,7 +53,9 @@ public abstract class SlipTests(HostFixture host)
             cancelled.Add(check.GetProperty("cancelled").GetBoolean());
         }
         cancelled.ShouldBe([true, false]);
-        (await InScope(db => Qingjian.Platform.Core.Workflows.OpenMatters.ListOpenMatters(db, it.Wrong, ["complaint", "clue", "task"], null, default))).ShouldBeEmpty();
+        (
+            await InScope(db => Qingjian.Platform.Core.Workflows.OpenMatters.ListOpenMatters(db, it.Wrong, ["complaint", "clue", "task"], null, default))
+        ).ShouldBeEmpty();
         var line = (await it.Lead.Read($"/api/complaints/{complaint}")).GetProperty("steps")[0];
         line.Text("title").ShouldMatch("^更正被反映方：秦岭.*水泥有限公司 → 长宏.*食品加工厂$");
         line.Text("reason").ShouldContain("王执法申请，支队长批准");
@@ -166,7 +168,8 @@ public abstract class SlipTests(HostFixture host)
         await it.Approve(await it.Lead.Withdraw(task).Done());
         (await Visits(it.Right)).ShouldBe(0);
 
-        Task<int> Visits(string firm) => InScope(db => VisitBudget.DispatchedInYear(db.Tasks.IgnoreQueryFilters(), 2026).CountAsync(each => each.EnterpriseId == firm));
+        Task<int> Visits(string firm) =>
+            InScope(db => VisitBudget.DispatchedInYear(db.Tasks.IgnoreQueryFilters(), 2026).CountAsync(each => each.EnterpriseId == firm));
     }
 
     [Fact]

@@ -94,7 +94,8 @@ public sealed class AnswerCheckTests
         }
     }
 
-    private static ShownArticle Shown(int number, string law = "排污许可管理条例") => ArticlesForQuestion.FindWholeArticle(new(law, number, null, null), Today, Texts)!;
+    private static ShownArticle Shown(int number, string law = "排污许可管理条例") =>
+        ArticlesForQuestion.FindWholeArticle(new(law, number, null, null), Today, Texts)!;
 
     private static string Marked(string answer, AnswerSources sources) =>
         string.Concat(

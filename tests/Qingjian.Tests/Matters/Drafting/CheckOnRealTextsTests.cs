@@ -57,7 +57,11 @@ public sealed partial class CheckOnRealTextsTests(ITestOutputHelper output)
     {
         var missed = Questions
             .Where(each =>
-                !Citation.Parse(each.Articles)!.Select(place => ArticlesForQuestion.FindWholeArticle(place, Today, Texts.Value)).Intersect(Found(each.Question)).Any()
+                !Citation
+                    .Parse(each.Articles)!
+                    .Select(place => ArticlesForQuestion.FindWholeArticle(place, Today, Texts.Value))
+                    .Intersect(Found(each.Question))
+                    .Any()
             )
             .ToList();
         output.WriteLine(
@@ -112,7 +116,9 @@ public sealed partial class CheckOnRealTextsTests(ITestOutputHelper output)
             (texts, items, wrong) = (texts + 1, items + pieces.Count(each => each.Check is not null), wrong + marks.Count);
             marks.ForEach(each => output.WriteLine($"false mark: {each.Text} {each.Check!.Says}"));
             var digits = FirstDigit.Matches(text).Select(digit => (At: digit.Index, By: (char)('1' + ((digit.Value[0] - '0') % 9))));
-            var letters = names.Where(name => name.Length > 2).Select(name => (At: text.IndexOf(VisibleText.Clean(name), StringComparison.Ordinal) + 1, By: '鑫'));
+            var letters = names
+                .Where(name => name.Length > 2)
+                .Select(name => (At: text.IndexOf(VisibleText.Clean(name), StringComparison.Ordinal) + 1, By: '鑫'));
             foreach (var (at, by) in digits.Concat(letters).Where(each => !IsMarked(pieces, each.At)))
             {
                 var altered = $"{text[..at]}{by}{text[(at + 1)..]}";

@@ -52,7 +52,11 @@ public abstract class LoadingStatutesTests(HostFixture host)
 
         // A program that starts now has it too.
         var fresh = new Statutes([]);
-        using var loaded = new LoadedStatutes(host.Services.GetRequiredService<MainDatabase>(), fresh, host.Services.GetRequiredService<ClusterNotifications>());
+        using var loaded = new LoadedStatutes(
+            host.Services.GetRequiredService<MainDatabase>(),
+            fresh,
+            host.Services.GetRequiredService<ClusterNotifications>()
+        );
         await loaded.Reload(default);
         fresh.Versions("某省河道保护条例").Single().Articles.Select(each => each.Number!.Value).ShouldBe(AllThree);
 

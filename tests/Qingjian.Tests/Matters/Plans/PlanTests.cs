@@ -13,7 +13,10 @@ public sealed class PlanTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     [Fact]
     public void The_counties_of_a_city_share_its_least_number() =>
-        new ClassRatio("general", "", new(PerInspectorYear: 5), new(PerInspectorYear: 10)).For("611000").SplitMinimum([125, 0, 65, 60], 6).ShouldBe([4, 0, 2, 2]);
+        new ClassRatio("general", "", new(PerInspectorYear: 5), new(PerInspectorYear: 10))
+            .For("611000")
+            .SplitMinimum([125, 0, 65, 60], 6)
+            .ShouldBe([4, 0, 2, 2]);
 
     [Fact]
     public async Task A_plan_follows_from_the_registry_and_is_held_against_the_visits()

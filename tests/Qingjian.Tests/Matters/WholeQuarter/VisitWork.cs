@@ -156,7 +156,9 @@ internal sealed class VisitWork(Office office, ProblemWork problems)
                 spread = true,
                 most = 20,
             };
-            var sent = await (perDay is null ? office.Send(office.Lead, $"{DrawPath}/send", request) : office.Lead.PostAsJsonAsync($"{DrawPath}/send", request).Done());
+            var sent = await (
+                perDay is null ? office.Send(office.Lead, $"{DrawPath}/send", request) : office.Lead.PostAsJsonAsync($"{DrawPath}/send", request).Done()
+            );
             sent.Each("left", "reason").ShouldBeEmpty();
             (perDay, rest) = (sent.GetProperty("perDay").GetInt32(), sent.GetProperty("rest").GetInt32());
         }

@@ -96,7 +96,8 @@ public abstract partial class AssistantTests(HostFixture host)
     [InlineData("根据该厂门卫提供的线索查到暗管。怎么罚？", "（略）。怎么罚？")]
     [InlineData("是我举报的，我是夜班操作工。", "（略），（略）。")]
     [InlineData("我局接到举报后几天内答复？", "我局接到举报后几天内答复？")]
-    public void A_question_does_not_say_who_complained(string typed, string sent) => Qingjian.Platform.Documents.Masking.InformantClauses.RedactRecord(typed).ShouldBe(sent);
+    public void A_question_does_not_say_who_complained(string typed, string sent) =>
+        Qingjian.Platform.Documents.Masking.InformantClauses.RedactRecord(typed).ShouldBe(sent);
 
     [Fact]
     public async Task A_call_is_logged_before_its_answer_tells_its_progress_and_can_be_cancelled()

@@ -100,7 +100,10 @@ public abstract class ManyTests(HostFixture host)
         refused.Each("refused", "code").ShouldBe(["taken-singly"]);
 
         using var clerk = await host.As(Role.EnterpriseClerk, BareThings.Place, BareThings.Firm);
-        List<string> ratings = [(await host.Bear(CreditStateMachine.Table, RatingState.Told, rating => rating.With("ObjectUntil", new DateOnly(2026, 12, 1)))).Id];
+        List<string> ratings =
+        [
+            (await host.Bear(CreditStateMachine.Table, RatingState.Told, rating => rating.With("ObjectUntil", new DateOnly(2026, 12, 1)))).Id,
+        ];
         var answer = await Take(clerk, "credit-rating", "object", ratings, await Check(clerk, ratings), new { reason = "处罚已经撤销" }).Done();
         Ids(answer, "kept").ShouldBe(ratings);
         (await clerk.Read($"/api/credit-ratings/{ratings[0]}")).GetProperty("thing").Text("state").ShouldBe("told");

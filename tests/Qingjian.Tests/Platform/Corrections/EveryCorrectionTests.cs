@@ -54,7 +54,9 @@ public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<Sqlite
         var faults = new List<string>();
         foreach (var stateMachine in host.Services.GetServices<IStateMachine>())
         {
-            var check = GetType().GetMethod(method, BindingFlags.NonPublic | BindingFlags.Instance)!.MakeGenericMethod(stateMachine.GetType().GetGenericArguments());
+            var check = GetType()
+                .GetMethod(method, BindingFlags.NonPublic | BindingFlags.Instance)!
+                .MakeGenericMethod(stateMachine.GetType().GetGenericArguments());
             faults.AddRange((await (Task<List<string>>)check.Invoke(this, [stateMachine])!).Select(fault => $"{stateMachine.Type}: {fault}"));
         }
         return faults;
@@ -69,7 +71,9 @@ public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<Sqlite
     {
         if (RulesOf<T>() is not { } rules)
             return Task.FromResult<List<string>>([$"declare services.Corrects<{typeof(T).Name}>(…)"]);
-        var unknown = rules.CorrectingActs.Concat(rules.WithdrawingActs).Except(stateMachine.Actions.Where(row => row.Permission is not null).Select(row => row.Name));
+        var unknown = rules
+            .CorrectingActs.Concat(rules.WithdrawingActs)
+            .Except(stateMachine.Actions.Where(row => row.Permission is not null).Select(row => row.Name));
         var values = rules.Fields.Count + rules.PartSources.Count;
         (bool Fails, string Fault)[] checks =
         [
@@ -78,7 +82,10 @@ public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<Sqlite
             ((values > 0 || rules.CanWithdraw) && rules.Permissions.Count == 0, "nobody may"),
             (rules.CanWithdraw && !typeof(IWithdrawable).IsAssignableFrom(typeof(T)), "a withdrawn one would stay in lists: mark it IWithdrawable"),
             (rules.Fields.Exists(field => field.Key is "state" or "id" or "version"), "its state changes by acts alone"),
-            (((T)BareThings.Filled(typeof(T))).DescribeForInbox().ObjectType != stateMachine.Type, "its standing names another kind, so its rules are not found"),
+            (
+                ((T)BareThings.Filled(typeof(T))).DescribeForInbox().ObjectType != stateMachine.Type,
+                "its standing names another kind, so its rules are not found"
+            ),
         ];
         return Task.FromResult<List<string>>([.. checks.Where(each => each.Fails).Select(each => each.Fault), .. unknown.Select(act => $"no act {act}")]);
     }
@@ -87,7 +94,11 @@ public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<Sqlite
         where T : class, IStateful<TState>
         where TState : struct, Enum
     {
-        if (RulesOf<T>() is not { Permissions: [var permission, ..] } rules || NotBare.Contains(stateMachine.Type) || !(Campaign.IsLong || Always.Contains(stateMachine.Type)))
+        if (
+            RulesOf<T>() is not { Permissions: [var permission, ..] } rules
+            || NotBare.Contains(stateMachine.Type)
+            || !(Campaign.IsLong || Always.Contains(stateMachine.Type))
+        )
             return [];
         var role = Enum.GetValues<Role>().First(each => Permissions.Of(each).Contains(permission));
         var who = people.GetValueOrDefault(role) ?? (people[role] = await host.As(role, BareThings.Place));

@@ -18,7 +18,15 @@ public sealed class HealthRuleTests
         ProgramReport? last = null;
         var seen = beats.Select(beat =>
         {
-            last = new ProgramReport("a", "a", "1", Now, Now, [new("磁盘", beat == 'x' ? HealthLevel.Faulty : HealthLevel.Doubtful, "", "")], []).CarryOverFaults(last);
+            last = new ProgramReport(
+                "a",
+                "a",
+                "1",
+                Now,
+                Now,
+                [new("磁盘", beat == 'x' ? HealthLevel.Faulty : HealthLevel.Doubtful, "", "")],
+                []
+            ).CarryOverFaults(last);
             return last.Lasting.Count == 0 ? '.' : 'A';
         });
         string.Concat(seen).ShouldBe(lasting);

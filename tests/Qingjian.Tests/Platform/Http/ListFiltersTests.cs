@@ -200,9 +200,9 @@ public abstract class ListFiltersTests(HostFixture host)
     public async Task A_value_that_was_not_asked_leaves_the_rows_as_they_are()
     {
         (await Numbers(rows => rows.WhereEquals(m => m.State, new Word<MessageState>(MessageState.Dead)))).ShouldBe("c%2");
-        (await Numbers(rows => rows.WhereEquals(m => m.State, (Word<MessageState>?)null).WhereEquals(m => m.Number, "").WhereEquals(m => m.Fault, null))).ShouldBe(
-            "A_1 AB1 c%2 d\\3"
-        );
+        (
+            await Numbers(rows => rows.WhereEquals(m => m.State, (Word<MessageState>?)null).WhereEquals(m => m.Number, "").WhereEquals(m => m.Fault, null))
+        ).ShouldBe("A_1 AB1 c%2 d\\3");
     }
 
     [Theory]

@@ -96,7 +96,8 @@ public sealed class ProxyTests(SqliteHost host) : IClassFixture<SqliteHost>
     [InlineData("10.0.0.5", "10.0.0.5/32")]
     [InlineData("10.0.0.5/24, fd00::/8", "10.0.0.0/24 fd00::/8")]
     [InlineData("", "")]
-    public void Proxies_are_addresses_or_networks(string text, string networks) => string.Join(' ', Proxies.ReadTrustedNetworks(Setting(text))).ShouldBe(networks);
+    public void Proxies_are_addresses_or_networks(string text, string networks) =>
+        string.Join(' ', Proxies.ReadTrustedNetworks(Setting(text))).ShouldBe(networks);
 
     [Theory]
     [InlineData("proxy.example.gov.cn")]

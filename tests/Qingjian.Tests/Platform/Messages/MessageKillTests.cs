@@ -47,7 +47,10 @@ public sealed class MessageKillTests : IDisposable
                     LeastLevel = "",
                 }
             );
-            await db.Commit(new AuditRecord("test.notice", "order", "1", "测试").Publish(new OutsideNotice("order.issued", "red", "督-1", "611002", null, [])), default);
+            await db.Commit(
+                new AuditRecord("test.notice", "order", "1", "测试").Publish(new OutsideNotice("order.issued", "red", "督-1", "611002", null, [])),
+                default
+            );
             return 0;
         });
         // Killed right after the commit: no handler has received the event yet.

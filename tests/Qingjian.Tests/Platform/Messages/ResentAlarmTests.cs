@@ -20,7 +20,15 @@ public sealed class ResentAlarmTests
             Settings = new(Parameters: "{简称}"),
             ChangedBy = "",
         };
-        var message = PlaceMessages.CreateMessage(channel, "值班", "13800000000", new(AlarmNotifier.Kind, "red", number, "", null, []), "", DateTimeOffset.UnixEpoch, null);
+        var message = PlaceMessages.CreateMessage(
+            channel,
+            "值班",
+            "13800000000",
+            new(AlarmNotifier.Kind, "red", number, "", null, []),
+            "",
+            DateTimeOffset.UnixEpoch,
+            null
+        );
 
         TemplateParameters.Refill(message, channel, [AlarmNotifier.Message]);
 

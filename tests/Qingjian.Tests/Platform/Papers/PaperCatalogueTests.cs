@@ -104,5 +104,7 @@ public class PaperCatalogueTests
     [InlineData("豫{div4}环{kind}〔{yyyy}〕{seq}号", "", "罚决字", 2023, 22, "豫0185环罚决字〔2023〕22号")]
     [InlineData("{prefix}{kind}〔{yyyy}〕{seq}号", "陕E白水环", "罚", 2024, 1, "陕E白水环罚〔2024〕1号")]
     public void Templates_write_the_numbers_that_agencies_use(string template, string prefix, string kind, int year, int sequence, string number) =>
-        (Law.Book.PaperOn("DOC25", Newest) with { NumberWord = kind, NumberTemplate = template }).FormatNumber(prefix, "410185", year, sequence).ShouldBe(number);
+        (Law.Book.PaperOn("DOC25", Newest) with { NumberWord = kind, NumberTemplate = template })
+            .FormatNumber(prefix, "410185", year, sequence)
+            .ShouldBe(number);
 }

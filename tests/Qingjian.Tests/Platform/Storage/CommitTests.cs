@@ -37,7 +37,10 @@ public sealed class CommitTests(SqliteHost host) : IClassFixture<SqliteHost>
             for (var i = 0; i < 20; i++)
             {
                 organisation.Phone = $"0914-000000{i}";
-                await db.Commit(new AuditRecord("test.many", "organisation", organisation.Id, "改电话").AddEvidence("case.step", new { i }).Publish(new Heard(i)), default);
+                await db.Commit(
+                    new AuditRecord("test.many", "organisation", organisation.Id, "改电话").AddEvidence("case.step", new { i }).Publish(new Heard(i)),
+                    default
+                );
             }
             db.ChangeTracker.Entries().Count().ShouldBe(1);
             var platform = services.GetRequiredService<PlatformDb>();

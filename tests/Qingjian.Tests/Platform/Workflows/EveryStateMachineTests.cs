@@ -189,7 +189,8 @@ public sealed class EveryStateMachineTests(SqliteHost host) : IClassFixture<Sqli
     public static TheoryData<string> Things => [.. Kinds];
 
     [Fact]
-    public void Every_life_is_asked() => host.Services.GetServices<IStateMachine>().Select(stateMachine => stateMachine.Type).ShouldBe(Kinds, ignoreOrder: true);
+    public void Every_life_is_asked() =>
+        host.Services.GetServices<IStateMachine>().Select(stateMachine => stateMachine.Type).ShouldBe(Kinds, ignoreOrder: true);
 
     [Theory]
     [MemberData(nameof(Things))]
@@ -257,7 +258,10 @@ public sealed class EveryStateMachineTests(SqliteHost host) : IClassFixture<Sqli
             if ((int)answer.StatusCode != expected.Status || (expected.Code is not null && code != expected.Code))
                 surprises.Add($"{route.Act} ({situation}): {(int)answer.StatusCode} {said[..Math.Min(300, said.Length)]}");
             // A step of the law that is taken out of its order names its article.
-            else if (expected is (422, null) && stateMachine.Actions.Exists(row => $"{stateMachine.AuditPrefix}.{row.Name}" == route.Act && row.Article is not null))
+            else if (
+                expected is (422, null)
+                && stateMachine.Actions.Exists(row => $"{stateMachine.AuditPrefix}.{row.Name}" == route.Act && row.Article is not null)
+            )
                 if (!Regex.IsMatch(Regex.Unescape(said), "第[零一二三四五六七八九十百千]+条"))
                     surprises.Add($"{route.Act} ({situation}) names no article: {said}");
         }
@@ -286,7 +290,10 @@ public sealed class EveryStateMachineTests(SqliteHost host) : IClassFixture<Sqli
             stateMachine.Entered?.Invoke(host.Services, entity, host.Clock.GetUtcNow());
             var acts = stateMachine.Actions.Where(row => row.Permission is not null && row.IsAllowedFor(entity)).Select(row => row.Name).ToList();
             var somebody = Should
-                .NotThrow(entity.DescribeForInbox, $"this {stateMachine.Type} is {state} with every nullable field empty, and Standing() has to bear that: LentAt ?? AskedAt")
+                .NotThrow(
+                    entity.DescribeForInbox,
+                    $"this {stateMachine.Type} is {state} with every nullable field empty, and Standing() has to bear that: LentAt ?? AskedAt"
+                )
                 .Entries.Any(entry => entry.Box is not (InboxBox.Done or InboxBox.Returned));
             if (AtRest.ContainsKey($"{stateMachine.Type} {state}") == somebody && acts.Count > 0)
                 yield return somebody

@@ -61,7 +61,8 @@ public abstract class EquipmentTests(HostFixture host)
         names.Select(name => (name.Typed, Found(name.Typed))).ShouldBe(names);
         kinds.ShouldAllBe(kind => KindNames.FindKind(kind.Name, kinds) == kind);
 
-        string Found(string typed) => KindNames.FindKind(typed, kinds)?.Code ?? $"? {string.Join(' ', KindNames.SuggestKinds(typed, kinds).Select(kind => kind.Code))}";
+        string Found(string typed) =>
+            KindNames.FindKind(typed, kinds)?.Code ?? $"? {string.Join(' ', KindNames.SuggestKinds(typed, kinds).Select(kind => kind.Code))}";
     }
 
     [Fact]

@@ -32,7 +32,9 @@ public sealed class ExamQuestionTests
     [InlineData(8, 31, 2, 28)]
     [InlineData(9, 1, 2, 28)]
     public void Half_a_year_from_the_end_of_a_month_loses_no_day(int month, int day, int lastMonth, int lastDay) =>
-        new ExamAward("采样", QualificationKind.Skill, Tier.Basic, null, 8, 6).GetLastValidDay(new(2026, month, day)).ShouldBe(new DateOnly(2027, lastMonth, lastDay));
+        new ExamAward("采样", QualificationKind.Skill, Tier.Basic, null, 8, 6)
+            .GetLastValidDay(new(2026, month, day))
+            .ShouldBe(new DateOnly(2027, lastMonth, lastDay));
 
     [Fact]
     public void Difficulty_and_discrimination_are_those_of_the_textbook_and_need_twenty_attempts()

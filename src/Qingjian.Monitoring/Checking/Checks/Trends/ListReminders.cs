@@ -38,7 +38,12 @@ internal static class ListReminders
         bool Exceeded
     );
 
-    private static readonly ListDefinition<TrendReminder, Row> Definition = new("苗头性问题提醒", Permission.ReadOrders, ("reminder.export", "list", "reminders"), QueryReminders)
+    private static readonly ListDefinition<TrendReminder, Row> Definition = new(
+        "苗头性问题提醒",
+        Permission.ReadOrders,
+        ("reminder.export", "list", "reminders"),
+        QueryReminders
+    )
     {
         Topic = "reminders",
         ToRows = Views,
@@ -68,7 +73,10 @@ internal static class ListReminders
         ["limitName"] = new("限值依据", 36),
         ["seenAt"] = new("企业查看时间") { EmptyText = "未查看" },
         ["seenBy"] = new("查看人", 12) { EmptyText = "未查看" },
-        ["exceeded"] = new("当日之后是否超标", r => r.Exceeded ? new ColouredLabel("超标", Tone.Bad) : new ColouredLabel("没有超标", Tone.Good), 15) { As = CellKind.State },
+        ["exceeded"] = new("当日之后是否超标", r => r.Exceeded ? new ColouredLabel("超标", Tone.Bad) : new ColouredLabel("没有超标", Tone.Good), 15)
+        {
+            As = CellKind.State,
+        },
     };
 
     public static void Map(RouteGroupBuilder reminders)

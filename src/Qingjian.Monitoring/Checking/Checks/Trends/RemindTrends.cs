@@ -181,5 +181,8 @@ internal sealed class RemindTrends(
 
     // Ranges (pH) are skipped, because they have no single limit that a value rises towards.
     private static Limit? FindUpperLimit(OutletLaw law, string factor, LimitPeriod period) =>
-        law.Rules.Limits.ListFor(factor, period).Where(limit => limit is { ManualOnly: false, IsBinding: true, Range.Low: null }).MinBy(limit => limit.Range.High);
+        law
+            .Rules.Limits.ListFor(factor, period)
+            .Where(limit => limit is { ManualOnly: false, IsBinding: true, Range.Low: null })
+            .MinBy(limit => limit.Range.High);
 }

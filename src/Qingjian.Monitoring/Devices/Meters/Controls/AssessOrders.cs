@@ -91,7 +91,12 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
         if (!changed)
             return;
         target.Result = AssessControl.AssessOrder(storedDays.Values.Select(day => day.Result));
-        var audit = new AuditRecord("control.assess", "control", order.Id, $"核查{order.Number}：{target.EnterpriseName}{ControlWords.Describe(target.Result)}");
+        var audit = new AuditRecord(
+            "control.assess",
+            "control",
+            order.Id,
+            $"核查{order.Number}：{target.EnterpriseName}{ControlWords.Describe(target.Result)}"
+        );
         if (
             target.ToldAt is null
             && storedDays.Values.Where(day => day.Result is ControlResult.Partly or ControlResult.NotExecuted).MinBy(day => day.Day) is { } breach

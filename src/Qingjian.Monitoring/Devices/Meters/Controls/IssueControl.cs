@@ -34,9 +34,7 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
     public static void Map(RouteGroupBuilder controls)
     {
         controls
-            .MapPost("/", async Task<Outcome<string>> (Request request, IssueControl act, CancellationToken ct) =>
-                (await act.Create(request, ct))
-            )
+            .MapPost("/", async Task<Outcome<string>> (Request request, IssueControl act, CancellationToken ct) => (await act.Create(request, ct)))
             .Requires(Permission.CheckOrders)
             .WithSummary("下达停限产指令");
         controls.MapPost("/{id}/lift", Lift).Requires(Permission.CheckOrders).WithSummary("解除停限产指令");

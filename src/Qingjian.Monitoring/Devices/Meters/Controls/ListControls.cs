@@ -43,7 +43,12 @@ internal static class ListControls
         long Version
     );
 
-    private static readonly ListDefinition<ControlOrder, Row> Definition = new("停限产指令", Permission.ReadOrders, ("control.export", "control", "list"), WithTabs)
+    private static readonly ListDefinition<ControlOrder, Row> Definition = new(
+        "停限产指令",
+        Permission.ReadOrders,
+        ("control.export", "control", "list"),
+        WithTabs
+    )
     {
         Numbers = [o => o.Number],
         Texts = [o => o.Basis],

@@ -79,33 +79,28 @@ internal static class ReadControl
                 .ToListAsync(ct)
         ).ToHashSet();
         return new File(
-                ListControls.View(order, targets, db),
-                order.Areas,
-                order.LiftedWhy,
-                [
-                    .. targets.Select(target => new TargetView(
-                        target.EnterpriseId!,
-                        target.EnterpriseName,
-                        target.Division,
-                        target.ReceivedAt,
-                        target.ReceivedBy,
-                        target.BaselineKwh,
-                        target.BaselineSay,
-                        target.Result,
-                        metered.Contains(target.EnterpriseId),
-                        target.ToldAt is not null,
-                        [.. days[target.Id].OrderBy(day => day.Day).Select(View)]
-                    )),
-                ]
-            );
+            ListControls.View(order, targets, db),
+            order.Areas,
+            order.LiftedWhy,
+            [
+                .. targets.Select(target => new TargetView(
+                    target.EnterpriseId!,
+                    target.EnterpriseName,
+                    target.Division,
+                    target.ReceivedAt,
+                    target.ReceivedBy,
+                    target.BaselineKwh,
+                    target.BaselineSay,
+                    target.Result,
+                    metered.Contains(target.EnterpriseId),
+                    target.ToldAt is not null,
+                    [.. days[target.Id].OrderBy(day => day.Day).Select(View)]
+                )),
+            ]
+        );
     }
 
-    private static async Task<Outcome<FileStreamHttpResult>> Export(
-        string id,
-        [AsParameters] SheetRequest sheet,
-        MonitoringDb db,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<FileStreamHttpResult>> Export(string id, [AsParameters] SheetRequest sheet, MonitoringDb db, CancellationToken ct)
     {
         if (await QueryVisible(db).AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } order)
             return Refusal.NotFound;
@@ -169,17 +164,21 @@ internal static class ReadControl
         }
         var share = order.Measure == ControlMeasure.Stop ? rule.StopShare : order.LimitShare + rule.LimitTolerance;
         return new Curve(
-                from,
-                until.ToOffset(BeijingTime.Offset),
-                order.FromAt.ToOffset(BeijingTime.Offset),
-                order.ToAt.ToOffset(BeijingTime.Offset),
-                target.BaselineKwh / 24,
-                target.BaselineKwh / 24 * share,
-                points
-            );
+            from,
+            until.ToOffset(BeijingTime.Offset),
+            order.FromAt.ToOffset(BeijingTime.Offset),
+            order.ToAt.ToOffset(BeijingTime.Offset),
+            target.BaselineKwh / 24,
+            target.BaselineKwh / 24 * share,
+            points
+        );
     }
 
-    private static async Task<(List<ControlTarget> Targets, ILookup<string, ControlDay> Days)> LoadTargetsAndDays(string order, MonitoringDb db, CancellationToken ct) =>
+    private static async Task<(List<ControlTarget> Targets, ILookup<string, ControlDay> Days)> LoadTargetsAndDays(
+        string order,
+        MonitoringDb db,
+        CancellationToken ct
+    ) =>
         (
             await db.Set<ControlTarget>().AsNoTracking().Where(each => each.OrderId == order).OrderBy(each => each.EnterpriseName).ToListAsync(ct),
             (await db.Set<ControlDay>().AsNoTracking().Where(each => each.OrderId == order).ToListAsync(ct)).ToLookup(each => each.TargetId)

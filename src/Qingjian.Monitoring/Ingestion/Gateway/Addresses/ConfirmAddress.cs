@@ -17,7 +17,15 @@ internal static class ConfirmAddress
     }
 
     [Signals("links")]
-    private static async Task<Refusal?> Confirm(string id, Request request, VisibleStations stations, GatewayDb db, LoadAddresses known, CallerContext caller, CancellationToken ct)
+    private static async Task<Refusal?> Confirm(
+        string id,
+        Request request,
+        VisibleStations stations,
+        GatewayDb db,
+        LoadAddresses known,
+        CallerContext caller,
+        CancellationToken ct
+    )
     {
         if (stations.Find(id) is not { } station)
             return Refusal.NotFound;
@@ -56,7 +64,10 @@ internal static class ConfirmAddress
         if (await db.ConfirmedAddresses.SingleOrDefaultAsync(row => row.MonitorId == id && row.Address == text, ct) is not { } row)
             return Refusal.NotFound;
         db.ConfirmedAddresses.Remove(row);
-        await db.Commit(new AuditRecord("monitor.address.withdraw", "monitor", id, $"撤销 {station.Mn} 的来源地址 {text}") { Reason = request.Note.Trim() }, ct);
+        await db.Commit(
+            new AuditRecord("monitor.address.withdraw", "monitor", id, $"撤销 {station.Mn} 的来源地址 {text}") { Reason = request.Note.Trim() },
+            ct
+        );
         await known.AnnounceChange(ct);
         return null;
     }

@@ -28,7 +28,8 @@ internal sealed class KnownAddresses(IOptions<GatewayOptions> options)
 
     /// <summary>Whether the program may send to this address on its own initiative. If engineers have confirmed addresses, only to those; otherwise only to a
     /// sender that had to know the password, because a command contains it.</summary>
-    public bool MaySendTo(Station station, IPAddress peer) => Trusts(station.Mn, peer) || !station.AcceptWrongPassword && !confirmedByMn.ContainsKey(station.Mn);
+    public bool MaySendTo(Station station, IPAddress peer) =>
+        Trusts(station.Mn, peer) || !station.AcceptWrongPassword && !confirmedByMn.ContainsKey(station.Mn);
 
     /// <summary>Reads what has been confirmed.</summary>
     public async Task Load(MainDatabase database, CancellationToken ct)

@@ -27,7 +27,12 @@ internal static class ListAsks
         public string EnterpriseName { get; init; } = "";
     }
 
-    private static readonly ListDefinition<BackfillAsk, AskRow> Definition = new("自动补数记录", Permission.ReadReadings, ("backfill.export", "list", "backfill"), QueryAsks)
+    private static readonly ListDefinition<BackfillAsk, AskRow> Definition = new(
+        "自动补数记录",
+        Permission.ReadReadings,
+        ("backfill.export", "list", "backfill"),
+        QueryAsks
+    )
     {
         Topic = "conversations",
         ToRows = View,
@@ -112,5 +117,6 @@ internal static class ListAsks
             _ => "日",
         };
 
-    private static IQueryable<BackfillAsk> QueryAsks(Filter filter, GatewayDb db) => db.BackfillAsks.AsNoTracking().WhereEquals(a => a.MonitorId, filter.Monitor);
+    private static IQueryable<BackfillAsk> QueryAsks(Filter filter, GatewayDb db) =>
+        db.BackfillAsks.AsNoTracking().WhereEquals(a => a.MonitorId, filter.Monitor);
 }

@@ -44,7 +44,10 @@ internal static class MissingPeriods
         // A period may be as late after its end as an hour value of the same medium.
         var dueBefore = now - step - (rule.MissingAfter(station.Medium) - TimeSpan.FromHours(1));
         var from = kind == PeriodKind.Day ? windowStart.Date.AddDays(1) : windowStart.Date.AddHours(windowStart.Hour + 1);
-        var presentStarts = store.Read(station.Mn, kind, ToLocalSeconds(from), ToLocalSeconds(now)).Select(reading => DateTime.UnixEpoch.AddSeconds(reading.Time)).ToHashSet();
+        var presentStarts = store
+            .Read(station.Mn, kind, ToLocalSeconds(from), ToLocalSeconds(now))
+            .Select(reading => DateTime.UnixEpoch.AddSeconds(reading.Time))
+            .ToHashSet();
         if (store.FindLatest(station.Mn, kind, ToLocalSeconds(from - HistoryLookBack), ToLocalSeconds(from)) is null)
         {
             if (presentStarts.Count == 0)

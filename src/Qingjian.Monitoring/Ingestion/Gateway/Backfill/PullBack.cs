@@ -210,7 +210,10 @@ internal sealed class PullBack(
             Outcome = ended?.Outcome ?? "",
         };
         db.BackfillAsks.Add(row);
-        await db.Commit(new AuditRecord("backfill.ask", "monitor", station.MonitorId, $"自动补数 {station.Name}：{command} 缺{request.Periods}组，收到{got}组"), ct);
+        await db.Commit(
+            new AuditRecord("backfill.ask", "monitor", station.MonitorId, $"自动补数 {station.Name}：{command} 缺{request.Periods}组，收到{got}组"),
+            ct
+        );
         live.Raise("conversations");
         return ended?.State is not (ConversationState.NoAnswer or ConversationState.Interrupted);
     }

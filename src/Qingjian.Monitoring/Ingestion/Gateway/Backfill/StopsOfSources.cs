@@ -13,7 +13,8 @@ internal sealed class StopsOfSources(IServiceScopeFactory scopes)
     {
         /// <summary>The enterprise does not work, or every outlet of the logger is closed.</summary>
         public bool IsClosed(Station station) =>
-            !workingEnterprises.Contains(station.EnterpriseId) || (station.Bindings.Count > 0 && station.Bindings.All(binding => !openOutlets.Contains(binding.OutletId)));
+            !workingEnterprises.Contains(station.EnterpriseId)
+            || (station.Bindings.Count > 0 && station.Bindings.All(binding => !openOutlets.Contains(binding.OutletId)));
 
         /// <summary>True if every outlet that the logger is bound to was stopped during the whole period.</summary>
         public bool Covers(Station station, DateTime start, TimeSpan length)

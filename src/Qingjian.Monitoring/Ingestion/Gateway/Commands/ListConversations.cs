@@ -64,11 +64,10 @@ internal static class ListConversations
     }
 
     private static async Task<Outcome<ConversationView>> ReadOne(string id, GatewayDb db, Conversations running, CancellationToken ct) =>
-        await db.Conversations.AsNoTracking().FirstOrDefaultAsync(row => row.Id == id, ct) is { } row
-            ? View(row, running)
-            : Refusal.NotFound;
+        await db.Conversations.AsNoTracking().FirstOrDefaultAsync(row => row.Id == id, ct) is { } row ? View(row, running) : Refusal.NotFound;
 
-    private static IQueryable<Conversation> QueryConversations(Filter filter, GatewayDb db) => db.Conversations.AsNoTracking().WhereEquals(row => row.MonitorId, filter.Monitor);
+    private static IQueryable<Conversation> QueryConversations(Filter filter, GatewayDb db) =>
+        db.Conversations.AsNoTracking().WhereEquals(row => row.MonitorId, filter.Monitor);
 
     // While it runs the newest steps are in memory only.
     private static ConversationView View(Conversation row, Conversations running)

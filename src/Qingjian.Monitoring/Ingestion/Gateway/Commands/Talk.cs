@@ -12,7 +12,9 @@ internal sealed class Talk(Conversation record, byte[] frame, CommandKind kind, 
 {
     // A command that sets the time is never resent, because the time would be out of date.
     private readonly int resends = record.Command == 1012 ? 0 : options.CommandResends;
-    private readonly Channel<LoggerReply> replies = Channel.CreateBounded<LoggerReply>(new BoundedChannelOptions(1000) { FullMode = BoundedChannelFullMode.DropWrite });
+    private readonly Channel<LoggerReply> replies = Channel.CreateBounded<LoggerReply>(
+        new BoundedChannelOptions(1000) { FullMode = BoundedChannelFullMode.DropWrite }
+    );
     private readonly List<ConversationStep> steps = [];
     private readonly Lock guard = new();
 

@@ -86,7 +86,9 @@ internal sealed class ImportedReadings(GatewayDb db, FlagMeanings meanings) : II
             .Union(QueryRows([outletId], [kind], from, until).Where(row => ranks.Contains(row.Rank)).Select(row => row.Time));
         if (await (newestFirst ? times.OrderByDescending(time => time) : times.OrderBy(time => time)).Take(max).ToListAsync(ct) is not [_, ..] found)
             return [];
-        var periods = (await LoadReadings(outletId, kind, found.Min(), found.Max().AddSeconds(1), ct)).ConvertAll(reading => ToImportedReading(outletId, reading));
+        var periods = (await LoadReadings(outletId, kind, found.Min(), found.Max().AddSeconds(1), ct)).ConvertAll(reading =>
+            ToImportedReading(outletId, reading)
+        );
         if (newestFirst)
             periods.Reverse();
         return periods;
@@ -104,7 +106,13 @@ internal sealed class ImportedReadings(GatewayDb db, FlagMeanings meanings) : II
         var currentReadings = new Dictionary<(string, PeriodKind, DateTimeOffset), Reading>();
         foreach (var same in changes.GroupBy(change => (change.OutletId, change.Kind, change.Time.Year, change.Time.Month)))
         foreach (
-            var reading in await LoadReadings(same.Key.OutletId, same.Key.Kind, same.Min(change => change.Time), same.Max(change => change.Time).AddSeconds(1), ct)
+            var reading in await LoadReadings(
+                same.Key.OutletId,
+                same.Key.Kind,
+                same.Min(change => change.Time),
+                same.Max(change => change.Time).AddSeconds(1),
+                ct
+            )
         )
             currentReadings[(same.Key.OutletId, same.Key.Kind, reading.Time)] = reading;
         return
@@ -155,7 +163,12 @@ internal sealed class ImportedReadings(GatewayDb db, FlagMeanings meanings) : II
             {
                 var (span, earlier) = (spanOf[(row.OutletId, row.Rank)], factors.GetValueOrDefault(code));
                 var from = new ImportedFrom(span.FileId, span.FileName, row.Place, span.Judged || earlier?.From!.Judged == true);
-                factors[code] = ToFactorReading(code, value.MergeOver(earlier is null ? null : ToImportedValue(earlier)), BeijingTime.DayOf(row.Time), from) with
+                factors[code] = ToFactorReading(
+                    code,
+                    value.MergeOver(earlier is null ? null : ToImportedValue(earlier)),
+                    BeijingTime.DayOf(row.Time),
+                    from
+                ) with
                 {
                     ReceivedAt = span.MadeAt,
                 };

@@ -14,7 +14,8 @@ internal static class AfterRegistering
     internal sealed record HeldFor(string Reason, string Text, string Cure, int Packets);
 
     public static void Map(IEndpointRouteBuilder app) =>
-        app.MapGroup("/api").MapPost("/quarantine/registered/{monitor}", Handle)
+        app.MapGroup("/api")
+            .MapPost("/quarantine/registered/{monitor}", Handle)
             .Requires(Permission.ManageMonitors)
             .WithTags("quarantine")
             .WithSummary("登记数采仪后处理它此前被隔离的报文");
@@ -46,10 +47,10 @@ internal static class AfterRegistering
         var released = raw.CountQuarantine(new QuarantineQuery { Mn = station.Mn, State = QuarantineState.Released });
         var dropped = (await KeepDropped.Read(links.Strangers, db, ct)).Where(one => one.Mn == station.Mn).Sum(one => one.Packets);
         return new CameIn(
-                released,
-                [.. result.StillHeld.Select(held => new HeldFor(held.Key, RefusalReasons.WordOf(held.Key), RefusalReasons.CureOf(held.Key), held.Value))],
-                dropped
-            );
+            released,
+            [.. result.StillHeld.Select(held => new HeldFor(held.Key, RefusalReasons.WordOf(held.Key), RefusalReasons.CureOf(held.Key), held.Value))],
+            dropped
+        );
     }
 
     internal static string DescribeReplay(string mn, ReplayResult result) =>

@@ -152,7 +152,11 @@ internal static class ListQuarantine
         )
             return Refusal.NotFound;
         var reports = Inspection.All(entry.Bytes, ListPackets.SettingsFor(rules, stations.Find(entry.Mn)));
-        return new HeldFile(Row(entry, stations), ListPackets.MaskSecrets(reports), entry.Reason == "suffix-unknown" ? FindUnknownSuffix(entry.Bytes, reports) : null);
+        return new HeldFile(
+            Row(entry, stations),
+            ListPackets.MaskSecrets(reports),
+            entry.Reason == "suffix-unknown" ? FindUnknownSuffix(entry.Bytes, reports) : null
+        );
     }
 
     // The offset of the refusal points just after the first hyphen of the field name.

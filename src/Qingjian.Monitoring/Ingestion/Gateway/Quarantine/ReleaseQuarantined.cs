@@ -64,7 +64,14 @@ internal static class ReleaseQuarantined
     }
 
     [Signals("quarantine", "inbox")]
-    private static async Task<Refusal?> DismissPackets(Dismiss request, IRawStore raw, IStations stations, VisibleStations visible, GatewayDb db, CancellationToken ct)
+    private static async Task<Refusal?> DismissPackets(
+        Dismiss request,
+        IRawStore raw,
+        IStations stations,
+        VisibleStations visible,
+        GatewayDb db,
+        CancellationToken ct
+    )
     {
         var entries = FindEntries(request.Ids, request.PlainOf, raw, stations, visible);
         if (entries.Count == 0)

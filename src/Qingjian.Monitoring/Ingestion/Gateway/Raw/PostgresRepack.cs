@@ -30,7 +30,14 @@ internal static class PostgresRepack
                 continue;
             block.ResetWrittenCount();
             commits.ForEach(commit => block.Write(commit.Bytes.Span));
-            moved += ReplaceWithBlock(connection, first.First, cursor, commits.Count, commits.Max(commit => commit.ReceivedUntil) + Month.BeijingOffset, block.WrittenSpan);
+            moved += ReplaceWithBlock(
+                connection,
+                first.First,
+                cursor,
+                commits.Count,
+                commits.Max(commit => commit.ReceivedUntil) + Month.BeijingOffset,
+                block.WrittenSpan
+            );
         }
         return moved;
     }

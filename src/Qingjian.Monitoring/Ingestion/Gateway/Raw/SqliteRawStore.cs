@@ -17,8 +17,8 @@ internal sealed class SqliteRawStore : IRawStore
     private bool hasPackets;
 
     /// <param name="folder">The folder of the files.</param>
-    /// <param name="lastUsedChunk">The last chunk that was turned into readings. If a disk has lost it, its number is not reused, because the new chunk would then be
-    /// skipped.</param>
+    /// <param name="lastUsedChunk">The last chunk that was turned into readings. If a disk has lost it, its number is not reused, because the new chunk would
+    /// then be skipped.</param>
     public SqliteRawStore(string folder, long lastUsedChunk = 0)
     {
         (this.folder, lastChunk) = (folder, lastUsedChunk);

@@ -45,7 +45,13 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
     /// <param name="Was">Exceedances by the rules in force, from which the spans of days are judged.</param>
     /// <param name="Would">Exceedances with the draft.</param>
     /// <param name="Over">The outlets that exceeded on either side.</param>
-    public sealed record DayComparison(int Count, List<DraftDifference> Differing, List<SpanExceedance> Was, List<SpanExceedance> Would, List<OutletDuties> Over);
+    public sealed record DayComparison(
+        int Count,
+        List<DraftDifference> Differing,
+        List<SpanExceedance> Was,
+        List<SpanExceedance> Would,
+        List<OutletDuties> Over
+    );
 
     /// <summary>How many verdicts there are on the day, and those that differ.</summary>
     /// <param name="trial">Which draft, and whose outlets.</param>
@@ -57,9 +63,7 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
     public async Task<DayComparison> CompareDay(DraftTrial trial, Rulebook present, Rulebook drafted, DateOnly rulesOf, DateOnly day, CancellationToken ct)
     {
         var prefix = DivisionScope.Prefix(trial.Division);
-        var duties = (await sources.MonitoredDuties(day, ct))
-            .Values.Where(duty => duty.Outlet.Division.StartsWith(prefix, StringComparison.Ordinal))
-            .ToList();
+        var duties = (await sources.MonitoredDuties(day, ct)).Values.Where(duty => duty.Outlet.Division.StartsWith(prefix, StringComparison.Ordinal)).ToList();
         var outlets = duties.ConvertAll(duty => duty.Outlet.Id);
         // Only an incineration rule changes how marks are applied.
         var presentDigests = present.Rules.Select(rule => rule.Digest).ToHashSet();
@@ -90,7 +94,9 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
             if (!changesDays)
                 continue;
             wouldOver.AddRange(ListExceedances(draftSide, duty.Outlet));
-            foreach (var key in presentSide.Briefs.Keys.Union(draftSide.Briefs.Keys).OrderBy(key => key.Start).ThenBy(key => key.Factor, StringComparer.Ordinal))
+            foreach (
+                var key in presentSide.Briefs.Keys.Union(draftSide.Briefs.Keys).OrderBy(key => key.Start).ThenBy(key => key.Factor, StringComparer.Ordinal)
+            )
             {
                 compared++;
                 var (before, after) = (FindBrief(presentSide.Briefs, key), FindBrief(draftSide.Briefs, key));
@@ -138,8 +144,13 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
         var (presentLaw, draftLaw) = (OutletLaw.Of(present, duty, rulesOf), OutletLaw.Of(drafted, duty, rulesOf));
         // A value comes out the same for both as long as the same rule says which flags and minutes count.
         var sameValidity = presentLaw is not null && draftLaw is not null && presentLaw.Rules.Validity.Rule.Digest == draftLaw.Rules.Validity.Rule.Digest;
-        var values = sameValidity ? GatherValues(presentLaw! with { Factors = [.. presentLaw.Factors.UnionBy(draftLaw!.Factors, factor => factor.Code)] }) : null;
-        return (new(presentLaw, ValuesForSide(presentLaw, presentDecisions), await JudgeFurnaceOf(presentLaw, present)), new(draftLaw, ValuesForSide(draftLaw, draftDecisions), await JudgeFurnaceOf(draftLaw, drafted)));
+        var values = sameValidity
+            ? GatherValues(presentLaw! with { Factors = [.. presentLaw.Factors.UnionBy(draftLaw!.Factors, factor => factor.Code)] })
+            : null;
+        return (
+            new(presentLaw, ValuesForSide(presentLaw, presentDecisions), await JudgeFurnaceOf(presentLaw, present)),
+            new(draftLaw, ValuesForSide(draftLaw, draftDecisions), await JudgeFurnaceOf(draftLaw, drafted))
+        );
 
         IReadOnlyDictionary<string, List<HourValue>> GatherValues(OutletLaw law) =>
             gather.GatherByFactor(law, 0, 24, presentDecisions, (factor, hour) => JudgeDays.FindValidMinutes(storedRows, factor, hour));

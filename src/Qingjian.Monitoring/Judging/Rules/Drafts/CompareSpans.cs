@@ -11,7 +11,11 @@ internal sealed class CompareSpans(TotalSpans totals, StopSpans stops)
     /// <summary>The kinds of law files that concern only spans.</summary>
     internal static readonly IReadOnlyList<string> SpanRuleKinds = ["persistence", "totals", "electricity"];
 
-    private static readonly (string, string, string) NoVerdictTexts = ("未达到", "按现行规则，当日没有达到累计认定的条件。", "按草案，当日没有达到累计认定的条件。");
+    private static readonly (string, string, string) NoVerdictTexts = (
+        "未达到",
+        "按现行规则，当日没有达到累计认定的条件。",
+        "按草案，当日没有达到累计认定的条件。"
+    );
 
     /// <summary>The first day that a span ending on a day looks at, by either side.</summary>
     public static DateOnly FindFirstDayNeeded(Rulebook present, Rulebook drafted, DateOnly rulesOf, DateOnly day) =>

@@ -40,7 +40,13 @@ internal static class ListDifferences
         d.AfterSentence
     );
 
-    private static readonly ListDefinition<DraftDifference, Row> Definition = new(Title, Permission.ReadDrafts, ("draft.export", "rule-draft", "list"), LoadPage, View)
+    private static readonly ListDefinition<DraftDifference, Row> Definition = new(
+        Title,
+        Permission.ReadDrafts,
+        ("draft.export", "rule-draft", "list"),
+        LoadPage,
+        View
+    )
     {
         Head = (ListQuery query, Filter filter) => new ExportHead(Title, query.Scope, filter.Id),
         Sort = "startAt",

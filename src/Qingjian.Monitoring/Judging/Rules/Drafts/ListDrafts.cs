@@ -61,21 +61,31 @@ internal static class ListDrafts
         drafts.MapGet("/{id}", Read).Requires(Permission.ReadDrafts).WithSummary("规则草案详情");
     }
 
-    private static async Task<Outcome<File>> Read([ById<MonitoringDb>] RuleDraft draft, MonitoringDb db, TrialProgress progress, Workflow<RuleDraft> workflow, CancellationToken ct)
+    private static async Task<Outcome<File>> Read(
+        [ById<MonitoringDb>] RuleDraft draft,
+        MonitoringDb db,
+        TrialProgress progress,
+        Workflow<RuleDraft> workflow,
+        CancellationToken ct
+    )
     {
-        var trials = await db.Set<DraftTrial>().AsNoTracking().Where(trial => trial.DraftId == draft.Id).OrderByDescending(trial => trial.AskedAt).ToListAsync(ct);
+        var trials = await db.Set<DraftTrial>()
+            .AsNoTracking()
+            .Where(trial => trial.DraftId == draft.Id)
+            .OrderByDescending(trial => trial.AskedAt)
+            .ToListAsync(ct);
         var running = await progress.LoadDaysDone(ct);
         return new File(
-                View(draft),
-                draft.Text,
-                [.. trials.Select(trial => View(trial, running.GetValueOrDefault(trial.Id)))],
-                db.Caller.Is(draft.DraftedBy),
-                await db.Steps.AsNoTracking().ToHistory([draft.Id]).ToListAsync(ct),
-                await workflow.NextActions(draft, ct)
-            )
-            {
-                Uploaded = draft.Uploaded,
-            };
+            View(draft),
+            draft.Text,
+            [.. trials.Select(trial => View(trial, running.GetValueOrDefault(trial.Id)))],
+            db.Caller.Is(draft.DraftedBy),
+            await db.Steps.AsNoTracking().ToHistory([draft.Id]).ToListAsync(ct),
+            await workflow.NextActions(draft, ct)
+        )
+        {
+            Uploaded = draft.Uploaded,
+        };
     }
 
     private static Trial View(DraftTrial trial, int daysDone)

@@ -45,7 +45,10 @@ internal static class ProposeDraft
     {
         var draft = RuleDraft.Of(rule, text, reason, db);
         db.Add(draft);
-        await workflow.Commit(draft, workflow.BeginCreate(draft, "propose", "起草", ct).WithReason(draft.Reason).AttachDigest(draft.Sha256).AddEvidenceDetail(new { draft.Path, text }));
+        await workflow.Commit(
+            draft,
+            workflow.BeginCreate(draft, "propose", "起草", ct).WithReason(draft.Reason).AttachDigest(draft.Sha256).AddEvidenceDetail(new { draft.Path, text })
+        );
         return new(draft.Id);
     }
 

@@ -63,7 +63,8 @@ internal sealed class RunTrials(
         (trial.DoneAt, trial.Book) = (db.Now, present.Digest);
         await workflow.Commit(
             draft,
-            workflow.BeginChange(draft, "tried", $"试算完成：{trial.Compared}项判定中{trial.Differing}项不同", ct)
+            workflow
+                .BeginChange(draft, "tried", $"试算完成：{trial.Compared}项判定中{trial.Differing}项不同", ct)
                 .AttachDigest(draft.Sha256)
                 .AddEvidenceDetail(
                     new

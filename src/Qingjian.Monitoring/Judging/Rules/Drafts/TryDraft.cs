@@ -15,13 +15,7 @@ internal sealed class TryDraft(MonitoringDb db) : EntityAction<RuleDraft, TryDra
     public static void Map(RouteGroupBuilder drafts) =>
         drafts.MapPost("/{id}/trials", Handle).Requires(Permission.ConfirmRules).WithSummary("在历史数据上试算规则草案");
 
-    private static async Task<Outcome<Asked>> Handle(
-        string id,
-        Request request,
-        MonitoringDb db,
-        Workflow<RuleDraft> workflow,
-        CancellationToken ct
-    ) =>
+    private static async Task<Outcome<Asked>> Handle(string id, Request request, MonitoringDb db, Workflow<RuleDraft> workflow, CancellationToken ct) =>
         (await workflow.RunForUser<TryDraft, Request>(id, request, ct)).Try(out _, out var problem)
             ? new Asked(db.Set<DraftTrial>().Local.Single().Id)
             : problem;

@@ -8,7 +8,8 @@ using Qingjian.Registry.Contract.Imports;
 namespace Qingjian.Monitoring.Judging.Rules.Sheets;
 
 /// <summary>Turns an uploaded sheet into drafts of law files, one for each rule in it. Nothing holds before a second person has put it in force.</summary>
-internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce law, RuleArea area, Workflow<RuleDraft> workflow, LiveSignals live) : IWholeImport
+internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce law, RuleArea area, Workflow<RuleDraft> workflow, LiveSignals live)
+    : IWholeImport
 {
     private const int MaxRows = 2_000;
     private const string Issuer = "发布机关",
@@ -51,7 +52,10 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
     {
         rules.Clear();
         var kind = sheet.Kind.Law;
-        var pendingPaths = await db.Set<RuleDraft>().Where(each => each.Kind == kind && each.State == DraftState.Draft).Select(each => each.Path).ToListAsync(ct);
+        var pendingPaths = await db.Set<RuleDraft>()
+            .Where(each => each.Kind == kind && each.State == DraftState.Draft)
+            .Select(each => each.Path)
+            .ToListAsync(ct);
         var areaRefusal = await area.CheckCovered(ct);
         ParsedRule? ruleAbove = null;
         var count = 0;

@@ -82,7 +82,12 @@ internal sealed class AskForStamp(PlatformDb db, Workflow<StampRequest> workflow
             return why;
         var approves = inPerson && seal.IsApprovedBy(requester.PersonId);
         if (approves)
-            (request.State, request.ApprovedById, request.ApprovedBy, request.ApprovedAt) = (StampRequestState.Approved, requester.PersonId, requester.Name, db.Now);
+            (request.State, request.ApprovedById, request.ApprovedBy, request.ApprovedAt) = (
+                StampRequestState.Approved,
+                requester.PersonId,
+                requester.Name,
+                db.Now
+            );
         await routing.UpdateWaitsFor(request, ct);
 
         await db.LockDivision(paper.Division, ct);

@@ -101,13 +101,6 @@ internal static class ReadStampRequests
         return TypedResults.Ok(found);
     }
 
-    public static async Task<Outcome<List<NamedOfficial>>> ListReaders(
-        string id,
-        PlatformDb db,
-        PaperReaders readers,
-        CancellationToken ct
-    ) =>
-        await db.FindPaper(id, ct) is { } paper && PaperReaders.WorksOn(paper, db.Caller)
-            ? await readers.ListReaders(paper, _ => true, ct)
-            : Refusal.NotFound;
+    public static async Task<Outcome<List<NamedOfficial>>> ListReaders(string id, PlatformDb db, PaperReaders readers, CancellationToken ct) =>
+        await db.FindPaper(id, ct) is { } paper && PaperReaders.WorksOn(paper, db.Caller) ? await readers.ListReaders(paper, _ => true, ct) : Refusal.NotFound;
 }

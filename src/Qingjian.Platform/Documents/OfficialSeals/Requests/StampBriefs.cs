@@ -27,7 +27,8 @@ internal sealed class StampBriefs(PlatformDb db) : IBriefs
         return waiting.ConvertAll(each =>
         {
             var (request, issuedByCaller) = (each.request, db.Caller.Is(each.IssuedBy));
-            var opening = $"{(issuedByCaller ? "您" : each.IssuedByName)}于{PaperWords.Of(BeijingTime.DayOf(each.IssuedAt))}制作{request.Title}{request.Number}，";
+            var opening =
+                $"{(issuedByCaller ? "您" : each.IssuedByName)}于{PaperWords.Of(BeijingTime.DayOf(each.IssuedAt))}制作{request.Title}{request.Number}，";
             return new SigningBrief(
                 request.Id,
                 request.Version,

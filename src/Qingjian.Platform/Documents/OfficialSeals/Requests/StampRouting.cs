@@ -10,7 +10,8 @@ namespace Qingjian.Platform.Documents.OfficialSeals.Requests;
 internal sealed class StampRouting(PlatformDb db, PaperReaders readers, IArchivedPapers archive)
 {
     public async Task<Refusal?> CheckApprover(StampRequest request, UnitOfWork work) =>
-        (await db.FindSeal(request, work.Cancellation))?.IsApprovedBy(work.Caller.PersonId) == true || (request.WaitsFor.Count == 0 && request.IsManagedBy(work.Caller))
+        (await db.FindSeal(request, work.Cancellation))?.IsApprovedBy(work.Caller.PersonId) == true
+        || (request.WaitsFor.Count == 0 && request.IsManagedBy(work.Caller))
             ? null
             : Refusal.OfCaller("not-seal-approver", "您不是这枚印章的用印审批人。");
 

@@ -41,7 +41,9 @@ internal sealed class WatchStampRequests(
 
     private async Task RefreshRequests(string? sealOrOwnerId, CancellationToken ct)
     {
-        var openRequests = workflow.All.Where(each => StampRequest.OpenStates.Contains(each.State) && (sealOrOwnerId == null || each.SealId == sealOrOwnerId || each.OwnerId == sealOrOwnerId));
+        var openRequests = workflow.All.Where(each =>
+            StampRequest.OpenStates.Contains(each.State) && (sealOrOwnerId == null || each.SealId == sealOrOwnerId || each.OwnerId == sealOrOwnerId)
+        );
         foreach (var snapshot in await openRequests.ToListAsync(ct))
             if (await routing.FindLapseReason(snapshot, ct) is { } why)
                 await workflow.RunOnEach<DropStamp, ReasonRequest>([snapshot.Id], request => new(request.Version, why), ct);

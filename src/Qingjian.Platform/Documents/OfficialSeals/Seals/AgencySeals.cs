@@ -31,7 +31,9 @@ public static class AgencySeals
         var open = await db.Set<StampRequest>()
             .AsNoTracking()
             .SingleOrDefaultAsync(each => each.PaperId == paper.Id && StampRequest.OpenStates.Contains(each.State), ct);
-        var advice = await db.FindObsoleteReason(paper, ct) is { } why ? $"{why}，不再盖章，请改用其他方式送达" : open?.DescribeWaiting() ?? "请在文书旁点“申请用印”";
+        var advice = await db.FindObsoleteReason(paper, ct) is { } why
+            ? $"{why}，不再盖章，请改用其他方式送达"
+            : open?.DescribeWaiting() ?? "请在文书旁点“申请用印”";
         return Refusal.Of("paper-unstamped", $"《{paper.Title}》还没有加盖电子印章，不能电子送达。{advice}。");
     }
 
@@ -40,8 +42,13 @@ public static class AgencySeals
     {
         var stamps = db.Set<StampRequest>().AsNoTracking().Where(each => entities.Contains(each.OwnerId) && StampRequest.OpenStates.Contains(each.State));
         if (await stamps.OrderBy(each => each.Id).FirstOrDefaultAsync(ct) is { } stamp)
-            return Refusal.Of("paper-unstamped", $"《{stamp.Title}》{stamp.DescribeWaiting()}。请办完或者撤回申请后再归档。") with { Path = stamp.DescribeForInbox().Path };
-        var signatures = db.Set<Countersignature>().AsNoTracking().Where(each => entities.Contains(each.OwnerId) && each.State == CountersignatureState.Waiting);
+            return Refusal.Of("paper-unstamped", $"《{stamp.Title}》{stamp.DescribeWaiting()}。请办完或者撤回申请后再归档。") with
+            {
+                Path = stamp.DescribeForInbox().Path,
+            };
+        var signatures = db.Set<Countersignature>()
+            .AsNoTracking()
+            .Where(each => entities.Contains(each.OwnerId) && each.State == CountersignatureState.Waiting);
         return await signatures.OrderBy(each => each.Id).FirstOrDefaultAsync(ct) is { } pendingSignature
             ? Refusal.Of("paper-unsigned", $"《{pendingSignature.Title}》等{pendingSignature.Signer}签名。请签完或者取消网上签名后再归档。") with
             {

@@ -17,7 +17,9 @@ internal sealed class ChangeOfficialSeal(OfficialSealForm form, Stamper stamper)
         var changesText = (keys == (entity.KeyId, entity.PdfKeyId) ? "" : "更换密钥，") + (picture.SequenceEqual(entity.Picture) ? "" : "更换图样，");
         if (issued != entity.IssuedFile)
             changesText += entity.GetIssuedSeal() is { } next ? $"导入印章{next.View.Code}，" : "改用自制印章，";
-        work.AddHistory($"修改：{changesText}{OfficialSealForm.DescribePeople(entity)}").AddEvidenceDetail(OfficialSealForm.BuildEvidenceDetail(entity)).Publish(new StampingChanged(entity.Id));
+        work.AddHistory($"修改：{changesText}{OfficialSealForm.DescribePeople(entity)}")
+            .AddEvidenceDetail(OfficialSealForm.BuildEvidenceDetail(entity))
+            .Publish(new StampingChanged(entity.Id));
         return entity is { State: OfficialSealState.InUse, TriedAt: null } ? await stamper.StampSample(entity, work) : null;
     }
 }

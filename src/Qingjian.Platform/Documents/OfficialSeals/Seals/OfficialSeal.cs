@@ -73,6 +73,8 @@ internal sealed class OfficialSeal : IStateful<OfficialSealState>
             AgencyName,
             State.InChinese(),
             $"/official-seals/{Id}",
-            State is OfficialSealState.Draft or OfficialSealState.Suspended ? [new InboxEntry("启用或者注销印章", MadeAt) { Permission = Permission.ManageSeals }] : []
+            State is OfficialSealState.Draft or OfficialSealState.Suspended
+                ? [new InboxEntry("启用或者注销印章", MadeAt) { Permission = Permission.ManageSeals }]
+                : []
         );
 }

@@ -13,7 +13,8 @@ namespace Qingjian.Platform.Documents.OfficialSeals.Seals;
 /// <param name="Draw">The program draws the picture. With neither, the present picture stays.</param>
 /// <param name="LowerLine">Words below the star of a drawn picture, e.g. 行政执法专用章.</param>
 /// <param name="PdfKeyId">The key for the PDF. If it is left out, the present one stays; a seal without one signs both files with its first key.</param>
-/// <param name="IssuedFile">The seal as its maker issued it, which gives name, picture and size. A new picture without it makes the seal a self-made one.</param>
+/// <param name="IssuedFile">The seal as its maker issued it, which gives name, picture and size. A new picture without it makes the seal a self-made
+/// one.</param>
 internal sealed record OfficialSealFields(
     [FormField("印章名称", MaxLength = 60)] string Name,
     [FormField("签名密钥")] string KeyId,

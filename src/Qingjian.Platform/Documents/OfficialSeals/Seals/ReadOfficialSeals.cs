@@ -48,13 +48,7 @@ internal static class ReadOfficialSeals
         ["enabledAt"] = new("启用时间") { EmptyText = "未启用" },
     };
 
-    public static async Task<Outcome<Condition>> ReadCondition(
-        string id,
-        PlatformDb db,
-        Stamper stamper,
-        SealWarnings warnings,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Condition>> ReadCondition(string id, PlatformDb db, Stamper stamper, SealWarnings warnings, CancellationToken ct)
     {
         if (await Find(db, id, ct) is not { } seal)
             return Refusal.NotFound;

@@ -48,13 +48,21 @@ internal sealed class RegisterOfficialSeal(PlatformDb db, IOfficials officials, 
             return why;
         await db.LockDivision(seal.Division, ct);
         if (
-            await workflow.All.AnyAsync(each => each.AgencyName == agency.Name && each.Division == agency.Division && each.State != OfficialSealState.Retired, ct)
+            await workflow.All.AnyAsync(
+                each => each.AgencyName == agency.Name && each.Division == agency.Division && each.State != OfficialSealState.Retired,
+                ct
+            )
         )
         {
             await db.DiscardChanges();
             return Refusal.OfField("seal-exists", "agencyId", $"{agency.Name}已有一枚电子印章。请修改那一枚，或者注销后再登记。");
         }
-        await workflow.Commit(seal, workflow.BeginCreate(seal, "register", $"登记：{OfficialSealForm.DescribePeople(seal)}", ct).AddEvidenceDetail(OfficialSealForm.BuildEvidenceDetail(seal)));
+        await workflow.Commit(
+            seal,
+            workflow
+                .BeginCreate(seal, "register", $"登记：{OfficialSealForm.DescribePeople(seal)}", ct)
+                .AddEvidenceDetail(OfficialSealForm.BuildEvidenceDetail(seal))
+        );
         return new Registered(seal.Id);
     }
 }

@@ -66,7 +66,10 @@ internal sealed class SealWarnings(PlatformDb db, Stamper stamper, PaperReaders 
         foreach (var seal in seals.Where(each => OfficialSealStateMachine.CheckInCharge(each, db.Caller) is null))
             if (await ListWarnings(seal, ct) is [var first, ..])
                 items.Add(
-                    new(Kinds[0], seal.Id, seal.Name, first.Step, "系统自检", db.Now, first.DueAt, "待处理", seal.DescribeForInbox().Path) { Matter = first.Text }
+                    new(Kinds[0], seal.Id, seal.Name, first.Step, "系统自检", db.Now, first.DueAt, "待处理", seal.DescribeForInbox().Path)
+                    {
+                        Matter = first.Text,
+                    }
                 );
         return new([.. items.Take(max)], items.Count);
     }

@@ -53,7 +53,14 @@ internal sealed class Stamper(PlatformDb db, PdfConverter converter, IServiceSco
         var use = new SealUse(seal.AgencyName, seal.Id, name, title, now, seal.IssuedFile);
         var (ofdCertificate, pdfCertificate) = (ofdKey.Certificate.View, pdfKey.Certificate.View);
         if ((await PaperSealer.Seal(pdf, new(seal.Picture, seal.Millimetres), pdfKey, ofdKey, use, ct)).Try(out var pages, out why))
-            return new Result(pages.Pdf, pages.Ofd, ofdCertificate.Trial || pdfCertificate.Trial ? name + AgencySeals.TrialMark : name, ofdCertificate, pdfCertificate, now);
+            return new Result(
+                pages.Pdf,
+                pages.Ofd,
+                ofdCertificate.Trial || pdfCertificate.Trial ? name + AgencySeals.TrialMark : name,
+                ofdCertificate,
+                pdfCertificate,
+                now
+            );
         // The pages may have lacked a font that is uploaded before the next try. A fault of the key says nothing about them.
         if (!why.Code.StartsWith("signing-", StringComparison.Ordinal))
             converter.Forget(docx);

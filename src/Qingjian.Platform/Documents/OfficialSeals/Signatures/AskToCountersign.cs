@@ -16,7 +16,8 @@ internal sealed record SignatureDue(string PaperId, string Capacity, string? Sig
 
 /// <summary>请同事签名.</summary>
 [StoredName("AskToCountersign")]
-internal sealed class AskToCountersign(PlatformDb db, Workflow<Countersignature> workflow, PaperReaders readers, IArchivedPapers archive) : IHandle<SignatureDue>
+internal sealed class AskToCountersign(PlatformDb db, Workflow<Countersignature> workflow, PaperReaders readers, IArchivedPapers archive)
+    : IHandle<SignatureDue>
 {
     internal sealed record Request(string PaperId, string PersonId, [FormField("签名身份", MaxLength = 20)] string Capacity);
 
@@ -40,7 +41,12 @@ internal sealed class AskToCountersign(PlatformDb db, Workflow<Countersignature>
             return Refusal.NotFound;
         if ((PaperReaders.WorksOn(paper, db.Caller) ? FormFields.Validate(request) : AskForStamp.OnlyReads) is { } refusal)
             return refusal;
-        var outcome = await CreateRequest(paper, new(paper.Id, UserInput.Line(request.Capacity), request.PersonId, Own: false), new(db.Caller.PersonId, db.Caller.Name), ct);
+        var outcome = await CreateRequest(
+            paper,
+            new(paper.Id, UserInput.Line(request.Capacity), request.PersonId, Own: false),
+            new(db.Caller.PersonId, db.Caller.Name),
+            ct
+        );
         return outcome.Try(out var asked, out var why) ? asked : why;
     }
 
@@ -48,7 +54,10 @@ internal sealed class AskToCountersign(PlatformDb db, Workflow<Countersignature>
     {
         if (await CheckStillSignable(db, archive, paper, ct) is { } late)
             return late;
-        if ((due.SignerId is null ? "局领导" : (await readers.ListReaders(paper, person => person == due.SignerId, ct)).FirstOrDefault()?.Name) is not { } signer)
+        if (
+            (due.SignerId is null ? "局领导" : (await readers.ListReaders(paper, person => person == due.SignerId, ct)).FirstOrDefault()?.Name)
+            is not { } signer
+        )
             return Refusal.OfField("not-signer", "personId", "请选择能查看这份文书的在岗人员。");
         await db.LockDivision(paper.Division, ct);
         var sameRequests = workflow.All.Where(each => each.PaperId == paper.Id && each.SignerId == due.SignerId && each.Capacity == due.Capacity);
@@ -75,7 +84,11 @@ internal sealed class AskToCountersign(PlatformDb db, Workflow<Countersignature>
             NeededBy = due.NeededBy,
         };
         if (due.Own)
-            (asked.State, asked.AnsweredAt, asked.Picture) = (CountersignatureState.Signed, paper.IssuedAt, await HandSignature.LoadPicture(db, requester.Id, ct) ?? []);
+            (asked.State, asked.AnsweredAt, asked.Picture) = (
+                CountersignatureState.Signed,
+                paper.IssuedAt,
+                await HandSignature.LoadPicture(db, requester.Id, ct) ?? []
+            );
         var work = workflow.BeginCreate(asked, "ask", due.Own ? $"{signer}制作文书，同时签名" : $"请{signer}作为{due.Capacity}签名", ct);
         await workflow.Commit(
             asked,

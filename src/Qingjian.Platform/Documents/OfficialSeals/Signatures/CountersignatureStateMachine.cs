@@ -24,7 +24,8 @@ internal static class CountersignatureStateMachine
 internal abstract class SignerAction<TRequest>(IArchivedPapers archive) : EntityAction<Countersignature, TRequest>
 {
     public override async Task<Refusal?> Guard(Countersignature entity, UnitOfWork work) =>
-        entity.CheckSigner(work.Caller) ?? await AskToCountersign.CheckStillSignable(work.Db, archive, await work.Db.FindPaper(entity.PaperId, work.Cancellation), work.Cancellation);
+        entity.CheckSigner(work.Caller)
+        ?? await AskToCountersign.CheckStillSignable(work.Db, archive, await work.Db.FindPaper(entity.PaperId, work.Cancellation), work.Cancellation);
 }
 
 /// <summary>签名确认: the evidence entry ties account, time and handwriting to the digest of the paper.</summary>
@@ -34,7 +35,8 @@ internal sealed class Countersign(IArchivedPapers archive) : SignerAction<EmptyR
     {
         (entity.SignerId, entity.Signer, entity.AnsweredAt, entity.Reason) = (work.Caller.PersonId, work.Caller.Name, work.Now, null);
         entity.Picture = await HandSignature.LoadPicture(work.Db, work.Caller.PersonId, work.Cancellation) ?? [];
-        work.AttachDigest((await work.Db.FindPaper(entity.PaperId, work.Cancellation))!.DocxSha256).AddEvidenceDetail(new { entity.Capacity, Picture = Stamper.Digest(entity.Picture) });
+        work.AttachDigest((await work.Db.FindPaper(entity.PaperId, work.Cancellation))!.DocxSha256)
+            .AddEvidenceDetail(new { entity.Capacity, Picture = Stamper.Digest(entity.Picture) });
         return null;
     }
 }

@@ -97,7 +97,11 @@ public static class SignaturePages
     private static Field ToField(Countersignature it, Paper paper) =>
         it.AnsweredAt is not { } at
             ? new(it.Capacity, $"{it.Signer}尚未签名。")
-            : new(it.Capacity, it.State == CountersignatureState.Signed ? DescribeMeaning(it, paper) : $"不同意签名：{it.Reason}", $"{it.Signer}\n{PaperWords.Of(at)}")
+            : new(
+                it.Capacity,
+                it.State == CountersignatureState.Signed ? DescribeMeaning(it, paper) : $"不同意签名：{it.Reason}",
+                $"{it.Signer}\n{PaperWords.Of(at)}"
+            )
             {
                 Handwriting = it.Picture.Length > 0 ? it.Picture : null,
             };

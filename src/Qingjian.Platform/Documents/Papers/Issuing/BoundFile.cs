@@ -32,7 +32,8 @@ public sealed class BoundFile(PdfConverter converter, FileStore files)
     /// <summary>Binds the PDF and reports progress.</summary>
     /// <param name="sheets">The documents in order.</param>
     /// <param name="catalogue">Builds the catalogue from the first page numbers.</param>
-    /// <param name="onProgress">Called repeatedly with the number of documents that are ready. Once all are ready, only the catalogue and the binding remain.</param>
+    /// <param name="onProgress">Called repeatedly with the number of documents that are ready. Once all are ready, only the catalogue and the binding
+    /// remain.</param>
     /// <param name="ct">Cancels.</param>
     public async Task<Outcome<byte[]>> Bind(
         IReadOnlyList<BoundSheet> sheets,

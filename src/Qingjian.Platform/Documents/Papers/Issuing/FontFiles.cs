@@ -28,7 +28,8 @@ internal sealed class FontFiles(MainDatabase database, IOptions<FontOptions> opt
     {
         var characters = string.Join(' ', text.EnumerateRunes().Select(rune => $"{rune.Value:x}"));
         var output = await RunTool("fc-list", ["--format=%{file}\t%{index}\t%{family}\t%{style}\n", $":lang=zh-cn:charset={characters}"], ct) ?? "";
-        var best = output.Split('\n', StringSplitOptions.RemoveEmptyEntries)
+        var best = output
+            .Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Order(StringComparer.Ordinal)
             .Select(line => line.Split('\t'))
             .MaxBy(font => (SplitNames(font[2]).Contains(family), font[2].Contains("Serif CJK SC"), font[2].Contains(" SC"), font[3] == "Regular"));

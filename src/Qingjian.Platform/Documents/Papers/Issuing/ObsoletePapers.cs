@@ -30,7 +30,8 @@ public static class ObsoletePapers
         paper.CancelledReason is not null ? "文书已作废"
         : await db.Withdrawals.AnyAsync(mark => mark.Id == paper.OwnerId, ct) ? "所属事项已撤回"
         // Approval and notice of a visit are issued anew when its crew or day changes.
-        : paper.Code is "DOC02" or "DOC03" && await QueryRelatedPapers(db, paper).AnyAsync(each => each.Code == paper.Code && each.IssuedAt > paper.IssuedAt, ct)
+        : paper.Code is "DOC02" or "DOC03"
+        && await QueryRelatedPapers(db, paper).AnyAsync(each => each.Code == paper.Code && each.IssuedAt > paper.IssuedAt, ct)
             ? "文书已换发"
         : null;
 

@@ -87,7 +87,8 @@ internal sealed class PaperFaces(IOptions<FontOptions> options, ILogger<PaperFac
     public static IReadOnlyList<StandIn> ChooseStandIns(IReadOnlySet<string> families, IReadOnlyDictionary<string, string>? chosen = null) =>
         [
             .. Faces.Select(face =>
-                chosen?.GetValueOrDefault(face.Name) is { } chosenFamily && families.Contains(chosenFamily) ? new StandIn(face, chosenFamily, !face.Legible.Contains(chosenFamily))
+                chosen?.GetValueOrDefault(face.Name) is { } chosenFamily && families.Contains(chosenFamily)
+                    ? new StandIn(face, chosenFamily, !face.Legible.Contains(chosenFamily))
                 : families.Contains(face.Name) ? new StandIn(face, face.Name, true)
                 : face.Alike.FirstOrDefault(families.Contains) is { } alike ? new(face, alike, true)
                 : new(face, face.Legible.FirstOrDefault(families.Contains), false)

@@ -47,7 +47,14 @@ public sealed record PaperHead(Agency Agency, string? Number, DateOnly Day)
 }
 
 /// <summary>Issues papers: number, frozen text, DOCX and digest are stored with the action that made them.</summary>
-internal sealed class PaperIssuer(IPaperCatalogue catalogue, IAgencies agencies, PublicSite site, NumberBook numbers, IFollowsPapers follower, ISignsForms forms)
+internal sealed class PaperIssuer(
+    IPaperCatalogue catalogue,
+    IAgencies agencies,
+    PublicSite site,
+    NumberBook numbers,
+    IFollowsPapers follower,
+    ISignsForms forms
+)
 {
     /// <summary>The kind of paper in force on a day.</summary>
     public PaperKind KindOf(string code, DateOnly day) =>
@@ -64,7 +71,7 @@ internal sealed class PaperIssuer(IPaperCatalogue catalogue, IAgencies agencies,
         var id = draft.Id ?? NewId.Make();
         var number = draft.Number ?? (kind.NumberWord is null ? null : await numbers.TakeNextNumber(db, agency, kind, id, today.Year, ct));
         if (kind.Numbered && number is null)
-            throw new InvalidOperationException($"{draft.Code} is numbered: give it a number_word in law/documents, or the act a number.");
+            throw new InvalidOperationException($"{draft.Code} is numbered: give it a number_word in law/documents, or pass a number.");
         // The paper's text keeps the number that the party read.
         var registeredNumber = draft.MadeOn is null ? number : await db.ResolveRegisteredNumber(number!, draft.Id, ct);
 
@@ -73,7 +80,13 @@ internal sealed class PaperIssuer(IPaperCatalogue catalogue, IAgencies agencies,
         var template = draft.MadeOn is not null ? null : await PaperTemplate.FindInForce(db, agency.Division, draft.Code, ct);
         var (content, docx) = template is null
             ? (draftContent, PaperWriter.Write(draftContent, PaperLook.Official, now, BuildCheckAddress(draftContent)))
-            : TemplateFill.Fill(template.Docx, draftContent, Placeholders.BuildCommonWords(head, title).Concat(draft.Names).ToDictionary(), now, BuildCheckAddress);
+            : TemplateFill.Fill(
+                template.Docx,
+                draftContent,
+                Placeholders.BuildCommonWords(head, title).Concat(draft.Names).ToDictionary(),
+                now,
+                BuildCheckAddress
+            );
         var json = content.ToJson();
         var digest = Digest(Encoding.UTF8.GetBytes(json));
         var paper = new Paper

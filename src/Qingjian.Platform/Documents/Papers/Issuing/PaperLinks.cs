@@ -63,5 +63,6 @@ public static class PaperLinks
     }
 
     /// <summary>Both stamped files under the name of their paper.</summary>
-    public static IEnumerable<BundlePaper> ToBundlePapers(this StampedFiles files, string name) => [new($"{name}.pdf", files.Pdf), new($"{name}.ofd", files.Ofd)];
+    public static IEnumerable<BundlePaper> ToBundlePapers(this StampedFiles files, string name) =>
+        [new($"{name}.pdf", files.Pdf), new($"{name}.ofd", files.Ofd)];
 }

@@ -37,7 +37,11 @@ public sealed class PdfConverter : IDisposable
     public Task<Outcome<IReadOnlyList<byte[]>>> Convert(IReadOnlyList<byte[]> papers, Func<int, Task> onProgress, CancellationToken ct) =>
         ConvertCached([.. papers.Select(docx => (docx, System.Convert.ToHexStringLower(SHA256.HashData(docx))))], onProgress, ct);
 
-    private async Task<Outcome<IReadOnlyList<byte[]>>> ConvertCached(IReadOnlyList<(byte[] Docx, string Sha256)> papers, Func<int, Task> onProgress, CancellationToken ct)
+    private async Task<Outcome<IReadOnlyList<byte[]>>> ConvertCached(
+        IReadOnlyList<(byte[] Docx, string Sha256)> papers,
+        Func<int, Task> onProgress,
+        CancellationToken ct
+    )
     {
         var missing = papers.Where(paper => !File.Exists(CachePath(paper.Sha256))).DistinctBy(paper => paper.Sha256).ToList();
         if (missing.Count > 0 && await Print(missing, printed => onProgress(papers.Count - missing.Count + printed), ct) is { } why)
@@ -80,7 +84,11 @@ public sealed class PdfConverter : IDisposable
             foreach (var (source, paper) in sources.Zip(papers))
                 await File.WriteAllBytesAsync(source, PrintCopy.Of(paper.Docx), ct);
             if (table.Count > 0)
-                await File.WriteAllTextAsync(Path.Combine(work.FullName, FontConfigFile), PaperFaces.BuildFontConfig(table, await fonts.PrepareFolders(ct)), ct);
+                await File.WriteAllTextAsync(
+                    Path.Combine(work.FullName, FontConfigFile),
+                    PaperFaces.BuildFontConfig(table, await fonts.PrepareFolders(ct)),
+                    ct
+                );
             if (!await Run(soffice, work.FullName, sources, onProgress, ct))
                 return Refusal.Of("pdf-failed", "生成 PDF 超时或者失败，请稍后再试；也可以下载 Word 文档。");
             Directory.CreateDirectory(Path.Combine(database.Folder, "pdf"));
@@ -106,7 +114,17 @@ public sealed class PdfConverter : IDisposable
 
     private async Task<bool> Run(string soffice, string folder, List<string> sources, Func<int, Task> onProgress, CancellationToken ct)
     {
-        string[] arguments = [$"-env:UserInstallation=file://{profile}", "--headless", "--norestore", "--convert-to", ExportFormat, "--outdir", folder, .. sources];
+        string[] arguments =
+        [
+            $"-env:UserInstallation=file://{profile}",
+            "--headless",
+            "--norestore",
+            "--convert-to",
+            ExportFormat,
+            "--outdir",
+            folder,
+            .. sources,
+        ];
         using var discarded = File.OpenNullHandle();
         var start = new ProcessStartInfo(soffice, arguments) { StandardOutputHandle = discarded, StandardErrorHandle = discarded };
         if (Path.Combine(folder, FontConfigFile) is var table && File.Exists(table))

@@ -98,12 +98,8 @@ public static class ReadPaper
     private static async Task<Outcome<FileContentHttpResult>> DownloadDocx(string id, PlatformDb db, CancellationToken ct) =>
         await Find(db, id, ct) is { } paper ? await LoadDocx(db, paper, ct) : Refusal.NotFound;
 
-    private static async Task<Outcome<FileContentHttpResult>> DownloadPdf(
-        string id,
-        PlatformDb db,
-        PdfConverter converter,
-        CancellationToken ct
-    ) => await Find(db, id, ct) is { } paper ? await LoadPdf(db, paper, converter, ct) : Refusal.NotFound;
+    private static async Task<Outcome<FileContentHttpResult>> DownloadPdf(string id, PlatformDb db, PdfConverter converter, CancellationToken ct) =>
+        await Find(db, id, ct) is { } paper ? await LoadPdf(db, paper, converter, ct) : Refusal.NotFound;
 
     private static async Task<Outcome<FileContentHttpResult>> DownloadOfd(string id, PlatformDb db, CancellationToken ct) =>
         await Find(db, id, ct) is { } paper ? await LoadStampedOfd(db, paper, ct) : Refusal.NotFound;
@@ -138,12 +134,7 @@ public static class ReadPaper
     }
 
     /// <summary>The PDF as it was stamped, or else one without a seal, or why there is none.</summary>
-    public static async Task<Outcome<FileContentHttpResult>> LoadPdf(
-        ModuleDb db,
-        Paper paper,
-        PdfConverter converter,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<FileContentHttpResult>> LoadPdf(ModuleDb db, Paper paper, PdfConverter converter, CancellationToken ct)
     {
         if (await LoadStampedFile(db, paper, ofd: false, ct) is { } stamped)
             return stamped;
@@ -161,7 +152,8 @@ public static class ReadPaper
         var content = PaperContent.FromJson(paper.Content);
         var related = await db.Set<Paper>().AsNoTracking().Where(p => p.CorrectsId == paper.Id || p.Id == paper.CorrectsId).OldestFirst().ToListAsync(ct);
         // The party sees a correction once it was served like any other paper.
-        var visibleLinks = related.Where(p => !forParty || p.Service is not null)
+        var visibleLinks = related
+            .Where(p => !forParty || p.Service is not null)
             .Select(p => (p.Id, Link: new PaperLink(p.Id, p.Code, p.Title, p.Number, p.PrintedOn, p.IssuedByName)))
             .ToList();
         return new(

@@ -12,7 +12,12 @@ internal static class ListNumbers
 
     internal sealed record Filter(string? Kind = null);
 
-    private static readonly ListDefinition<Paper, Row> Definition = new("文号登记簿", ReadPaper.Reads, ("document.export", "list", "paper-numbers"), QueryPapers)
+    private static readonly ListDefinition<Paper, Row> Definition = new(
+        "文号登记簿",
+        ReadPaper.Reads,
+        ("document.export", "list", "paper-numbers"),
+        QueryPapers
+    )
     {
         Topic = "cases",
         Numbers = [p => p.Number],

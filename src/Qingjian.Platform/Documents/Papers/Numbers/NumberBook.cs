@@ -186,7 +186,10 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
         var form = await db.Set<NumberForm>().AsNoTracking().SingleOrDefaultAsync(each => each.Division == agency.Division && each.Kind == word, ct);
         var formattedKind = form?.ApplyTo(kind) ?? kind;
         var lead = LeadOf(formattedKind, agency, year);
-        var lastUsed = Math.Max(FindEnteredLast(await LoadStarts(db, year, ct), agency, word, lead) ?? 0, FindHighestImported(await LoadImported(year, ct), lead));
+        var lastUsed = Math.Max(
+            FindEnteredLast(await LoadStarts(db, year, ct), agency, word, lead) ?? 0,
+            FindHighestImported(await LoadImported(year, ct), lead)
+        );
         int sequence;
         string number;
         // Agencies that write the same words before the year share their numbers.
@@ -218,7 +221,8 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
         starts.Where(each => (each.Division, each.Kind) == (agency.Division, kind) || each.Lead == lead).Max(each => (int?)each.Used);
 
     private static int FindHighestImported(List<WrittenNumber> imported, string lead) =>
-        imported.GroupBy(each => each.Lead).Where(same => WrittenNumber.IsSameLead(same.Key, lead)).SelectMany(same => same).Max(each => (int?)each.Sequence) ?? 0;
+        imported.GroupBy(each => each.Lead).Where(same => WrittenNumber.IsSameLead(same.Key, lead)).SelectMany(same => same).Max(each => (int?)each.Sequence)
+        ?? 0;
 
     private async Task<List<WrittenNumber>> LoadImported(int year, CancellationToken ct)
     {

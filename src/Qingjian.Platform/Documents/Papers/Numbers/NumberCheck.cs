@@ -23,7 +23,10 @@ public sealed class NumberCheck
     internal string GetPagePath() => $"/opening/agency?id={Id}&field=numbers";
 
     internal Refusal ToRefusal(Agency agency) =>
-        Refusal.Of("numbers-restored", $"{DescribeCause()}，现在编号可能重号。请安全管理员先在“机关信息和文号”中核对{agency.Name}已用的文号；那以后办的事要补录。") with
+        Refusal.Of(
+            "numbers-restored",
+            $"{DescribeCause()}，现在编号可能重号。请安全管理员先在“机关信息和文号”中核对{agency.Name}已用的文号；那以后办的事要补录。"
+        ) with
         {
             Path = GetPagePath(),
         };

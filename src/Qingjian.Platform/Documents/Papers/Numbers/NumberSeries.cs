@@ -47,13 +47,7 @@ internal static class NumberSeries
         return TypedResults.Ok<List<Series>>([.. all.OrderByDescending(each => each.Last)]);
     }
 
-    private static async Task<Refusal?> Change(
-        Request request,
-        PlatformDb db,
-        OwnAgency ownAgency,
-        NumberBook book,
-        CancellationToken ct
-    )
+    private static async Task<Refusal?> Change(Request request, PlatformDb db, OwnAgency ownAgency, NumberBook book, CancellationToken ct)
     {
         if (await ownAgency.Find(ct) is not { } agency)
             return OwnAgency.NoAgency;

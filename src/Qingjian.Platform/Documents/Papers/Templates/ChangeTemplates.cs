@@ -63,20 +63,9 @@ internal static class ChangeTemplates
     }
 
     private static Refusal RefuseFaults(IReadOnlyList<string> faults) =>
-        new Refusal(
-            "template-faults",
-            $"模板有{faults.Count}处须修改，没有保存。",
-            new Dictionary<string, string[]> { ["file"] = [.. faults.Take(50)] }
-        );
+        new Refusal("template-faults", $"模板有{faults.Count}处须修改，没有保存。", new Dictionary<string, string[]> { ["file"] = [.. faults.Take(50)] });
 
-    private static async Task<Refusal?> SetInForce(
-        string id,
-        bool inForce,
-        PlatformDb db,
-        OwnAgency ownAgency,
-        ITemplateCheck check,
-        CancellationToken ct
-    )
+    private static async Task<Refusal?> SetInForce(string id, bool inForce, PlatformDb db, OwnAgency ownAgency, ITemplateCheck check, CancellationToken ct)
     {
         if (await ReadTemplates.Find(id, db, ownAgency, ct) is not var (template, kind))
             return Refusal.NotFound;

@@ -47,7 +47,10 @@ internal static partial class Placeholders
 
     /// <summary>The name of the placeholder that makes up a whole paragraph; null for anything else.</summary>
     public static string? FindSolePlaceholder(OpenXmlElement element) =>
-        element is W.Paragraph paragraph && GetText(paragraph).Trim() is var text && Pattern.Match(text) is { Success: true } found && found.Length == text.Length
+        element is W.Paragraph paragraph
+        && GetText(paragraph).Trim() is var text
+        && Pattern.Match(text) is { Success: true } found
+        && found.Length == text.Length
             ? found.Groups[1].Value
             : null;
 

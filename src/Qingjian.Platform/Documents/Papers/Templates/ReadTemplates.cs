@@ -64,7 +64,8 @@ internal static class ReadTemplates
             .OrderByDescending(t => t.Edition)
             .Select(t => new Edition(t.Id, t.Code, t.Edition, t.FileName, t.UploadedByName, t.UploadedAt, t.InForce, t.PutAt, t.PutByName))
             .ToListAsync(ct);
-        var kinds = own.ListTemplateKinds(agency).Select(k => new Kind(k.Code, k.Name, k.Sections, [.. k.Words.Keys], editions.FindAll(each => each.Code == k.Code)));
+        var kinds = own.ListTemplateKinds(agency)
+            .Select(k => new Kind(k.Code, k.Name, k.Sections, [.. k.Words.Keys], editions.FindAll(each => each.Code == k.Code)));
         return TypedResults.Ok(new Shelf(agency.Name, [.. kinds]));
     }
 
@@ -84,9 +85,7 @@ internal static class ReadTemplates
         await Find(id, db, own, ct) is var (template, _) ? TypedResults.File(template.Docx, ReadPaper.DocxType, template.FileName) : Refusal.NotFound;
 
     private static async Task<Outcome<ReadPaper.PaperSheet>> ReadSample(string id, PlatformDb db, OwnAgency own, CancellationToken ct) =>
-        await Find(id, db, own, ct) is var (template, kind)
-            ? ReadPaper.PaperSheet.Of(kind.BuildSample(template.Docx, db.Now, null).Content)
-            : Refusal.NotFound;
+        await Find(id, db, own, ct) is var (template, kind) ? ReadPaper.PaperSheet.Of(kind.BuildSample(template.Docx, db.Now, null).Content) : Refusal.NotFound;
 
     private static async Task<Outcome<FileContentHttpResult>> DownloadSamplePdf(
         string id,

@@ -160,7 +160,12 @@ internal static partial class TemplateFaults
             _ => false,
         };
 
-    private static IEnumerable<string> CheckPlaceholders(W.Body body, List<OpenXmlElement> parts, IReadOnlyList<string> sections, IReadOnlyCollection<string> words)
+    private static IEnumerable<string> CheckPlaceholders(
+        W.Body body,
+        List<OpenXmlElement> parts,
+        IReadOnlyList<string> sections,
+        IReadOnlyCollection<string> words
+    )
     {
         var lines = parts.SelectMany(ListParagraphs).Select(GetText).ToList();
         if (lines.Find(line => line.Length > MaxParagraphLength) is { } overlongLine)
@@ -187,7 +192,10 @@ internal static partial class TemplateFaults
                 yield return $"{ToPlaceholder(name)}须单独成段，不能与其他文字同段，也不能放在表格、文本框或者页眉页脚中。";
         if (!standaloneNames.Distinct().SequenceEqual(sections.Where(standaloneNames.Contains)))
             yield return $"各部分的先后不能改变，应为：{string.Join('、', sections)}。";
-        var head = body.ChildElements.TakeWhile(each => FindSolePlaceholder(each) is not { } name || !sections.Contains(name)).SelectMany(ListParagraphs).Select(GetText);
+        var head = body
+            .ChildElements.TakeWhile(each => FindSolePlaceholder(each) is not { } name || !sections.Contains(name))
+            .SelectMany(ListParagraphs)
+            .Select(GetText);
         foreach (var name in HeadWords.Except(head.SelectMany(FindPlaceholderNames)))
             yield return $"{ToPlaceholder(sections[0])}之前缺少{ToPlaceholder(name)}。文书首部必须写明，不能删去。";
     }

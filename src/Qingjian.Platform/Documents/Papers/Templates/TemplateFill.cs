@@ -135,7 +135,10 @@ internal sealed class TemplateFill
             Placeholders.Fill(paragraph, words);
         return
         [
-            .. Placeholders.ListParagraphs(element).Select(each => new Paragraph(Placeholders.GetText(each), KindOf(each))).Where(each => each.Text.Trim().Length > 0),
+            .. Placeholders
+                .ListParagraphs(element)
+                .Select(each => new Paragraph(Placeholders.GetText(each), KindOf(each)))
+                .Where(each => each.Text.Trim().Length > 0),
         ];
     }
 
@@ -217,7 +220,11 @@ internal sealed class TemplateFill
     private void NumberPictures()
     {
         var id = 0u;
-        foreach (var picture in ListHeadersAndFooters(main).Prepend(body).SelectMany(part => part.Descendants<DocumentFormat.OpenXml.Drawing.Wordprocessing.DocProperties>()))
+        foreach (
+            var picture in ListHeadersAndFooters(main)
+                .Prepend(body)
+                .SelectMany(part => part.Descendants<DocumentFormat.OpenXml.Drawing.Wordprocessing.DocProperties>())
+        )
             picture.Id = ++id;
     }
 }

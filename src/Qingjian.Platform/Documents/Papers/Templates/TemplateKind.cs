@@ -17,13 +17,21 @@ internal sealed record TemplateKind(string Code, string Name, PaperHead Head, Pa
 
     /// <summary>The built-in layout as a template.</summary>
     public byte[] BuildDefaultTemplate(DateTimeOffset at) =>
-        PaperWriter.Write(new(Code, ToPlaceholder(Placeholders.Agency), ToPlaceholder(Title), ToPlaceholder(Number), [.. BuildBlocks(ToPlaceholder), ClosingLine]), PaperLook.Official, at);
+        PaperWriter.Write(
+            new(Code, ToPlaceholder(Placeholders.Agency), ToPlaceholder(Title), ToPlaceholder(Number), [.. BuildBlocks(ToPlaceholder), ClosingLine]),
+            PaperLook.Official,
+            at
+        );
 
     /// <summary>The general template with this kind's sections in place of the placeholder for the whole text.</summary>
     public byte[] ExpandGeneral(byte[] general, DateTimeOffset at) =>
         TemplateFill
-            .Fill(general, new(Code, Head.Agency.Name, Name, null, [.. BuildBlocks(ToPlaceholder), ClosingLine]), Words.Keys.ToDictionary(word => word, ToPlaceholder), at, _ =>
-                null
+            .Fill(
+                general,
+                new(Code, Head.Agency.Name, Name, null, [.. BuildBlocks(ToPlaceholder), ClosingLine]),
+                Words.Keys.ToDictionary(word => word, ToPlaceholder),
+                at,
+                _ => null
             )
             .Docx;
 

@@ -57,7 +57,8 @@ public sealed record PaperChart(string Title, IReadOnlyList<string> Categories, 
 
     private XElement BuildPlot(IEnumerable<XElement> seriesElements) =>
         Slices is not null ? new(C + "pieChart", Val("varyColors", "1"), seriesElements.Take(1), Val("firstSliceAng", "0"))
-        : Lines ? new(C + "lineChart", Val("grouping", "standard"), Val("varyColors", "0"), seriesElements, Val("marker", "1"), Val("axId", "1"), Val("axId", "2"))
+        : Lines
+            ? new(C + "lineChart", Val("grouping", "standard"), Val("varyColors", "0"), seriesElements, Val("marker", "1"), Val("axId", "1"), Val("axId", "2"))
         : new(
             C + "barChart",
             Val("barDir", Lying ? "bar" : "col"),

@@ -31,7 +31,11 @@ public static class PaperWriter
             if (paper.Blocks is [.., Form])
                 body.Append(PaperBlocks.TrailingParagraph());
 
-            body.Append(look.IsOfficial ? BuildOfficialSection(main, look, paper, checkAddress is null ? null : Pictures.Code(checkAddress)) : BuildPlainSection(main, look));
+            body.Append(
+                look.IsOfficial
+                    ? BuildOfficialSection(main, look, paper, checkAddress is null ? null : Pictures.Code(checkAddress))
+                    : BuildPlainSection(main, look)
+            );
             SetProperties(file, paper, at);
         }
         return stream.ToArray();

@@ -86,7 +86,12 @@ internal static class Pictures
         var (width, height) = ScaleToFit(size, 150, large ? 115 : 82);
         var id = NextPictureId(main);
         var part = main.AddImagePart(picture[0] == 0xFF ? ImagePartType.Jpeg : ImagePartType.Png);
-        return CreateInlineRun(CreateGraphic(part, picture, main, width, height, id, "照片"), width, height, new Wp.DocProperties { Id = id, Name = $"照片{id - 1}" });
+        return CreateInlineRun(
+            CreateGraphic(part, picture, main, width, height, id, "照片"),
+            width,
+            height,
+            new Wp.DocProperties { Id = id, Name = $"照片{id - 1}" }
+        );
     }
 
     /// <summary>A chart over the whole width of the text.</summary>

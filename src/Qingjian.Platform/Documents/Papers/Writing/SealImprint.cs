@@ -12,7 +12,10 @@ internal static class SealImprint
             return;
         for (var at = 0; at < annotations.Elements.Count; at++)
         {
-            if (annotations.Elements.GetDictionary(at) is not { } annotation || annotation.Elements.GetDictionary("/AP")?.Elements.GetDictionary("/N") is not { } appearance)
+            if (
+                annotations.Elements.GetDictionary(at) is not { } annotation
+                || annotation.Elements.GetDictionary("/AP")?.Elements.GetDictionary("/N") is not { } appearance
+            )
                 continue;
             if (page.Resources.Elements.GetDictionary("/XObject") is not { } drawings)
                 page.Resources.Elements["/XObject"] = drawings = new PdfDictionary(page.Owner);

@@ -46,7 +46,13 @@ internal static class CadesSignature
     {
         var digest = certificate.Algorithm.DigestId();
         var signer = new SignerInfo(Id(certificate.Own), digest, attributes, certificate.Algorithm.SignatureId(), new DerOctetString(signature), null);
-        var data = new SignedData(new DerSet(digest), new ContentInfo(CmsObjectIdentifiers.Data, null), ToCertificateSet(certificate), null, new DerSet(signer));
+        var data = new SignedData(
+            new DerSet(digest),
+            new ContentInfo(CmsObjectIdentifiers.Data, null),
+            ToCertificateSet(certificate),
+            null,
+            new DerSet(signer)
+        );
         return new ContentInfo(CmsObjectIdentifiers.SignedData, data).GetEncoded(Asn1Encodable.Der);
     }
 

@@ -110,7 +110,9 @@ internal sealed class IssuedSeal
     private bool ListsCertificate(SignerCertificate certificate)
     {
         var encoded = certificate.Own.GetEncoded();
-        return new[] { encoded, KeyAlgorithms.Sm3(encoded), SHA256.HashData(encoded) }.Any(form => allowedCertificates.Exists(user => user.SequenceEqual(form)));
+        return new[] { encoded, KeyAlgorithms.Sm3(encoded), SHA256.HashData(encoded) }.Any(form =>
+            allowedCertificates.Exists(user => user.SequenceEqual(form))
+        );
     }
 
     private static string ReadText(Asn1Encodable field) =>

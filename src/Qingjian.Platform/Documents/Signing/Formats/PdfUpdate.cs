@@ -58,7 +58,9 @@ internal sealed class PdfUpdate
             file.Write([.. Encoding.ASCII.GetBytes($"{number} 0 obj\n"), .. content, .. "\nendobj\n"u8]);
         }
         var keptEntries = string.Concat(Regex.Matches(trailer, @"/(Root|Info)\s+\d+\s+\d+\s+R|/ID\s*\[[^\]]*\]").Select(entry => entry.Value));
-        file.Write(Encoding.Latin1.GetBytes($"{table}trailer\n<</Size {size}{keptEntries}/Prev {ReadTrailerNumber("startxref")}>>\nstartxref\n{file.Length}\n%%EOF\n"));
+        file.Write(
+            Encoding.Latin1.GetBytes($"{table}trailer\n<</Size {size}{keptEntries}/Prev {ReadTrailerNumber("startxref")}>>\nstartxref\n{file.Length}\n%%EOF\n")
+        );
         return file.ToArray();
     }
 

@@ -19,7 +19,13 @@ internal static class AddSigningKey
         keys.MapPost("/import", Import).Requires(SigningModule.ManagePermission).WithMetadata(Reauthentication.ByPolicy).WithSummary("导入签名密钥及其证书");
     }
 
-    private static async Task<Outcome<SigningKeyView>> Make([Validated] ToMake request, PlatformDb db, SigningKeys keys, KeySigners signers, CancellationToken ct)
+    private static async Task<Outcome<SigningKeyView>> Make(
+        [Validated] ToMake request,
+        PlatformDb db,
+        SigningKeys keys,
+        KeySigners signers,
+        CancellationToken ct
+    )
     {
         if (!Enum.IsDefined(request.Algorithm))
             return Refusal.OfField("field-unfit", "algorithm", "请选择算法。");

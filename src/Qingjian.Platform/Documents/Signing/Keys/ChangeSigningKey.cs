@@ -13,18 +13,18 @@ internal static class ChangeSigningKey
 
     public static void Map(RouteGroupBuilder keys)
     {
-        keys.MapPost("/{id}/certificate", Certify).Requires(SigningModule.ManagePermission).WithMetadata(Reauthentication.ByPolicy).WithSummary("导入签名密钥的证书");
-        keys.MapPut("/{id}", Change).Requires(SigningModule.ManagePermission).WithMetadata(Reauthentication.ByPolicy).WithSummary("为签名密钥改名、停用或者恢复使用");
+        keys.MapPost("/{id}/certificate", Certify)
+            .Requires(SigningModule.ManagePermission)
+            .WithMetadata(Reauthentication.ByPolicy)
+            .WithSummary("导入签名密钥的证书");
+        keys.MapPut("/{id}", Change)
+            .Requires(SigningModule.ManagePermission)
+            .WithMetadata(Reauthentication.ByPolicy)
+            .WithSummary("为签名密钥改名、停用或者恢复使用");
         keys.MapPost("/{id}/test", Test).Requires(SigningModule.ManagePermission).WithSummary("测试签名密钥");
     }
 
-    private static async Task<Outcome<SigningKeyView>> Certify(
-        string id,
-        Issued request,
-        PlatformDb db,
-        KeySigners signers,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<SigningKeyView>> Certify(string id, Issued request, PlatformDb db, KeySigners signers, CancellationToken ct)
     {
         if (await Find(id, db, ct) is not { } row)
             return Refusal.NotFound;

@@ -25,17 +25,17 @@ internal static class ConnectSigningKey
 
     public static void Map(RouteGroupBuilder keys)
     {
-        keys.MapPost("/connect", Add).Requires(SigningModule.ManagePermission).WithMetadata(Reauthentication.ByPolicy).WithSummary("连接签名设备或者签章服务中的密钥");
-        keys.MapPost("/{id}/connect", Reconnect).Requires(SigningModule.ManagePermission).WithMetadata(Reauthentication.ByPolicy).WithSummary("重新连接签名设备或者签章服务");
+        keys.MapPost("/connect", Add)
+            .Requires(SigningModule.ManagePermission)
+            .WithMetadata(Reauthentication.ByPolicy)
+            .WithSummary("连接签名设备或者签章服务中的密钥");
+        keys.MapPost("/{id}/connect", Reconnect)
+            .Requires(SigningModule.ManagePermission)
+            .WithMetadata(Reauthentication.ByPolicy)
+            .WithSummary("重新连接签名设备或者签章服务");
     }
 
-    private static async Task<Outcome<SigningKeyView>> Add(
-        Request request,
-        PlatformDb db,
-        KeySigners signers,
-        SigningDevices devices,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<SigningKeyView>> Add(Request request, PlatformDb db, KeySigners signers, SigningDevices devices, CancellationToken ct)
     {
         var row = new SigningKeyRow
         {
@@ -43,12 +43,17 @@ internal static class ConnectSigningKey
             Name = "",
             Kind = request.Kind,
         };
-        return await Connect(row, request, signers, devices, db.Now, ct) is { } why
-            ? why
-            : await db.Add(row).Entity.Commit(db, "connect", "连接签名密钥", ct);
+        return await Connect(row, request, signers, devices, db.Now, ct) is { } why ? why : await db.Add(row).Entity.Commit(db, "connect", "连接签名密钥", ct);
     }
 
-    private static async Task<Outcome<SigningKeyView>> Reconnect([ById<PlatformDb>(ChecksVersion = true)] SigningKeyRow row, Request request, PlatformDb db, KeySigners signers, SigningDevices devices, CancellationToken ct)
+    private static async Task<Outcome<SigningKeyView>> Reconnect(
+        [ById<PlatformDb>(ChecksVersion = true)] SigningKeyRow row,
+        Request request,
+        PlatformDb db,
+        KeySigners signers,
+        SigningDevices devices,
+        CancellationToken ct
+    )
     {
         if (await Connect(row, request, signers, devices, db.Now, ct) is not { } why)
             return await row.Commit(db, "connect", "重新连接签名密钥", ct);

@@ -52,7 +52,8 @@ internal sealed class SealServiceClient(IOptions<SigningOptions> options) : IDis
         }
     }
 
-    private static Refusal Unavailable(string what) => Refusal.Of(DeviceDriver.UnavailableCode, $"签章服务{what}。请稍后再试；仍然不行的，请向服务方核对地址和密钥名称。");
+    private static Refusal Unavailable(string what) =>
+        Refusal.Of(DeviceDriver.UnavailableCode, $"签章服务{what}。请稍后再试；仍然不行的，请向服务方核对地址和密钥名称。");
 
     private sealed record SignRequest(string KeyId, string Algorithm, byte[] Digest);
 }

@@ -86,5 +86,6 @@ internal sealed class SigningDevices(IOptions<SigningOptions> options) : IDispos
         return session.FindAllObjects([wanted]);
     }
 
-    private static IObjectAttribute ReadAttribute(ISession session, IObjectHandle owner, CKA kind) => session.GetAttributeValue(owner, new List<CKA> { kind })[0];
+    private static IObjectAttribute ReadAttribute(ISession session, IObjectHandle owner, CKA kind) =>
+        session.GetAttributeValue(owner, new List<CKA> { kind })[0];
 }

@@ -19,8 +19,7 @@ public sealed class SigningKeys
         (await db.Set<SigningKeyRow>().AsNoTracking().OrderBy(row => row.Retired).ThenBy(row => row.Id).ToListAsync(ct)).ConvertAll(row => row.View(db.Now));
 
     /// <summary>A key of any area.</summary>
-    public async Task<SigningKeyView?> Find(string id, CancellationToken ct) =>
-        (await AllAreaKeys.FirstOrDefaultAsync(row => row.Id == id, ct))?.View(db.Now);
+    public async Task<SigningKeyView?> Find(string id, CancellationToken ct) => (await AllAreaKeys.FirstOrDefaultAsync(row => row.Id == id, ct))?.View(db.Now);
 
     /// <summary>A key of any area, ready to sign. Sign outside a transaction: a device may be slow, and a refused PIN is committed by itself.</summary>
     public async Task<Outcome<ISigningKey>> Open(string id, CancellationToken ct)
@@ -52,6 +51,8 @@ public sealed class SigningKeys
     public async Task<SignatureCheck> Check(byte[] file, CancellationToken ct)
     {
         var check = SignedFile.Check(file);
-        return check.Signer?.Sha256 is not { } fingerprint || await AllAreaKeys.AnyAsync(row => row.Fingerprints.Contains(fingerprint), ct) ? check : SignatureCheck.Foreign;
+        return check.Signer?.Sha256 is not { } fingerprint || await AllAreaKeys.AnyAsync(row => row.Fingerprints.Contains(fingerprint), ct)
+            ? check
+            : SignatureCheck.Foreign;
     }
 }

@@ -87,7 +87,10 @@ public sealed class CheckIntegrity
         // Data that cannot be decrypted look changed, so the likely cause is listed first.
         List<IntegrityFault> causes = [.. unopenableKeys.Where(key => check.FaultCount > 0 || DataKeys.CanOpenAnywhere(key)).Select(ToKeyFault)];
         var count = causes.Count + check.FaultCount + diskReport.FaultCount - diskReport.Faults.Count;
-        return new IntegrityReport(diskReport.Entries, diskReport.Files, check.Rows, count, [.. causes, .. check.Faults]) { Acknowledged = [.. check.Acknowledged] };
+        return new IntegrityReport(diskReport.Entries, diskReport.Files, check.Rows, count, [.. causes, .. check.Faults])
+        {
+            Acknowledged = [.. check.Acknowledged],
+        };
 
         static IntegrityFault ToKeyFault(DataKeyRow key) =>
             new($"platform_data_key/{key.Number}", null, "这把数据密钥打不开，用它加密的行因此都显示为不符。请给出密钥目录（集群是主密钥）再核验");
@@ -161,7 +164,8 @@ public sealed class CheckIntegrity
         return [.. lines.Split('\n').Select(static line => NoteKey.TryParse(line, out var key) ? LogKeys.VerifierOf(key!) : null).OfType<INoteVerifier>()];
     }
 
-    private static IEnumerable<string> ListCheckpointFiles(string folder) => Trees.Select(tree => Path.Combine(folder, LogLayout.Checkpoint(tree))).Where(File.Exists);
+    private static IEnumerable<string> ListCheckpointFiles(string folder) =>
+        Trees.Select(tree => Path.Combine(folder, LogLayout.Checkpoint(tree))).Where(File.Exists);
 
     private static string ToDisplayPath(string file, string folder) =>
         file.StartsWith(folder + Path.DirectorySeparatorChar, StringComparison.Ordinal)

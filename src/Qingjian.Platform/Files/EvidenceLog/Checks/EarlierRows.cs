@@ -50,7 +50,12 @@ internal sealed class EarlierRows(PlatformDb db, MainDatabase store, IServicePro
             return;
         var audit = new AuditRecord("evidence.catch-up", LogObjectType, RowsObjectId, $"补录{missingRows.Count}条数据行的存证");
         audit.Evidence.AddRange(
-            missingRows.Select(row => (row.Record with { Late = true }).ToEvidenceItem(row.Owner) with { Area = areas.TryGetValue(row.Owner, out var area) ? area : null })
+            missingRows.Select(row =>
+                (row.Record with { Late = true }).ToEvidenceItem(row.Owner) with
+                {
+                    Area = areas.TryGetValue(row.Owner, out var area) ? area : null,
+                }
+            )
         );
         await db.Commit(audit, ct);
     }

@@ -98,7 +98,12 @@ internal sealed class SharedLog(MainDatabase database, SharedKeys keys, MasterKe
         await using var session = await database.Postgres.OpenConnectionAsync(ct);
         await using var transaction = await BeginLocked(session, ct);
         for (var first = 0L; first < standaloneLog.Size; first += MoveEntries.BatchSize)
-            await Insert(session, first, [.. Enumerable.Range(0, (int)Math.Min(MoveEntries.BatchSize, standaloneLog.Size - first)).Select(n => standaloneLog.Entry(first + n))], ct);
+            await Insert(
+                session,
+                first,
+                [.. Enumerable.Range(0, (int)Math.Min(MoveEntries.BatchSize, standaloneLog.Size - first)).Select(n => standaloneLog.Entry(first + n))],
+                ct
+            );
         var log = new SharedView(session.Sql);
         foreach (var tree in BuildTrees(log))
         {
@@ -118,7 +123,11 @@ internal sealed class SharedLog(MainDatabase database, SharedKeys keys, MasterKe
 
     // A tree that was begun is continued, whatever the settings of this program say.
     private IReadOnlyList<LogTree> BuildTrees(SharedView log) =>
-        new LogKeys(new SharedShelf(keys)).BuildTrees(options.Value.Origin, options.Value.Sm3 || log.Trees.Contains(Sm3TreeHash.Instance.Name), clock.GetUtcNow());
+        new LogKeys(new SharedShelf(keys)).BuildTrees(
+            options.Value.Origin,
+            options.Value.Sm3 || log.Trees.Contains(Sm3TreeHash.Instance.Name),
+            clock.GetUtcNow()
+        );
 
     private static string KeysOf(LogTree tree) => string.Concat(tree.Known.Select(static known => known.Key + "\n"));
 
@@ -136,7 +145,14 @@ internal sealed class SharedLog(MainDatabase database, SharedKeys keys, MasterKe
             && (
                 head is null
                 || head.Size < secondCheckpoint.Size
-                || !ConsistencyProof.Verify(tree.Hash, secondCheckpoint.Size, secondCheckpoint.Root, head.Size, head.Root, log.Consistency(secondCheckpoint.Size, head.Size, tree.Hash.Name))
+                || !ConsistencyProof.Verify(
+                    tree.Hash,
+                    secondCheckpoint.Size,
+                    secondCheckpoint.Root,
+                    head.Size,
+                    head.Root,
+                    log.Consistency(secondCheckpoint.Size, head.Size, tree.Hash.Name)
+                )
             )
         )
             throw new EvidenceLogBrokenException(

@@ -44,7 +44,9 @@ internal sealed class SharedSequencer(
 
     /// <summary>A checkpoint that covers an index; null when the entry has not entered, or nobody signed.</summary>
     public async Task<SignedCheckpoint?> SignUpTo(long index, CancellationToken ct) =>
-        index < shared.Read().Size && await WaitUntil(() => index < shared.Read().Head()?.Checkpoint.Size || RequestSigning(), ct) ? shared.Read().Head() : null;
+        index < shared.Read().Size && await WaitUntil(() => index < shared.Read().Head()?.Checkpoint.Size || RequestSigning(), ct)
+            ? shared.Read().Head()
+            : null;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -52,7 +54,10 @@ internal sealed class SharedSequencer(
             return;
         notifications.On(SignNowTopic, _ => FlagSignRequest());
         using var workerStop = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken);
-        var working = Task.WhenAll(Repeat(UpdateSecondPlace, workerStop, workerStop.Token), leases.Hold("log", leaseToken => RunAsWriter(workerStop, leaseToken), workerStop.Token));
+        var working = Task.WhenAll(
+            Repeat(UpdateSecondPlace, workerStop, workerStop.Token),
+            leases.Hold("log", leaseToken => RunAsWriter(workerStop, leaseToken), workerStop.Token)
+        );
         await working.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 

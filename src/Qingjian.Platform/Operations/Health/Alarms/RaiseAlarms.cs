@@ -9,7 +9,8 @@ namespace Qingjian.Platform.Operations.Health.Alarms;
 /// <summary>Reconciles the alarms with the reports of all programs. Every program runs this job, since any other may be the one that is down; all read the same
 /// reports, one at a time.</summary>
 [Job("发出和解除系统告警", InEach = Node.AnyRole)]
-internal sealed class RaiseAlarms(PlatformDb db, Workflow<SystemAlarm> workflow, AlarmNotifier tell, Leases leases, Node node, SendMessages messages) : IRecurringJob
+internal sealed class RaiseAlarms(PlatformDb db, Workflow<SystemAlarm> workflow, AlarmNotifier tell, Leases leases, Node node, SendMessages messages)
+    : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(30);
 

@@ -13,6 +13,9 @@ internal sealed record Trouble(HealthPart Part, IReadOnlyList<string> Programs)
             .GroupBy(finding => finding.Part.Name)
             .ToDictionary(
                 findings => findings.Key,
-                findings => new Trouble(findings.MaxBy(finding => finding.Part.Grave).Part, [.. findings.Where(finding => !finding.Part.OfHouse).Select(finding => finding.Machine)])
+                findings => new Trouble(
+                    findings.MaxBy(finding => finding.Part.Grave).Part,
+                    [.. findings.Where(finding => !finding.Part.OfHouse).Select(finding => finding.Machine)]
+                )
             );
 }

@@ -39,7 +39,11 @@ internal sealed class CredentialChecker(
     public async Task<Refusal?> CheckAddressLimit(string name, HttpContext http)
     {
         var policy = await policies.GetCurrent(CancellationToken.None);
-        if (await tallies.Read(new(TallyKind.Address, "", Source)) is not { } addressFailures || addressFailures.Count < policy.TriesOfAddress || await IsKnownAddress(name))
+        if (
+            await tallies.Read(new(TallyKind.Address, "", Source)) is not { } addressFailures
+            || addressFailures.Count < policy.TriesOfAddress
+            || await IsKnownAddress(name)
+        )
             return null;
         await failures.CountForSummary(null);
         return RetryLater.Refuse(http, addressFailures.Until - db.Now, Refusal.Of("too-many-sign-ins", "这个网络地址登录失败的次数太多，请十分钟后再试。"));
@@ -134,7 +138,11 @@ internal sealed class CredentialChecker(
         var (maxTries, maxAccountTries) = (policy.Tries, policy.TriesOfAccount);
         return await tallies
             .QueryUnexpired()
-            .Where(tally => LockingKinds.Contains(tally.Kind) && subjects.Contains(tally.Subject) && tally.Count >= (tally.Kind == TallyKind.Account ? maxAccountTries : maxTries))
+            .Where(tally =>
+                LockingKinds.Contains(tally.Kind)
+                && subjects.Contains(tally.Subject)
+                && tally.Count >= (tally.Kind == TallyKind.Account ? maxAccountTries : maxTries)
+            )
             .Select(tally => tally.Subject)
             .Distinct()
             .ToListAsync(ct);
@@ -160,5 +168,10 @@ internal sealed class CredentialChecker(
 
     /// <summary>Remembers that the account has signed in from this address.</summary>
     public async Task RememberAddress(Account account) =>
-        await tallies.ReserveAttempt(new(TallyKind.Known, Tallies.NormaliseName(account.UserName!), Source), int.MaxValue, KnownAddressLifetime, KnownAddressLifetime);
+        await tallies.ReserveAttempt(
+            new(TallyKind.Known, Tallies.NormaliseName(account.UserName!), Source),
+            int.MaxValue,
+            KnownAddressLifetime,
+            KnownAddressLifetime
+        );
 }

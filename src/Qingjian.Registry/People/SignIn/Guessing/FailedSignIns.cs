@@ -33,7 +33,11 @@ internal sealed class FailedSignIns(SignInDb db, Policies policies, Tallies tall
         if (await tallies.Add(new(TallyKind.Told, ""), db.Now + Window) > MaxSingleRecords)
             await AddUnrecorded(account);
         else
-            await audit.RecordRefusal(new AuditRecord("session.open", "account", account?.Id ?? name, $"登录失败：{account?.UserName ?? name}"), why, CancellationToken.None);
+            await audit.RecordRefusal(
+                new AuditRecord("session.open", "account", account?.Id ?? name, $"登录失败：{account?.UserName ?? name}"),
+                why,
+                CancellationToken.None
+            );
     }
 
     /// <summary>Counts a failure for the next sum.</summary>

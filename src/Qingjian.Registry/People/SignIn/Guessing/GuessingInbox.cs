@@ -15,7 +15,12 @@ internal sealed class GuessingInbox(SignInDb db, Tallies tallies) : IInboxSource
             return InboxSlice.Empty;
         var alarms = tallies.QueryUnexpired().Where(tally => tally.Kind == TallyKind.Alarm);
         var accounts = await alarms
-            .Join(AccountEndpoints.QueryManageable(db), tally => tally.Subject, account => account.NormalizedUserName, (tally, account) => new { tally, account })
+            .Join(
+                AccountEndpoints.QueryManageable(db),
+                tally => tally.Subject,
+                account => account.NormalizedUserName,
+                (tally, account) => new { tally, account }
+            )
             .OrderBy(each => each.tally.Until)
             .ToListAsync(ct);
         var lines = accounts.ConvertAll(each =>

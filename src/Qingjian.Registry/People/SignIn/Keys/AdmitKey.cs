@@ -62,7 +62,11 @@ internal sealed class AdmitKey(RegistryDb db, CallerContext context, KeyQuotas q
     {
         keyUse.Count(key, db.Now, served: false);
         if (await tallies.Add(new(TallyKind.Told, key.Id), db.Now + FailedSignIns.Window) <= MaxAuditedRefusals)
-            await audit.RecordRefusal(new AuditRecord("access.denied", "api-key", key.Id, $"拒绝调用 {call[..Math.Min(call.Length, 200)]}"), why, CancellationToken.None);
+            await audit.RecordRefusal(
+                new AuditRecord("access.denied", "api-key", key.Id, $"拒绝调用 {call[..Math.Min(call.Length, 200)]}"),
+                why,
+                CancellationToken.None
+            );
         return answer;
     }
 }

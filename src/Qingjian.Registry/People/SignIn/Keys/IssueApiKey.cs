@@ -20,7 +20,13 @@ internal static class IssueApiKey
 
     internal sealed record Issued(string Id);
 
-    public static async Task<Outcome<Issued>> Handle([Validated] Request request, RegistryDb db, Workflow<ApiKey> workflow, IDivisions divisions, CancellationToken ct)
+    public static async Task<Outcome<Issued>> Handle(
+        [Validated] Request request,
+        RegistryDb db,
+        Workflow<ApiKey> workflow,
+        IDivisions divisions,
+        CancellationToken ct
+    )
     {
         if (!request.Duties.All(KeyRights.Offered.Contains))
             return Refusal.OfField("key-duty", "duties", "检查、审核、审批、决定和系统管理须由人办理，不能授给接口密钥。请只选列出的权限。");
@@ -36,7 +42,10 @@ internal static class IssueApiKey
             Duties = [.. KeyRights.Offered.Intersect(request.Duties)],
             IssuedAt = db.Now,
         };
-        if ((RenewApiKey.SetLastDay(key, request.LastDay, db.Today) ?? LimitApiKey.SetLimits(key, request.Networks, request.PerMinute, request.PerDay)) is { } why)
+        if (
+            (RenewApiKey.SetLastDay(key, request.LastDay, db.Today) ?? LimitApiKey.SetLimits(key, request.Networks, request.PerMinute, request.PerDay)) is
+            { } why
+        )
             return why;
         key.AwaitDrawing();
         var work = workflow.BeginCreate(key, "issue", "签发，待系统管理员领取", ct);

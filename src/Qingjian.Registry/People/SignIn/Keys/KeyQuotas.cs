@@ -23,8 +23,12 @@ internal sealed class KeyQuotas
         await allowance.Turn.WaitAsync();
         try
         {
-            var spent = await allowance.Day.Refill(new(TallyKind.Drawn, key.Id, "day"), key.PerDay, BeijingTime.StartOf(BeijingTime.DayOf(now).AddDays(1)), tallies)
-                ?? await allowance.Minute.Refill(new(TallyKind.Drawn, key.Id, "minute"), key.PerMinute, minuteEnd, tallies);
+            var spent = await allowance.Day.Refill(
+                new(TallyKind.Drawn, key.Id, "day"),
+                key.PerDay,
+                BeijingTime.StartOf(BeijingTime.DayOf(now).AddDays(1)),
+                tallies
+            ) ?? await allowance.Minute.Refill(new(TallyKind.Drawn, key.Id, "minute"), key.PerMinute, minuteEnd, tallies);
             if (spent is null)
                 (allowance.Day.Left, allowance.Minute.Left) = (allowance.Day.Left - 1, allowance.Minute.Left - 1);
             return spent;
@@ -54,7 +58,13 @@ internal sealed class KeyQuotas
             if (isExhausted)
                 return new(quotaName, reservedFor.Until, First: false);
             // Each window has its own counter, so programs whose clocks differ slightly do not reset one another's counts.
-            var (share, window) = (Math.Clamp(max / parts, 1, LargestShare), tallyKey with { Source = $"{tallyKey.Source} {reservedFor.Until.ToUnixTimeSeconds()}" });
+            var (share, window) = (
+                Math.Clamp(max / parts, 1, LargestShare),
+                tallyKey with
+                {
+                    Source = $"{tallyKey.Source} {reservedFor.Until.ToUnixTimeSeconds()}",
+                }
+            );
             var reservedBefore = await tallies.Add(window, reservedFor.Until + FailedSignIns.Window, share) - share;
             Left = Math.Clamp(max - reservedBefore, 0, share);
             if (Left < share)

@@ -26,7 +26,11 @@ internal static class KeyRights
 
     private static readonly (Permission Duty, string Words, string[] Calls)[] WriteRights =
     [
-        (Permission.EditSources, "登记、修改企业和排放口", ["POST /api/sources", "PUT /api/sources/{id}", "POST /api/sources/{id}/outlets", "PUT /api/outlets/{id}"]),
+        (
+            Permission.EditSources,
+            "登记、修改企业和排放口",
+            ["POST /api/sources", "PUT /api/sources/{id}", "POST /api/sources/{id}/outlets", "PUT /api/outlets/{id}"]
+        ),
         (Permission.ManageMonitors, "报送环境质量点位的数据", ["POST /api/sites/{id}/values"]),
         (Permission.RegisterClues, "报送线索和附件", ["POST /api/clues", "POST /api/files"]),
     ];
@@ -48,7 +52,8 @@ internal static class KeyRights
         : PermissionLabels.All.First(each => each.Duty == permission).Words;
 
     /// <summary>Whether some key may make a call, given as method and route, that requires a permission.</summary>
-    public static bool CanAnyKeyCall(string call, Permission asked) => NamedCalls.Contains(call) || (call.StartsWith("GET ", StringComparison.Ordinal) && ReadPermissionSet.Contains(asked));
+    public static bool CanAnyKeyCall(string call, Permission asked) =>
+        NamedCalls.Contains(call) || (call.StartsWith("GET ", StringComparison.Ordinal) && ReadPermissionSet.Contains(asked));
 
     /// <summary>The permissions with which a key makes a call; null when the key may not make it.</summary>
     /// <param name="key">The key.</param>

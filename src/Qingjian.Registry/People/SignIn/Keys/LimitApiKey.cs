@@ -10,14 +10,21 @@ internal sealed class LimitApiKey : EntityAction<ApiKey, LimitApiKey.Request>
         long Version,
         [FormField("每分钟最多调用")] int PerMinute,
         [FormField("每天最多调用")] int PerDay,
-        [FormField("允许的来源地址", Optional = true, MaxLength = 2000, Hint = "地址或网段，用逗号分开；留空则不限", Example = "例如：10.20.0.15, 10.30.0.0/24")]
+        [FormField(
+            "允许的来源地址",
+            Optional = true,
+            MaxLength = 2000,
+            Hint = "地址或网段，用逗号分开；留空则不限",
+            Example = "例如：10.20.0.15, 10.30.0.0/24"
+        )]
             string? Networks
     ) : IRequest;
 
     public override Task<Refusal?> Execute(ApiKey entity, Request request, UnitOfWork work)
     {
         var why = SetLimits(entity, request.Networks, request.PerMinute, request.PerDay);
-        work.AddHistory($"限额调整为每分钟{request.PerMinute}次、每天{request.PerDay}次").WithReason($"来源地址：{(entity.Networks.Length > 0 ? entity.Networks : "不限")}");
+        work.AddHistory($"限额调整为每分钟{request.PerMinute}次、每天{request.PerDay}次")
+            .WithReason($"来源地址：{(entity.Networks.Length > 0 ? entity.Networks : "不限")}");
         return Task.FromResult(why);
     }
 

@@ -5,13 +5,7 @@ internal static class SayLoggers
 {
     internal sealed record Request(bool None);
 
-    public static async Task<Refusal?> Handle(
-        Request request,
-        SignInDb db,
-        RegistryDb registry,
-        IInstallationArea area,
-        CancellationToken ct
-    )
+    public static async Task<Refusal?> Handle(Request request, SignInDb db, RegistryDb registry, IInstallationArea area, CancellationToken ct)
     {
         if (await area.CheckCovered("这项设置", "安全管理员办理", ct) is { } refusal)
             return refusal;

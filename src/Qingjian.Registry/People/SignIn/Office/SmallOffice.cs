@@ -48,7 +48,11 @@ internal static class SmallOffice
 
     public static void Map(IEndpointRouteBuilder app)
     {
-        app.MapGroup("/api").MapPut("/opening/loggers", SayLoggers.Handle).Requires(Permission.ManagePeople).WithTags("开通向导").WithSummary("登记本局是否接收自动监测数据");
+        app.MapGroup("/api")
+            .MapPut("/opening/loggers", SayLoggers.Handle)
+            .Requires(Permission.ManagePeople)
+            .WithTags("开通向导")
+            .WithSummary("登记本局是否接收自动监测数据");
         var office = app.MapGroup("/api/small-office").WithTags("accounts");
         office.MapGet("/", Show).Requires(Permission.DecideCases).WithSummary("管理员兼任的安排，以及等待批准的岗位");
         ActsDefinition.Map(office, "/acts").WithSummary("列出兼任的单位里管理员的操作");
@@ -57,19 +61,19 @@ internal static class SmallOffice
         RequireConfirmedHead(office.MapPost("/posts/{id}/refuse", Refuse), "不批准等待中的岗位");
         RequireConfirmedHead(office.MapPost("/administrators/{id}/restore", RestoreAdministrator), "重设管理员的口令和动态码");
 
-        static void RequireConfirmedHead(RouteHandlerBuilder route, string summary) => route.Requires(Permission.DecideCases).WithMetadata(Reauthentication.ByPolicy).WithSummary(summary);
+        static void RequireConfirmedHead(RouteHandlerBuilder route, string summary) =>
+            route.Requires(Permission.DecideCases).WithMetadata(Reauthentication.ByPolicy).WithSummary(summary);
     }
 
     /// <summary>The posts that wait for the calling head: those in his area, and all of them where that is the whole installation.</summary>
     public static async Task<List<Post>> ListWaitingPosts(SignInDb db, IInstallationArea area, CancellationToken ct)
     {
         var today = db.Today;
-        var all = await db
-            .Posts.Where(post => post.AskedFrom != null && (post.Until == null || post.Until >= today))
-            .OrderBy(post => post.Id)
-            .ToListAsync(ct);
+        var all = await db.Posts.Where(post => post.AskedFrom != null && (post.Until == null || post.Until >= today)).OrderBy(post => post.Id).ToListAsync(ct);
         var coversInstallation = all.Count > 0 && await area.CheckCovered("", "", ct) is null;
-        return all.FindAll(post => !db.Caller.Is(post.PersonId) && (coversInstallation || post.Division.StartsWith(db.ScopeOfCaller, StringComparison.Ordinal)));
+        return all.FindAll(post =>
+            !db.Caller.Is(post.PersonId) && (coversInstallation || post.Division.StartsWith(db.ScopeOfCaller, StringComparison.Ordinal))
+        );
     }
 
     private static async Task<Ok<View>> Show(SignInDb db, IInstallationArea area, CancellationToken ct)
@@ -140,34 +144,20 @@ internal static class SmallOffice
         if (!request.Small && posts.GroupBy(post => post.PersonId).Any(ofPerson => Accounts.MixesAdministratorRole(ofPerson.Select(post => post.Role))))
             return Refusal.Of("posts-joined", "还有管理员兼任或者申请兼任其他岗位。请安全管理员先把这些岗位交给别人并结束，再办理。");
         (await db.LoadOrAddOffice(ct)).Small = request.Small;
-        await db.Commit(new AuditRecord("office.small", "account", OfficeChoice.OnlyId, request.Small ? "允许管理员经批准兼任其他岗位" : "不再允许管理员兼任"), ct);
+        await db.Commit(
+            new AuditRecord("office.small", "account", OfficeChoice.OnlyId, request.Small ? "允许管理员经批准兼任其他岗位" : "不再允许管理员兼任"),
+            ct
+        );
         return null;
     }
 
-    private static Task<Refusal?> Approve(
-        string id,
-        SignInDb db,
-        IInstallationArea area,
-        LiveSignals live,
-        CancellationToken ct
-    ) => DecidePost(id, true, db, area, live, ct);
+    private static Task<Refusal?> Approve(string id, SignInDb db, IInstallationArea area, LiveSignals live, CancellationToken ct) =>
+        DecidePost(id, true, db, area, live, ct);
 
-    private static Task<Refusal?> Refuse(
-        string id,
-        SignInDb db,
-        IInstallationArea area,
-        LiveSignals live,
-        CancellationToken ct
-    ) => DecidePost(id, false, db, area, live, ct);
+    private static Task<Refusal?> Refuse(string id, SignInDb db, IInstallationArea area, LiveSignals live, CancellationToken ct) =>
+        DecidePost(id, false, db, area, live, ct);
 
-    private static async Task<Refusal?> DecidePost(
-        string id,
-        bool approved,
-        SignInDb db,
-        IInstallationArea area,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    private static async Task<Refusal?> DecidePost(string id, bool approved, SignInDb db, IInstallationArea area, LiveSignals live, CancellationToken ct)
     {
         if ((await ListWaitingPosts(db, area, ct)).Find(post => post.Id == id) is not { AskedFrom: { } from } post)
             return Refusal.NotFound;
@@ -195,7 +185,10 @@ internal static class SmallOffice
         CancellationToken ct
     )
     {
-        var (administratorPosts, account) = (await LoadAdministratorPosts(db, ct), await db.Accounts.FirstOrDefaultAsync(each => each.Id == id && !each.Disabled, ct));
+        var (administratorPosts, account) = (
+            await LoadAdministratorPosts(db, ct),
+            await db.Accounts.FirstOrDefaultAsync(each => each.Id == id && !each.Disabled, ct)
+        );
         if (account is null || !administratorPosts.Contains(account.PersonId) || !await db.IsSmallOffice(ct))
             return Refusal.NotFound;
         if ((await area.CheckCovered("管理员的账号", "局领导办理", ct) ?? FormFields.Validate(request)) is { } why)

@@ -17,12 +17,17 @@ internal static class BindIdentity
 
     public static void Map(IEndpointRouteBuilder app, RouteGroupBuilder accounts)
     {
-        app.MapGroup(IdentityService.Address).MapPost("/bind", BindOwnAccount)
+        app.MapGroup(IdentityService.Address)
+            .MapPost("/bind", BindOwnAccount)
             .Requires(Permission.SignedIn)
             .WithTags("session")
             .WithMetadata(Reauthentication.Always)
             .WithSummary("把统一身份绑定到本人的账号");
-        accounts.MapPost("/{id}/outside", BindOtherAccount).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("为账号绑定统一身份");
+        accounts
+            .MapPost("/{id}/outside", BindOtherAccount)
+            .Requires(Permission.ManagePeople)
+            .WithMetadata(Reauthentication.ByPolicy)
+            .WithSummary("为账号绑定统一身份");
     }
 
     // Within the last minutes the user has proved both the identity at the service and the password of the account.

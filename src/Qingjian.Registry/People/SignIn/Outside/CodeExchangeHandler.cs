@@ -34,7 +34,11 @@ internal sealed class CodeExchangeHandler(
             properties.SetString(VerifierKey, verifier);
         GenerateCorrelationId(properties);
         var state = StateFormat.Protect(properties);
-        Response.Redirect(service.IsCas ? CasProtocol.BuildLoginUrl(service, $"{CallbackUrl}?state={state}") : OauthProtocol.BuildLoginUrl(service, CallbackUrl, state, verifier));
+        Response.Redirect(
+            service.IsCas
+                ? CasProtocol.BuildLoginUrl(service, $"{CallbackUrl}?state={state}")
+                : OauthProtocol.BuildLoginUrl(service, CallbackUrl, state, verifier)
+        );
         return Task.CompletedTask;
     }
 

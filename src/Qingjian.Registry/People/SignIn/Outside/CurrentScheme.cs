@@ -5,13 +5,15 @@ namespace Qingjian.Registry.People.SignIn.Outside;
 
 /// <summary>Lets only the handler of the configured protocol process callbacks. The framework would ask every registered handler, even one without
 /// settings.</summary>
-internal sealed class CurrentScheme(IOptions<AuthenticationOptions> registered, IOptions<IdentityServiceOptions> serviceOptions) : AuthenticationSchemeProvider(registered)
+internal sealed class CurrentScheme(IOptions<AuthenticationOptions> registered, IOptions<IdentityServiceOptions> serviceOptions)
+    : AuthenticationSchemeProvider(registered)
 {
     public override async Task<IEnumerable<AuthenticationScheme>> GetRequestHandlerSchemesAsync() =>
         serviceOptions.Value.Service is { } service ? [(await GetSchemeAsync(IdentityService.SchemeOf(service)))!] : [];
 
     /// <summary>The options of a handler, made anew whenever the stored settings change.</summary>
-    internal sealed class ReloadingOptions<TOptions>(IOptionsFactory<TOptions> factory, IOptions<IdentityServiceOptions> serviceOptions) : IOptionsMonitor<TOptions>
+    internal sealed class ReloadingOptions<TOptions>(IOptionsFactory<TOptions> factory, IOptions<IdentityServiceOptions> serviceOptions)
+        : IOptionsMonitor<TOptions>
         where TOptions : class
     {
         private readonly ConditionalWeakTable<IdentityServiceOptions, TOptions> cache = [];

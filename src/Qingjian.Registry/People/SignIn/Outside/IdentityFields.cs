@@ -15,7 +15,8 @@ internal sealed class IdentityFields(IEnumerable<(string Path, string Value)> fi
 
     /// <summary>The error that the service reports, as a sentence; empty when it reports none.</summary>
     public string DescribeError() =>
-        $"{FindFirstValue("error", "errcode", "errorCode", "code")} {FindFirstValue("error_description", "errmsg", "errorMsg", "msg", "message")}".Trim() is { Length: > 0 } errorText
+        $"{FindFirstValue("error", "errcode", "errorCode", "code")} {FindFirstValue("error_description", "errmsg", "errorMsg", "msg", "message")}".Trim()
+            is { Length: > 0 } errorText
             ? $"对方答复：{secrets.Where(each => each.Length > 0).Aggregate(errorText, (text, each) => text.Replace(each, "…", StringComparison.Ordinal))}。"
             : "";
 

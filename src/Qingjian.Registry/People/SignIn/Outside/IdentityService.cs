@@ -85,7 +85,9 @@ internal static class IdentityService
         catch (Exception fault) when (!http.RequestAborted.IsCancellationRequested)
         {
             GetLogger(http).LogWarning(fault, "The identity service does not answer as it should.");
-            return TypedResults.Redirect(trial ? await EndTrial(http, properties, new Claim("fault", DescribeFailure(fault))) : BuildSignInUrl("away", properties));
+            return TypedResults.Redirect(
+                trial ? await EndTrial(http, properties, new Claim("fault", DescribeFailure(fault))) : BuildSignInUrl("away", properties)
+            );
         }
     }
 

@@ -31,7 +31,13 @@ internal static class IdentitySettings
         settings.MapGet("/trial", StartTrial).Requires(Permission.ManagePeople).ExcludeFromDescription();
     }
 
-    private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<IdentityServiceOptions> options, SignInDb db, HttpContext http, CancellationToken ct)
+    private static async Task<Ok<View>> Show(
+        SettingsStore settingsStore,
+        IOptions<IdentityServiceOptions> options,
+        SignInDb db,
+        HttpContext http,
+        CancellationToken ct
+    )
     {
         var state = await settingsStore.LoadState(Group, ct);
         var current = options.Value;
@@ -61,8 +67,7 @@ internal static class IdentitySettings
         if (!ResolveSecret(service, choice.Secret?.Trim() ?? "", current).Try(out var secret, out var why))
             return why;
         if (!choice.Rebind && service?.Key != current.Service?.Key && await CountBindings(current.Service?.Key, db, ct) is > 0 and var bound)
-            return Refusal
-                .Of("identity-rebind", $"换了认证服务或标识字段，已绑定的 {bound} 个账号须用口令登录一次，重新绑定。确定的请勾选后再保存。");
+            return Refusal.Of("identity-rebind", $"换了认证服务或标识字段，已绑定的 {bound} 个账号须用口令登录一次，重新绑定。确定的请勾选后再保存。");
         var change = new SettingChange(
             choice.Version,
             service is null ? "不接入" : $"{service.Name}（{service.Key}），{(service.Enabled ? "启用" : "未启用")}"
@@ -91,5 +96,6 @@ internal static class IdentitySettings
             : Refusal.OfField("identity-secret", "secret", "改了协议或地址，请重新填写应用密钥。");
     }
 
-    private static Task<int> CountBindings(string? key, SignInDb db, CancellationToken ct) => db.Bindings.CountAsync(binding => binding.LoginProvider == key, ct);
+    private static Task<int> CountBindings(string? key, SignInDb db, CancellationToken ct) =>
+        db.Bindings.CountAsync(binding => binding.LoginProvider == key, ct);
 }

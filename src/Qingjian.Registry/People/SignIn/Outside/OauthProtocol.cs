@@ -39,7 +39,9 @@ internal static partial class OauthProtocol
         var tokenFields = await SendRequest(tokenRequest, "令牌地址", [secret, code], client, ct);
         var token = FindTokenField("access_token") ?? FindTokenField("accessToken") ?? throw tokenFields.CreateMissingError("令牌");
         var address = Placeholder()
-            .Replace(service.UserAddress, name => Uri.EscapeDataString(FindTokenField(name.Groups[1].Value) ?? throw tokenFields.CreateMissingError(name.Value)));
+            .Replace(service.UserAddress, name =>
+                Uri.EscapeDataString(FindTokenField(name.Groups[1].Value) ?? throw tokenFields.CreateMissingError(name.Value))
+            );
         using HttpRequestMessage userRequest = service.TokenPlace switch
         {
             TokenPlace.Query => new(HttpMethod.Get, QueryHelpers.AddQueryString(address, "access_token", token)),
@@ -76,7 +78,13 @@ internal static partial class OauthProtocol
         };
     }
 
-    private static async Task<IdentityFields> SendRequest(HttpRequestMessage request, string endpointName, string[] secrets, HttpClient client, CancellationToken ct)
+    private static async Task<IdentityFields> SendRequest(
+        HttpRequestMessage request,
+        string endpointName,
+        string[] secrets,
+        HttpClient client,
+        CancellationToken ct
+    )
     {
         request.Headers.Accept.Add(new("application/json"));
         using var answer = await client.SendAsync(request, ct);

@@ -5,13 +5,7 @@ internal static class ChangePolicy
 {
     internal sealed record Request(SignInPolicy Policy, long Version);
 
-    public static async Task<Refusal?> Handle(
-        Request request,
-        SignInDb db,
-        Policies policies,
-        ISuperiors superiors,
-        CancellationToken ct
-    )
+    public static async Task<Refusal?> Handle(Request request, SignInDb db, Policies policies, ISuperiors superiors, CancellationToken ct)
     {
         if (await superiors.HasHolder(Role.SecurityAdministrator, ct))
             return Refusal.Of("policy-of-superior", "登录策略对整个系统有效，请由上级的安全管理员修改。");

@@ -56,7 +56,8 @@ internal sealed class PasswordRules(Policies policies) : IPasswordValidator<Acco
         return name is { Length: > 2 } && text.Contains(name, StringComparison.OrdinalIgnoreCase) ? "口令不能包含登录名。" : null;
     }
 
-    private static int GetMinLength(SignInPolicy policy, bool administrator) => Math.Max(policy.LeastLength, administrator ? policy.LeastLengthOfAdministrators : 0);
+    private static int GetMinLength(SignInPolicy policy, bool administrator) =>
+        Math.Max(policy.LeastLength, administrator ? policy.LeastLengthOfAdministrators : 0);
 
     private static bool IsAdministrator(IReadOnlyList<Post> posts) => posts.Any(p => Accounts.Administrators.Contains(p.Role));
 

@@ -26,8 +26,14 @@ internal static class ShowPolicy
         var (policy, raised) = (row.Rules, PolicyLines.RaiseToLevelThree(row.Rules));
         var (enabledAccounts, heldPosts) = (AccountEndpoints.QueryManageable(db).Where(a => !a.Disabled), db.PostsHeldOn(today));
         var roles = raised.FactorRoles.ToList();
-        var withoutFactorCount = await enabledAccounts.CountAsync(a => !a.TwoFactorEnabled && heldPosts.Any(p => p.PersonId == a.PersonId && roles.Contains(p.Role)), ct);
-        var securityAdminCount = await enabledAccounts.CountAsync(a => heldPosts.Any(p => p.PersonId == a.PersonId && p.Role == Role.SecurityAdministrator), ct);
+        var withoutFactorCount = await enabledAccounts.CountAsync(
+            a => !a.TwoFactorEnabled && heldPosts.Any(p => p.PersonId == a.PersonId && roles.Contains(p.Role)),
+            ct
+        );
+        var securityAdminCount = await enabledAccounts.CountAsync(
+            a => heldPosts.Any(p => p.PersonId == a.PersonId && p.Role == Role.SecurityAdministrator),
+            ct
+        );
         var (rounds, demo, tls) = (options.Value.PasswordRounds, options.Value.Demo, http.Request.IsHttps);
         var small = await db.IsSmallOffice(ct);
         List<Check> checks =

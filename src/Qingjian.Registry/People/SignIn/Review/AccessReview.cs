@@ -36,10 +36,21 @@ internal static class AccessReview
     {
         var review = app.MapGroup("/api/access-review").WithTags("accounts");
         Definition.Map(review).WithSummary("列出应当清理的账号、岗位、令牌和密钥");
-        review.MapPost("/withdraw", Withdraw).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("收回所选的账号、岗位、令牌和密钥");
+        review
+            .MapPost("/withdraw", Withdraw)
+            .Requires(Permission.ManagePeople)
+            .WithMetadata(Reauthentication.ByPolicy)
+            .WithSummary("收回所选的账号、岗位、令牌和密钥");
     }
 
-    private static async Task<Outcome<Withdrawn>> Withdraw([Validated] Request request, FindDoubtfulAccess find, SignInDb db, Workflow<ApiKey> keys, LiveSignals live, CancellationToken ct)
+    private static async Task<Outcome<Withdrawn>> Withdraw(
+        [Validated] Request request,
+        FindDoubtfulAccess find,
+        SignInDb db,
+        Workflow<ApiKey> keys,
+        LiveSignals live,
+        CancellationToken ct
+    )
     {
         var ids = request.Ids.ToHashSet();
         if (ids.Count is 0 or > MaxAtOnce)
@@ -72,7 +83,12 @@ internal static class AccessReview
             var audit = row.Remedy switch
             {
                 AccessRemedy.Disable => await AccountEndpoints.SetDisabled(account, true, db, ct),
-                AccessRemedy.EndPost => await AccountEndpoints.EndPostAndSessions(await db.Posts.SingleAsync(post => post.Id == row.Id, ct), account.Id, db, ct),
+                AccessRemedy.EndPost => await AccountEndpoints.EndPostAndSessions(
+                    await db.Posts.SingleAsync(post => post.Id == row.Id, ct),
+                    account.Id,
+                    db,
+                    ct
+                ),
                 _ => await EndToken(row, db, ct),
             };
             await db.Commit(audit with { Reason = $"{row.Doubt.InChinese()}：{reason}" }, ct);

@@ -31,8 +31,15 @@ internal sealed class FindDoubtfulAccess(SignInDb db, RegistryDb registry)
             .GroupBy(row => row.ObjectId)
             .Select(same => new { same.Key, At = same.Max(row => row.At) })
             .ToDictionaryAsync(same => same.Key, same => (DateTimeOffset?)same.At, ct);
-        var closedFirms = await registry.Enterprises.Where(firm => firm.State == EnterpriseState.Closed).ToDictionaryAsync(firm => firm.Id, firm => firm.Name, ct);
-        var clerkFirmIds = posts.SelectMany(ownPosts => ownPosts).Where(post => post.Role == Role.EnterpriseClerk).Select(post => post.EnterpriseId).Distinct().ToList();
+        var closedFirms = await registry
+            .Enterprises.Where(firm => firm.State == EnterpriseState.Closed)
+            .ToDictionaryAsync(firm => firm.Id, firm => firm.Name, ct);
+        var clerkFirmIds = posts
+            .SelectMany(ownPosts => ownPosts)
+            .Where(post => post.Role == Role.EnterpriseClerk)
+            .Select(post => post.EnterpriseId)
+            .Distinct()
+            .ToList();
         var contracts = (
             await registry.Entries.AsNoTracking().Where(entry => entry.Kind == "third-party" && clerkFirmIds.Contains(entry.EnterpriseId)).ToListAsync(ct)
         ).ToLookup(e => e.EnterpriseId);
@@ -60,8 +67,17 @@ internal sealed class FindDoubtfulAccess(SignInDb db, RegistryDb registry)
                 continue;
             }
             // An account that is linked to no person is not ended by a last day, and a matching name is too little evidence to end it, so it is only reported.
-            if (person is null && ownPosts.Exists(post => post.EnterpriseId is null) && leavers[UserInput.NameKey(account.DisplayName)].ToList() is [var leftOn, ..])
-                found.Add(finding with { Why = $"档案中的同名人员已于{BeijingTime.InChinese(leftOn)}离岗；这个账号没有关联档案，仍然可以登录，请核实是否同一人" });
+            if (
+                person is null
+                && ownPosts.Exists(post => post.EnterpriseId is null)
+                && leavers[UserInput.NameKey(account.DisplayName)].ToList() is [var leftOn, ..]
+            )
+                found.Add(
+                    finding with
+                    {
+                        Why = $"档案中的同名人员已于{BeijingTime.InChinese(leftOn)}离岗；这个账号没有关联档案，仍然可以登录，请核实是否同一人",
+                    }
+                );
             if (ownPosts.Count > 0 && FindDisuse(account, ownPosts[0], lastUsed) is var (unused, explanation))
                 found.Add(finding with { Doubt = unused, Why = explanation });
             foreach (var post in ownPosts)
@@ -98,7 +114,10 @@ internal sealed class FindDoubtfulAccess(SignInDb db, RegistryDb registry)
         if (closedFirms.GetValueOrDefault(post.EnterpriseId ?? "") is { } firm)
             return (AccessDoubt.FirmClosed, $"{firm}已关闭；还有案件没有办完的，请办完再结束");
         if (post.Role == Role.EnterpriseClerk && FindEndedContract(post, account, contracts) is { } ended)
-            return (AccessDoubt.ContractEnded, $"{GetContractorName(ended)}的服务已于{BeijingTime.InChinese(ended.Until!.Value)}到期，请向企业核实此人是否还在服务");
+            return (
+                AccessDoubt.ContractEnded,
+                $"{GetContractorName(ended)}的服务已于{BeijingTime.InChinese(ended.Until!.Value)}到期，请向企业核实此人是否还在服务"
+            );
         if (post.Until is { } until)
             return (AccessDoubt.Temporary, $"{BeijingTime.InChinese(post.Since)}至{BeijingTime.InChinese(until)}，到期自动结束");
         return
@@ -116,9 +135,13 @@ internal sealed class FindDoubtfulAccess(SignInDb db, RegistryDb registry)
     private Entry? FindEndedContract(Post post, Account account, List<Entry> contracts)
     {
         var postNames = UserInput.NameKey($"{post.OrganisationName}{post.Title}{account.DisplayName}");
-        var namedContracts = contracts.FindAll(entry => GetContractorName(entry).Length > 0 && postNames.Contains(UserInput.NameKey(GetContractorName(entry)), StringComparison.Ordinal));
+        var namedContracts = contracts.FindAll(entry =>
+            GetContractorName(entry).Length > 0 && postNames.Contains(UserInput.NameKey(GetContractorName(entry)), StringComparison.Ordinal)
+        );
         var matchingContracts =
-            namedContracts.Count > 0 ? namedContracts : contracts.FindAll(entry => entry.Answers.GetValueOrDefault("service") == "自动监控运维" && entry.IsValidOn(post.Since));
+            namedContracts.Count > 0
+                ? namedContracts
+                : contracts.FindAll(entry => entry.Answers.GetValueOrDefault("service") == "自动监控运维" && entry.IsValidOn(post.Since));
         var activeContractors = contracts.Where(entry => !(entry.Until < db.Today)).Select(GetContractorName);
         return matchingContracts.Select(GetContractorName).Intersect(activeContractors).Any() ? null : matchingContracts.MaxBy(entry => entry.Until);
     }
@@ -143,7 +166,8 @@ internal sealed class FindDoubtfulAccess(SignInDb db, RegistryDb registry)
             );
             var (idleDays, age) = (DaysSince(lastUsed ?? key.IssuedAt), DaysSince(drawStep?.At ?? key.IssuedAt));
             var why =
-                drawStep is not null && people.GetValueOrDefault(drawStep.PersonId)?.LeftOn < today ? $"领取密钥的{drawStep.PersonName}已离岗；对方还在用的，请轮换"
+                drawStep is not null && people.GetValueOrDefault(drawStep.PersonId)?.LeftOn < today
+                    ? $"领取密钥的{drawStep.PersonName}已离岗；对方还在用的，请轮换"
                 : idleDays >= UnusedDays ? $"已有{idleDays}天没有使用"
                 : age >= MaxSecretAgeDays && !key.AwaitsDrawing ? $"已有{age}天没有轮换；对方还在用的，请轮换"
                 : null;

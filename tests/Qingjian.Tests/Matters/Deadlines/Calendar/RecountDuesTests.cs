@@ -71,7 +71,10 @@ public abstract class RecountDuesTests(HostFixture host)
     public async Task Orders_and_publications_find_a_year_that_came_with_a_new_build()
     {
         var monday = new DateOnly(2026, 3, 2);
-        var (order, upheld) = (await host.Bear(OrderStateMachine.Table, OrderState.Issued, Guessed), await host.Bear(OrderStateMachine.Table, OrderState.Upheld, Guessed));
+        var (order, upheld) = (
+            await host.Bear(OrderStateMachine.Table, OrderState.Issued, Guessed),
+            await host.Bear(OrderStateMachine.Table, OrderState.Upheld, Guessed)
+        );
         var prepared = await host.Bear(PublicationStateMachine.Table, PublicationState.Prepared, one =>
             one.With(nameof(one.DecidedOn), monday).NotBefore = new(2026, 3, 11)
         );
@@ -154,7 +157,9 @@ public abstract class RecountDuesTests(HostFixture host)
 
     private async Task<IEnumerable<string>> DaysInInbox(IStateful entity)
     {
-        var entries = await host.InScope(scope => scope.GetRequiredService<PlatformDb>().Set<TurnRow>().Where(entry => entry.ObjectId == entity.Id).ToListAsync());
+        var entries = await host.InScope(scope =>
+            scope.GetRequiredService<PlatformDb>().Set<TurnRow>().Where(entry => entry.ObjectId == entity.Id).ToListAsync()
+        );
         return entries.Select(entry => entry.DueAt).OfType<DateTimeOffset>().Distinct().Select(due => BeijingTime.InChinese(BeijingTime.DayOf(due)));
     }
 }

@@ -464,7 +464,9 @@ public sealed class PriorityRuleTests
             var points = law.Priorities(day)
                 .Weigh(clue, law.Sources(day), example.GetProperty("key_unit").GetBoolean(), example.GetProperty("earlier").GetInt32())
                 .Sum(each => each.Points);
-            (points, $"{law.Priorities(day).ToPriority(points)}".ToLowerInvariant()).ShouldBe((example.GetProperty("points").GetInt32(), example.Text("priority")));
+            (points, $"{law.Priorities(day).ToPriority(points)}".ToLowerInvariant()).ShouldBe(
+                (example.GetProperty("points").GetInt32(), example.Text("priority"))
+            );
         }
     }
 }

@@ -151,7 +151,9 @@ public sealed class SealCheckTests
     public void A_no_on_the_checklist_asks_for_a_word_and_a_photo()
     {
         SealCheck.ListFaults(Record(Whole, photos: []), [], Now).ShouldContain(f => f.Field == "answers.K-2");
-        SealCheck.ListFaults(Record(Whole with { Answers = [new("K-1", "yes", ""), new("K-2", "no", "")] }), [Photo], Now).ShouldContain(f => f.Field == "answers.K-2");
+        SealCheck
+            .ListFaults(Record(Whole with { Answers = [new("K-1", "yes", ""), new("K-2", "no", "")] }), [Photo], Now)
+            .ShouldContain(f => f.Field == "answers.K-2");
         SealCheck.ListFaults(Record(Whole with { Answers = [new("K-2", "no", "停")] }), [Photo], Now).ShouldContain(f => f.Field == "answers.K-1");
     }
 

@@ -26,7 +26,11 @@ public sealed class DispatchTaskTests
         Check.One(Config.QuickThrowOnFailure, Prop.ForAll(Arb.From(cases), c =>
             {
                 Outcome<Officer> Fit(int id, bool fit) => fit ? Officer(id) : Refusal.Of("certificate-expired", "执法证已过期。");
-                var answer = DispatchTask.ValidateCrew(Fit(c.lead, c.leadFit), Fit(c.second, c.secondFit), c.recused.ToDictionary(id => $"p{id}", _ => "近亲属任职"));
+                var answer = DispatchTask.ValidateCrew(
+                    Fit(c.lead, c.leadFit),
+                    Fit(c.second, c.secondFit),
+                    c.recused.ToDictionary(id => $"p{id}", _ => "近亲属任职")
+                );
                 var expected = c.leadFit && c.secondFit && c.lead != c.second && !c.recused.Contains(c.lead) && !c.recused.Contains(c.second);
                 answer.Try(out var crew, out var why).ShouldBe(expected);
                 if (expected)

@@ -15,7 +15,11 @@ public sealed class OwnThresholdsTests
     public void Every_model_but_those_that_the_manual_names_can_be_tuned_from_a_value_within_its_range()
     {
         var models = Law.Book.PatternVersions[^1].Patterns.Values.Where(check => check.Code.StartsWith('P')).ToList();
-        models.Where(model => !OwnThresholds.ListThresholds(model).Any()).Select(model => model.Code).Order().ShouldBe(["P12", "P16", "P17", "P18", "P19", "P21"]);
+        models
+            .Where(model => !OwnThresholds.ListThresholds(model).Any())
+            .Select(model => model.Code)
+            .Order()
+            .ShouldBe(["P12", "P16", "P17", "P18", "P19", "P21"]);
         models.SelectMany(OwnThresholds.ListThresholds).Select(own => own.Threshold).ShouldAllBe(own => own.Value >= own.Least && own.Value <= own.Most);
     }
 

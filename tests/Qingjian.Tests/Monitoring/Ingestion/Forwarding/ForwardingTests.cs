@@ -65,7 +65,8 @@ public abstract class ForwardingTests(HostFixture host)
         // What waits is counted, told and kept beyond its time.
         await Until(engineer, toDown, "unreachable", sent: 0, waiting: 7);
         (await Until(engineer, toSilent, "silent", sent: 0, waiting: 7)).Each("held", "mn").ShouldBe([a, b]);
-        (await host.InScope(all => all.GetServices<IHealthSource>().OfType<RelayHealth>().Single().CheckHealth(default)))[0].State.ShouldBe(HealthLevel.Doubtful);
+        (await host.InScope(all => all.GetServices<IHealthSource>().OfType<RelayHealth>().Single().CheckHealth(default)))[0]
+            .State.ShouldBe(HealthLevel.Doubtful);
         var (awaited, later) = (host.Services.GetRequiredService<AwaitedPackets>(), host.Clock.GetUtcNow().AddYears(1));
         (await awaited.LimitDropTime(later, default)).ShouldBe(host.Clock.GetUtcNow());
 

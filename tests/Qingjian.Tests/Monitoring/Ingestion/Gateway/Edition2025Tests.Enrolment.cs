@@ -26,7 +26,10 @@ public abstract partial class Edition2025Tests
         using var engineer = await host.Engineer();
         using var logger = new Logger2025(host, "");
         logger.Exchange(1001, HardwareOf("SNE9"), 9013);
-        using var export = Qingjian.Tests.Registry.Imports.Lists.Form(await engineer.GetByteArrayAsync("/api/logger-enrolments/export?format=csv"), "入网申请.csv");
+        using var export = Qingjian.Tests.Registry.Imports.Lists.Form(
+            await engineer.GetByteArrayAsync("/api/logger-enrolments/export?format=csv"),
+            "入网申请.csv"
+        );
         await engineer.Take(PathOf(await Applied(engineer, "SNE9", "waiting")), "refuse", new { reason = "来历不明的设备" }).Done();
         var headings = (await engineer.PostAsync("/api/imports/monitors/columns", export).Done()).GetProperty("headings").EnumerateArray();
         headings.Single(each => each.GetProperty("column").GetString() == "设备标识MN").Text("title").ShouldBe("平台生成的MN");

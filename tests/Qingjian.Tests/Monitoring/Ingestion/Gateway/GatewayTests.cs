@@ -45,7 +45,9 @@ public sealed class GatewayTests : IDisposable
 
         gateway.Settle();
         var at = new DateTimeOffset(2026, 7, 1, 8, 30, 0, TimeSpan.FromHours(8));
-        var reading = gateway.Readings.FindLatest(GatewayBench.Mn, PeriodKind.Realtime, Beijing.LocalSeconds(at), Beijing.LocalSeconds(at) + 1).ShouldNotBeNull();
+        var reading = gateway
+            .Readings.FindLatest(GatewayBench.Mn, PeriodKind.Realtime, Beijing.LocalSeconds(at), Beijing.LocalSeconds(at) + 1)
+            .ShouldNotBeNull();
         var so2 = reading.UnpackCells().Single(cell => cell.Code == "a21026");
         (so2.Values[0].Number, so2.Values[1].Number, so2.Flag, so2.Late).ShouldBe((21.35m, 28.59m, 'N', true));
         reading.UnpackCells().Count.ShouldBe(9);

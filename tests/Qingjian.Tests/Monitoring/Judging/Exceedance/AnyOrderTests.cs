@@ -61,9 +61,9 @@ public abstract class AnyOrderTests(HostFixture host, int rounds)
                 await services.GetRequiredService<Qingjian.Monitoring.Judging.Exceedance.Replay>().RejudgeDay(scene.OutletId, DayStory.Day, null, default)
             )!.Now;
             foreach (
-                var counted in (await services.GetRequiredService<CountDays>().CountDay(DayStory.Day, [scene.OutletId], DayStory.Day, null, default)).SelectMany(
-                    each => each.Factors
-                )
+                var counted in (
+                    await services.GetRequiredService<CountDays>().CountDay(DayStory.Day, [scene.OutletId], DayStory.Day, null, default)
+                ).SelectMany(each => each.Factors)
             )
             {
                 counted.Letters.Length.ShouldBe(24);

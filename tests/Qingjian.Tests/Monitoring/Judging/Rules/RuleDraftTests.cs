@@ -104,7 +104,12 @@ public abstract class RuleDraftTests(HostFixture host)
             {
                 BuiltOn = new(2018, 1, 1),
             };
-            return host.Services.GetRequiredService<ILawInForce>().Book.LimitsFor(request, new(year, month, day)).ListFor("a34013", LimitPeriod.Hour).First().Text;
+            return host
+                .Services.GetRequiredService<ILawInForce>()
+                .Book.LimitsFor(request, new(year, month, day))
+                .ListFor("a34013", LimitPeriod.Hour)
+                .First()
+                .Text;
         }
     }
 

@@ -128,7 +128,9 @@ public abstract class OrderKindsTests(HostFixture host)
         var told = await host.InScope(services =>
             services
                 .GetRequiredService<PlatformDb>()
-                .Outbox.Where(row => row.Type == StoredNameAttribute.Of(typeof(OutsideNotice)) && row.Content.Contains(order.GetProperty("number").GetString()!))
+                .Outbox.Where(row =>
+                    row.Type == StoredNameAttribute.Of(typeof(OutsideNotice)) && row.Content.Contains(order.GetProperty("number").GetString()!)
+                )
                 .Select(row => row.Content)
                 .SingleAsync()
         );

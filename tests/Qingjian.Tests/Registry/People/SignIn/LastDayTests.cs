@@ -157,7 +157,15 @@ public abstract class LastDayTests(HostFixture host)
             var post = await all.GetRequiredService<SignInDb>().Posts.SingleAsync(each => each.PersonId == account.PersonId);
             var his = await db.Subscriptions.SingleAsync(each => each.PostId == post.Id);
             var channel = await db.Channels.SingleAsync(each => each.Id == his.ChannelId);
-            var waiting = PlaceMessages.CreateMessage(channel, his.Contact, his.Address, new("test.leaver", "", "2", "611002", null, ["city"]), "文", db.Now, his.Id);
+            var waiting = PlaceMessages.CreateMessage(
+                channel,
+                his.Contact,
+                his.Address,
+                new("test.leaver", "", "2", "611002", null, ["city"]),
+                "文",
+                db.Now,
+                his.Id
+            );
             db.Add(waiting);
             await db.Commit(new AuditRecord("test.seed", "test", waiting.Id, "测试数据"), default);
             return waiting.Id;

@@ -126,7 +126,9 @@ public sealed class OutsideSignInTests(OutsideSignInTests.House host) : IClassFi
     [InlineData("https://id.example.test/token", true)]
     [InlineData("http://id.example.test/token", false)]
     public void No_secret_goes_to_an_address_without_TLS(string token, bool taken) =>
-        (IdentityDiscovery.CheckConfiguration("https://id.example.test", new() { Issuer = "https://id.example.test/", TokenEndpoint = token }) is null).ShouldBe(taken);
+        (
+            IdentityDiscovery.CheckConfiguration("https://id.example.test", new() { Issuer = "https://id.example.test/", TokenEndpoint = token }) is null
+        ).ShouldBe(taken);
 
     [Fact]
     public async Task A_service_that_is_down_or_answers_wrongly_lets_nobody_in_and_passwords_go_on_working()

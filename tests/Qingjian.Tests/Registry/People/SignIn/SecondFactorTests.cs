@@ -33,7 +33,10 @@ public abstract class SecondFactorTests(HostFixture host)
 
         using var again = host.Browser();
         (await again.Enter(account)).ShouldBe("code-wanted");
-        (await again.Enter(account, OneTimeCodes.ComputeCode(phone.Secret, phone.Hash, host.Clock.GetUtcNow()))).ShouldBe("code-wrong", "it was spent on setting up");
+        (await again.Enter(account, OneTimeCodes.ComputeCode(phone.Secret, phone.Hash, host.Clock.GetUtcNow()))).ShouldBe(
+            "code-wrong",
+            "it was spent on setting up"
+        );
         var code = phone.Next(host);
         (await again.Enter(account, code, password: "wrong")).ShouldBe("sign-in-failed");
         // Scopes of their own share nothing but the database, as programs do.

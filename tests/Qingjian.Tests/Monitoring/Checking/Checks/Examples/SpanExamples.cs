@@ -87,7 +87,9 @@ internal static class SpanExamples
         {
             bool Valid(DateTime hour) =>
                 hour >= Midnight ? hour >= Midnight.AddHours(day) : hour < Midnight.AddHours(-before) && hour >= Midnight.AddDays(-20).AddHours(earlier);
-            return FurnaceVerdict.BuildVerdict("o", CemsUpkeep.Calculate(Day, Midnight.AddDays(-20), FurnaceYear.Calculate([], _ => 20m, Furnace), Valid, Furnace)!, Furnace).Reason;
+            return FurnaceVerdict
+                .BuildVerdict("o", CemsUpkeep.Calculate(Day, Midnight.AddDays(-20), FurnaceYear.Calculate([], _ => 20m, Furnace), Valid, Furnace)!, Furnace)
+                .Reason;
         };
 
     private static Func<string?> Marking(int[] gaps, params TimedMark[] marks) =>

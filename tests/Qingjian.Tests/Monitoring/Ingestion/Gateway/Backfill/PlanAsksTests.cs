@@ -42,6 +42,9 @@ public class PlanAsksTests
     public void Periods_of_different_turns_are_not_joined()
     {
         var asked = new AskedBefore(Day.AddHours(1), Day.AddHours(1), Day.AddHours(2));
-        PlanAsks.Plan(Hours(1, 2), Hour, [asked], Day.AddHours(9), Again, 24).Asks.Select(request => (request.From.Hour, request.Turn)).ShouldBe([(1, 2), (2, 1)]);
+        PlanAsks
+            .Plan(Hours(1, 2), Hour, [asked], Day.AddHours(9), Again, 24)
+            .Asks.Select(request => (request.From.Hour, request.Turn))
+            .ShouldBe([(1, 2), (2, 1)]);
     }
 }

@@ -8,10 +8,10 @@ using Xunit;
 namespace Qingjian.Tests.Architecture;
 
 /// <summary>The dependency rules of the program as docs/develop/architecture.md draws them.</summary>
-public sealed class WallTests
+public sealed class ProjectTests
 {
     // Each project and the projects it may reference. A dependency that is not listed here does not exist.
-    private static readonly Dictionary<string, string[]> Arrows = new()
+    private static readonly Dictionary<string, string[]> References = new()
     {
         ["Hj212"] = [],
         ["Evidence"] = [],
@@ -44,35 +44,35 @@ public sealed class WallTests
         ],
     };
 
-    public static TheoryData<string> Rooms => [.. Arrows.Keys];
+    public static TheoryData<string> Projects => [.. References.Keys];
 
     [Theory]
-    [MemberData(nameof(Rooms))]
-    public void A_room_names_only_the_rooms_below_it(string room)
+    [MemberData(nameof(Projects))]
+    public void A_project_references_only_those_below_it(string project)
     {
-        var file = Path.Combine(HostFixture.Repository, "src", $"Qingjian.{room}", $"Qingjian.{room}.csproj");
+        var file = Path.Combine(HostFixture.Repository, "src", $"Qingjian.{project}", $"Qingjian.{project}.csproj");
         var named = XDocument
             .Load(file)
             .Descendants("ProjectReference")
             .Select(r => Path.GetFileNameWithoutExtension(r.Attribute("Include")!.Value.Replace('\\', '/')).Replace("Qingjian.", "", StringComparison.Ordinal));
-        named.Except(Arrows[room]).ShouldBeEmpty();
+        named.Except(References[project]).ShouldBeEmpty();
     }
 
     [Fact]
-    public void Every_room_of_the_house_is_drawn() =>
+    public void Every_project_is_listed() =>
         Directory
             .GetDirectories(Path.Combine(HostFixture.Repository, "src"))
             .Select(d => Path.GetFileName(d).Replace("Qingjian.", "", StringComparison.Ordinal))
-            .Except(Arrows.Keys)
+            .Except(References.Keys)
             .ShouldBeEmpty();
 
     [Theory]
     [InlineData("Hj212")]
     [InlineData("Evidence")]
     [InlineData("Vocabulary")]
-    public void The_three_libraries_depend_on_nothing(string room)
+    public void The_three_libraries_depend_on_nothing(string project)
     {
-        var file = XDocument.Load(Path.Combine(HostFixture.Repository, "src", $"Qingjian.{room}", $"Qingjian.{room}.csproj"));
+        var file = XDocument.Load(Path.Combine(HostFixture.Repository, "src", $"Qingjian.{project}", $"Qingjian.{project}.csproj"));
         file.Descendants().Where(e => e.Name.LocalName is "PackageReference" or "ProjectReference" or "FrameworkReference").ShouldBeEmpty();
     }
 
@@ -85,10 +85,10 @@ public sealed class WallTests
     [InlineData("Staff")]
     [InlineData("Ambient")]
     [InlineData("Exchange")]
-    public void A_module_shows_only_its_door_its_contract_and_its_options(string room)
+    public void A_module_shows_only_its_module_class_its_contract_and_its_options(string project)
     {
         var outside = Assembly
-            .Load($"Qingjian.{room}")
+            .Load($"Qingjian.{project}")
             .GetExportedTypes()
             .Where(t =>
                 !t.IsNested
@@ -104,11 +104,11 @@ public sealed class WallTests
     public void Nobody_asks_the_wall_clock()
     {
         var asked = SourceFiles("src").Where(f => Regex.IsMatch(Code(f), @"\b(DateTime|DateTimeOffset)\.(Now|UtcNow|Today)\b")).Select(Relative);
-        asked.ShouldBeEmpty("TimeProvider is how the house knows the time");
+        asked.ShouldBeEmpty("TimeProvider is how the program knows the time");
     }
 
     [Fact]
-    public void A_scope_for_the_house_itself_is_made_in_one_place()
+    public void A_scope_for_the_system_user_is_made_in_one_place()
     {
         var made = SourceFiles("src").Where(f => Code(f).Contains("<CallerContext>().Current = Caller.System;", StringComparison.Ordinal));
         made.Select(Path.GetFileName).ShouldBe(["SystemScope.cs"], "scopes.AsSystem() does it");
@@ -128,11 +128,11 @@ public sealed class WallTests
     public void No_module_names_another_modules_tables()
     {
         var strangers = new List<string>();
-        foreach (var room in new[] { "Registry", "Monitoring", "Matters", "Cases", "Insight", "Staff", "Ambient", "Exchange" })
-        foreach (var file in SourceFiles($"src/Qingjian.{room}"))
+        foreach (var project in new[] { "Registry", "Monitoring", "Matters", "Cases", "Insight", "Staff", "Ambient", "Exchange" })
+        foreach (var file in SourceFiles($"src/Qingjian.{project}"))
         foreach (
             var other in new[] { "registry_", "monitoring_", "matters_", "insight_", "staff_", "ambient_", "exchange_" }.Where(p =>
-                p != $"{(room == "Cases" ? "matters" : room.ToLowerInvariant())}_"
+                p != $"{(project == "Cases" ? "matters" : project.ToLowerInvariant())}_"
             )
         )
             if (Regex.IsMatch(Code(file), $"(FROM|JOIN|INTO|UPDATE|TABLE)\\s+\"?{other}", RegexOptions.IgnoreCase))
