@@ -1,5 +1,5 @@
 import { createRouter, createWebHistory, type RouteRecordRaw } from 'vue-router'
-import NoRight from '@/frame/NoRight.vue'
+import NoPermission from '@/frame/NoPermission.vue'
 import NotFound from '@/frame/NotFound.vue'
 import { named } from '@/frame/routes'
 import { useSession } from '@/frame/session'
@@ -11,7 +11,7 @@ export function makeRouter() {
     history: createWebHistory('/'),
     routes: [
       ...named(Object.values(features).flat()),
-      { path: '/no-right', component: NoRight, meta: { title: '无权使用' } },
+      { path: '/no-right', component: NoPermission, meta: { title: '无权使用' } },
       { path: '/:rest(.*)*', component: NotFound, meta: { title: '没有此页' } },
     ],
   })

@@ -8,7 +8,7 @@ import { askForDoubles } from '@/ui/correct/doubles'
 import { useRemembered } from '@/ui/remembered'
 import { sayKept } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
-import WhyDrawer from '@/ui/WhyDrawer.vue'
+import ExplanationDrawer from '@/ui/ExplanationDrawer.vue'
 import AllFunctions from './AllFunctions.vue'
 import Bell from './Bell.vue'
 import ClockHold from './ClockHold.vue'
@@ -131,7 +131,7 @@ useLive('inbox', () => void inbox.ask())
           <el-button v-else-if="session.demo && narrow && route.path === '/'" class="no-print" type="primary" @click="tourStep = 0">导览</el-button>
         </div>
       </div>
-      <WhyDrawer />
+      <ExplanationDrawer />
       <IncomingCalls v-if="session.may('watchCrews') || session.may('standDuty')" :key="session.post?.id" />
       <span class="only-read" aria-live="polite">{{ router.currentRoute.value.meta.title }}</span>
     </div>

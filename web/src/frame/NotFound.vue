@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 </script>
 
 <template>
-  <StateBox kind="not-found" title="没有这个页面" detail="地址可能已改变或输入有误。可从左侧菜单进入，或按 Ctrl+K 搜索。" code="page-not-found" />
+  <EmptyState kind="not-found" title="没有这个页面" detail="地址可能已改变或输入有误。可从左侧菜单进入，或按 Ctrl+K 搜索。" code="page-not-found" />
 </template>

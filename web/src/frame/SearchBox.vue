@@ -4,7 +4,7 @@ import { useEventListener } from '@vueuse/core'
 import { computed, nextTick, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import CodeLink from '@/ui/CodeLink.vue'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import { recall, remember } from '@/ui/remembered'
 import MarkedText from './search/MarkedText.vue'
 import { wordsOf, type Result } from './search/results'
@@ -104,7 +104,7 @@ useEventListener('keydown', shortcut)
               <span class="title"><MarkedText :text="result.title" :words="words" /></span>
               <span v-if="result.below" class="below"><MarkedText :text="result.below" :words="words" /></span>
             </span>
-            <span class="state">{{ result.state }} <DueClock v-if="result.dueAt" :due="result.dueAt" /></span>
+            <span class="state">{{ result.state }} <DeadlineTag v-if="result.dueAt" :due="result.dueAt" /></span>
           </li>
         </ul>
       </div>

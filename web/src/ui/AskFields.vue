@@ -1,7 +1,7 @@
 <script setup lang="ts" generic="Model extends object">
 import { computed } from 'vue'
 import { words } from '@/api/words'
-import AskedInput from './AskedInput.vue'
+import RequestInput from './RequestInput.vue'
 import { isOutOfBounds, shownOf, type Filled, type FittedField } from './asked'
 import DraftButton from './assistant/DraftButton.vue'
 import FormField from './FormField.vue'
@@ -22,7 +22,7 @@ const choicesOf = (name: keyof typeof words) =>
       :hint="field.hint || undefined">
       <slot v-if="$slots[field.key]" :id="id" :name="field.key" />
       <component :is="control.is" v-else-if="control" :id="id" v-model="filled[field.key]" v-bind="control.takes?.(filled)" />
-      <AskedInput v-else-if="kind !== 'rows'" :id="id" v-model="filled[field.key]" :kind="kind" :label="field.label" :required="field.required"
+      <RequestInput v-else-if="kind !== 'rows'" :id="id" v-model="filled[field.key]" :kind="kind" :label="field.label" :required="field.required"
         :most="field.most" :example="field.example" :unfit="day => isOutOfBounds(field, day)" :picks="field.picks" :offers="field.offers"
         :choices="field.choices ? Object.entries(field.choices) : field.words && choicesOf(field.words)" />
       <DraftButton v-if="field.draft" v-model="filled[field.key] as string" :label="field.label" :of="field.draft" />

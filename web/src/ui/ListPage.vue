@@ -15,15 +15,15 @@ import OfferedFilters from './list/OfferedFilters.vue'
 import { useCellWidths } from './list/useCellWidths'
 import { useList, type Filter, type ListView } from './list/useList'
 import { useTicks } from './list/useTicks'
-import ManyBar from './many/ManyBar.vue'
-import ManyVerdict from './many/ManyVerdict.vue'
+import BulkBar from './many/BulkBar.vue'
+import BulkResult from './many/BulkResult.vue'
 import type { OwnForms } from './many/offers'
-import { MOST_TICKED } from './many/useMany'
+import { MOST_TICKED } from './many/useBulkAction'
 import PageButton from './PageButton.vue'
 import { useRemembered } from './remembered'
 import { useWidth } from './list/useWidth'
 import { act } from './say'
-import StateBox from './StateBox.vue'
+import EmptyState from './EmptyState.vue'
 import { plainText } from './words'
 
 type Conditions = Partial<Record<keyof QueryOf<P> & string, string>>
@@ -251,10 +251,10 @@ defineExpose({ reload: load.reload, filter, state, rows })
       </button>
     </div>
     <slot name="above" :filter="filter as Conditions" />
-    <StateBox v-if="problem && !load.data.value" class="box" :kind="problem.status === 403 ? 'no-right' : 'error'" :title="problem.title"
+    <EmptyState v-if="problem && !load.data.value" class="box" :kind="problem.status === 403 ? 'no-right' : 'error'" :title="problem.title"
       :detail="problem.detail" :code="problem.code">
       <el-button @click="load.reload()">重试</el-button>
-    </StateBox>
+    </EmptyState>
     <div v-else ref="table" class="table print-whole" :class="{ ticked: many.things.length }">
       <div class="fill print-whole">
         <p v-if="problem" class="stale" role="status">未能更新：{{ problem.title.replace(/。$/, '') }}（<CodeLink :code="problem.code" />），下面是之前的数据。</p>
@@ -308,7 +308,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
             </template>
           </el-table-column>
           <el-table-column v-if="judged" key="verdict" :label="`能否${many.chosen?.word}`" :width="VERDICT" fixed="right" show-overflow-tooltip>
-            <template #default="{ row, $index }"><ManyVerdict v-if="$index >= 0" :verdict="many.verdict(idOf(row))" /></template>
+            <template #default="{ row, $index }"><BulkResult v-if="$index >= 0" :verdict="many.verdict(idOf(row))" /></template>
           </el-table-column>
           <el-table-column v-if="$slots['row-actions']" label="操作" width="130" fixed="right" class-name="no-print">
             <template #default="{ row, $index }">
@@ -317,13 +317,13 @@ defineExpose({ reload: load.reload, filter, state, rows })
           </el-table-column>
           <template #empty>
             <el-skeleton v-if="!load.data.value" :rows="5" animated class="bones" />
-            <StateBox v-else-if="filtered" kind="nothing-found" title="没有符合条件的记录"
+            <EmptyState v-else-if="filtered" kind="nothing-found" title="没有符合条件的记录"
               :detail="filter.q ? `搜索了“${plainText(filter.q)}”及所选条件，可减少条件再看。` : '可减少筛选条件再看。'">
               <el-button @click="list.reset()">重置条件</el-button>
-            </StateBox>
-            <StateBox v-else kind="empty" :title="empty?.title ?? `暂无${heading}`" :detail="empty?.detail">
+            </EmptyState>
+            <EmptyState v-else kind="empty" :title="empty?.title ?? `暂无${heading}`" :detail="empty?.detail">
               <PageButton v-if="empty?.from" :to="empty.from" />
-            </StateBox>
+            </EmptyState>
           </template>
         </el-table>
       </div>
@@ -334,7 +334,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
         :layout="narrow ? 'total, prev, pager, next' : 'total, sizes, prev, pager, next'" :pager-count="narrow ? 5 : 7"
         size="small" background class="no-print" />
     </footer>
-    <ManyBar :many="many">
+    <BulkBar :many="many">
       <template #about>
         <span v-if="ticking.elsewhere" class="hint">含本页未显示的 {{ ticking.elsewhere }} 项</span>
         <el-button v-if="many.things.length < total && !many.running" link type="primary" :loading="ticking.fetching" @click="tickAll">
@@ -343,7 +343,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
       </template>
       <slot name="bulk" :rows="selected()" :reload="afterBulk" />
       <el-button v-if="ticking.acts && many.things.length <= MOST_EXPORTED" @click="saveTicked">导出所选</el-button>
-    </ManyBar>
+    </BulkBar>
     <FormDrawer v-if="$slots.drawer" v-slot="{ close }" v-model="drawer" :title="opened ? plainText(rowTitle?.(opened) ?? heading) : heading" :width="760">
       <template v-if="opened">
         <p v-if="rowPath" class="full"><RouterLink :to="rowPath(opened)" @click="drawer = false">打开整页 ›</RouterLink></p>

@@ -1,6 +1,6 @@
 <script setup lang="ts" generic="T">
 import { computed, provide } from 'vue'
-import StateBox from './StateBox.vue'
+import EmptyState from './EmptyState.vue'
 import { renewing, type Load } from './useLoad'
 
 /** Shows a load: bones while it comes, what went wrong, or the content with the answer. */
@@ -17,11 +17,11 @@ defineSlots<{
 </script>
 
 <template>
-  <StateBox v-if="problem && data === undefined" :kind="problem.status === 404 ? 'not-found' : problem.status === 403 ? 'no-right' : 'error'"
+  <EmptyState v-if="problem && data === undefined" :kind="problem.status === 404 ? 'not-found' : problem.status === 403 ? 'no-right' : 'error'"
     :title="problem.title" :detail="problem.detail" :code="problem.code">
     <el-button v-if="problem.status !== 404 && problem.status !== 403" @click="load.reload()">重试</el-button>
     <slot name="way" />
-  </StateBox>
+  </EmptyState>
   <el-skeleton v-else-if="data === undefined" :rows="rows ?? 6" animated class="bones" aria-label="正在加载" />
   <template v-else>
     <p v-if="problem" class="stale no-print" role="status">

@@ -15,8 +15,8 @@ function find(node: Node, tag: string, above: Node[] = []): Node[][] {
 const template = (text: string) => parse(text).descriptor.template!.ast as unknown as Node
 
 // A control of its own, which stands in forms as the upload does.
-const controls = ['FileUpload', 'AskedInput']
-const forms = parts.filter(part => controls.some(tag => part.text.includes(`<${tag}`)) && part.path !== join('ui', 'AskedInput.vue'))
+const controls = ['FileUpload', 'RequestInput']
+const forms = parts.filter(part => controls.some(tag => part.text.includes(`<${tag}`)) && part.path !== join('ui', 'RequestInput.vue'))
 
 it('knows the forms that take files', () => expect(forms.length).toBeGreaterThanOrEqual(7))
 
@@ -24,12 +24,12 @@ it.each(forms)('$path waits for its files', ({ text }) => {
   // A page that lays its form out itself gathers them as FormPage does.
   if (text.includes('gatherUploads()')) return expect(text).toContain('heldBack(')
   for (const above of controls.flatMap(tag => find(template(text), tag))) {
-    expect(above.some(node => node.tag === 'FormPage' || node.tag === 'ActDialog')).toBe(true)
+    expect(above.some(node => node.tag === 'FormPage' || node.tag === 'ActionDialog')).toBe(true)
   }
 })
 
-// FormDrawer and ActDialog ask before what was typed is lost.
-const others = parts.filter(part => !['FormDrawer', 'ActDialog'].includes(basename(part.path, '.vue')))
+// FormDrawer and ActionDialog ask before what was typed is lost.
+const others = parts.filter(part => !['FormDrawer', 'ActionDialog'].includes(basename(part.path, '.vue')))
 const withForm = ['FormPage', ...others.filter(part => find(template(part.text), 'FormPage').length).map(part => basename(part.path, '.vue'))]
 const bare = (above: Node[]) => above.some(node => node.tag === 'el-drawer' || node.tag === 'el-dialog')
 it('no bare dialog or drawer holds a form', () =>

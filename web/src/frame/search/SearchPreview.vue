@@ -2,7 +2,7 @@
 import { computed, onBeforeUnmount, shallowRef, watch } from 'vue'
 import { file } from '@/api/client'
 import type { LifeFile } from '@/api/served'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import { act } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
 import { plainText, shortText } from '@/ui/words'
@@ -35,7 +35,7 @@ const starred = computed(() => choices.favourites.includes(result.favourite ?? '
       <p class="tags">
         <StateTag :word="result.kind" tone="blue" />
         <StateTag v-if="result.state && result.sort !== '功能'" :word="result.state" />
-        <DueClock v-if="result.dueAt" :due="result.dueAt" />
+        <DeadlineTag v-if="result.dueAt" :due="result.dueAt" />
       </p>
       <h2>{{ plainText(result.title) }}</h2>
       <p v-if="result.below && result.sort !== '事项' && !result.paragraphs" class="hint">{{ plainText(result.below) }}</p>

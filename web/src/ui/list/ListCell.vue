@@ -1,7 +1,7 @@
 <script setup lang="ts" generic="Row">
 import { computed } from 'vue'
 import DateTimeText from '../DateTimeText.vue'
-import DueClock from '../DueClock.vue'
+import DeadlineTag from '../DeadlineTag.vue'
 import Money from '../Money.vue'
 import StateTag from '../StateTag.vue'
 import { numberText, plainText } from '../words'
@@ -17,7 +17,7 @@ const state = computed(() => props.column.words?.[String(value.value)] ?? { word
 </script>
 
 <template>
-  <DueClock v-if="column.kind === 'due' && !(absent && column.none)" :due="instant" :done="column.done?.(row)" dated />
+  <DeadlineTag v-if="column.kind === 'due' && !(absent && column.none)" :due="instant" :done="column.done?.(row)" dated />
   <span v-else-if="absent" class="hint">{{ none }}</span>
   <DateTimeText v-else-if="column.kind === 'time'" :value="instant" form="cell" />
   <DateTimeText v-else-if="column.kind === 'date'" :value="instant" form="date" />

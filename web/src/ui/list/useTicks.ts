@@ -2,7 +2,7 @@ import { computed, reactive, ref } from 'vue'
 import { asProblem, Problem } from '@/api/problem'
 import { useSession } from '@/frame/session'
 import type { OwnForms } from '../many/offers'
-import { MOST_TICKED, useMany, type Picked } from '../many/useMany'
+import { MOST_TICKED, useBulkAction, type Picked } from '../many/useBulkAction'
 import { sayProblem } from '../say'
 
 interface TicksHow<Row> {
@@ -21,7 +21,7 @@ interface TicksHow<Row> {
 export function useTicks<Row>(how: TicksHow<Row>) {
   const session = how.duties && useSession()
   const acts = computed(() => how.duties?.some(duty => session?.may(duty)) ?? false)
-  const many = useMany({ checks: () => acts.value, forms: how.forms, done: how.done })
+  const many = useBulkAction({ checks: () => acts.value, forms: how.forms, done: how.done })
   const known = new Map<string, Row>()
   const fetching = ref(false)
   const idOf = (row: Row) => how.thingOf(row).id

@@ -4,7 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import { download, get } from '@/api/client'
 import { words } from '@/api/words'
 import PageTitle from '@/frame/PageTitle.vue'
-import AskButton from '@/ui/AskButton.vue'
+import RequestButton from '@/ui/RequestButton.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { act } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
@@ -38,7 +38,7 @@ const save = () => act(() => download('/api/monitoring-appraisals/sheet/export',
           {{ dateText(one.submittedAt) }} 提交的评分表 <StateTag v-bind="words.YearAppraisalState[one.state]" />
         </RouterLink>
       </p>
-      <AskButton v-if="ofYear.every(one => one.state === 'withdrawn')" path="/api/monitoring-appraisals" word="提交审定" duty="writeReports"
+      <RequestButton v-if="ofYear.every(one => one.state === 'withdrawn')" path="/api/monitoring-appraisals" word="提交审定" duty="writeReports"
         :given="() => ({ year })" @done="opened" />
       <el-button class="no-print" @click="save">导出</el-button>
     </header>

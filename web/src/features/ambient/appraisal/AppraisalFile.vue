@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import { download } from '@/api/client'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { act } from '@/ui/say'
 import { minuteText } from '@/ui/words'
 import CountySheet from './CountySheet.vue'
@@ -12,12 +12,12 @@ const save = () => act(() => download(`/api/monitoring-appraisals/${id}/export`)
 </script>
 
 <template>
-  <LifePage v-slot="{ thing }" :path="`/api/monitoring-appraisals/${id}`" topic="monitoring-appraisals" :title="it => `${it.year}年监测绩效评估`"
+  <WorkflowPage v-slot="{ thing }" :path="`/api/monitoring-appraisals/${id}`" topic="monitoring-appraisals" :title="it => `${it.year}年监测绩效评估`"
     :state="it => words.YearAppraisalState[it.state]" :looks="{ conclude: { primary: true }, withdraw: { danger: true } }"
     :facts="it => [['提交', `${it.submitter} ${minuteText(it.submittedAt)}`], ['审定人', it.concluder], ['审定意见', it.conclusion]]">
     <h3>评分表 <el-button size="small" class="no-print" @click="save">导出</el-button></h3>
     <CountySheet :sheet="thing.sheet" />
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -2,7 +2,7 @@
 import { computed, ref, shallowRef } from 'vue'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { minuteText, numberText, plainText } from '@/ui/words'
 
@@ -35,7 +35,7 @@ function show(county: County, at: number) { [shown.value, showing.value] = [{ co
         <b class="number">{{ county.points?.toFixed(1) }}</b>
       </div>
     </figure>
-    <StateBox v-else kind="empty" title="暂无区县可以计分" detail="批准各区县的监测方案，揭晓盲样考核，反馈质量核查之后，这里按数据计分排名。" />
+    <EmptyState v-else kind="empty" title="暂无区县可以计分" detail="批准各区县的监测方案，揭晓盲样考核，反馈质量核查之后，这里按数据计分排名。" />
     <el-table v-if="sheet.counties.length" :data="sheet.counties" size="small">
       <TableColumn v-slot="{ row }" :of="sheet.counties" label="名次" width="70">{{ row.rank ?? '不排名' }}</TableColumn>
       <TableColumn v-slot="{ row }" :of="sheet.counties" label="区县">{{ row.name }}</TableColumn>

@@ -5,9 +5,9 @@ import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { act } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
@@ -36,7 +36,7 @@ async function drop({ siteId, pace }: Schemas['MonitoringTask']) {
 </script>
 
 <template>
-  <LifePage ref="page" v-slot="{ thing }" :path="`/api/monitoring-plans/${id}`" topic="monitoring-plans" :title="it => `${it.county}${it.year}年监测方案`"
+  <WorkflowPage ref="page" v-slot="{ thing }" :path="`/api/monitoring-plans/${id}`" topic="monitoring-plans" :title="it => `${it.county}${it.year}年监测方案`"
     :state="it => words.MonitoringPlanState[it.state]" :beside="['dropSite']" :looks="{ planSite: { primary: true }, approve: { primary: true } }"
     :facts="it => [['手工点位', `${it.manual} 个`], ['自动点位', `${it.automatic} 个`]]" @act="add">
     <h3>完成情况</h3>
@@ -46,8 +46,8 @@ async function drop({ siteId, pace }: Schemas['MonitoringTask']) {
       <p v-if="unplanned.length" class="unplanned">没有列入方案的点位：{{ unplanned.map(site => site.name).join('、') }}</p>
       <p v-else-if="!sites.length" class="unplanned">这个区县尚未登记点位，请先登记。</p>
     </LoadState>
-  </LifePage>
-  <ActDialog v-model="line" v-model:open="adding" title="添加点位" verb="添加" next="同一点位、同一频次的，替换原有的一行。" :save="save" @done="changed">
+  </WorkflowPage>
+  <ActionDialog v-model="line" v-model:open="adding" title="添加点位" verb="添加" next="同一点位、同一频次的，替换原有的一行。" :save="save" @done="changed">
     <FormField v-slot="{ id: field }" field="siteId" label="点位" required>
       <el-select :id="field" v-model="line.siteId" filterable placeholder="请选择" @change="line.factors = []">
         <el-option v-for="site in data?.sites" :key="site.id" :value="site.id" :label="site.name" />
@@ -67,7 +67,7 @@ async function drop({ siteId, pace }: Schemas['MonitoringTask']) {
       :label="label" required>
       <el-select :id="field" v-model="line[key]"><el-option v-for="month in 12" :key="month" :value="month" :label="`${month}月`" /></el-select>
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import { file, get } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLoad } from '@/ui/useLoad'
@@ -26,7 +26,7 @@ function bar(round: Round, score: number) {
 </script>
 
 <template>
-  <LifePage v-slot="{ thing }" :path="`/api/blind-rounds/${id}`" topic="blind-rounds" :title="it => it.title" :state="it => words.BlindRoundState[it.state]"
+  <WorkflowPage v-slot="{ thing }" :path="`/api/blind-rounds/${id}`" topic="blind-rounds" :title="it => it.title" :state="it => words.BlindRoundState[it.state]"
     :due="it => it.dueAt" :fit="() => ({ laboratoryId: byName(own) })" :given="() => ({ laboratoryId: own?.length === 1 ? own[0]?.id : null })"
     :looks="{ answer: { primary: true }, close: { confirm: '揭晓后不能再报送，各站都能看到标准值和结果。' }, void: { danger: true } }"
     :facts="it => [
@@ -47,7 +47,7 @@ function bar(round: Round, score: number) {
         <TableColumn v-slot="{ row }" :of="thing.answers" label="结论"><StateTag v-if="row.verdict" v-bind="words.BlindVerdict[row.verdict]" /></TableColumn>
       </template>
     </el-table>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

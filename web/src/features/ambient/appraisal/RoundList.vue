@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { get } from '@/api/client'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { useLoad } from '@/ui/useLoad'
 import { byText, useOpening } from '../laboratories/choices'
@@ -22,7 +22,7 @@ async function send() {
     :empty="{ title: '暂无盲样考核', detail: '向各监测站发放同一个已知浓度的样品；标准值和各站的结果在揭晓之前都不显示。' }">
     <template v-if="session.may('writeReports')" #actions>
       <el-button type="primary" @click="send">发放盲样</el-button>
-      <AskForm v-model:open="sending" path="/api/blind-rounds" title="发放盲样" verb="发放" :given="{ unit: 'mg/L' }"
+      <RequestForm v-model:open="sending" path="/api/blind-rounds" title="发放盲样" verb="发放" :given="{ unit: 'mg/L' }"
         :fit="{ item: byText(stations.data.value?.flatMap(station => station.accredited)) }" @done="opened" />
     </template>
   </ListPage>

@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
 import FileLinks from '@/ui/FileLinks.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { minuteText, plainText } from '@/ui/words'
 import CapabilityBars from '../laboratories/CapabilityBars.vue'
@@ -11,7 +11,7 @@ const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage v-slot="{ thing }" :path="`/api/station-audits/${id}`" topic="station-audits" :title="it => `${it.laboratoryName}质量核查`"
+  <WorkflowPage v-slot="{ thing }" :path="`/api/station-audits/${id}`" topic="station-audits" :title="it => `${it.laboratoryName}质量核查`"
     :state="it => words.StationAuditState[it.state]" :due="it => it.dueAt ?? undefined"
     :looks="{ tell: { primary: true }, mend: { primary: true }, confirm: { primary: true }, cancel: { danger: true } }"
     :facts="it => [['核查日期', it.day], ['核查人', it.auditor], ['核查内容', it.scope]]">
@@ -26,7 +26,7 @@ const id = String(useRoute().params.id)
     </p>
     <h3>登记核查时的能力 <RouterLink :to="`/laboratories/${thing.laboratoryId}`">看现在的</RouterLink></h3>
     <CapabilityBars :checks="thing.capability" />
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { get } from '@/api/client'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { useLoad } from '@/ui/useLoad'
 import { today } from '@/ui/words'
@@ -22,7 +22,7 @@ async function enter() {
     :empty="{ title: '暂无质量核查', detail: '上级核查监测站的能力和记录，反馈问题，监测站整改后复核。' }">
     <template v-if="session.may('writeReports')" #actions>
       <el-button type="primary" @click="enter">登记核查</el-button>
-      <AskForm v-model:open="entering" path="/api/station-audits" title="登记核查" verb="登记" :given="{ day: today() }"
+      <RequestForm v-model:open="entering" path="/api/station-audits" title="登记核查" verb="登记" :given="{ day: today() }"
         :fit="{ laboratoryId: byName(stations.data.value) }" @done="opened" />
     </template>
   </ListPage>

@@ -9,7 +9,7 @@ import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import type { MapPoint } from '@/ui/map/points'
 import RegionMap from '@/ui/RegionMap.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -77,9 +77,9 @@ const points = computed(() => rows.value.map((found): MapPoint => ({
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <StateBox v-if="!data.sites.length" class="card" kind="empty" :title="`还没有${words.SiteKind[data.kind].word}点位`" detail="登记点位并报送数据后，这里显示评价结果。">
+        <EmptyState v-if="!data.sites.length" class="card" kind="empty" :title="`还没有${words.SiteKind[data.kind].word}点位`" detail="登记点位并报送数据后，这里显示评价结果。">
           <RouterLink to="/sites">监测点位</RouterLink>
-        </StateBox>
+        </EmptyState>
         <template v-else>
           <div v-if="classes.length" class="figures">
             <button v-for="one in classes" :key="one.key" type="button" class="card" :aria-pressed="level === one.key"

@@ -5,7 +5,7 @@ import { download, get, queryText } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { act } from '@/ui/say'
 import { useLoad } from '@/ui/useLoad'
 import { plainText, today } from '@/ui/words'
@@ -47,7 +47,7 @@ const lines = computed(() => {
       <el-button class="no-print" @click="act(() => download('/api/emissions/export', question), '已导出')">导出</el-button>
     </header>
     <LoadState v-slot="{ data }" :load="load">
-      <StateBox v-if="!data.industries.length && data.months.every(one => !Object.keys(one.values).length)" kind="empty" title="这一年暂无排放量和浓度"
+      <EmptyState v-if="!data.industries.length && data.months.every(one => !Object.keys(one.values).length)" kind="empty" title="这一年暂无排放量和浓度"
         detail="排放量每日按自动监测数据统计，浓度取自生态环境部门的空气站和地表水断面。" />
       <template v-else>
         <div class="compared">

@@ -5,8 +5,8 @@ import { call } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import AskButton from '@/ui/AskButton.vue'
-import AskForm from '@/ui/AskForm.vue'
+import RequestButton from '@/ui/RequestButton.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { act, confirmAct } from '@/ui/say'
 import { masses } from './cuts'
@@ -34,7 +34,7 @@ async function remove(row: Cut) {
     :empty="{ title: '清单暂无内容', detail: '写明每家企业在黄色、橙色、红色预警时停产还是限产多少，启动预警时据此下达指令。' }">
     <template #actions="{ reload }">
       <el-button v-if="session.may('writeReports')" @click="router.push('/emission-cuts/import')">导入</el-button>
-      <AskButton path="/api/emission-cuts" word="列入企业" duty="writeReports" @done="reload" />
+      <RequestButton path="/api/emission-cuts" word="列入企业" duty="writeReports" @done="reload" />
     </template>
     <template #above="{ filter }"><CutTotals class="above" :division="filter.division" :q="filter.q" /></template>
     <template v-if="session.may('writeReports')" #row-actions="{ row }">
@@ -43,7 +43,7 @@ async function remove(row: Cut) {
     </template>
     <template #foot><p class="hint">“限产30%”指压减30%。各污染物一栏是正常生产时的日排放量（千克）；减排量按它乘以压减比例估算。</p></template>
   </ListPage>
-  <AskForm v-if="edited" v-model:open="editing" path="/api/emission-cuts" :title="edited.enterpriseName" verb="保存" :fit="{ enterpriseId: null }"
+  <RequestForm v-if="edited" v-model:open="editing" path="/api/emission-cuts" :title="edited.enterpriseName" verb="保存" :fit="{ enterpriseId: null }"
     :given="{
       yellow: edited.yellow, orange: edited.orange, red: edited.red, ...edited.daily,
       yellowWording: edited.yellowWording, orangeWording: edited.orangeWording, redWording: edited.redWording,

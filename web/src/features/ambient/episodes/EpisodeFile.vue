@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { DAY, isoText, minuteText, toMillis } from '@/ui/words'
 import CutTotals from './CutTotals.vue'
 import EpisodeEffect from './EpisodeEffect.vue'
@@ -16,7 +16,7 @@ const given = (it: Episode, act: string) =>
 </script>
 
 <template>
-  <LifePage :path="`/api/episodes/${id}`" topic="episodes" :title="it => `${it.areaName}重污染天气${words.ControlLevel[it.level].word}预警`"
+  <WorkflowPage :path="`/api/episodes/${id}`" topic="episodes" :title="it => `${it.areaName}重污染天气${words.ControlLevel[it.level].word}预警`"
     :subtitle="it => (it.recorded ? `${it.number} · 补录` : it.number)" :state="it => words.EpisodeState[it.state]" :given="given"
     :looks="{ approve: { confirm: '批准后按应急减排清单下达停限产指令，大气类任务进入战时，预警向社会公开；下级地区已启动的预警随之并入。' } }"
     :facts="it => [
@@ -30,7 +30,7 @@ const given = (it: Episode, act: string) =>
       </template>
       <EpisodeEffect :id="id" :key="`${thing.state}${thing.level}${thing.untilAt}`" />
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -4,7 +4,7 @@ import { useRouter } from 'vue-router'
 import type { Schemas } from '@/api/served'
 import { useDivisions, type Division } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import type { Fit } from '@/ui/asked'
 import { isoText, today } from '@/ui/words'
 
@@ -22,7 +22,7 @@ const given = () => ({ fromAt: isoText(), untilAt: isoText(`${today(3)}T00:00:00
 <template>
   <template v-if="session.may('writeReports')">
     <el-button type="primary" @click="open = true">提请启动预警</el-button>
-    <AskForm v-model:open="open" path="/api/episodes" title="提请启动预警" verb="提请启动预警" next="批准后才向企业下达停限产指令，并向社会公开。" :fit="fit" :given="given()"
+    <RequestForm v-model:open="open" path="/api/episodes" title="提请启动预警" verb="提请启动预警" next="批准后才向企业下达停限产指令，并向社会公开。" :fit="fit" :given="given()"
       @done="answer => router.push(`/episodes/${(answer as Schemas['ProposeEpisodeProposed']).id}`)" />
   </template>
 </template>

@@ -4,7 +4,7 @@ import { useRouter } from 'vue-router'
 import { call } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
 import FormField from '@/ui/FormField.vue'
 import MomentPicker from '@/ui/MomentPicker.vue'
@@ -36,7 +36,7 @@ async function save() {
   <template v-if="session.may('writeReports')">
     <el-button @click="router.push('/official-forecasts/import')">导入</el-button>
     <el-button type="primary" @click="begin">录入正式预报</el-button>
-    <ActDialog v-model="model" v-model:open="open" title="录入正式预报" verb="发布" next="立即向社会公开，此后可以订正或者撤回。" wide :save="save"
+    <ActionDialog v-model="model" v-model:open="open" title="录入正式预报" verb="发布" next="立即向社会公开，此后可以订正或者撤回。" wide :save="save"
       :check="it => ({ issuedAt: it.issuedAt ? undefined : ['请填写发布时间。'] })" @done="emit('done')">
       <div class="head">
         <FormField v-slot="{ id }" field="division" label="地区" required><DivisionSelect :id="id" v-model="model.division" /></FormField>
@@ -56,7 +56,7 @@ async function save() {
           </tbody>
         </table>
       </FormField>
-    </ActDialog>
+    </ActionDialog>
   </template>
 </template>
 

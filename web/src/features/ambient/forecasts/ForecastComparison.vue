@@ -8,7 +8,7 @@ import PageTitle from '@/frame/PageTitle.vue'
 import DayRange from '@/ui/DayRange.vue'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -48,7 +48,7 @@ const share = (of: Schemas['CompareForecastsAccuracy']) => (of.days ? `${Math.ro
         {{ data.name }}有实况的{{ data.days.length }}天中，重污染（AQI高于{{ data.rules.heavyAbove }}）{{ data.days.filter(day => day.heavy).length }}天。
         <template v-if="data.late">有{{ data.late }}条正式预报是事后录入或者订正的，不计入。</template>
       </p>
-      <StateBox v-if="!data.scores.length" kind="empty" class="card" title="暂无可以检验的预报" detail="预报的那一天结束、本地区的评价点有了实况以后，在这里对照。" />
+      <EmptyState v-if="!data.scores.length" kind="empty" class="card" title="暂无可以检验的预报" detail="预报的那一天结束、本地区的评价点有了实况以后，在这里对照。" />
       <template v-else>
         <section class="card rolls">
           <table class="figures">

@@ -4,7 +4,7 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
-import FilePage from '@/ui/FilePage.vue'
+import DetailPage from '@/ui/DetailPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { dayName, minuteText } from '@/ui/words'
@@ -21,7 +21,7 @@ usePage(() => load.data.value && titleOf(load.data.value.forecast))
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <FilePage :title="titleOf(data.forecast)" :state="data.forecast.reforecast ? { word: '回算', tone: 'paused' } : undefined"
+      <DetailPage :title="titleOf(data.forecast)" :state="data.forecast.reforecast ? { word: '回算', tone: 'paused' } : undefined"
         :subtitle="[
           data.forecast.scale === 'site' ? words.SiteKind[data.forecast.kind].word : `${data.stations}个空气站的平均`,
           `${data.forecast.issuedBy} ${minuteText(data.forecast.issuedAt)} 发布`, `方法第${data.forecast.method}版`,
@@ -57,7 +57,7 @@ usePage(() => load.data.value && titleOf(load.data.value.forecast))
           </div>
           <p class="hint note">这是已经停用的统计模型算出的预报，仅供查阅。各因子是预报的日均值（臭氧为日最大8小时均值），括号内是80%区间。</p>
         </template>
-      </FilePage>
+      </DetailPage>
     </template>
   </LoadState>
 </template>

@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { dayName, minuteText, plainText } from '@/ui/words'
 import { gradesText, indexText, issuedText } from './forecast'
 
@@ -16,7 +16,7 @@ const given = (it: Forecast) =>
 </script>
 
 <template>
-  <LifePage :path="`/api/official-forecasts/${id}`" topic="official-forecasts" :title="it => `${it.areaName}${dayName(it.day)}空气质量预报`"
+  <WorkflowPage :path="`/api/official-forecasts/${id}`" topic="official-forecasts" :title="it => `${it.areaName}${dayName(it.day)}空气质量预报`"
     :state="it => words.OfficialForecastState[it.state]" :given="given" :looks="{ revise: { primary: true } }"
     :facts="it => [
       ['AQI范围', indexText(said(it))], ['级别', gradesText(said(it))], ['首要污染物', said(it).primary.join('、')], ['预报说明', said(it).words],
@@ -31,7 +31,7 @@ const given = (it: Forecast) =>
         <RouterLink :to="`/forecast-comparison?division=${thing.division}`">预报检验</RouterLink>按当时已经录入的内容计算，事后订正或者撤回不改变结果。
       </p>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { minuteText } from '@/ui/words'
 import ProposeEpisode from '../episodes/ProposeEpisode.vue'
 
@@ -9,14 +9,14 @@ const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage :path="`/api/forecast-warnings/${id}`" topic="forecast-warnings" :title="it => it.title" :state="it => words.ForecastWarningState[it.state]"
+  <WorkflowPage :path="`/api/forecast-warnings/${id}`" topic="forecast-warnings" :title="it => it.title" :state="it => words.ForecastWarningState[it.state]"
     :facts="it => [['预报', it.detail], ['发出', minuteText(it.raisedAt)]]">
     <template #default="{ thing }">
       <p v-if="thing.level && thing.state !== 'lapsed'" class="part"><ProposeEpisode :level="thing.level" :division="thing.division" /></p>
       <p v-if="thing.forecastId" class="part"><RouterLink :to="`/forecasts/${thing.forecastId}`">查看当时的模型预报</RouterLink></p>
       <p v-else class="part"><RouterLink to="/forecast-board">查看现行的正式预报</RouterLink></p>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -4,7 +4,7 @@ import { file, get } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import type { Fit } from '@/ui/asked'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { isoText, minuteText } from '@/ui/words'
@@ -38,7 +38,7 @@ function fit(act: string): Fit {
 </script>
 
 <template>
-  <LifePage v-slot="{ thing }" :path="`/api/lab-samples/${id}`" topic="lab-samples" :title="it => `样品 ${it.number}`" :subtitle="it => it.laboratoryName"
+  <WorkflowPage v-slot="{ thing }" :path="`/api/lab-samples/${id}`" topic="lab-samples" :title="it => `样品 ${it.number}`" :subtitle="it => it.laboratoryName"
     :state="it => words.LabSampleState[it.state]" :given="() => ({ at: isoText() })" :fit="fit"
     :looks="{ analyse: { primary: true }, review: { primary: true }, sign: { primary: true }, void: { danger: true } }"
     :facts="it => [
@@ -54,7 +54,7 @@ function fit(act: string): Fit {
     <p v-if="!places(thing, false).length" class="hint">暂无结果。每个项目由分析的人自己录入，附上原始记录。</p>
     <h3 v-if="places(thing, true).length">更正前的记录</h3>
     <AnalysisChain v-for="place in places(thing, true)" :key="place" :sample="thing" :place="place" />
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

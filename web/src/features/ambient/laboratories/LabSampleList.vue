@@ -2,7 +2,7 @@
 import { computed, ref, type Ref } from 'vue'
 import { get } from '@/api/client'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { useLoad } from '@/ui/useLoad'
 import { isoText, shortText } from '@/ui/words'
@@ -31,8 +31,8 @@ async function receive(open: Ref<boolean>) {
     <template v-if="session.may('reviewData')" #actions>
       <el-button type="primary" @click="receive(form.site)">接收点位样品</el-button>
       <el-button @click="receive(form.bottle)">接收执法样品</el-button>
-      <AskForm v-model:open="form.site.value" path="/api/lab-samples" title="接收点位样品" verb="接收" :given="given" :fit="fit" @done="opened" />
-      <AskForm v-model:open="form.bottle.value" path="/api/lab-samples/of-bottle" title="接收执法样品" verb="接收" :given="given" :fit="fit" @done="opened" />
+      <RequestForm v-model:open="form.site.value" path="/api/lab-samples" title="接收点位样品" verb="接收" :given="given" :fit="fit" @done="opened" />
+      <RequestForm v-model:open="form.bottle.value" path="/api/lab-samples/of-bottle" title="接收执法样品" verb="接收" :given="given" :fit="fit" @done="opened" />
     </template>
   </ListPage>
 </template>

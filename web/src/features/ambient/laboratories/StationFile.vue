@@ -6,9 +6,9 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import type { Filled } from '@/ui/asked'
-import FilePage from '@/ui/FilePage.vue'
+import DetailPage from '@/ui/DetailPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { act, confirmAct } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
@@ -42,7 +42,7 @@ async function remove(item: Schemas['ReadLaboratoriesItem']) {
 <template>
   <LoadState :load="load">
     <template #default="{ data: { name, place, area, certificate, version, checks, digest, people, instruments, items } }">
-      <FilePage :title="name" :subtitle="`${place} · ${certificate ? `资质认定证书 ${certificate}` : '没有登记资质认定证书'}`" :acts="acts" :sections="[
+      <DetailPage :title="name" :subtitle="`${place} · ${certificate ? `资质认定证书 ${certificate}` : '没有登记资质认定证书'}`" :acts="acts" :sections="[
         { key: 'checks', title: '能力核查' }, { key: 'items', title: '认定项目', count: items.length },
         { key: 'instruments', title: '仪器', count: instruments.length }, { key: 'people', title: '人员', count: people.length },
       ]" @act="press">
@@ -98,10 +98,10 @@ async function remove(item: Schemas['ReadLaboratoriesItem']) {
           </p>
           <p v-else class="hint">这个机构尚未登记在岗人员。</p>
         </template>
-      </FilePage>
-      <AskForm v-model:open="amending" :path="`/api/laboratories/${id}/amend`" title="修改监测站" verb="保存" :given="{ name, area, certificate }"
+      </DetailPage>
+      <RequestForm v-model:open="amending" :path="`/api/laboratories/${id}/amend`" title="修改监测站" verb="保存" :given="{ name, area, certificate }"
         :along="{ version }" @done="load.reload()" @stale="load.reload()" />
-      <AskForm v-model:open="entering" :path="`/api/laboratories/${id}/items`" title="认定项目" verb="保存" next="类别、项目和方法相同的，更新原有的一行。"
+      <RequestForm v-model:open="entering" :path="`/api/laboratories/${id}/items`" title="认定项目" verb="保存" next="类别、项目和方法相同的，更新原有的一行。"
         :given="entered" @done="load.reload()" />
     </template>
   </LoadState>

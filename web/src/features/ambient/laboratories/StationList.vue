@@ -3,9 +3,9 @@ import { ref } from 'vue'
 import { get } from '@/api/client'
 import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
@@ -35,14 +35,14 @@ async function register() {
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <StateBox v-if="!data.length" kind="empty" title="尚未登记监测站" detail="由监控工程师把有实验室的机构登记为监测站，再导入它的资质认定项目。" />
+        <EmptyState v-if="!data.length" kind="empty" title="尚未登记监测站" detail="由监控工程师把有实验室的机构登记为监测站，再导入它的资质认定项目。" />
         <section v-for="station in data" :key="station.id" class="card">
           <h2><RouterLink :to="`/laboratories/${station.id}`">{{ plainText(station.name) }}</RouterLink></h2>
           <CapabilityBars :checks="station.checks" />
         </section>
       </template>
     </LoadState>
-    <AskForm v-model:open="registering" path="/api/laboratories" title="登记监测站" verb="登记" :fit="{ organisationId: byName(organisations.data.value) }"
+    <RequestForm v-model:open="registering" path="/api/laboratories" title="登记监测站" verb="登记" :fit="{ organisationId: byName(organisations.data.value) }"
       @done="opened" />
   </div>
 </template>

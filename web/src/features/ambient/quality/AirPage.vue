@@ -5,7 +5,7 @@ import { download, get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { act } from '@/ui/say'
 import { useLoad } from '@/ui/useLoad'
 import { today } from '@/ui/words'
@@ -55,12 +55,12 @@ watch(() => part.value !== 'now' && JSON.stringify(question.value), wanted => { 
     </header>
     <LoadState v-if="part === 'now'" v-slot="{ data }" :load="now">
       <AirPresent v-if="data.air.stations.length" v-model="place" :now="data" />
-      <StateBox v-else kind="empty" title="暂无空气站" detail="在“监测点位”中登记空气站并接入小时数据后，这里显示空气质量指数和首要污染物。" />
+      <EmptyState v-else kind="empty" title="暂无空气站" detail="在“监测点位”中登记空气站并接入小时数据后，这里显示空气质量指数和首要污染物。" />
     </LoadState>
     <LoadState v-else v-slot="{ data }" :load="ofYear">
       <p v-if="data.basis" class="hint">评价点位：<AirBasis :basis="data.basis" /></p>
       <p v-else class="hint">单个站点按实测值统计，含待核实的小时，不扣除沙尘天气。</p>
-      <StateBox v-if="!data.days.length" kind="empty" :title="`${data.name}${data.whole.name}没有有效的日均值`" detail="一天结束后，小时数据足够的才有日均值。可以改选年份或者站点。" />
+      <EmptyState v-if="!data.days.length" kind="empty" :title="`${data.name}${data.whole.name}没有有效的日均值`" detail="一天结束后，小时数据足够的才有日均值。可以改选年份或者站点。" />
       <AirDays v-else-if="part === 'days'" :year="data" :where="where" />
       <AirMonths v-else :year="data" @days="day => choose({ part: 'days', day })" />
     </LoadState>

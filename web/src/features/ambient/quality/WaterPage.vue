@@ -6,7 +6,7 @@ import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import LoadState from '@/ui/LoadState.vue'
 import RegionMap from '@/ui/RegionMap.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { act } from '@/ui/say'
 import { useLoad } from '@/ui/useLoad'
 import { plainText, today } from '@/ui/words'
@@ -47,7 +47,7 @@ function open(id?: string) {
   <div class="quality">
     <header><PageTitle /><GradeLegend v-if="now.data.value" :grades="now.data.value.grades" /></header>
     <LoadState v-slot="{ data }" :load="now">
-      <StateBox v-if="!data.sections.length" kind="empty" title="暂无地表水断面" detail="在“监测点位”中登记断面并接入或者导入数据后，这里沿河显示水质类别。" />
+      <EmptyState v-if="!data.sections.length" kind="empty" title="暂无地表水断面" detail="在“监测点位”中登记断面并接入或者导入数据后，这里沿河显示水质类别。" />
       <template v-else>
         <div class="beside">
           <RegionMap :region="data.division" :points="points" :lines="lines" :credits="rivers.data.value?.credits.join('；')" :selected="section || undefined"

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { minuteText } from '@/ui/words'
 import BulletinDifferences from './BulletinDifferences.vue'
 import RankTables from './RankTables.vue'
@@ -10,7 +10,7 @@ const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage :path="`/api/quality-bulletins/${id}`" topic="quality-bulletins" :title="one => one.title" :state="one => words.QualityBulletinState[one.state]"
+  <WorkflowPage :path="`/api/quality-bulletins/${id}`" topic="quality-bulletins" :title="one => one.title" :state="one => words.QualityBulletinState[one.state]"
     :given="one => ({ remarks: one.remarks })"
     :facts="one => [
       ['文号', one.number], ['起草人', one.draftedByName], ['数据统计于', minuteText(one.countedAt)], ['发布', one.issuedAt && minuteText(one.issuedAt)],
@@ -24,7 +24,7 @@ const id = String(useRoute().params.id)
       </p>
       <RankTables :sheet="thing.figures" />
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -7,7 +7,7 @@ import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { act } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -63,7 +63,7 @@ const draft = () => act(async () => {
     </header>
     <LoadState v-slot="{ data }" :load="load">
       <RankTables v-if="data.whole.days || data.air.some(row => row.days || row.basis?.waitingHours) || data.sections.length" :sheet="data" :year="year" />
-      <StateBox v-else kind="empty" :title="`${data.periodName}没有可以评价的数据`" detail="排名只用参与评价的空气站和地表水断面。可以改选月份，或者先在“监测点位”中补齐数据。" />
+      <EmptyState v-else kind="empty" :title="`${data.periodName}没有可以评价的数据`" detail="排名只用参与评价的空气站和地表水断面。可以改选月份，或者先在“监测点位”中补齐数据。" />
     </LoadState>
   </div>
 </template>

@@ -7,9 +7,9 @@ import { words } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { act } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
@@ -52,7 +52,7 @@ async function setClass({ siteId, version }: Tracked['water'][number], level?: n
       <el-button class="no-print" @click="act(() => download('/api/quality-targets/export', question), '已导出')">导出</el-button>
     </header>
     <LoadState v-slot="{ data }" :load="load">
-      <StateBox v-if="!data.air.length && !data.water.length" kind="empty" title="暂无可以设定目标的点位"
+      <EmptyState v-if="!data.air.length && !data.water.length" kind="empty" title="暂无可以设定目标的点位"
         detail="登记生态环境部门的空气站和地表水断面后，负责人在这里设定年度目标。" />
       <section v-if="data.air.length" class="card rolls">
         <table class="figures">
@@ -93,7 +93,7 @@ async function setClass({ siteId, version }: Tracked['water'][number], level?: n
           </tbody>
         </table>
       </section>
-      <AskForm v-if="chosen" v-model:open="asking" path="/api/quality-targets/air" :title="`${chosen.name}${data.year}年的目标`" verb="设定目标" next="留空的不设目标"
+      <RequestForm v-if="chosen" v-model:open="asking" path="/api/quality-targets/air" :title="`${chosen.name}${data.year}年的目标`" verb="设定目标" next="留空的不设目标"
         :given="{ fineParticles: chosen.fineParticles.target, goodDays: chosen.goodDays.target }"
         :along="{ area: chosen.division, year: data.year, version: chosen.version }" @done="load.reload()" @stale="stale" />
     </LoadState>

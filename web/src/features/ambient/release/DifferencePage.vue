@@ -5,7 +5,7 @@ import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { useAsked } from '../sites/useAsked'
@@ -38,8 +38,8 @@ const lines = computed(() => having(shown.value !== 'agreeing'))
           不一致的在<RouterLink to="/data-releases">统一发布</RouterLink>中说明。
         </p>
         <PlaceCard v-for="line in lines" :key="line.place.key" :line="line" />
-        <StateBox v-if="!data.lines.length" kind="empty" title="这段时间没有可以比对的数据" detail="登记水利、气象、自然资源等部门的点位并导入数据后，邻近的同类点位自动比对。" />
-        <StateBox v-else-if="!lines.length" kind="empty" :title="shown === 'agreeing' ? '没有一致的项目' : '各部门的数据都在允许差异之内'" />
+        <EmptyState v-if="!data.lines.length" kind="empty" title="这段时间没有可以比对的数据" detail="登记水利、气象、自然资源等部门的点位并导入数据后，邻近的同类点位自动比对。" />
+        <EmptyState v-else-if="!lines.length" kind="empty" :title="shown === 'agreeing' ? '没有一致的项目' : '各部门的数据都在允许差异之内'" />
       </template>
     </LoadState>
   </div>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { minuteText } from '@/ui/words'
 import ReleaseLines from './ReleaseLines.vue'
 
@@ -9,12 +9,12 @@ const id = usePage().param('id')
 </script>
 
 <template>
-  <LifePage :path="`/api/data-releases/${id}`" topic="data-releases" :title="release => release.title" :state="release => words.DataReleaseState[release.state]"
+  <WorkflowPage :path="`/api/data-releases/${id}`" topic="data-releases" :title="release => release.title" :state="release => words.DataReleaseState[release.state]"
     :beside="['explain']" :looks="{ submit: { primary: true }, approve: { primary: true, confirm: '发布后这些数字不再随监测数据变动。' }, withdraw: { danger: true } }"
     :facts="release => [
       ['核对人', release.draftedBy], ['开始核对', minuteText(release.draftedAt)], ['批准人', release.releasedBy],
       ['发布时间', release.releasedAt && minuteText(release.releasedAt)],
     ]">
     <template #default="{ thing, reload }"><ReleaseLines :release="thing" @explained="reload" /></template>
-  </LifePage>
+  </WorkflowPage>
 </template>

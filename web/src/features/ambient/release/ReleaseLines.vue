@@ -4,7 +4,7 @@ import { call, download, get } from '@/api/client'
 import type { RowOf, Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { act } from '@/ui/say'
@@ -80,7 +80,7 @@ async function save() {
         class="pages no-print" />
     </template>
   </LoadState>
-  <ActDialog v-model="model" v-model:open="explaining" :title="asked ? `${plainText(asked.place.place)}的${asked.place.factor}` : ''" verb="保存说明" :save="save"
+  <ActionDialog v-model="model" v-model:open="explaining" :title="asked ? `${plainText(asked.place.place)}的${asked.place.factor}` : ''" verb="保存说明" :save="save"
     @done="emit('explained')">
     <FormField v-slot="{ id }" field="holds" label="以哪个部门为准" required>
       <el-select :id="id" v-model="model.holds" placeholder="请选择">
@@ -91,7 +91,7 @@ async function save() {
     <FormField v-slot="{ id }" field="reason" label="差异原因" required hint="方法、采样时间、位置有什么不同，与对方部门怎样核实的。">
       <el-input :id="id" v-model="model.reason" type="textarea" :rows="3" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { call } from '@/api/client'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { today } from '@/ui/words'
@@ -21,11 +21,11 @@ async function save() { drafted = (await call('POST', '/api/data-releases', mode
     :empty="{ title: '暂无统一发布', detail: '每月结束后核对各部门的数据，逐项说明差异，批准后每处每个因子只有一个数。' }">
     <template v-if="session.may('writeReports')" #actions>
       <el-button type="primary" @click="drafting = true">核对一个月</el-button>
-      <ActDialog v-model="model" v-model:open="drafting" title="核对一个月的数据" verb="开始核对" :save="save" @done="router.push(`/data-releases/${drafted}`)">
+      <ActionDialog v-model="model" v-model:open="drafting" title="核对一个月的数据" verb="开始核对" :save="save" @done="router.push(`/data-releases/${drafted}`)">
         <FormField v-slot="{ id }" field="month" label="月份" required>
           <el-date-picker :id="id" v-model="model.month" type="month" format="YYYY年M月" value-format="YYYY-MM-DD" :clearable="false" />
         </FormField>
-      </ActDialog>
+      </ActionDialog>
     </template>
   </ListPage>
 </template>

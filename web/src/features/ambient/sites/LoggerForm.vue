@@ -2,7 +2,7 @@
 import { ref, watch } from 'vue'
 import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 
 /** The logger of a site: who it is, and the units that it sends in. */
@@ -25,7 +25,7 @@ const save = () => call('PUT', `/api/sites/${props.file.site.id}/logger`, {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="设置数采仪" verb="保存" :save="save" :check="check" wide
+  <ActionDialog v-model="model" v-model:open="open" title="设置数采仪" verb="保存" :save="save" :check="check" wide
     next="单位对以后收到的报文生效。" @done="emit('done')">
     <FormField v-slot="{ id }" field="mn" label="设备唯一标识（MN）" :hint="`按 HJ 212 上传小时数据，系统编码 ST=${file.systemType}。清空即取消数采仪。`">
       <el-input :id="id" v-model="model.mn" />
@@ -44,7 +44,7 @@ const save = () => call('PUT', `/api/sites/${props.file.site.id}/logger`, {
         </label>
       </div>
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

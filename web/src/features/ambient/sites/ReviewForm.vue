@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import { call } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import MomentPicker from '@/ui/MomentPicker.vue'
 import { sayDone } from '@/ui/say'
@@ -27,7 +27,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="`审核${plainText(name)}的数据`" :verb="model.valid ? '恢复有效' : '判为无效'" :save="save"
+  <ActionDialog v-model="model" v-model:open="open" :title="`审核${plainText(name)}的数据`" :verb="model.valid ? '恢复有效' : '判为无效'" :save="save"
     :check="check" next="无效的数值保留，不参与评价和统计。" @done="emit('done')">
     <el-radio-group v-model="model.valid" aria-label="审核结论">
       <el-radio :value="false">判为无效</el-radio>
@@ -41,5 +41,5 @@ async function save() {
       </el-select>
     </FormField>
     <FormField v-slot="{ id: field }" field="reason" label="理由" required><el-input :id="field" v-model="model.reason" type="textarea" :rows="3" /></FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

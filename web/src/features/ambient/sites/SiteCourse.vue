@@ -7,7 +7,7 @@ import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { act } from '@/ui/say'
 import SeriesChart from '@/ui/SeriesChart.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
@@ -65,7 +65,7 @@ function drawn(first: number, last: number) {
   </div>
   <LoadState :load="load">
     <template #default="{ data }">
-      <StateBox v-if="!factor || !curve" kind="empty" :title="`这段时间没有${words.SitePeriod[data.period].word}`"
+      <EmptyState v-if="!factor || !curve" kind="empty" :title="`这段时间没有${words.SitePeriod[data.period].word}`"
         detail="可以换一段时间或者数据类型再看；数据由接口、文件或者数采仪报送。" />
       <template v-else>
         <div class="tiles">

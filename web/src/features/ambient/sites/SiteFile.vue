@@ -6,8 +6,8 @@ import { words } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
-import AskForm from '@/ui/AskForm.vue'
-import FilePage from '@/ui/FilePage.vue'
+import RequestForm from '@/ui/RequestForm.vue'
+import DetailPage from '@/ui/DetailPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -46,7 +46,7 @@ function press(key: string) {
 <template>
   <LoadState :load="load">
     <template #default="{ data, data: { site } }">
-      <FilePage :title="site.name" :subtitle="`${site.code} · ${words.SiteKind[site.kind].word} · ${divisions.nameOf(site.division) ?? site.division}`"
+      <DetailPage :title="site.name" :subtitle="`${site.code} · ${words.SiteKind[site.kind].word} · ${divisions.nameOf(site.division) ?? site.division}`"
         :state="site.closed ? { word: '已停用', tone: 'paused' } : { word: '在用', tone: 'good' }" :acts="acts"
         :sections="[{ key: 'facts', title: '事权和规则' }, ...site.purpose ? [{ key: 'purpose', title: '评价用途' }] : [], { key: 'values', title: '监测数据' }]"
         @act="press">
@@ -67,10 +67,10 @@ function press(key: string) {
         </template>
         <template #section-purpose><SitePurposes :file="data" @done="load.reload()" /></template>
         <template #section-values><SiteCourse :id="id" :name="site.name" /></template>
-      </FilePage>
+      </DetailPage>
       <SiteForm v-model:open="asking.change" :file="data" @done="load.reload()" />
       <LoggerForm v-model:open="asking.logger" :file="data" @done="load.reload()" />
-      <AskForm v-model:open="asking.close" :path="`/api/sites/${id}/close`" :title="`${closing}点位`" :verb="closing"
+      <RequestForm v-model:open="asking.close" :path="`/api/sites/${id}/close`" :title="`${closing}点位`" :verb="closing"
         :next="site.closed ? undefined : '已有的数据保留，不再接收新数据。'" :along="{ version: data.version, closed: !site.closed }" @done="load.reload()"
         @stale="load.reload()" />
     </template>

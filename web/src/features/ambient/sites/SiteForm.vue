@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import CountyPicker from '@/ui/CountyPicker.vue'
 import FormField from '@/ui/FormField.vue'
 import NamePicker from '@/ui/NamePicker.vue'
@@ -45,7 +45,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="file ? '修改点位' : '登记点位'" :verb="file ? '保存' : '登记'" :save="save" :check="check" wide
+  <ActionDialog v-model="model" v-model:open="open" :title="file ? '修改点位' : '登记点位'" :verb="file ? '保存' : '登记'" :save="save" :check="check" wide
     :next="file ? undefined : '编码、要素和所在区县登记后不能更改。'" @done="emit('done', siteId)">
     <div class="pairs">
       <FormField v-slot="{ id }" :class="{ whole: file }" field="name" label="名称" required><el-input :id="id" v-model="model.name" /></FormField>
@@ -79,7 +79,7 @@ async function save() {
       </FormField>
     </div>
     <el-checkbox v-if="model.kind === 'water'" v-model="model.lake">在湖泊或者水库（总磷按湖库限值）</el-checkbox>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

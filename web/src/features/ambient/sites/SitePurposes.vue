@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { dateText, plainText } from '@/ui/words'
@@ -39,7 +39,7 @@ useLive('sites', () => void suspects.reload(), 5000)
     <p v-for="one in suspects.data.value?.items.filter(row => row.hours)" :key="one.id">
       <RouterLink :to="`/site-suspects/${one.id}`">{{ one.hours }} 个小时可疑：{{ words.SuspectCause[one.cause].word }}</RouterLink>
     </p>
-    <AskForm v-model:open="withdrawing.open" :path="`/api/sites/${file.site.id}/withdraw-purpose`" title="撤回这条评价用途" verb="撤回"
+    <RequestForm v-model:open="withdrawing.open" :path="`/api/sites/${file.site.id}/withdraw-purpose`" title="撤回这条评价用途" verb="撤回"
       next="按其余的设定重算排名。" :along="{ version: file.version, entry: withdrawing.entry }" @done="emit('done')" @stale="emit('done')" />
   </div>
 </template>

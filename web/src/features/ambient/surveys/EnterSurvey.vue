@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { call } from '@/api/client'
 import type { Schemas, StoredFile } from '@/api/served'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FileUpload from '@/ui/FileUpload.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
@@ -49,7 +49,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="登记走航" verb="登记" :save="save" :check="check" @done="emit('done', made)">
+  <ActionDialog v-model="model" v-model:open="open" title="登记走航" verb="登记" :save="save" :check="check" @done="emit('done', made)">
     <FormField v-slot="{ id }" field="fileIds" label="数据文件" required hint="csv 或 xlsx：有时间、经度、纬度，每个因子一列，如“TVOC(ppb)”">
       <FileUpload :id="id" v-model="model.files" :multiple="false" />
     </FormField>
@@ -69,5 +69,5 @@ async function save() {
       <el-input-number :id="id" v-model="model.windFrom" :controls="false" />
     </FormField>
     <template #beside><SurveyPreview :load="preview" @choose="choose" /></template>
-  </ActDialog>
+  </ActionDialog>
 </template>

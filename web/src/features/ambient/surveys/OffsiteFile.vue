@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import FileLinks from '@/ui/FileLinks.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import PhotoRow from '@/ui/PhotoRow.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -16,7 +16,7 @@ useLive(['offsite-findings', 'tasks'], () => void reload())
 </script>
 
 <template>
-  <LifePage :path="`/api/offsite-findings/${id}`" topic="offsite-findings" :title="one => `${one.enterpriseName} ${words.OffsiteKind[one.kind].word}发现`"
+  <WorkflowPage :path="`/api/offsite-findings/${id}`" topic="offsite-findings" :title="one => `${one.enterpriseName} ${words.OffsiteKind[one.kind].word}发现`"
     :state="one => words.OffsiteState[one.state]" :looks="{ respond: { primary: true } }"
     :facts="one => [['手段', words.OffsiteKind[one.kind].word], ['环境要素', words.OffsiteElement[one.element].word], ['发现时间', minuteText(one.foundAt)],
                     ['登记人', one.byName]]">
@@ -32,7 +32,7 @@ useLive(['offsite-findings', 'tasks'], () => void reload())
         <template v-if="beside?.response"><h2>现场核查</h2><ResponseLine :response="beside.response" /></template>
       </div>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -4,7 +4,7 @@ import { call } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
 import type { Filled } from '@/ui/asked'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import { sayDone } from '@/ui/say'
 import { effectOf, verbOf } from './suspects'
 
@@ -29,6 +29,6 @@ async function send({ reason }: Filled) {
 
 <template>
   <el-button :disabled="!waiting.length" @click="open = true">{{ verbOf(valid) }}</el-button>
-  <AskForm v-model:open="open" :path="`/api/site-suspects/${rows[0]?.id}/decide`" :title="`${waiting.length} 项${verbOf(valid)}`" :verb="verbOf(valid)"
+  <RequestForm v-model:open="open" :path="`/api/site-suspects/${rows[0]?.id}/decide`" :title="`${waiting.length} 项${verbOf(valid)}`" :verb="verbOf(valid)"
     :next="effectOf(valid)" :send="send" @done="emit('done')" />
 </template>

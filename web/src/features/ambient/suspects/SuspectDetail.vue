@@ -3,7 +3,7 @@ import { ref, watch } from 'vue'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
@@ -61,9 +61,9 @@ async function decided() {
         </button>
       </p>
     </div>
-    <AskForm v-model:open="deciding.open" :path="`/api/site-suspects/${matter.id}/decide`" :title="`${plainText(matter.name)}的可疑数据`"
+    <RequestForm v-model:open="deciding.open" :path="`/api/site-suspects/${matter.id}/decide`" :title="`${plainText(matter.name)}的可疑数据`"
       :verb="verbOf(deciding.valid)" :next="effectOf(deciding.valid)" :along="{ ...part, valid: deciding.valid, seenAt: data.seenAt }" @done="decided" />
-    <AskForm v-model:open="undoing.open" :path="`/api/site-suspects/${matter.id}/undo`" title="撤销核实" verb="撤销核实" next="这些小时回到待核实。"
+    <RequestForm v-model:open="undoing.open" :path="`/api/site-suspects/${matter.id}/undo`" title="撤销核实" verb="撤销核实" next="这些小时回到待核实。"
       :along="{ decisionId: undoing.decisionId }" @done="load.reload()" />
   </LoadState>
 </template>

@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { call, get } from '@/api/client'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import MomentPicker from '@/ui/MomentPicker.vue'
 import SeriesChart from '@/ui/SeriesChart.vue'
@@ -43,7 +43,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="发起溯源" verb="溯源" wide :save="save" :check="check" @done="emit('done', made)">
+  <ActionDialog v-model="model" v-model:open="open" title="发起溯源" verb="溯源" wide :save="save" :check="check" @done="emit('done', made)">
     <div class="pair">
       <FormField v-slot="{ id }" field="siteId" label="站点" required>
         <el-select :id="id" v-model="model.siteId" filterable placeholder="请选择" no-data-text="辖区内暂无空气站或者河流断面">
@@ -68,7 +68,7 @@ async function save() {
     <FormField v-if="site?.kind === 'water'" v-slot="{ id }" field="speed" label="流速（米/秒）" hint="不知道可以不填">
       <el-input-number :id="id" v-model="model.speed" :controls="false" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -3,14 +3,14 @@ import { computed, ref, watch } from 'vue'
 import { call, get, take } from '@/api/client'
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
-import AskForm from '@/ui/AskForm.vue'
-import FilePage from '@/ui/FilePage.vue'
+import RequestForm from '@/ui/RequestForm.vue'
+import DetailPage from '@/ui/DetailPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { buttons } from '@/ui/next'
 import { act } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
 import { linesOf } from '@/ui/timeLine'
-import TimeLine from '@/ui/TimeLine.vue'
+import HistoryList from '@/ui/HistoryList.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { plainText, shortText, stretchText } from '@/ui/words'
@@ -53,7 +53,7 @@ async function respond(enterpriseId: string) {
 <template>
   <LoadState :load="load">
     <template #default="{ data: { thing, report, beyond, responses, next, steps, version } }">
-      <FilePage :title="`${thing.siteName} ${thing.factorName}溯源`" :subtitle="`${thing.number} · ${stretchText(thing.fromAt, thing.untilAt)}`"
+      <DetailPage :title="`${thing.siteName} ${thing.factorName}溯源`" :subtitle="`${thing.number} · ${stretchText(thing.fromAt, thing.untilAt)}`"
         :state="words.TraceState[thing.state]" :acts="buttons(next.filter(one => one.act !== 'respond'))" :sections="[]" @act="press" />
       <div class="tracing">
         <section class="card verdict" aria-label="升高情况">
@@ -106,10 +106,10 @@ async function respond(enterpriseId: string) {
             </p>
             <p v-if="!report.complaints.length" class="hint">截至{{ shortText(thing.tracedAt) }}，站点和嫌疑源附近没有同期的举报。</p>
           </section>
-          <section class="card stack"><h2>办理记录</h2><TimeLine :entries="linesOf(steps)" /></section>
+          <section class="card stack"><h2>办理记录</h2><HistoryList :entries="linesOf(steps)" /></section>
         </div>
       </div>
-      <AskForm v-model:open="concluding" :path="`/api/tracings/${id}/conclude`" title="办结" verb="办结" :along="{ version }" @done="load.reload()"
+      <RequestForm v-model:open="concluding" :path="`/api/tracings/${id}/conclude`" title="办结" verb="办结" :along="{ version }" @done="load.reload()"
         @stale="load.reload()" />
     </template>
   </LoadState>

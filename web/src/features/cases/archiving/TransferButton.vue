@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 
 /** Draws up one hand-over list of those among some volumes whose package is ready. */
 const props = defineProps<{ rows: readonly { id: string, state: string }[] }>()
@@ -25,6 +25,6 @@ function done(answer: unknown) {
 
 <template>
   <el-button v-if="ready.length && session.may('closeCases')" type="primary" @click="ask">移交{{ rows.length > 1 ? `（${ready.length}）` : '' }}</el-button>
-  <AskForm v-model:open="open" path="/api/archive-transfers" :title="`移交 ${ready.length} 卷档案`" verb="生成移交清单" :given="{ archive }"
+  <RequestForm v-model:open="open" path="/api/archive-transfers" :title="`移交 ${ready.length} 卷档案`" verb="生成移交清单" :given="{ archive }"
     :along="{ volumeIds: ready }" next="然后下载清单和档案包，交给接收单位。" @done="done" />
 </template>

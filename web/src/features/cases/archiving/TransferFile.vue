@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import FileLinks from '@/ui/FileLinks.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -17,7 +17,7 @@ useLive('case-volumes', () => void load.reload())
 </script>
 
 <template>
-  <LifePage v-slot="{ thing }" :path="`/api/archive-transfers/${id}`" topic="case-volumes" :title="it => it.number" :subtitle="it => `共 ${it.volumes} 卷`"
+  <WorkflowPage v-slot="{ thing }" :path="`/api/archive-transfers/${id}`" topic="case-volumes" :title="it => it.number" :subtitle="it => `共 ${it.volumes} 卷`"
     :state="it => words.ArchiveTransferState[it.state]" :looks="{ receive: { primary: true } }" :given="() => ({ receivedOn: today() })"
     :facts="it => [
       ['接收单位', it.archive], ['移交人', it.byName], ['编制时间', minuteText(it.madeAt)], ['接收人', it.receiver], ['接收日期', it.receivedOn],
@@ -44,7 +44,7 @@ useLive('case-volumes', () => void load.reload())
         </ol>
       </template>
     </LoadState>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { dateText } from '@/ui/words'
 import VolumePackages from './VolumePackages.vue'
 
@@ -9,7 +9,7 @@ const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage v-slot="{ thing }" :path="`/api/case-volumes/${id}`" topic="case-volumes" :title="it => `档案 ${it.number || it.caseNumber}`"
+  <WorkflowPage v-slot="{ thing }" :path="`/api/case-volumes/${id}`" topic="case-volumes" :title="it => `档案 ${it.number || it.caseNumber}`"
     :subtitle="it => it.title" :state="it => words.VolumeState[it.state]" :looks="{ archive: { primary: true } }"
     :facts="it => [
       ['档号', it.number], ['分类号', it.classCode], ['保管期限', it.archivedOn && words.ArchiveTerm[it.term].word], ['办结日期', dateText(it.closedAt)],
@@ -17,7 +17,7 @@ const id = String(useRoute().params.id)
     ]">
     <p class="case">案件：<RouterLink :to="`/${thing.onTheSpot ? 'spot-penalties' : 'cases'}/${thing.caseId}`">{{ thing.caseNumber }}</RouterLink></p>
     <VolumePackages :key="thing.state" :case-id="thing.caseId" />
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

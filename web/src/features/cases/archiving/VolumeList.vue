@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import ListPage from '@/ui/ListPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
@@ -21,7 +21,7 @@ const setting = ref(false)
       <span v-if="fonds" class="hint">{{ fonds.code ? `全宗号 ${fonds.code}` : '执法机构负责人设置全宗号以后，档号自动编排' }}</span>
       <template v-if="fonds && session.may('dispatchTasks')">
         <el-button :type="fonds.code ? 'default' : 'primary'" @click="setting = true">设置全宗号</el-button>
-        <AskForm v-model:open="setting" path="/api/archive-fonds" title="设置全宗号" verb="保存" :given="{ ...fonds }" :along="{ version: fonds.version }"
+        <RequestForm v-model:open="setting" path="/api/archive-fonds" title="设置全宗号" verb="保存" :given="{ ...fonds }" :along="{ version: fonds.version }"
           next="已经编定的档号不变。" @done="readFonds()" @stale="readFonds()" />
       </template>
     </template>

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { get } from '@/api/client'
 import { asProblem, Problem } from '@/api/problem'
 import { useDivisions } from '@/frame/divisions'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
@@ -40,7 +40,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="form" v-model:open="open" title="登记职责分工" verb="送确认" next="另一名法制审核人员或者局领导在待办里勾选，一次确认" wide :check="check" :save="save">
+  <ActionDialog v-model="form" v-model:open="open" title="登记职责分工" verb="送确认" next="另一名法制审核人员或者局领导在待办里勾选，一次确认" wide :check="check" :save="save">
     <FormField v-slot="{ id }" field="document" label="分工的文件" hint="名称、文号和条款，如《某市大气污染防治职责分工》（某政发〔2026〕5号）第三条" required>
       <el-input :id="id" v-model="form.document" maxlength="300" />
     </FormField>
@@ -55,7 +55,7 @@ async function save() {
         </el-checkbox>
       </el-checkbox-group>
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -2,8 +2,8 @@
 import { computed, ref } from 'vue'
 import { call, take } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import ActButtons from '@/ui/ActButtons.vue'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionButtons from '@/ui/ActionButtons.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { buttons, type NextAct } from '@/ui/next'
 import { act } from '@/ui/say'
@@ -60,8 +60,8 @@ function send() {
 </script>
 
 <template>
-  <ActButtons :acts="acts" @act="press" />
-  <ActDialog v-model="form" v-model:open="open" :title="word" :verb="word" :save="send" @done="emit('done', form.key)">
+  <ActionButtons :acts="acts" @act="press" />
+  <ActionDialog v-model="form" v-model:open="open" :title="word" :verb="word" :save="send" @done="emit('done', form.key)">
     <template v-if="form.key !== 'withdraw'">
       <el-alert v-if="unloaded.length" type="warning" :closable="false" title="这些条款的原文没有导入，系统没有核对，请对照正式文本"
         :description="plainText(unloaded.slice(0, 6).join('；')) + (unloaded.length > 6 ? '等' : '')" />
@@ -74,7 +74,7 @@ function send() {
       <el-checkbox :id="id" v-model="form.despiteText">我已对照正式文本，草案无误</el-checkbox>
     </FormField>
     <template #beside><div class="changes" tabindex="0"><ChangeTable :changes="reading.changes" before="在用的" after="草案" /></div></template>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

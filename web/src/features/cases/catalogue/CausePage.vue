@@ -11,7 +11,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { act, confirmAct, sayProblem } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
 import { linesOf } from '@/ui/timeLine'
-import TimeLine from '@/ui/TimeLine.vue'
+import HistoryList from '@/ui/HistoryList.vue'
 import { plainText, shortText } from '@/ui/words'
 import AssignmentList from './AssignmentList.vue'
 import BasisForm from './BasisForm.vue'
@@ -229,7 +229,7 @@ async function acted(key: string) {
               </section>
               <section class="card">
                 <h2>两人确认后才启用 <span class="hint">起草人不能确认自己的草案</span></h2>
-                <TimeLine v-if="data.steps.length" :entries="linesOf(data.steps)" />
+                <HistoryList v-if="data.steps.length" :entries="linesOf(data.steps)" />
                 <p v-else class="hint">本局没有改过。随附版本由清鉴项目按条文整理，未经律师逐条审定，第一次据以处罚之前请对照原文。</p>
               </section>
             </div>

@@ -2,7 +2,7 @@
 import { computed, reactive, ref, watch } from 'vue'
 import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import PaperPreview from '@/ui/PaperPreview.vue'
 import TickList from '@/ui/TickList.vue'
@@ -44,7 +44,7 @@ const preview = computed(() => `/api/previews/${props.at.startsWith('/api/cases/
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="同意延期（分期）缴纳" verb="同意" next="制作通知书；每期各有期限，逾期的各自计算加处罚款。" :save="save" :check="check"
+  <ActionDialog v-model="model" v-model:open="open" title="同意延期（分期）缴纳" verb="同意" next="制作通知书；每期各有期限，逾期的各自计算加处罚款。" :save="save" :check="check"
     wide @done="emit('done')">
     <TickList v-model="model.items" :path="`${at}/approve-deferral`" />
     <div class="shape">
@@ -70,7 +70,7 @@ const preview = computed(() => `/api/previews/${props.at.startsWith('/api/cases/
     </FormField>
     <FormField v-slot="{ id }" field="reason" label="审查意见" required><el-input :id="id" v-model="model.reason" type="textarea" :rows="2" /></FormField>
     <template #beside><PaperPreview :path="preview" :body="Object.values(check(model)).some(Boolean) ? undefined : body" /></template>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import { get } from '@/api/client'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import { useLoad } from '@/ui/useLoad'
 import AccountParts from './AccountParts.vue'
 
@@ -18,10 +18,10 @@ const objecting = ref(false)
   <div v-if="load.data.value?.balance.imposed" class="party">
     <AccountParts :account="load.data.value" />
     <p v-if="load.data.value.mayDefer"><el-button @click="asking = true">申请延期（分期）缴纳</el-button></p>
-    <AskForm v-model:open="asking" :path="`/api/my/cases/${id}/apply-for-deferral`" title="申请延期（分期）缴纳" verb="提交申请" :along="{ version }"
+    <RequestForm v-model:open="asking" :path="`/api/my/cases/${id}/apply-for-deferral`" title="申请延期（分期）缴纳" verb="提交申请" :along="{ version }"
       next="批准以前，缴纳期限不变。" @done="emit('done')" @stale="emit('done')" />
     <p v-if="load.data.value.mayObject"><el-button @click="objecting = true">对催告陈述申辩</el-button></p>
-    <AskForm v-model:open="objecting" :path="`/api/my/cases/${id}/object-to-demand`" title="对催告陈述申辩" verb="提交" :along="{ version }" :fit="{ on: null }"
+    <RequestForm v-model:open="objecting" :path="`/api/my/cases/${id}/object-to-demand`" title="对催告陈述申辩" verb="提交" :along="{ version }" :fit="{ on: null }"
       next="办案机关复核后答复；加处罚款照常计算。" @done="emit('done')" @stale="emit('done')" />
   </div>
 </template>

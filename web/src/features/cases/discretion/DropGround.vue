@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import { call, get } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
 import type { CaseFileView } from '../ordinary/case'
@@ -22,12 +22,12 @@ const save = () =>
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="撤回清单事项" verb="撤回" next="因它从轻、减轻的，须重新裁量。" :save="save" :check="check" @done="emit('done')">
+  <ActionDialog v-model="model" v-model:open="open" title="撤回清单事项" verb="撤回" next="因它从轻、减轻的，须重新裁量。" :save="save" :check="check" @done="emit('done')">
     <FormField field="itemId" label="事项" required>
       <el-radio-group v-model="model.itemId" aria-label="事项">
         <el-radio v-for="one in aid.data.value?.grounds" :key="one.id" :value="one.itemId">{{ one.name }}</el-radio>
       </el-radio-group>
     </FormField>
     <FormField v-slot="{ id }" field="reason" label="理由" required><el-input :id="id" v-model="model.reason" type="textarea" :rows="3" /></FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -4,9 +4,9 @@ import { useRoute } from 'vue-router'
 import { call, download, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { act } from '@/ui/say'
 import { useLoad } from '@/ui/useLoad'
@@ -42,7 +42,7 @@ const again = () => Promise.all([page.value?.reload(), sheet.reload()])
 </script>
 
 <template>
-  <LifePage ref="page" :path="`/api/discretion-tables/${id}`" topic="discretion-tables" :title="table => table.title"
+  <WorkflowPage ref="page" :path="`/api/discretion-tables/${id}`" topic="discretion-tables" :title="table => table.title"
     :state="table => words.OwnTableState[table.state]" :own-forms="['amend']"
     :facts="table => [['发布机关', table.issuer], ['文号', table.document], ['施行日期', table.firstDay], ['有效期至', table.lastDay],
                       ['引用条款', table.cited], ['适用区域', table.area], ['导入人', table.importedByName]]"
@@ -51,8 +51,8 @@ const again = () => Promise.all([page.value?.reload(), sheet.reload()])
       <LoadState :load="sheet"><template #default="{ data }"><TableSheet :sheet="data" class="below" /></template></LoadState>
       <p v-if="!thing.cited && !thing.isItem" class="below"><el-button @click="save">下载表格</el-button></p>
     </template>
-  </LifePage>
-  <ActDialog v-model="model" v-model:open="amending" title="更正适用范围" verb="更正" wide next="更正以后须由另一人确认才适用。" :save="send" @done="again">
+  </WorkflowPage>
+  <ActionDialog v-model="model" v-model:open="amending" title="更正适用范围" verb="更正" wide next="更正以后须由另一人确认才适用。" :save="send" @done="again">
     <FormField v-slot="{ id: field }" field="firstDay" label="施行日期" required>
       <el-date-picker :id="field" v-model="model.firstDay" value-format="YYYY-MM-DD" :clearable="false" />
     </FormField>
@@ -68,7 +68,7 @@ const again = () => Promise.all([page.value?.reload(), sheet.reload()])
       </el-checkbox-group>
       <p v-if="!offered.length" class="hint">没有相符的档次。地方性法规的条款请先在<RouterLink to="/causes">案由库</RouterLink>补充。</p>
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -8,7 +8,7 @@ import { useDivisions } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
 import ProposedUnits from './ProposedUnits.vue'
@@ -48,7 +48,7 @@ watch([() => route.query.field, page], async ([field]) => {
 <template>
   <LoadState :load="load">
     <template #default="{ data: { agencies, bureau, agency, proposals, place, sample } }">
-      <StateBox v-if="!agency && !editable" kind="empty" title="尚未登记本机关" detail="请安全管理员在这一页登记。" />
+      <EmptyState v-if="!agency && !editable" kind="empty" title="尚未登记本机关" detail="请安全管理员在这一页登记。" />
       <HomeChoice v-else-if="place" :setting="place" @saved="divisions.load()" />
       <div v-else ref="page" class="agency">
         <header>

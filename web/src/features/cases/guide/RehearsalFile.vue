@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLoad } from '@/ui/useLoad'
 import { minuteText } from '@/ui/words'
 import SampleSheet from './SampleSheet.vue'
@@ -42,7 +42,7 @@ const looks = Object.fromEntries(['dispatch', 'inspect', 'endorse', 'approveFili
 </script>
 
 <template>
-  <LifePage :path="`/api/rehearsals/${id}`" topic="rehearsals" :title="one => one.title" :subtitle="() => '虚构的案件：不占文号，不进统计，不发给任何企业'"
+  <WorkflowPage :path="`/api/rehearsals/${id}`" topic="rehearsals" :title="one => one.title" :subtitle="() => '虚构的案件：不占文号，不进统计，不发给任何企业'"
     :state="one => words.RehearsalState[one.state]" :looks="{ ...looks, abandon: { danger: true } }"
     :facts="one => [
       ['发起人', one.begunBy], ['开始', minuteText(one.begunAt)], ['本环节办理人', deskOf(one.state)?.[0]], ['真实案件中要做的', deskOf(one.state)?.[1]],
@@ -52,7 +52,7 @@ const looks = Object.fromEntries(['dispatch', 'inspect', 'endorse', 'approveFili
       <p v-if="thing.state === 'finished'" class="part">各岗位都已登录并办得了自己的一步。<RouterLink to="/opening">回到开通向导 ›</RouterLink></p>
       <SampleSheet v-if="sample.data.value && ['legalReview', 'decision', 'service'].includes(thing.state)" :sample="sample.data.value" class="part" />
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

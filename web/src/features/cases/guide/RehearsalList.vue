@@ -4,7 +4,7 @@ import { useRouter } from 'vue-router'
 import { call } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import CountyPicker from '@/ui/CountyPicker.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
@@ -24,10 +24,10 @@ const save = async () => { begun = (await call('POST', '/api/rehearsals', { divi
     :empty="{ title: '尚未演练过', detail: '一张虚构的 12345 工单变成案件，依次送到各岗位的待办，每人点一次。不占文号，不进统计。由安全管理员开始。' }">
     <template #actions><el-button v-if="session.may('managePeople')" type="primary" @click="open = true">开始演练</el-button></template>
   </ListPage>
-  <ActDialog v-model="model" v-model:open="open" title="开始演练" verb="开始" next="第一步送到执法负责人的待办。" :save="save"
+  <ActionDialog v-model="model" v-model:open="open" title="开始演练" verb="开始" next="第一步送到执法负责人的待办。" :save="save"
     @done="router.push(`/rehearsals/${begun}`)">
     <FormField v-slot="{ id }" field="division" label="案发的区县" required hint="管得到这个区县的岗位都会轮到。">
       <CountyPicker :id="id" v-model="model.division" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -4,7 +4,7 @@ import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import FileLinks from '@/ui/FileLinks.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import InterviewDraft from './InterviewDraft.vue'
 import InterviewSheet from './InterviewSheet.vue'
 
@@ -15,7 +15,7 @@ const facts = (it: RowOf<'/api/interviews'>) => [['案件当事人', it.partyNam
 </script>
 
 <template>
-  <LifePage v-slot="{ thing, reload }" :path="`/api/interviews/${id}`" topic="cases" own-papers :facts="facts" :beside="['finish']"
+  <WorkflowPage v-slot="{ thing, reload }" :path="`/api/interviews/${id}`" topic="cases" own-papers :facts="facts" :beside="['finish']"
     :looks="{ file: { primary: true }, drop: { danger: true } }" :title="it => it.number" :subtitle="it => it.partyName"
     :state="it => words.InterviewState[it.state]">
     <div class="parts">
@@ -24,7 +24,7 @@ const facts = (it: RowOf<'/api/interviews'>) => [['案件当事人', it.partyNam
       <InterviewDraft v-if="thing.state === 'draft' && session.may('investigateCases')" :id="id" @saved="reload()" />
       <InterviewSheet v-else-if="thing.state === 'signing' || thing.state === 'filed'" :id="id" :signing="thing.state === 'signing'" />
     </div>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

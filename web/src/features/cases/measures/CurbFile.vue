@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import { words } from '@/api/words'
 import type { Fit } from '@/ui/asked'
 import FileLinks from '@/ui/FileLinks.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLoad } from '@/ui/useLoad'
 import { dateText, plainText, today } from '@/ui/words'
 import TrackParts from '../ordinary/TrackParts.vue'
@@ -20,7 +20,7 @@ const fit = (act: string): Fit =>
 </script>
 
 <template>
-  <LifePage :path="`/api/curbs/${id}`" topic="curbs" own-papers :title="one => `${words.CurbKind[one.kind].word} ${one.number}`"
+  <WorkflowPage :path="`/api/curbs/${id}`" topic="curbs" own-papers :title="one => `${words.CurbKind[one.kind].word} ${one.number}`"
     :subtitle="one => one.partyName" :state="one => words.CurbState[one.state]" :due="one => one.dueAt ?? undefined"
     :given="(_, act) => (act === 'followUp' || act === 'recordHalt' ? { on: today() } : {})" :fit="fit"
     :facts="one => [['法定情形', one.ground], ['依据', one.basis], ['改正方式', one.manner], ['送达', one.inEffectAt && dateText(one.inEffectAt)],
@@ -32,7 +32,7 @@ const fit = (act: string): Fit =>
       </p>
       <TrackParts :track="thing" @done="reload" />
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -8,7 +8,7 @@ import DayRange from '@/ui/DayRange.vue'
 import FigureLink from '@/ui/FigureLink.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { usualDays } from '@/ui/periods'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { today } from '@/ui/words'
@@ -44,7 +44,7 @@ const share = (lines: readonly Line[], figure: Schemas['Figure']) =>
             {{ figure.title }}<p><b><FigureLink :figure="figure" /></b> {{ figure.unit }}</p><span class="hint">{{ figure.definition }}</span>
           </li>
         </ul>
-        <section v-if="!shown.length" class="card"><StateBox kind="nothing-found" title="这段时间没有配套措施的记录" detail="换一段时间或者区域再看。" /></section>
+        <section v-if="!shown.length" class="card"><EmptyState kind="nothing-found" title="这段时间没有配套措施的记录" detail="换一段时间或者区域再看。" /></section>
         <template v-else>
           <p v-if="shown.length < data.sum.length" class="hint">这段时间没有记录的：{{ data.sum.filter(one => !one.value).map(one => one.title).join('、') }}。</p>
           <section v-for="(lines, by) in { 月份: data.months, 区域: data.areas }" :key="by" class="card">

@@ -2,9 +2,9 @@
 import { ref, shallowRef } from 'vue'
 import { get, pathOf } from '@/api/client'
 import { usePage } from '@/frame/usePage'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
@@ -29,7 +29,7 @@ function ask(path: string, act: string, word: string, version: number) {
     <header class="card line"><h1>查封扣押和限产停产</h1><RouterLink :to="`/my-cases/${id}`">案件和文书</RouterLink></header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <StateBox v-if="data.length === 0" kind="nothing-found" title="本案没有查封扣押，也没有限产停产" />
+        <EmptyState v-if="data.length === 0" kind="nothing-found" title="本案没有查封扣押，也没有限产停产" />
         <section v-for="one in data" :key="one.path" class="card held">
           <div class="line">
             <h2>{{ one.facts.measure }} {{ one.facts.number }}（{{ one.state }}）</h2>
@@ -45,7 +45,7 @@ function ask(path: string, act: string, word: string, version: number) {
         </section>
       </template>
     </LoadState>
-    <AskForm v-model:open="open" :path="asked.path" :title="asked.word" :verb="asked.word" :along="{ version: asked.version }"
+    <RequestForm v-model:open="open" :path="asked.path" :title="asked.word" :verb="asked.word" :along="{ version: asked.version }"
       :fit="filingFit(asked.act, true)" @done="load.reload()" />
   </div>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { get } from '@/api/client'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import { useLoad } from '@/ui/useLoad'
 import type { CaseFileView } from '../ordinary/case'
 import { groundsFor } from './grounds'
@@ -19,7 +19,7 @@ const choices = computed(() => ({
 </script>
 
 <template>
-  <AskForm v-model:open="open" :path="`/api/cases/${file.case.id}/order-curb`" title="责令限产停产" verb="责令限产停产" next="制作责令决定书，由承办人送达。"
+  <RequestForm v-model:open="open" :path="`/api/cases/${file.case.id}/order-curb`" title="责令限产停产" verb="责令限产停产" next="制作责令决定书，由承办人送达。"
     :fit="{ groundId: { kind: 'choice', choices } }" :along="{ version: file.case.version }"
     :preview="file.next.find(next => next.act === 'orderCurb')?.previewPath" @done="emit('done')" />
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { isoText, minuteText } from '@/ui/words'
 import TrackParts from '../ordinary/TrackParts.vue'
 import ThingsTable from './ThingsTable.vue'
@@ -10,7 +10,7 @@ const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage :path="`/api/preservations/${id}`" topic="preservations" own-papers :title="one => `先行登记保存 ${one.number}`" :subtitle="one => one.partyName"
+  <WorkflowPage :path="`/api/preservations/${id}`" topic="preservations" own-papers :title="one => `先行登记保存 ${one.number}`" :subtitle="one => one.partyName"
     :state="one => words.PreservationState[one.state]" :due="one => one.dueAt ?? undefined"
     :given="(_, act) => (act === 'keep' ? { at: isoText(), presence: 'signed' } : {})"
     :facts="one => [['理由', one.reason], ['批准', one.approvedAt && minuteText(one.approvedAt)], ['实施', one.inEffectAt && minuteText(one.inEffectAt)],
@@ -19,5 +19,5 @@ const id = String(useRoute().params.id)
       <ThingsTable :things="thing.things" />
       <TrackParts :track="thing" @done="reload" />
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>

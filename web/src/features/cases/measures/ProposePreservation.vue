@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import { call } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import type { CaseFileView } from '../ordinary/case'
 import { blankThing } from './things'
@@ -17,10 +17,10 @@ const save = () => call('POST', `/api/cases/${props.file.case.id}/propose-preser
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="提请先行登记保存" verb="提请" next="交负责人审批；情况紧急的，提请后可以先实施。" :save="save" @done="emit('done')">
+  <ActionDialog v-model="model" v-model:open="open" title="提请先行登记保存" verb="提请" next="交负责人审批；情况紧急的，提请后可以先实施。" :save="save" @done="emit('done')">
     <FormField v-slot="{ id }" field="reason" label="理由" required hint="证据为什么可能灭失，或者以后难以取得">
       <el-input :id="id" v-model="model.reason" type="textarea" :rows="3" maxlength="2000" />
     </FormField>
     <FormField v-slot="{ id }" field="things" label="证据清单" required><ThingsInput :id="id" v-model="model.things" /></FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

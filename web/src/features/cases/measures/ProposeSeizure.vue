@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
 import type { CaseFileView } from '../ordinary/case'
@@ -22,7 +22,7 @@ const save = () => call('POST', `/api/cases/${props.file.case.id}/propose-seizur
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="提请查封扣押" verb="提请" next="交负责人审批；情况紧急的，提请后可以先实施。" :save="save" @done="emit('done')">
+  <ActionDialog v-model="model" v-model:open="open" title="提请查封扣押" verb="提请" next="交负责人审批；情况紧急的，提请后可以先实施。" :save="save" @done="emit('done')">
     <FormField v-slot="{ id }" field="kind" label="措施" required>
       <el-radio-group :id="id" v-model="model.kind" aria-label="措施">
         <el-radio value="sealing">查封（就地封存）</el-radio><el-radio value="impounding">扣押（移至别处）</el-radio>
@@ -45,5 +45,5 @@ const save = () => call('POST', `/api/cases/${props.file.case.id}/propose-seizur
     <FormField v-slot="{ id }" field="notSeizedElsewhere" label="没有重复查封" required>
       <el-checkbox :id="id" v-model="model.notSeizedElsewhere">已核实，都没有被其他国家机关查封</el-checkbox>
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

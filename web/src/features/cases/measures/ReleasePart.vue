@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { call } from '@/api/client'
 import type { LifeFile, Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import PaperPreview from '@/ui/PaperPreview.vue'
 import { plainText } from '@/ui/words'
@@ -36,7 +36,7 @@ const save = () => call('POST', `/api/seizures/${props.file.thing.id}/release-pa
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="部分解除" verb="部分解除" next="制作决定书，由承办人送达；其余的期限不变。" :save="save" @done="emit('done')">
+  <ActionDialog v-model="model" v-model:open="open" title="部分解除" verb="部分解除" next="制作决定书，由承办人送达；其余的期限不变。" :save="save" @done="emit('done')">
     <FormField v-slot="{ id }" field="parts" label="解除的对象" required hint="只解除一项中的一部分的，填写数量">
       <div v-for="(line, at) in model.lines" :key="at" class="line">
         <el-checkbox :id="at ? undefined : id" v-model="line.freed">{{ named(at) }}</el-checkbox>
@@ -52,7 +52,7 @@ const save = () => call('POST', `/api/seizures/${props.file.thing.id}/release-pa
       <el-input :id="id" v-model="model.reason" type="textarea" :rows="3" maxlength="1000" />
     </FormField>
     <template v-if="preview" #beside><PaperPreview :path="preview" :body="body.parts.length && body.reason.trim() ? body : undefined" /></template>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -4,9 +4,9 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import type { LifeFile, Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import FileLinks from '@/ui/FileLinks.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLoad } from '@/ui/useLoad'
 import { minuteText, today } from '@/ui/words'
 import TrackParts from '../ordinary/TrackParts.vue'
@@ -35,7 +35,7 @@ const stand = (part: Schemas['PartRelease'], { kind }: Seizure) =>
 </script>
 
 <template>
-  <LifePage ref="page" :path="`/api/seizures/${id}`" topic="seizures" own-papers :title="one => `${words.SeizureKind[one.kind].word} ${one.number}`"
+  <WorkflowPage ref="page" :path="`/api/seizures/${id}`" topic="seizures" own-papers :title="one => `${words.SeizureKind[one.kind].word} ${one.number}`"
     :subtitle="one => one.partyName" :state="one => words.SeizureState[one.state]" :due="one => one.dueAt ?? undefined" :given="given"
     :own-forms="['releasePart', 'seize']" :fit="act => (act === 'refuse' ? refusalFit(rules.data.value) : {})"
     :facts="one => [['法定情形', `${one.ground}（${one.required ? '应当' : '可以'}实施）`], ['依据', one.basis], ['理由', one.reason],
@@ -51,8 +51,8 @@ const stand = (part: Schemas['PartRelease'], { kind }: Seizure) =>
       <FileLinks :ids="thing.fileIds" />
       <TrackParts :track="thing" @done="reload" />
     </template>
-  </LifePage>
+  </WorkflowPage>
   <ReleasePart v-if="shown" v-model:open="releasing" :file="shown" @done="page?.reload()" />
-  <AskForm v-if="shown" v-model:open="open" v-bind="seizeAsking(shown.thing)" title="实施查封扣押" :along="{ version: shown.version }" tells
+  <RequestForm v-if="shown" v-model:open="open" v-bind="seizeAsking(shown.thing)" title="实施查封扣押" :along="{ version: shown.version }" tells
     @done="page?.reload()" />
 </template>

@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { minuteText } from '@/ui/words'
 
 /** A receipt that was signed on a phone, and what to do where it does not fit its paper. */
@@ -19,7 +19,7 @@ const advice = (differs: boolean) => differs
 </script>
 
 <template>
-  <LifePage :path="`/api/phone-services/${id}`" topic="phone-services" :facts="facts" :title="it => `送达 ${it.number}`" :subtitle="it => it.partyName"
+  <WorkflowPage :path="`/api/phone-services/${id}`" topic="phone-services" :facts="facts" :title="it => `送达 ${it.number}`" :subtitle="it => it.partyName"
     :state="it => words.PhoneServiceState[it.state]">
     <template #texts="{ thing }">
       <el-alert v-if="thing.obstacle" class="line" type="warning" :closable="false" :title="thing.obstacle" :description="advice(thing.differs)" />
@@ -29,7 +29,7 @@ const advice = (differs: boolean) => differs
       </p>
       <img class="line" :src="`/api/files/${thing.receiptId}`" alt="签名的送达回证">
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import FileLinks from '@/ui/FileLinks.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { dateText, minuteText, today } from '@/ui/words'
 import SourceOffer from '../ordinary/SourceOffer.vue'
 
@@ -19,7 +19,7 @@ const facts = (it: RowOf<'/api/site-orders'>) => [
 </script>
 
 <template>
-  <LifePage :path="`/api/site-orders/${id}`" topic="site-orders" :facts="facts" :given="() => ({ on: today() })"
+  <WorkflowPage :path="`/api/site-orders/${id}`" topic="site-orders" :facts="facts" :given="() => ({ on: today() })"
     :looks="{ review: { primary: true }, revoke: { danger: true } }" :title="it => it.number" :subtitle="it => it.partyName" :due="it => it.dueAt"
     :state="it => words.SiteOrderState[it.state]">
     <template #texts="{ thing }">
@@ -34,7 +34,7 @@ const facts = (it: RowOf<'/api/site-orders'>) => [
       <p v-if="thing.fileIds.length" class="line">复查材料：<FileLinks :ids="thing.fileIds" /></p>
     </template>
     <template #default="{ thing, reload }"><SourceOffer v-if="!thing.enterpriseId" :id="id" @done="reload" /></template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -6,9 +6,9 @@ import UnfitInRecords from '@/features/matters/inspections/UnfitInRecords.vue'
 import ImportedNote from '@/features/matters/past/ImportedNote.vue'
 import { usePage } from '@/frame/usePage'
 import type { Asking } from '@/ui/asked'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
-import TimeLine from '@/ui/TimeLine.vue'
+import HistoryList from '@/ui/HistoryList.vue'
 import ReturnedNotes from '@/ui/ReturnedNotes.vue'
 import { act } from '@/ui/say'
 import { useLive, useLiveFor } from '@/ui/useLive'
@@ -149,7 +149,7 @@ const recordsOf = (file: CaseFileView) => file.evidence.filter(one => one.eviden
         <CaseHead :file="file" @done="reload()" />
         <ImportedNote :id="id" :on="file.importedOn!" whole @done="reload()" />
         <p class="hint">本案的文书和证据不在系统中，不制作档案包，请按原案卷归档。</p>
-        <section class="card"><h2>办理记录</h2><TimeLine :entries="entries" /></section>
+        <section class="card"><h2>办理记录</h2><HistoryList :entries="entries" /></section>
       </article>
       <article v-else class="case">
         <CaseHead :file="file" @done="reload()" />
@@ -187,13 +187,13 @@ const recordsOf = (file: CaseFileView) => file.evidence.filter(one => one.eviden
             <CaseFacts v-else-if="key === 'facts'" :file="file" />
             <template v-else>
               <p class="proven no-print"><RouterLink :to="`/cases/${id}/dossier`">与存证日志核对 ›</RouterLink></p>
-              <TimeLine :entries="entries" />
+              <HistoryList :entries="entries" />
             </template>
           </div>
         </section>
       </article>
       <component :is="own" v-if="own" v-model:open="ownOpen" v-bind="violation ? { violation } : {}" :file="file" @done="finish()" />
-      <AskForm v-if="asking" v-model:open="open" v-bind="asking" :title="title" :along="{ version: file.case.version }" tells
+      <RequestForm v-if="asking" v-model:open="open" v-bind="asking" :title="title" :along="{ version: file.case.version }" tells
         @done="finish()" @stale="reload()" />
     </template>
   </LoadState>

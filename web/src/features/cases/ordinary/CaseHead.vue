@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import CorrectionBar from '@/ui/correct/CorrectionBar.vue'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { dayText, plainText, today } from '@/ui/words'
 import { TYPED } from '../choosing/pick'
@@ -65,7 +65,7 @@ const penalty = computed(() => {
       <div v-if="file.clockName">
         <dt>{{ file.clockName }}</dt>
         <dd>
-          <DueClock :due="file.clockDue" :provisional="file.clockProvisional" :paused="pauses.some(pause => pause.id === clock?.id)"
+          <DeadlineTag :due="file.clockDue" :provisional="file.clockProvisional" :paused="pauses.some(pause => pause.id === clock?.id)"
             :why="clock ? whyOf(clock) : undefined" />
         </dd>
       </div>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { call } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { ruleOf, sayRule } from './rule'
 
@@ -16,8 +16,8 @@ const save = () => call('POST', '/api/case-labels', { ...model.value, rule: rule
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="存为标签" verb="保存" next="符合条件的案件自动带上标签，不再符合的自动移除。" :save="save" @done="emit('done')">
+  <ActionDialog v-model="model" v-model:open="open" title="存为标签" verb="保存" next="符合条件的案件自动带上标签，不再符合的自动移除。" :save="save" @done="emit('done')">
     <FormField field="rule" label="条件"><p>{{ sayRule(rule) || '暂无条件，请先在列表上方筛选。' }}</p></FormField>
     <FormField v-slot="{ id }" field="name" label="标签名称" required><el-input :id="id" v-model="model.name" maxlength="20" placeholder="例如：沿江化工案件" /></FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -5,7 +5,7 @@ import { useDivisions } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
 import { ownField } from '@/ui/asked'
 import ListPage from '@/ui/ListPage.vue'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import Money from '@/ui/Money.vue'
 import { tabsOf } from '@/ui/list/columns'
 import type { Filter } from '@/ui/list/useList'
@@ -72,7 +72,7 @@ const others = stages.filter(one => rare.includes(one.key))
     <template #cell-clockDue="{ row }">
       <span class="clock">
         <span v-if="row.clockName" class="hint">{{ row.clockName }}</span>
-        <DueClock v-if="row.clockDue" :due="row.clockDue" :provisional="row.clockProvisional" />
+        <DeadlineTag v-if="row.clockDue" :due="row.clockDue" :provisional="row.clockProvisional" />
         <span v-else class="hint">无</span>
       </span>
     </template>

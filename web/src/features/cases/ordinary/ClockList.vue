@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { get } from '@/api/client'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { useLoad } from '@/ui/useLoad'
 import { whyOf } from './case'
@@ -35,7 +35,7 @@ const sides = { agency: '本机关', party: '当事人', outside: '其他机关'
     </template>
     <template #cell-due="{ row }">
       {{ row.clock.dueOn ?? (row.clock.notBefore ? `不早于 ${row.clock.notBefore}` : '') }}
-      <DueClock :due="row.clock.dueAt ?? row.clock.dueOn ?? row.clock.notBefore" :provisional="row.clock.provisional" :paused="row.paused"
+      <DeadlineTag :due="row.clock.dueAt ?? row.clock.dueOn ?? row.clock.notBefore" :provisional="row.clock.provisional" :paused="row.paused"
         :why="whyOf(row.clock)" />
     </template>
   </ListPage>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import { daysLate } from '@/ui/clock'
 import { today } from '@/ui/words'
 import { lapsed, pauseOf, whyOf, type Clock } from './case'
@@ -31,9 +31,9 @@ const supposing = ref(false)
         </td>
         <td>
           <span v-if="lapsed(clock)" class="hint">已届满</span>
-          <DueClock v-else-if="!clock.doneOn" :due="clock.dueAt ?? clock.dueOn ?? clock.notBefore" :provisional="clock.provisional"
+          <DeadlineTag v-else-if="!clock.doneOn" :due="clock.dueAt ?? clock.dueOn ?? clock.notBefore" :provisional="clock.provisional"
             :paused="!!pauseOf(clock, today())" :why="whyOf(clock)" />
-          <DueClock v-else done :late="clock.result?.includes('逾期') ? daysLate(clock.dueOn, clock.doneOn) : 0" :due="clock.dueOn" :why="whyOf(clock)" />
+          <DeadlineTag v-else done :late="clock.result?.includes('逾期') ? daysLate(clock.dueOn, clock.doneOn) : 0" :due="clock.dueOn" :why="whyOf(clock)" />
           <span v-if="clock.doneOn" class="hint when">{{ clock.doneOn }} {{ clock.result }}</span>
         </td>
       </tr>

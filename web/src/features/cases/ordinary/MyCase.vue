@@ -3,8 +3,8 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import { call, get } from '@/api/client'
 import { usePage } from '@/frame/usePage'
 import type { Asking } from '@/ui/asked'
-import AskForm from '@/ui/AskForm.vue'
-import FilePage from '@/ui/FilePage.vue'
+import RequestForm from '@/ui/RequestForm.vue'
+import DetailPage from '@/ui/DetailPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import type { FileAct } from '@/ui/next'
 import { act } from '@/ui/say'
@@ -82,7 +82,7 @@ function start(key: string) {
 <template>
   <LoadState :load="load">
     <template #default="{ data: file }">
-      <FilePage :title="file.title" :subtitle="`${file.agency} · 联系电话 ${file.agencyPhone}`" :state="{ word: file.stateWord, tone: toneOf(file.stateWord) }"
+      <DetailPage :title="file.title" :subtitle="`${file.agency} · 联系电话 ${file.agencyPhone}`" :state="{ word: file.stateWord, tone: toneOf(file.stateWord) }"
         :due="window_ ? window_.dueOn ?? null : undefined" :acts="acts"
         :sections="[{ key: 'now', title: '情况' }, { key: 'papers', title: '文书', count: file.papers.length }, { key: 'clocks', title: '期限' }]" @act="start">
         <template #section-now>
@@ -152,8 +152,8 @@ function start(key: string) {
           </PaperTable>
         </template>
         <template #section-clocks><ClockTable :clocks="file.clocks" /></template>
-      </FilePage>
-      <AskForm v-if="asking" v-model:open="open" v-bind="asking" :along="{ version: file.version }" tells @done="load.reload()" @stale="load.reload()" />
+      </DetailPage>
+      <RequestForm v-if="asking" v-model:open="open" v-bind="asking" :along="{ version: file.version }" tells @done="load.reload()" @stale="load.reload()" />
     </template>
   </LoadState>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { dayText, plainText } from '@/ui/words'
 import { stepLines } from './beside'
@@ -40,7 +40,7 @@ const hint = (offer: Offer) => (props.choices ? hintOf(offer, props.file, props.
     <ul v-if="beside.length" class="goal beside" aria-label="配套措施、移送和救济的下一步">
       <li v-for="track in beside" :key="track.id">
         <RouterLink :to="track.path"><b>{{ track.kind }}</b> {{ plainText(track.step!) }} ›</RouterLink>
-        <span><StateTag v-if="track.mine" word="您" tone="near" /> <DueClock v-if="track.dueAt" :due="track.dueAt" /></span>
+        <span><StateTag v-if="track.mine" word="您" tone="near" /> <DeadlineTag v-if="track.dueAt" :due="track.dueAt" /></span>
       </li>
     </ul>
     <component :is="lines" v-for="(lines, at) in stepLines" :key="at" :file="file" class="goal" />

@@ -5,7 +5,7 @@ import { useRouter } from 'vue-router'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { usePage } from '@/frame/usePage'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
 import LoadState from '@/ui/LoadState.vue'
@@ -149,7 +149,7 @@ async function save() {
             <template v-if="keptAt"> · 草稿 {{ shortText(keptAt) }} 已存 <button type="button" class="as-link" @click="beginAnew">清空重填</button></template>
           </p>
         </div>
-        <p v-if="draft.dueOn" class="due"><span class="hint">{{ dayText(draft.dueOn) }}前决定是否立案</span><DueClock :due="draft.dueOn" /></p>
+        <p v-if="draft.dueOn" class="due"><span class="hint">{{ dayText(draft.dueOn) }}前决定是否立案</span><DeadlineTag :due="draft.dueOn" /></p>
       </header>
       <div class="filing" @input.capture="touch" @change.capture="touch" @pointerdown.capture="touch">
         <FormPage :key="round" v-model="model" name="" :save="save" :check="check" :verb="cases > 1 ? `提请立案（${cases} 件）` : '提请立案'"

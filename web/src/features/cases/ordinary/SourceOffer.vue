@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { act, sayDone } from '@/ui/say'
 import { useLoad } from '@/ui/useLoad'
@@ -34,7 +34,7 @@ async function join(knownId: string) {
     <span>{{ plainText(offer.party) }}{{ offer.known.length ? '可能已有档案，这一件还没有归入。' : '还没有污染源档案，抽查和下次举报都找不到它。' }}</span>
     <el-button v-for="one in offer.known" :key="one.id" size="small" @click="join(one.id)">归入{{ plainText(one.name) }}</el-button>
     <el-button size="small" @click="open = true">建立污染源档案</el-button>
-    <ActDialog v-model="model" v-model:open="open" title="建立污染源档案" verb="建档" next="举报件、线索、任务、责令改正和案件一并归入。建错的可以在档案里修改或者合并。"
+    <ActionDialog v-model="model" v-model:open="open" title="建立污染源档案" verb="建档" next="举报件、线索、任务、责令改正和案件一并归入。建错的可以在档案里修改或者合并。"
       :save="() => save()" @done="done">
       <FormField v-slot="{ id: field }" field="kind" label="种类">
         <el-radio-group :id="field" v-model="model.kind" aria-label="种类">
@@ -48,7 +48,7 @@ async function join(knownId: string) {
       <p v-if="offer.creditCode || offer.representative" class="hint">
         一并记入：{{ plainText([offer.creditCode, offer.representative].filter(Boolean).join('，')) }}。行业和排放口以后在档案里补。
       </p>
-    </ActDialog>
+    </ActionDialog>
   </div>
 </template>
 

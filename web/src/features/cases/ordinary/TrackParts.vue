@@ -2,7 +2,7 @@
 import { ref, shallowRef, watch } from 'vue'
 import { get } from '@/api/client'
 import type { Asking } from '@/ui/asked'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import type { NextAct } from '@/ui/next'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -43,7 +43,7 @@ async function finish() {
     </details>
     <template v-if="load.data.value.papers.length"><h3>文书和送达</h3><PaperTable :papers="load.data.value.papers" @act="take" /></template>
     <template v-if="load.data.value.clocks.length"><h3>期限</h3><ClockTable :clocks="load.data.value.clocks" /></template>
-    <AskForm v-if="asking" v-model:open="open" v-bind="asking" :along="{ version: load.data.value.caseVersion }" tells @done="finish()" @stale="finish()" />
+    <RequestForm v-if="asking" v-model:open="open" v-bind="asking" :along="{ version: load.data.value.caseVersion }" tells @done="finish()" @stale="finish()" />
   </div>
 </template>
 

@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import FileLinks from '@/ui/FileLinks.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLoad } from '@/ui/useLoad'
 import { dateText, plainText, today } from '@/ui/words'
 import { useChoices } from './choices'
@@ -24,7 +24,7 @@ const textsOf = (finding: Finding) => ({
 </script>
 
 <template>
-  <LifePage v-slot="{ thing }" :path="`/api/oversight-findings/${id}`" topic="oversight-findings" :title="finding => finding.number"
+  <WorkflowPage v-slot="{ thing }" :path="`/api/oversight-findings/${id}`" topic="oversight-findings" :title="finding => finding.number"
     :subtitle="finding => finding.organisationName" :state="finding => words.OversightFindingState[finding.state]"
     :due="finding => finding.dueAt" :given="given" :fit="() => ({ ownerId: owner(data?.thing?.units ?? []) })"
     :looks="{ report: { primary: true }, accept: { primary: true }, drop: { danger: true } }"
@@ -37,7 +37,7 @@ const textsOf = (finding: Finding) => ({
     </template>
     <template v-if="thing.files.length"><h3>证明材料</h3><FileLinks :ids="thing.files" /></template>
     <p class="back"><RouterLink :to="`/oversights/${thing.roundId}`">所属的稽查和意见书 ›</RouterLink></p>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

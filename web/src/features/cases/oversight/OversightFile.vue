@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import { download } from '@/api/client'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { act } from '@/ui/say'
 import { plainText, today } from '@/ui/words'
 import { useChoices } from './choices'
@@ -13,7 +13,7 @@ const { member } = useChoices()
 </script>
 
 <template>
-  <LifePage v-slot="{ thing, reload }" :path="`/api/oversights/${id}`" topic="oversights" :title="round => `${round.number} ${round.organisationName}`"
+  <WorkflowPage v-slot="{ thing, reload }" :path="`/api/oversights/${id}`" topic="oversights" :title="round => `${round.number} ${round.organisationName}`"
     :subtitle="round => round.subject" :state="round => words.OversightState[round.state]" :beside="['examine']"
     :looks="{ draw: { primary: true }, conclude: { primary: true }, issue: { primary: true }, void: { danger: true } }" :fit="() => ({ memberId: member })"
     :given="(round, key) => key === 'conclude' ? { opinion: round.opinion ?? '', mendBy: round.unmended ? round.mendBy ?? today(30) : null } : {}"
@@ -32,7 +32,7 @@ const { member } = useChoices()
     </p>
     <template v-if="thing.opinion"><h3>总体评价</h3><p class="opinion">{{ plainText(thing.opinion) }}</p></template>
     <OversightWork v-if="thing.state !== 'planned'" :round="thing" @done="reload" />
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { get } from '@/api/client'
 import type { RowOf, Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
@@ -68,7 +68,7 @@ function ask(act: keyof typeof verbs, sample: Sample) {
       <TableColumn v-slot="{ row }" :of="findings" label="责任人" width="96">{{ row.ownerName ?? '未定' }}</TableColumn>
     </el-table>
     <p v-else class="hint">没有记录问题。</p>
-    <AskForm v-if="asked" v-model:open="open" :path="`/api/oversights/${round.id}/${asked.act}`" :title="`${verbs[asked.act]}：${asked.sample.number}`"
+    <RequestForm v-if="asked" v-model:open="open" :path="`/api/oversights/${round.id}/${asked.act}`" :title="`${verbs[asked.act]}：${asked.sample.number}`"
       :verb="verbs[asked.act]" :along="{ version: data.version, sampleId: asked.sample.id }" @done="emit('done')" @stale="emit('done')" />
   </template>
 </template>

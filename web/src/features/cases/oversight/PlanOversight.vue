@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import type { Fit } from '@/ui/asked'
 import { thisYear, today } from '@/ui/words'
 import { useChoices } from './choices'
@@ -42,7 +42,7 @@ function begin(chosen: Kind) {
       </el-dropdown-menu>
     </template>
   </el-dropdown>
-  <AskForm v-model:open="open" path="/api/oversights" :title="`${words.OversightKind[kind].word}计划`" verb="制定计划" :fit="fit" :given="given" :along="{ kind }"
+  <RequestForm v-model:open="open" path="/api/oversights" :title="`${words.OversightKind[kind].word}计划`" verb="制定计划" :fit="fit" :given="given" :along="{ kind }"
     :next="kind === 'directed' ? '随后指定案卷。' : '名单随即封存，公开随机数公布后抽取。'" @done="made => router.push(`/oversights/${(made as { id: string }).id}`)" />
 </template>
 

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { call, download, get } from '@/api/client'
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { act, confirmAct } from '@/ui/say'
@@ -119,12 +119,12 @@ async function remove() {
             </div>
           </section>
           <ReadingForm v-model:open="correcting" :check="data" @checked="checked => { load.data.value = checked }" />
-          <ActDialog v-model="explained" v-model:open="explaining" :title="`问题 ${explained.finding} 的说明`" verb="保存" next="说明会写进评查意见"
+          <ActionDialog v-model="explained" v-model:open="explaining" :title="`问题 ${explained.finding} 的说明`" verb="保存" next="说明会写进评查意见"
             :save="() => send(explained)">
             <FormField v-slot="{ id: field }" field="note" label="说明">
               <el-input :id="field" v-model="explained.note" type="textarea" :rows="3" maxlength="300" show-word-limit />
             </FormField>
-          </ActDialog>
+          </ActionDialog>
         </div>
       </div>
     </template>

@@ -3,7 +3,7 @@ import { computed, ref, shallowRef } from 'vue'
 import { useRouter } from 'vue-router'
 import { call } from '@/api/client'
 import { asProblem } from '@/api/problem'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import { tellUploads } from '@/ui/uploads'
 import { useUnloadWarning } from '@/ui/useUnloadWarning'
 import { fullText, plainText } from '@/ui/words'
@@ -72,7 +72,7 @@ async function send(all: File[], batch?: string) {
       重传没有传上的 {{ unsent.length }} 份
     </el-button>
   </div>
-  <AskForm v-model:open="pasting" path="/api/paper-checks" title="粘贴文书" verb="核查" next="文字不出本局的服务器"
+  <RequestForm v-model:open="pasting" path="/api/paper-checks" title="粘贴文书" verb="核查" next="文字不出本局的服务器"
     @done="answer => router.push(`/paper-checks/${(answer as { id: string }).id}`)" />
 </template>
 

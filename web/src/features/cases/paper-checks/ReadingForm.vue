@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { call } from '@/api/client'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import type { Check, Reading } from './check'
 
@@ -31,7 +31,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="typed" v-model:open="open" title="读出的内容" verb="保存并重新核查" next="原文不会改动" wide :save="save">
+  <ActionDialog v-model="typed" v-model:open="open" title="读出的内容" verb="保存并重新核查" next="原文不会改动" wide :save="save">
     <p class="hint">读错、漏读的请改正；文中没有写而案卷里有的日期也可以补上。</p>
     <div class="fields">
       <FormField v-slot="{ id }" field="kind" label="文书种类">
@@ -99,7 +99,7 @@ async function save() {
       <el-checkbox v-model="typed.mitigated">写明了减轻处罚</el-checkbox>
       <el-checkbox v-model="typed.daily">按日连续处罚</el-checkbox>
     </div>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

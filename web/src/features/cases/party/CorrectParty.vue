@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { call } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import type { CaseFileView } from '../ordinary/case'
 import { partyFaults, partyTyped } from '../ordinary/party'
@@ -34,7 +34,7 @@ function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" wide title="补正当事人信息" verb="补正当事人信息" :next="next" :save="save"
+  <ActionDialog v-model="model" v-model:open="open" wide title="补正当事人信息" verb="补正当事人信息" :next="next" :save="save"
     :check="now => partyFaults(now.party, '')" @done="emit('done')">
     <p v-if="file.partyChange" class="hint">已有一份更正申请等待审批。再次提交的以这一次为准；不作改动直接提交的，即撤回申请。</p>
     <p v-if="otherName" class="hint">企业档案中的名称是“{{ file.registeredParty?.name }}”。</p>
@@ -45,5 +45,5 @@ function save() {
     <FormField v-slot="{ id }" field="reason" label="依据" hint="改动已有内容的须填写，例如“与营业执照核对”。">
       <el-input :id="id" v-model="model.reason" type="textarea" :rows="2" maxlength="2000" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

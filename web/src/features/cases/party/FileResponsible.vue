@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import { call } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import type { CaseFileView } from '../ordinary/case'
 import { noResponsible, personTyped, responsibleFaults } from '../ordinary/party'
@@ -20,11 +20,11 @@ const save = () => call('POST', `/api/cases/${props.file.case.id}/file-responsib
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" wide title="对责任人员立案" verb="提请立案" next="送机关负责人审批；本案的证据一并转入，以后增加的也共用。" :save="save"
+  <ActionDialog v-model="model" v-model:open="open" wide title="对责任人员立案" verb="提请立案" next="送机关负责人审批；本案的证据一并转入，以后增加的也共用。" :save="save"
     :check="now => responsibleFaults(now.responsible, '')" @done="emit('done')">
     <ResponsibleFields v-model="model.responsible" at="" later />
     <FormField v-slot="{ id }" field="reason" label="立案理由" required hint="为什么认为他对这一行为负有责任。">
       <el-input :id="id" v-model="model.reason" type="textarea" :rows="3" maxlength="2000" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
 import { get } from '@/api/client'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 
@@ -18,7 +18,7 @@ const steps = computed(() => (load.data.value?.lines ?? []).flatMap(({ next, pat
   <div v-if="steps.length">
     <p v-for="one in steps" :key="one.title" :title="one.title">
       <RouterLink v-if="one.path" :to="one.path">{{ one.step }} ›</RouterLink><template v-else>{{ one.step }}</template>
-      <span class="hint">由{{ one.by }}办理</span><DueClock v-if="one.dueAt" :due="one.dueAt" />
+      <span class="hint">由{{ one.by }}办理</span><DeadlineTag v-if="one.dueAt" :due="one.dueAt" />
     </p>
   </div>
 </template>

@@ -5,7 +5,7 @@ import { download, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
-import AskButton from '@/ui/AskButton.vue'
+import RequestButton from '@/ui/RequestButton.vue'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { usualDays } from '@/ui/periods'
@@ -36,7 +36,7 @@ const signed = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : ''}${pe
       <PageTitle />
       <DayRange v-model:from="chosen.from" v-model:to="chosen.to" />
       <el-button @click="act(() => download('/api/case-quality/export', asked), '已导出')">导出</el-button>
-      <AskButton path="/api/review-rounds" word="发起评查" duty="scoreFiles" v-bind="newRound"
+      <RequestButton path="/api/review-rounds" word="发起评查" duty="scoreFiles" v-bind="newRound"
         @done="answer => router.push(`/review-rounds/${(answer as Schemas['SealRoundSealed']).id}`)" />
     </header>
     <LoadState :load="load">

@@ -4,7 +4,7 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import FormDrawer from '@/ui/FormDrawer.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { minuteText, plainText } from '@/ui/words'
@@ -18,7 +18,7 @@ const version = ref(0)
 </script>
 
 <template>
-  <LifePage v-slot="{ thing, reload }" :path="`/api/file-reviews/${id}`" topic="file-reviews" :title="review => review.title"
+  <WorkflowPage v-slot="{ thing, reload }" :path="`/api/file-reviews/${id}`" topic="file-reviews" :title="review => review.title"
     :subtitle="review => `案卷评查 · ${review.caseNumber}`" :state="review => words.FileReviewState[review.state]"
     :due="review => (review.state === 'scored' ? review.objectBy : undefined)" :looks="{ score: { primary: true }, answer: { primary: true } }"
     :facts="review => [
@@ -47,7 +47,7 @@ const version = ref(0)
         </FormDrawer>
       </template>
     </LoadState>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

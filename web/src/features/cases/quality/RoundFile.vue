@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import { download } from '@/api/client'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { act } from '@/ui/say'
 import ScoreChart from './ScoreChart.vue'
 
@@ -10,7 +10,7 @@ const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage v-slot="{ thing }" :path="`/api/review-rounds/${id}`" topic="review-rounds" :title="round => round.number"
+  <WorkflowPage v-slot="{ thing }" :path="`/api/review-rounds/${id}`" topic="review-rounds" :title="round => round.number"
     :state="round => words.ReviewRoundState[round.state]" :looks="{ draw: { primary: true } }"
     :facts="round => [
       ['案卷类型', words.DossierKind[round.kind].word], ['结案日期', `${round.closedFrom} 至 ${round.closedTo}`], ['名单', `${round.listed} 卷`],
@@ -25,7 +25,7 @@ const id = String(useRoute().params.id)
       <h3>各县区结果 <RouterLink :to="`/file-reviews?round=${id}`">抽中的案卷 ›</RouterLink></h3>
       <ScoreChart :asked="{ round: id }" />
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import AskButton from '@/ui/AskButton.vue'
+import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { newRound } from './round'
 </script>
@@ -7,6 +7,6 @@ import { newRound } from './round'
 <template>
   <ListPage name="review-rounds" path="/api/review-rounds" :row-path="row => `/review-rounds/${row.id}`" search-for="批次号"
     :empty="{ title: '暂无评查批次', detail: '从已结案的案卷中随机抽取，由没有参与办案的人员评分。' }">
-    <template #actions="{ reload }"><AskButton path="/api/review-rounds" word="发起评查" duty="scoreFiles" v-bind="newRound" @done="reload" /></template>
+    <template #actions="{ reload }"><RequestButton path="/api/review-rounds" word="发起评查" duty="scoreFiles" v-bind="newRound" @done="reload" /></template>
   </ListPage>
 </template>

@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import FileLinks from '@/ui/FileLinks.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { today } from '@/ui/words'
 import TrackParts from '../ordinary/TrackParts.vue'
 
@@ -18,7 +18,7 @@ const facts = (it: RowOf<'/api/remedies'>) => [
 </script>
 
 <template>
-  <LifePage v-slot="{ thing, reload }" :path="`/api/remedies/${id}`" topic="cases" :own-papers="it => !it.onTheSpot" :facts="facts"
+  <WorkflowPage v-slot="{ thing, reload }" :path="`/api/remedies/${id}`" topic="cases" :own-papers="it => !it.onTheSpot" :facts="facts"
     :given="() => ({ on: today() })"
     :title="it => `${words.RemedyKind[it.kind].word} ${it.decisionNumber}`" :subtitle="it => it.partyName" :due="it => it.dueAt ?? undefined"
     :state="it => (it.outcome ? words.RemedyOutcome[it.outcome] : words.RemedyState[it.state])">
@@ -27,7 +27,7 @@ const facts = (it: RowOf<'/api/remedies'>) => [
     </p>
     <p v-if="thing.onTheSpot" class="files">当场处罚：<RouterLink :to="`/spot-penalties/${thing.caseId}`">{{ thing.caseNumber }}</RouterLink></p>
     <TrackParts v-else :track="thing" @done="reload" />
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

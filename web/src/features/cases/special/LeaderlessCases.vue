@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import AskButton from '@/ui/AskButton.vue'
+import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
 </script>
 
@@ -10,7 +10,7 @@ import ListPage from '@/ui/ListPage.vue'
       <p class="hint note">这些专案组里已没有在任的局领导，案件无人审批，期限仍在计算。接任以后才能看到案情。</p>
     </template>
     <template #row-actions="{ row }">
-      <AskButton :path="`/api/leaderless-cases/${row.id}/take-over`" word="接任" title="接任保密专案的负责人" size="small"
+      <RequestButton :path="`/api/leaderless-cases/${row.id}/take-over`" word="接任" title="接任保密专案的负责人" size="small"
         next="您将加入专案组，理由记入专案的办理记录和审计记录。" @done="$router.push(`/special-cases/${row.id}`)" />
     </template>
   </ListPage>

@@ -3,8 +3,8 @@ import { ref } from 'vue'
 import { useRoute } from 'vue-router'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
-import DueClock from '@/ui/DueClock.vue'
-import LifePage from '@/ui/LifePage.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { minuteText, plainText } from '@/ui/words'
 import TrackParts from '../ordinary/TrackParts.vue'
 import TeamAct from './TeamAct.vue'
@@ -26,7 +26,7 @@ const onlyOpen = ({ tasks }: Special) => {
 </script>
 
 <template>
-  <LifePage :path="`/api/special-cases/${id}`" topic="special-cases" own-papers :title="it => it.name" :subtitle="it => it.partyName"
+  <WorkflowPage :path="`/api/special-cases/${id}`" topic="special-cases" own-papers :title="it => it.name" :subtitle="it => it.partyName"
     :state="it => words.SpecialState[it.state]" :looks="{ finish: { primary: true } }" :given="(it, act) => act === 'finish' ? onlyOpen(it) : {}"
     :facts="it => [
       ['保密', it.isSealed ? '保密：专案组以外的人员查不到本案及其线索、任务和笔录，须派发、检查、审查、审批的人员请先加入' : '不保密'], ['成立', minuteText(it.begunAt)],
@@ -43,14 +43,14 @@ const onlyOpen = ({ tasks }: Special) => {
             <td>{{ plainText(task.what) }}</td>
             <td>{{ plainText(task.name) }}</td>
             <td>{{ task.from }} 至 {{ task.dueOn }}</td>
-            <td><template v-if="task.doneOn">{{ task.doneOn }} {{ plainText(task.result ?? '') }}</template><DueClock v-else :due="task.dueOn" /></td>
+            <td><template v-if="task.doneOn">{{ task.doneOn }} {{ plainText(task.result ?? '') }}</template><DeadlineTag v-else :due="task.dueOn" /></td>
           </tr>
         </tbody>
       </table>
       <TrackParts :track="thing" @done="reload" />
       <TeamAct v-if="asked" v-model:open="open" :name="asked" :special="thing" @done="reload" />
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { get, pathOf, post } from '@/api/client'
 import type { RowOf } from '@/api/served'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { act } from '@/ui/say'
 import { plainText, today } from '@/ui/words'
@@ -29,7 +29,7 @@ const save = () => post(pathOf(`/api/special-cases/${props.special.id}`, props.n
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="form.word" :verb="form.word" :save="save" @done="emit('done')">
+  <ActionDialog v-model="model" v-model:open="open" :title="form.word" :verb="form.word" :save="save" @done="emit('done')">
     <FormField v-slot="{ id }" field="personId" label="人员" required>
       <el-select :id="id" v-model="model.personId" filterable placeholder="请选择">
         <el-option v-for="one in people" :key="one.personId" :value="one.personId" :label="plainText(`${one.name}（${one.post}）`)" />
@@ -39,5 +39,5 @@ const save = () => post(pathOf(`/api/special-cases/${props.special.id}`, props.n
     <FormField v-if="name === 'plan'" v-slot="{ id }" field="dueOn" label="完成期限" required>
       <el-date-picker :id="id" v-model="model.dueOn" value-format="YYYY-MM-DD" :clearable="false" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -4,7 +4,7 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import CasePublicity from '@/features/insight/announcements/CasePublicity.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { minuteText, today } from '@/ui/words'
@@ -33,7 +33,7 @@ const facts = (it: Spot) => [
 </script>
 
 <template>
-  <LifePage ref="page" v-slot="{ thing }" :path="`/api/spot-penalties/${id}`" topic="cases" :title="it => it.number" :subtitle="it => it.partyName"
+  <WorkflowPage ref="page" v-slot="{ thing }" :path="`/api/spot-penalties/${id}`" topic="cases" :title="it => it.number" :subtitle="it => it.partyName"
     :facts="facts" :state="it => words.SpotState[it.state]" :due="it => it.dueAt ?? undefined"
     :given="it => ({ on: today(), principal: parts?.account.debt?.principal ?? it.fine })" own-papers :own-forms="['approveDeferral']" @act="planning = true">
     <div class="parts">
@@ -51,7 +51,7 @@ const facts = (it: Spot) => [
           @done="reload()" />
       </template>
     </div>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

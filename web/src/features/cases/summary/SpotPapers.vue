@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
 import type { Asking } from '@/ui/asked'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import type { NextAct } from '@/ui/next'
 import type { PaperRow } from '../ordinary/case'
 import { paperAsking } from '../ordinary/paperAsking'
@@ -20,5 +20,5 @@ function serve(next: NextAct, paper: PaperRow) {
 
 <template>
   <PaperTable :papers="papers" @act="serve" />
-  <AskForm v-if="asking" v-model:open="open" v-bind="asking" :along="{ version }" tells @done="emit('done')" @stale="emit('done')" />
+  <RequestForm v-if="asking" v-model:open="open" v-bind="asking" :along="{ version }" tells @done="emit('done')" @stale="emit('done')" />
 </template>

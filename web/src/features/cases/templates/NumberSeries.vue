@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
@@ -42,7 +42,7 @@ const change = (one: Series) => { [changed.value, open.value] = [one, true] }
           </tbody>
         </table>
       </div>
-      <AskForm v-if="changed" v-model:open="open" path="/api/paper-numbers/series" :title="`${changed.papers}的文号`" verb="保存"
+      <RequestForm v-if="changed" v-model:open="open" path="/api/paper-numbers/series" :title="`${changed.papers}的文号`" verb="保存"
         :given="{ lead: changed.lead, padded: changed.padded }" :along="{ kind: changed.kind }" @done="load.reload()" />
     </template>
   </LoadState>

@@ -2,7 +2,7 @@
 import { ref, watch } from 'vue'
 import { get } from '@/api/client'
 import type { Filled } from '@/ui/asked'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import { act } from '@/ui/say'
 import type { CaseFileView } from '../ordinary/case'
 
@@ -20,6 +20,6 @@ watch(open, async now => {
 </script>
 
 <template>
-  <AskForm v-if="given" v-model:open="open" :path="`/api/cases/${file.case.id}/enter-crime-figures`" title="核对是否涉嫌犯罪" verb="对照入罪标准" :given="given"
+  <RequestForm v-if="given" v-model:open="open" :path="`/api/cases/${file.case.id}/enter-crime-figures`" title="核对是否涉嫌犯罪" verb="对照入罪标准" :given="given"
     :along="{ version: file.case.version }" @done="emit('done')" />
 </template>

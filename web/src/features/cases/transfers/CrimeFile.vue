@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLoad } from '@/ui/useLoad'
 import { minuteText } from '@/ui/words'
 import { answerFit, looksOf } from './looks'
@@ -21,7 +21,7 @@ const due = ['approve', 'deliver', 'receive', 'file', 'supplement', 'handOver', 
 </script>
 
 <template>
-  <LifePage :path="path" topic="crime-transfers" own-papers :title="it => `${it.partyName}涉嫌${it.charge}`" :subtitle="it => it.number || it.caseNumber"
+  <WorkflowPage :path="path" topic="crime-transfers" own-papers :title="it => `${it.partyName}涉嫌${it.charge}`" :subtitle="it => it.number || it.caseNumber"
     :state="it => words.CrimeState[it.state]" :due="it => it.dueAt" :looks="looksOf(due, session.may('readCases') ? answers : {})"
     :fit="act => (act in answers ? answerFit(session.may('readCases')) : {})"
     :given="(_, act) => (act === 'deliver' ? { police: known?.police ?? '', procuratorate: known?.procuratorate ?? '' } : {})"
@@ -31,5 +31,5 @@ const due = ['approve', 'deliver', 'receive', 'file', 'supplement', 'handOver', 
       ['批准先行决定', it.fineAllowed],
     ]">
     <template #default="{ thing, reload }"><TransferParts :path="path" :track="thing" @done="reload" /></template>
-  </LifePage>
+  </WorkflowPage>
 </template>

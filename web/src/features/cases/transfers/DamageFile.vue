@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { plainText, today } from '@/ui/words'
 import { yuan } from '../ordinary/case'
 import TrackParts from '../ordinary/TrackParts.vue'
@@ -15,7 +15,7 @@ const dated = (act: string) => ['start', 'decline', 'reject'].includes(act) ? {}
 </script>
 
 <template>
-  <LifePage :path="`/api/damage-claims/${id}`" topic="damage-claims" own-papers :title="it => `${it.liable}生态环境损害赔偿`" :subtitle="it => it.caseNumber"
+  <WorkflowPage :path="`/api/damage-claims/${id}`" topic="damage-claims" own-papers :title="it => `${it.liable}生态环境损害赔偿`" :subtitle="it => it.caseNumber"
     :state="it => words.DamageState[it.state]" :due="it => it.performBy"
     :other-due="it => it.state === 'performing' ? null : it.dueAt" :given="(_, act) => dated(act)"
     :looks="looksOf(['screen', 'start', 'appraise', 'agree', 'judge', 'perform', 'accept'])"
@@ -41,7 +41,7 @@ const dated = (act: string) => ['start', 'decline', 'reject'].includes(act) ? {}
       </ol>
       <TrackParts :track="thing" @done="reload" />
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import TrackParts from '../ordinary/TrackParts.vue'
 import DemandStep from './DemandStep.vue'
 import { answerFit, looksOf } from './looks'
@@ -14,7 +14,7 @@ const session = useSession()
 </script>
 
 <template>
-  <LifePage :path="path" topic="transfer-demands" own-papers :title="it => `${it.partyName}案建议移送`" :subtitle="it => it.number"
+  <WorkflowPage :path="path" topic="transfer-demands" own-papers :title="it => `${it.partyName}案建议移送`" :subtitle="it => it.number"
     :state="it => words.DemandState[it.state]" :due="it => it.dueAt"
     :looks="looksOf(['answer'], session.may('readCases') ? { withdraw: '检察院撤回' } : {})"
     :fit="act => (act === 'withdraw' ? answerFit(session.may('readCases')) : {})"
@@ -24,5 +24,5 @@ const session = useSession()
       <ReplyList :path="path" :replies="thing.replies" />
       <TrackParts v-if="session.may('readCases')" :track="thing" @done="reload" />
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>

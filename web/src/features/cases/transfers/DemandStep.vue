@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { get } from '@/api/client'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import { useLoad } from '@/ui/useLoad'
 
 /** What the bureau does about an open demand: the transfer is proposed here, and goes on on its own page. */
@@ -19,7 +19,7 @@ const asking = ref(false)
   <div v-else-if="load.data.value" class="next">
     <el-button v-if="offer" type="primary" :disabled="!!offer.blocked" @click="asking = true">{{ offer.word }}</el-button>
     <span class="hint">{{ offer?.blocked ?? `${offer ? '' : '由承办人提请移送涉嫌犯罪；'}经批准送出后，在这里回复检察院。` }}</span>
-    <AskForm v-if="offer" v-model:open="asking" :path="`/api/cases/${demand.caseId}/propose-crime-transfer`" :title="offer.word" :verb="offer.word"
+    <RequestForm v-if="offer" v-model:open="asking" :path="`/api/cases/${demand.caseId}/propose-crime-transfer`" :title="offer.word" :verb="offer.word"
       :along="{ version: load.data.value.case.version }" :preview="offer.previewPath" @done="emit('done')" @stale="load.reload()" />
   </div>
 </template>

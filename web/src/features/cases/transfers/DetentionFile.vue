@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import type { Fit } from '@/ui/asked'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLoad } from '@/ui/useLoad'
 import { minuteText } from '@/ui/words'
 import { answerFit, looksOf } from './looks'
@@ -21,7 +21,7 @@ const fit = (act: string): Fit => ({ ...(act in answers ? answerFit(session.may(
 </script>
 
 <template>
-  <LifePage :path="path" topic="detention-transfers" own-papers :title="it => `${it.partyName}行政拘留移送`" :subtitle="it => it.number || it.caseNumber"
+  <WorkflowPage :path="path" topic="detention-transfers" own-papers :title="it => `${it.partyName}行政拘留移送`" :subtitle="it => it.number || it.caseNumber"
     :state="it => words.DetentionState[it.state]" :due="it => it.dueAt" :looks="looksOf(due, session.may('readCases') ? answers : {})"
     :fit="fit" :given="(it, act) => (act === 'resubmit' ? { persons: it.persons } : act === 'deliver' ? { police: known?.police ?? '' } : {})"
     :facts="it => [
@@ -30,5 +30,5 @@ const fit = (act: string): Fit => ({ ...(act in answers ? answerFit(session.may(
       ['法制审核结果', it.legalOpinion?.result && words.DetentionFinding[it.legalOpinion.result].word], ['法制机构意见', it.legalOpinion?.text], ['案情', it.facts],
     ]">
     <template #default="{ thing, reload }"><TransferParts :path="path" :track="thing" @done="reload" /></template>
-  </LifePage>
+  </WorkflowPage>
 </template>

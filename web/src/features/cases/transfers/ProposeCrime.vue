@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { watch } from 'vue'
 import { get } from '@/api/client'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import { useLoad } from '@/ui/useLoad'
 import type { CaseFileView } from '../ordinary/case'
 
@@ -18,7 +18,7 @@ watch(open, now => {
 </script>
 
 <template>
-  <AskForm v-if="hints.data.value" v-model:open="open" :path="`/api/cases/${file.case.id}/propose-crime-transfer`" title="提请移送涉嫌犯罪" verb="提请移送涉嫌犯罪"
+  <RequestForm v-if="hints.data.value" v-model:open="open" :path="`/api/cases/${file.case.id}/propose-crime-transfer`" title="提请移送涉嫌犯罪" verb="提请移送涉嫌犯罪"
     :given="{ charge: hints.data.value.charge?.name ?? '', basis: hints.data.value.charge?.basis ?? '' }" :along="{ version: file.case.version }"
     :preview="file.next.find(next => next.act === 'proposeCrimeTransfer')?.previewPath" @done="emit('done')" />
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { call, get } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
 import type { CaseFileView } from '../ordinary/case'
@@ -21,7 +21,7 @@ const save = () => call('POST', `/api/cases/${props.file.case.id}/propose-detent
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="移送行政拘留" verb="提请移送" next="先由法制机构审核，再报负责人批准" :save="save" @done="emit('done')">
+  <ActionDialog v-model="model" v-model:open="open" title="移送行政拘留" verb="提请移送" next="先由法制机构审核，再报负责人批准" :save="save" @done="emit('done')">
     <FormField v-slot="{ id }" field="ground" label="移送依据" required :hint="hint">
       <el-select :id="id" v-model="model.ground" placeholder="请选择">
         <el-option v-for="one in grounds.data.value" :key="one.code" :value="one.code" :label="`${one.basis}：${one.name}`" />
@@ -34,5 +34,5 @@ const save = () => call('POST', `/api/cases/${props.file.case.id}/propose-detent
     <FormField v-if="file.case.decision?.noPenalty !== false" v-slot="{ id }" field="early" label="处罚决定前移送的理由" required hint="通常应在作出处罚决定后移送">
       <el-input :id="id" v-model="model.early" type="textarea" :rows="2" :maxlength="500" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import { useLoad } from '@/ui/useLoad'
 import ClockTable from '../ordinary/ClockTable.vue'
 import TrackParts from '../ordinary/TrackParts.vue'
@@ -49,7 +49,7 @@ watch(() => props.track.version, () => void load.reload())
     </table>
     <template v-if="!session.may('readCases') && load.data.value.clocks.length"><h3>期限</h3><ClockTable :clocks="load.data.value.clocks" /></template>
   </template>
-  <AskForm v-if="adding" :key="adding" v-model:open="open" :path="`${path}/enclose`" title="补充材料" verb="补充材料" :given="{ material: adding }"
+  <RequestForm v-if="adding" :key="adding" v-model:open="open" :path="`${path}/enclose`" title="补充材料" verb="补充材料" :given="{ material: adding }"
     :along="{ version: track.version }" @done="emit('done')" />
   <TrackParts v-if="session.may('readCases')" :track="track" @done="emit('done')" />
 </template>

@@ -4,7 +4,7 @@ import { useRouter } from 'vue-router'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import type { Fit } from '@/ui/asked'
 import { copyText } from '@/ui/copyText'
 import LoadState from '@/ui/LoadState.vue'
@@ -125,9 +125,9 @@ function supply(cell: Cell) {
       </section>
     </template>
   </LoadState>
-  <AskForm v-model:open="supplying" :path="`${at}/supply`" title="补填" verb="保存" :fit="fit" :along="{ heading: blank?.heading }"
+  <RequestForm v-model:open="supplying" :path="`${at}/supply`" title="补填" verb="保存" :fit="fit" :along="{ heading: blank?.heading }"
     :given="{ text: blank?.personal ? '' : blank?.word ?? blank?.text ?? '' }" next="只用于这个事项。每次都相同的内容，请在报表里写成固定值。" @done="load.reload()" />
-  <AskForm v-model:open="attaching" :path="`${at}/enter`" title="附回执截图" verb="登记已录入" :given="{ outsideNumber: number }"
+  <RequestForm v-model:open="attaching" :path="`${at}/enter`" title="附回执截图" verb="登记已录入" :given="{ outsideNumber: number }"
     :along="{ version, seen: load.data.value?.digest }" @done="emit('entered')" @stale="attach" />
 </template>
 

@@ -4,11 +4,11 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import LoadState from '@/ui/LoadState.vue'
 import PageButton from '@/ui/PageButton.vue'
 import { recall } from '@/ui/remembered'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { useNow } from '@/ui/useNow'
@@ -67,7 +67,7 @@ const dueToday = computed(() => entries.value.filter(one => !isLate(one) && date
               <h3>{{ plainText(one.name) }} <span class="hint">{{ one.entries.length }}</span></h3>
               <button v-for="entry in one.entries" :key="entry.id" type="button" class="entry" :class="{ late: isLate(entry) }"
                 :aria-current="entry === chosen" @click="choose(entry)">
-                <span class="due"><DueClock :due="entry.dueAt" /><span class="hint">{{ monthAndDay(dateText(entry.dueAt)) }}</span></span>
+                <span class="due"><DeadlineTag :due="entry.dueAt" /><span class="hint">{{ monthAndDay(dateText(entry.dueAt)) }}</span></span>
                 <span>
                   <b>{{ plainText(entry.party || entry.title) }}</b>
                   <span v-if="entry.changes" class="changed">录入后改过{{ plainText(entry.changes) }}，对方系统也要改</span>
@@ -86,9 +86,9 @@ const dueToday = computed(() => entries.value.filter(one => !isLate(one) && date
             <p v-else class="hint">按“{{ plainText(chosen.formName) }}”的栏目顺序 · <RouterLink :to="`/outside-entries/${chosen.id}`">办理记录和其他操作</RouterLink></p>
             <CopySheet v-if="mends" :key="chosen.id" :entry="chosen" @entered="load.reload()" @stale="load.reload()" />
           </template>
-          <StateBox v-else kind="empty" title="暂无待录入的事项" detail="在“外部系统名录”写明本局须录入哪些系统以后，每个案件、每次检查都会列在这里，并按对方的栏目排好供复制。">
+          <EmptyState v-else kind="empty" title="暂无待录入的事项" detail="在“外部系统名录”写明本局须录入哪些系统以后，每个案件、每次检查都会列在这里，并按对方的栏目排好供复制。">
             <PageButton to="/outside-systems" />
-          </StateBox>
+          </EmptyState>
         </section>
       </div>
     </template>

@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import FileLinks from '@/ui/FileLinks.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { minuteText, plainText } from '@/ui/words'
 import CopySheet from './CopySheet.vue'
 
@@ -19,7 +19,7 @@ async function next() {
 </script>
 
 <template>
-  <LifePage :path="`/api/outside-entries/${id}`" topic="outside-entries" :title="one => `${one.title} ${one.party}`" :subtitle="one => `录入${one.formName}`"
+  <WorkflowPage :path="`/api/outside-entries/${id}`" topic="outside-entries" :title="one => `${one.title} ${one.party}`" :subtitle="one => `录入${one.formName}`"
     :state="one => words.OutsideEntryState[one.state]" :due="one => one.dueAt" :beside="['enter']" :given="one => ({ outsideNumber: one.outsideNumber ?? '' })"
     :facts="one => [
       ['对方编号', one.outsideNumber], ['录入人', one.enteredBy ? null : one.persons || '负责上报的人员'],
@@ -33,7 +33,7 @@ async function next() {
       <p v-if="thing.fileIds.length" class="way">回执截图 <FileLinks :ids="thing.fileIds" /></p>
       <CopySheet v-if="mends && thing.state !== 'lapsed' && thing.state !== 'waived'" :entry="thing" @entered="reload().then(next)" @stale="reload" />
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import type { Fit } from '@/ui/asked'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
@@ -55,7 +55,7 @@ function ask(form: string, set?: Schemas['SetOutsideSystemRequest']) {
         </template>
       </template>
     </LoadState>
-    <AskForm v-if="chosen" v-model:open="asking" path="/api/outside-systems" :title="plainText(chosen.form)" verb="保存" :fit="fit" :along="{ form: chosen.form }"
+    <RequestForm v-if="chosen" v-model:open="asking" path="/api/outside-systems" :title="plainText(chosen.form)" verb="保存" :fit="fit" :along="{ form: chosen.form }"
       :given="chosen.set ? { ...chosen.set } : { dayField: chosen.days[0] ?? '', since: today() }" next="符合的事项一分钟内列入待录。" @done="load.reload()" />
   </article>
 </template>

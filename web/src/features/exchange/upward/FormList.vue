@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { download, get } from '@/api/client'
 import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import type { Fit } from '@/ui/asked'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
@@ -48,10 +48,10 @@ const fit = computed<Fit>(() => ({
         </details>
       </template>
     </LoadState>
-    <AskForm v-model:open="adding" path="/api/upward-forms" title="添加报表" verb="添加报表" :fit="fit" :given="{ dateFormat: 'yyyy-MM-dd' }"
+    <RequestForm v-model:open="adding" path="/api/upward-forms" title="添加报表" verb="添加报表" :fit="fit" :given="{ dateFormat: 'yyyy-MM-dd' }"
       next="已经定稿的批次仍用原来的版本。" @done="load.reload()">
       <template #default="{ body }"><FormPreview :body="body" /></template>
-    </AskForm>
+    </RequestForm>
   </article>
 </template>
 

@@ -5,7 +5,7 @@ import { download, fetchFile, get } from '@/api/client'
 import { words } from '@/api/words'
 import ImportPage from '@/features/registry/imports/ImportPage.vue'
 import { useSession } from '@/frame/session'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
@@ -35,7 +35,7 @@ const confirm = computed(() => (waiting.value ? `还有 ${waiting.value} 条没�
 </script>
 
 <template>
-  <LifePage :path="`/api/parcels/${id}`" topic="parcels" :title="one => `${one.formName} 第${one.number}号`" :subtitle="one => one.sender"
+  <WorkflowPage :path="`/api/parcels/${id}`" topic="parcels" :title="one => `${one.formName} 第${one.number}号`" :subtitle="one => one.sender"
     :state="one => words.ParcelState[one.state]" :looks="{ finish: { confirm } }"
     :facts="one => [['核验', '签名、内容和序号都已核验'], ['内容', `${one.subject} ${one.count} 条`], ['对方的批次', one.batch], ['制成', fullText(one.packedAt)],
       ['接收', fullText(one.receivedAt)], ['摘要', one.sha256.slice(0, 16)]]">
@@ -65,7 +65,7 @@ const confirm = computed(() => (waiting.value ? `还有 ${waiting.value} 条没�
         <el-pagination v-model:current-page="page" :total="data.rows.total" :page-size="data.rows.size" layout="prev, pager, next" hide-on-single-page />
       </template>
     </LoadState>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
-import AskButton from '@/ui/AskButton.vue'
+import RequestButton from '@/ui/RequestButton.vue'
 import { act, confirmAct } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -31,12 +31,12 @@ async function forget(sender: Schemas['KnowSenderSender']) {
       <el-tag v-for="one in lower" :key="one.id" :closable="session.may('reportUpward')" @close="forget(one)">
         {{ plainText(one.name) }}（{{ dateText(one.knownAt) }} 登记）
       </el-tag>
-      <AskButton path="/api/parcel-senders" word="登记发送方" size="small" duty="reportUpward" next="同一区划再次登记，即更换它的公钥。" @done="reload" />
+      <RequestButton path="/api/parcel-senders" word="登记发送方" size="small" duty="reportUpward" next="同一区划再次登记，即更换它的公钥。" @done="reload" />
     </p>
     <p>
       <b>外地的协作单位</b>
       <span v-if="!partners.length" class="hint">暂无。对方也用本系统的，互相登记以后，移送的线索和办理结果用交换包往来。</span>
-      <AskButton path="/api/parcel-senders/partners" word="登记协作单位" size="small" duty="reportUpward" next="对方也要登记本局。同一区划再次登记，即更换它的公钥。"
+      <RequestButton path="/api/parcel-senders/partners" word="登记协作单位" size="small" duty="reportUpward" next="对方也要登记本局。同一区划再次登记，即更换它的公钥。"
         @done="reload" />
     </p>
     <p v-for="one in partners" :key="one.id">

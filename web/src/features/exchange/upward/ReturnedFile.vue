@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { fullText } from '@/ui/words'
 import RowCells from './RowCells.vue'
 
@@ -11,7 +11,7 @@ const session = useSession()
 </script>
 
 <template>
-  <LifePage :path="`/api/returned-rows/${id}`" topic="returned-rows" :title="one => one.title" :subtitle="one => `${one.formName}退回`"
+  <WorkflowPage :path="`/api/returned-rows/${id}`" topic="returned-rows" :title="one => one.title" :subtitle="one => `${one.formName}退回`"
     :state="one => words.ReturnedRowState[one.state]" :looks="{ mend: { primary: true, confirm: '已经更正了吗？这一条将列入下一批。' } }"
     :facts="one => [['退回原因', one.reasons.join('；')], ['批次', one.batch], ['退回时间', fullText(one.returnedAt)]]">
     <template #default="{ thing }">
@@ -21,7 +21,7 @@ const session = useSession()
         <RowCells :id="thing.upwardRowId" />
       </template>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

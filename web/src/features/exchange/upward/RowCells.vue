@@ -2,7 +2,7 @@
 import { computed, ref, shallowRef } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import type { Fit } from '@/ui/asked'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
@@ -37,7 +37,7 @@ function supply(cell: Schemas['ReadUpwardRowsCell']) {
       </el-descriptions>
     </template>
   </LoadState>
-  <AskForm v-model:open="asking" :path="`/api/upward-rows/${id}/supply`" title="补填" verb="保存" :fit="fit" :along="{ heading: chosen?.heading }"
+  <RequestForm v-model:open="asking" :path="`/api/upward-rows/${id}/supply`" title="补填" verb="保存" :fit="fit" :along="{ heading: chosen?.heading }"
     :given="{ text: chosen?.supplied ?? '' }" next="只用于这张报表，以后每次上报都带上。档案里有这一项的，请改在档案里。" @done="load.reload()" />
 </template>
 

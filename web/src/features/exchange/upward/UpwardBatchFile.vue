@@ -4,7 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import { download, get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
@@ -34,7 +34,7 @@ const looks = {
 </script>
 
 <template>
-  <LifePage :path="`/api/upward-batches/${id}`" topic="upward-batches" :title="one => one.number" :subtitle="one => one.formName"
+  <WorkflowPage :path="`/api/upward-batches/${id}`" topic="upward-batches" :title="one => one.number" :subtitle="one => one.formName"
     :state="one => words.UpwardBatchState[one.state]" :looks="looks"
     :facts="one => [['报表', `${one.formName} 第${one.edition}版`], ['依据', one.source], ['生成', `${one.maker} ${fullText(one.madeAt)}`],
       ['上报日期', one.sentOn], ['交换包', one.parcelNumber && `第${one.parcelNumber}号`], ['收到回执', one.answeredAt && fullText(one.answeredAt)],
@@ -69,7 +69,7 @@ const looks = {
         </template>
       </LoadState>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

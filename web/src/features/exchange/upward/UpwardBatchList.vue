@@ -4,7 +4,7 @@ import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import type { Fit } from '@/ui/asked'
 import ListPage from '@/ui/ListPage.vue'
 import { useLoad } from '@/ui/useLoad'
@@ -29,7 +29,7 @@ const open = (made: unknown) => router.push(`/upward-batches/${(made as Schemas[
       <template v-if="session.may('reportUpward')">
         <el-button type="primary" @click="make">生成批次</el-button>
         <el-button @click="router.push('/upward-receipts')">导入回执</el-button>
-        <AskForm v-model:open="making" path="/api/upward-batches" title="生成批次" verb="生成批次" next="列入上次上报以后新增和变更的事项。" :fit="fit" @done="open" />
+        <RequestForm v-model:open="making" path="/api/upward-batches" title="生成批次" verb="生成批次" next="列入上次上报以后新增和变更的事项。" :fit="fit" @done="open" />
       </template>
     </template>
   </ListPage>

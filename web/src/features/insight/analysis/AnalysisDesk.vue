@@ -4,7 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import { download } from '@/api/client'
 import PinDialog from '@/features/insight/boards/PinDialog.vue'
 import { useDivisions } from '@/frame/divisions'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { plainText } from '@/ui/words'
 import AnswerTable from './AnswerTable.vue'
 import AnswerView from './AnswerView.vue'
@@ -49,9 +49,9 @@ const pinning = ref(false)
   <div class="desk">
     <aside class="card no-print" aria-label="问题"><QuestionForm v-model="question" :datasets="datasets" :answer="answer" /></aside>
     <section class="card answer" aria-label="结果" :aria-busy="loading">
-      <StateBox v-if="problem" kind="nothing-found" :title="problem.title" :code="problem.code">
+      <EmptyState v-if="problem" kind="nothing-found" :title="problem.title" :code="problem.code">
         <el-button v-if="problem.code === 'analysis-area'" @click="scope = divisions.scope">改看本辖区</el-button>
-      </StateBox>
+      </EmptyState>
       <el-skeleton v-else-if="!answer" :rows="8" animated />
       <template v-else>
         <h2>{{ answer.title }} <span class="hint">{{ plainText(answer.scope) }}</span></h2>

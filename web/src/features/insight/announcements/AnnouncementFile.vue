@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { fullText, plainText } from '@/ui/words'
 
 const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage :path="`/api/announcements/${id}`" topic="announcements" :title="one => words.AnnouncementKind[one.kind].word" :subtitle="one => one.title"
+  <WorkflowPage :path="`/api/announcements/${id}`" topic="announcements" :title="one => words.AnnouncementKind[one.kind].word" :subtitle="one => one.title"
     :state="one => words.AnnouncementState[one.state]" :facts="one => [['发布时间', fullText(one.postedAt)], ['公告至', one.lastDay]]"
     :looks="{ takeDown: { danger: true } }">
     <template #default="{ thing }">
@@ -16,7 +16,7 @@ const id = String(useRoute().params.id)
       <p v-if="thing.state === 'ran'">公告期已满。请在案件中登记送达：方式选公告送达，日期填本公告的发布日期。</p>
       <p><RouterLink :to="`/cases/${thing.caseId}`">案件</RouterLink></p>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

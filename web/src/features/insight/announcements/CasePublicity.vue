@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { get } from '@/api/client'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import { useLoad } from '@/ui/useLoad'
 import { minuteText } from '@/ui/words'
 import PublicityLines from '../publication/PublicityLines.vue'
@@ -31,7 +31,7 @@ const asking = ref(false)
     <p v-if="offers.length" class="offers no-print">
       <button v-for="offer in offers" :key="offer.path" type="button" class="as-link" @click="asked = offer; asking = true">{{ offer.word }}</button>
     </p>
-    <AskForm v-model:open="asking" :path="asked?.path ?? ''" :title="asked?.word ?? ''" verb="发布公告" next="公告立即在公开网站发布，不含违法事实，到期自动撤下。"
+    <RequestForm v-model:open="asking" :path="asked?.path ?? ''" :title="asked?.word ?? ''" verb="发布公告" next="公告立即在公开网站发布，不含违法事实，到期自动撤下。"
       @done="load.reload()" />
   </section>
 </template>

@@ -2,7 +2,7 @@
 import { ArrowLeft, ArrowRight, Close, Edit } from '@element-plus/icons-vue'
 import { computed, nextTick, ref } from 'vue'
 import { words } from '@/api/words'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { act } from '@/ui/say'
 import { tellUploads } from '@/ui/uploads'
 import BoardPiece from './BoardPiece.vue'
@@ -91,7 +91,7 @@ async function save() {
       </div>
     </BoardPiece>
   </div>
-  <StateBox v-if="!placed.length" kind="empty" title="从上面添加第一块" detail="分析可以是数字、图表、表格或者地图；总览的板块随时更新，但不进报告。" />
+  <EmptyState v-if="!placed.length" kind="empty" title="从上面添加第一块" detail="分析可以是数字、图表、表格或者地图；总览的板块随时更新，但不进报告。" />
   <PieceDialog v-if="asking !== undefined" :piece="placed[asking]?.piece" :period="period" @take="piece => put(piece, asking)" @close="asking = undefined" />
 </template>
 

@@ -4,7 +4,7 @@ import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import PageTitle from '@/frame/PageTitle.vue'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
@@ -54,9 +54,9 @@ async function make() {
       <p v-else class="none">暂无自己的看板。可以新建一个、复制下面的模板，或者从<RouterLink to="/analysis">自助分析</RouterLink>把一张图放进来。</p>
     </section>
   </LoadState>
-  <ActDialog v-model="model" v-model:open="making" title="新建看板" verb="新建" :save="make">
+  <ActionDialog v-model="model" v-model:open="making" title="新建看板" verb="新建" :save="make">
     <FormField v-slot="{ id }" field="title" label="名称" required><el-input :id="id" v-model="model.title" maxlength="40" /></FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped src="../analysis/head.css"></style>

@@ -8,7 +8,7 @@ import ShareButton from '@/features/insight/analysis/ShareButton.vue'
 import { addressOf, asked, daysOf, type Days } from '@/features/insight/analysis/question'
 import { useDivisions } from '@/frame/divisions'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { act, confirmAct } from '@/ui/say'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
@@ -71,9 +71,9 @@ async function remove(board: Board) {
         <div v-if="data.pieces.length" class="board">
           <BoardPiece v-for="(piece, at) in data.pieces" :key="`${data.version}-${at}`" :piece="piece" :days="days" />
         </div>
-        <StateBox v-else kind="empty" title="看板暂无内容" detail="可以放数字、图表、地图，也可以放总览里的板块。">
+        <EmptyState v-else kind="empty" title="看板暂无内容" detail="可以放数字、图表、地图，也可以放总览里的板块。">
           <el-button v-if="data.mine" type="primary" @click="arranging = true">开始编排</el-button>
-        </StateBox>
+        </EmptyState>
       </template>
       <ScheduleDialog v-if="scheduling" v-model:open="scheduling" :board="data" />
     </template>

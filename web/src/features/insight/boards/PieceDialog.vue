@@ -5,7 +5,7 @@ import QuestionForm from '@/features/insight/analysis/QuestionForm.vue'
 import ShapePicker from '@/features/insight/analysis/ShapePicker.vue'
 import { firstQuestion, type Days } from '@/features/insight/analysis/question'
 import { useDivisions } from '@/frame/divisions'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
@@ -23,7 +23,7 @@ const save = async () => emit('take', { ...props.piece ?? pieceOf(model.value.qu
 </script>
 
 <template>
-  <ActDialog v-model="model" :open="true" :title="piece ? '修改分析' : '添加分析'" verb="放到看板" :save="save" @update:open="emit('close')">
+  <ActionDialog v-model="model" :open="true" :title="piece ? '修改分析' : '添加分析'" verb="放到看板" :save="save" @update:open="emit('close')">
     <FormField v-slot="{ id }" field="title" label="标题"><el-input :id="id" v-model="model.title" maxlength="40" placeholder="不填就用指标的名称" /></FormField>
     <LoadState :load="datasets">
       <template #default="{ data }"><QuestionForm v-model="model.question" :datasets="data" :timeless="!model.ownPeriod" /></template>
@@ -35,7 +35,7 @@ const save = async () => emit('take', { ...props.piece ?? pieceOf(model.value.qu
         <QuestionPiece :title="model.title" :question="shown" class="shown" />
       </div>
     </template>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

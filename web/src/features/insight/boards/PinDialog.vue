@@ -4,7 +4,7 @@ import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import type { Question } from '@/features/insight/analysis/question'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
 import { pieceOf, useBoards } from './board'
@@ -27,7 +27,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="放到看板" verb="保存" next="看板可以分享、导出，也可以定时生成报告" :save="save">
+  <ActionDialog v-model="model" v-model:open="open" title="放到看板" verb="保存" next="看板可以分享、导出，也可以定时生成报告" :save="save">
     <FormField v-slot="{ id }" field="boardId" label="放到">
       <el-select :id="id" v-model="model.boardId">
         <el-option value="new" label="新建看板" />
@@ -39,5 +39,5 @@ async function save() {
     </FormField>
     <FormField v-slot="{ id }" field="heading" label="这一块的标题"><el-input :id="id" v-model="model.heading" maxlength="40" /></FormField>
     <el-checkbox v-model="model.ownPeriod">总是看{{ words.AnalysisPeriod[question.period].word }}，不跟随看板的时段</el-checkbox>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -4,7 +4,7 @@ import { useRouter } from 'vue-router'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
 import { useBoards, type Board } from './board'
@@ -36,7 +36,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="定时报告" verb="开始" next="刚结束的一期现在就生成" :save="save">
+  <ActionDialog v-model="model" v-model:open="open" title="定时报告" verb="开始" next="刚结束的一期现在就生成" :save="save">
     <FormField field="rhythm" label="周期" hint="每期结束后，按您届时的岗位和整个辖区生成 Word 和 Excel 文件，只有您能下载。">
       <el-radio-group v-model="model.rhythm" aria-label="周期">
         <el-radio-button v-for="({ word }, key) in words.Rhythm" :key="key" :value="key">{{ word }}</el-radio-button>
@@ -47,5 +47,5 @@ async function save() {
       <el-input :id="id" v-model="model.address" type="email" />
     </FormField>
     <p v-else-if="messages.data.value" class="hint">系统管理员尚未开通邮件通道，报告只保存在“定时报告”里。</p>
-  </ActDialog>
+  </ActionDialog>
 </template>

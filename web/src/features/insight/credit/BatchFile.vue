@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import { download, get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { act } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
@@ -19,7 +19,7 @@ const save = (format: string) => act(() => download(`/api/credit-batches/${id}/f
 </script>
 
 <template>
-  <LifePage :path="`/api/credit-batches/${id}`" topic="credit-batches" :title="one => `${one.formatName}：${words.CreditPurpose[one.purpose].word}`"
+  <WorkflowPage :path="`/api/credit-batches/${id}`" topic="credit-batches" :title="one => `${one.formatName}：${words.CreditPurpose[one.purpose].word}`"
     :state="one => words.CreditBatchState[one.state]" :due="one => one.dueOn" :given="() => ({ sentOn: today() })"
     :looks="{ seal: { primary: true, confirm: '定稿后，这一批的内容不再变动。' }, send: { primary: true } }"
     :facts="one => [['报送机关', one.agency], ['件数', one.count], ['报送日期', one.sentOn], ['平台回执', one.receipt]]">
@@ -46,7 +46,7 @@ const save = (format: string) => act(() => download(`/api/credit-batches/${id}/f
         </template>
       </LoadState>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -3,8 +3,8 @@ import { computed, ref } from 'vue'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
-import AskForm from '@/ui/AskForm.vue'
-import FilePage from '@/ui/FilePage.vue'
+import RequestForm from '@/ui/RequestForm.vue'
+import DetailPage from '@/ui/DetailPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import type { FileAct } from '@/ui/next'
 import StateTag from '@/ui/StateTag.vue'
@@ -27,7 +27,7 @@ const acts = computed<FileAct[]>(() =>
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <FilePage :title="data.decision.number" :subtitle="data.decision.title" :state="shownStates[data.decision.state]" :acts="acts"
+      <DetailPage :title="data.decision.number" :subtitle="data.decision.title" :state="shownStates[data.decision.state]" :acts="acts"
         :sections="[{ key: 'repair', title: '公示与修复' }]" @act="asking = true">
         <template #acts><a :href="`/public/decisions/${id}`" target="_blank">公开页面</a></template>
         <template #section-repair>
@@ -41,10 +41,10 @@ const acts = computed<FileAct[]>(() =>
             {{ one.answer ? plainText(one.answer) : `${dateText(one.dueAt)} 前答复` }}
           </p>
         </template>
-      </FilePage>
+      </DetailPage>
     </template>
   </LoadState>
-  <AskForm v-model:open="asking" :path="`/api/my/penalties/${id}/repair`" title="申请信用修复" verb="提交申请" @done="load.reload()" />
+  <RequestForm v-model:open="asking" :path="`/api/my/penalties/${id}/repair`" title="申请信用修复" verb="提交申请" @done="load.reload()" />
 </template>
 
 <style scoped>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { fullText } from '@/ui/words'
 import RepairOutlook from './RepairOutlook.vue'
 
@@ -9,7 +9,7 @@ const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage :path="`/api/credit-repairs/${id}`" topic="credit-repairs" :title="one => one.party" :subtitle="one => `申请修复 ${one.number}`"
+  <WorkflowPage :path="`/api/credit-repairs/${id}`" topic="credit-repairs" :title="one => one.party" :subtitle="one => `申请修复 ${one.number}`"
     :state="one => words.CreditRepairState[one.state]" :due="one => one.dueAt" :looks="{ grant: { primary: true, confirm: '准予修复后，这份决定立即停止公示。' } }"
     :facts="one => [['申请时间', fullText(one.askedAt)], ['守信承诺', '已作出'], ['履行和改正情况', one.statement], ['答复', one.answer]]">
     <template #default="{ thing }">
@@ -19,7 +19,7 @@ const id = String(useRoute().params.id)
         <a v-for="(file, at) in thing.fileIds" :key="file" :href="`/api/files/${file}`" download>证明材料{{ at + 1 }}</a>
       </p>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -4,7 +4,7 @@ import { useRouter } from 'vue-router'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import DayRange from '@/ui/DayRange.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
@@ -35,7 +35,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="下发调度表" verb="下发" next="进入各地的待办，逾期自动催报" wide :save="save" :check="check">
+  <ActionDialog v-model="model" v-model:open="open" title="下发调度表" verb="下发" next="进入各地的待办，逾期自动催报" wide :save="save" :check="check">
     <FormField v-slot="{ id }" field="title" label="名称" required><el-input :id="id" v-model="model.title" maxlength="60" /></FormField>
     <div class="line">
       <FormField field="from" label="统计时段" required><DayRange v-model:from="model.from" v-model:to="model.to" /></FormField>
@@ -65,7 +65,7 @@ async function save() {
       </el-select>
     </FormField>
     <FormField v-slot="{ id }" field="note" label="填报说明"><el-input :id="id" v-model="model.note" type="textarea" :rows="2" maxlength="1000" /></FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

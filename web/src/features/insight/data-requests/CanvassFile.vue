@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { dateText } from '@/ui/words'
 import MergedTable from './MergedTable.vue'
 
@@ -9,9 +9,9 @@ const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage :path="`/api/canvasses/${id}`" topic="canvasses" :title="one => one.title" :subtitle="one => `${one.number} · ${one.askerName}下发`"
+  <WorkflowPage :path="`/api/canvasses/${id}`" topic="canvasses" :title="one => one.title" :subtitle="one => `${one.number} · ${one.askerName}下发`"
     :state="one => words.CanvassState[one.state]" :due="one => one.dueAt" :looks="{ close: { confirm: '截止后各地不能再填报或者更正，没有填报的记为未填报。' } }"
     :facts="one => [['统计时段', `${one.fromDay} 至 ${one.toDay}`], ['填报期限', dateText(one.dueAt)], ['填报说明', one.note]]">
     <MergedTable :id="id" />
-  </LifePage>
+  </WorkflowPage>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { call } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { halfWidth, plainText } from '@/ui/words'
@@ -55,7 +55,7 @@ const save = () =>
       </table>
     </template>
   </LoadState>
-  <ActDialog v-model="model" :open="version !== undefined && model.cells.length > 0" title="填报" verb="确认上报" next="没有就填 0；留空表示不掌握，不按 0 汇总" :save="save"
+  <ActionDialog v-model="model" :open="version !== undefined && model.cells.length > 0" title="填报" verb="确认上报" next="没有就填 0；留空表示不掌握，不按 0 汇总" :save="save"
     @update:open="version = undefined" @done="emit('done')">
     <FormField v-for="(cell, at) in model.cells" :key="at" v-slot="{ id: field }" :field="`cells.${at}`" :label="headOf(columns[at]!)"
       :hint="row?.prefilled[at] ? `系统统计为 ${countText(row.prefilled[at]!.value)}` : undefined">
@@ -64,7 +64,7 @@ const save = () =>
         <template #prepend>理由</template>
       </el-input>
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped src="../analysis/table.css"></style>

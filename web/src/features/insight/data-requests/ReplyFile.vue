@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { dateText } from '@/ui/words'
 import ReplyCells from './ReplyCells.vue'
 
@@ -12,9 +12,9 @@ const answering = ref<number>()
 </script>
 
 <template>
-  <LifePage :path="`/api/canvass-replies/${id}`" topic="canvass-replies" :title="one => `${one.title}（${one.area}）`" :subtitle="one => one.number"
+  <WorkflowPage :path="`/api/canvass-replies/${id}`" topic="canvass-replies" :title="one => `${one.title}（${one.area}）`" :subtitle="one => one.number"
     :state="one => words.CanvassReplyState[one.state]" :due="one => one.dueAt"
     :facts="one => [['下发人', one.askerName], ['填报期限', dateText(one.dueAt)]]" @act="(_, file) => { answering = file.version }">
     <template #default="{ thing, reload }"><ReplyCells :id="id" v-model:version="answering" :canvass-id="thing.canvassId" @done="reload" /></template>
-  </LifePage>
+  </WorkflowPage>
 </template>

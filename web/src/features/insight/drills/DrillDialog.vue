@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { call, get } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import DayRange from '@/ui/DayRange.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
@@ -34,7 +34,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="amended ? '修改方案' : '发起活动'" :verb="amended ? '保存' : '发起'" :save="save" wide
+  <ActionDialog v-model="model" v-model:open="open" :title="amended ? '修改方案' : '发起活动'" :verb="amended ? '保存' : '发起'" :save="save" wide
     :check="now => ({ fromDay: now.fromDay ? undefined : ['请选择起止日期。'] })" @done="emit('done', id)">
     <FormField v-slot="{ id: control }" field="title" label="活动名称" required><el-input :id="control" v-model="model.title" maxlength="60" /></FormField>
     <FormField field="fromDay" label="起止日期" hint="这段时间的执法记录参与计分" required>
@@ -59,7 +59,7 @@ async function save() {
       <el-button class="more" @click="model.items.push({ title: '', points: 1, measure: null, most: null })">增加项目</el-button>
     </FormField>
     <FormField v-if="amended" v-slot="{ id: control }" field="reason" label="理由" required><el-input :id="control" v-model="model.reason" /></FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -4,7 +4,7 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import type { LifeFile, Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -40,7 +40,7 @@ function amend({ thing: { title, fromDay, toDay, items }, version }: LifeFile<Sc
 
 <template>
   <div>
-    <LifePage :path="`/api/drills/${id}`" topic="drills" :title="drill => drill.title" :state="drill => words.DrillState[drill.state]" :fit="fit" :given="given"
+    <WorkflowPage :path="`/api/drills/${id}`" topic="drills" :title="drill => drill.title" :state="drill => words.DrillState[drill.state]" :fit="fit" :given="given"
       :facts="drill => [['期间', `${drill.fromDay} 至 ${drill.toDay}`], ['参加', `${drill.people}人`]]" @act="(_, file) => load.data.value && amend(file)">
       <LoadState :load="load">
         <template #default="{ data }">
@@ -48,7 +48,7 @@ function amend({ thing: { title, fromDay, toDay, items }, version }: LifeFile<Sc
           <OfficerRanks v-model:unit="unit" :drill="data.drill" :ranks="data.ranks" />
         </template>
       </LoadState>
-    </LifePage>
+    </WorkflowPage>
     <DrillDialog v-model:open="amending" :amended="amended" />
   </div>
 </template>

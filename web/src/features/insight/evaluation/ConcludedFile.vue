@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { useRoute } from 'vue-router'
 import { download, get } from '@/api/client'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { act } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
@@ -28,7 +28,7 @@ const rules = computed(() => sheet.data.value?.rules.map(rule => `${rule.title}�
 
 <template>
   <div>
-    <LifePage :path="`/api/evaluations/${id}`" topic="evaluations" :title="one => one.title" :state="one => words.EvaluationState[one.state]"
+    <WorkflowPage :path="`/api/evaluations/${id}`" topic="evaluations" :title="one => one.title" :state="one => words.EvaluationState[one.state]"
       :fit="() => ({ ownerId, gauge })" :facts="one => [['地区', one.area], ['期间', `${one.fromDay} 至 ${one.toDay}`],
         ['评估人', `${one.concludedByName}，${minuteText(one.concludedAt)}`], ['依据', rules]]">
       <template #default="{ thing }">
@@ -46,7 +46,7 @@ const rules = computed(() => sheet.data.value?.rules.map(rule => `${rule.title}�
           <el-button @click="act(() => download(`/api/evaluations/${id}/export`), '已导出')">导出数据</el-button>
         </p>
       </template>
-    </LifePage>
+    </WorkflowPage>
     <h2 class="kept">作出结论时的数据 <span class="hint">数字不再变动；点开看到的是这些记录现在的情况</span></h2>
     <LoadState :load="sheet"><template #default="{ data }"><SheetParts :sheet="data" /></template></LoadState>
   </div>

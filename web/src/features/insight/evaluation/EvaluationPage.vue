@@ -6,7 +6,7 @@ import type { Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { periodNamed, usualDays, usualPeriod } from '@/ui/periods'
@@ -57,7 +57,7 @@ const concluding = ref(false)
               to="/past">历史数据</RouterLink><template v-else>“历史数据”</template>中导入。
           </template>
         </SheetParts>
-        <AskForm v-model:open="concluding" path="/api/evaluations" title="作出评估结论" verb="作出结论"
+        <RequestForm v-model:open="concluding" path="/api/evaluations" title="作出评估结论" verb="作出结论"
           :next="`${data.area} ${daysText(data.extent)} 的数据将原样保存，不含保密案件和轨迹`"
           :along="{ division: data.extent.division, from: data.extent.from, to: data.extent.to, period: asked.period }"
           @done="answer => router.push(`/evaluations/${(answer as Schemas['ConcludeEvaluationConcluded']).id}`)" />

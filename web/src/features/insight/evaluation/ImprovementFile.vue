@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -27,7 +27,7 @@ function barsOf(item: Schemas['ReadImprovementsRow'], now: Schemas['TakenFigure'
 </script>
 
 <template>
-  <LifePage :path="`/api/improvements/${id}`" topic="improvements" :title="item => item.title" :subtitle="item => item.evaluationTitle"
+  <WorkflowPage :path="`/api/improvements/${id}`" topic="improvements" :title="item => item.title" :subtitle="item => item.evaluationTitle"
     :state="item => words.ImprovementState[item.state]" :due="item => item.dueAt" :fit="() => ({ ownerId })"
     :given="(item, act) => (act === 'reassign' ? { ownerId: item.ownerId, dueOn: dateText(item.dueAt) } : { report: item.report })"
     :facts="item => [['责任人', item.ownerName], ['完成期限', dateText(item.dueAt)], ['改进要求', item.demand], ['改进情况', item.report]]">
@@ -43,7 +43,7 @@ function barsOf(item: Schemas['ReadImprovementsRow'], now: Schemas['TakenFigure'
         </template>
       </LoadState>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

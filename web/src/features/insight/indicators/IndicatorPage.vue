@@ -6,7 +6,7 @@ import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { act } from '@/ui/say'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { minuteText, thisYear } from '@/ui/words'
@@ -38,9 +38,9 @@ const isMet = ({ standing }: { standing: string }) => standing === 'met' || stan
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <StateBox v-if="!data.plans.length" kind="empty" title="本单位尚未设规划指标" detail="本地的规划有指标的，用表格导入，经另一人核对后在这里统计。">
+        <EmptyState v-if="!data.plans.length" kind="empty" title="本单位尚未设规划指标" detail="本地的规划有指标的，用表格导入，经另一人核对后在这里统计。">
           <el-button @click="router.push('/local-rules')">打开本地规则</el-button>
-        </StateBox>
+        </EmptyState>
         <section v-for="plan in data.plans" :key="plan.sha256">
           <h2>
             {{ plan.title }}

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { today } from '@/ui/words'
 
 const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage :path="`/api/joint-letters/${id}`" topic="joint-letters" :title="one => `致${one.recipient}`" :subtitle="one => `${one.party} ${one.decision}`"
+  <WorkflowPage :path="`/api/joint-letters/${id}`" topic="joint-letters" :title="one => `致${one.recipient}`" :subtitle="one => `${one.party} ${one.decision}`"
     :state="one => words.JointLetterState[one.state]" :due="one => one.replyBy"
     :other-due="one => one.state === 'recalling' ? one.recallBy : null" :given="() => ({ repliedOn: today() })"
     :looks="{ sign: { primary: true }, reply: { primary: true }, recall: { primary: true } }"
@@ -22,7 +22,7 @@ const id = String(useRoute().params.id)
         <a v-for="(file, at) in thing.fileIds" :key="file" :href="`/api/files/${file}`" download>复函{{ at + 1 }}</a>
       </p>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

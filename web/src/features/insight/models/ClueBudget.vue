@@ -5,7 +5,7 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLoad } from '@/ui/useLoad'
@@ -72,7 +72,7 @@ function choose(budget: number) { [wanted.value, drafting.value] = [budget, true
           </el-table>
           <p class="hint">误报是查无的和未检查即排除的，按现有的排放口数折算；人工转来的和用电监控的线索不计。点月份看各模型的成效。</p>
         </section>
-        <AskForm v-model:open="drafting" path="/api/model-tuning" :title="`误报预算改为每 100 个排放口每月 ${wanted} 条`" verb="起草"
+        <RequestForm v-model:open="drafting" path="/api/model-tuning" :title="`误报预算改为每 100 个排放口每月 ${wanted} 条`" verb="起草"
           next="成为规则草案，法制人员施行后对所有地区生效；本局调整过的权重和模型阈值不变。" :given="{ inForceFrom: firstDay(newest!.from) }" :along="{ budget: wanted }"
           @done="answer => router.push(`/rule-drafts/${(answer as Schemas['ProposeDraftProposed']).id}`)" />
       </template>

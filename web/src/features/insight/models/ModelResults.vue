@@ -8,7 +8,7 @@ import PageTitle from '@/frame/PageTitle.vue'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { daysOfPeriod } from '@/ui/periods'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useAddress } from '@/ui/useAddress'
@@ -63,7 +63,7 @@ const rates = [['precision', '查实率（到过现场的线索）'], ['yield', 
               色带是 {{ data.bandPercent }}% 置信区间。虚线 {{ numberText(data.bar, 0) }}% 取日常检查发现率和 {{ data.worthPercent }}% 中较高的；整条色带在它一侧，才判为见效或者不见效。
             </p>
           </div>
-          <StateBox v-if="!lines.length" kind="empty" title="这段时间没有命中，也没有模型线索" detail="数据核查的命中转为线索，执法人员检查并反馈后，这里按模型统计查实率。" />
+          <EmptyState v-if="!lines.length" kind="empty" title="这段时间没有命中，也没有模型线索" detail="数据核查的命中转为线索，执法人员检查并反馈后，这里按模型统计查实率。" />
           <el-table v-else :data="lines" size="small" row-key="key">
             <TableColumn v-slot="{ row }" :of="lines" :label="shown?.title" min-width="170">{{ row.name }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="lines" label="判断" width="104"><StateTag v-bind="words.ModelWorth[row.worth]" /></TableColumn>

@@ -7,11 +7,11 @@ import { words } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { daysOfPeriod } from '@/ui/periods'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useAddress } from '@/ui/useAddress'
@@ -120,7 +120,7 @@ const drafting = ref(false)
           @said="ofModels[chosen.along ?? ''] = $event" />
         <section class="card">
           <h2>这个设置下的线索</h2>
-          <StateBox v-if="!data.rows.length" kind="empty" title="这段时间没有会提示的线索" detail="调低综合得分，或者选一段更长的时间。" />
+          <EmptyState v-if="!data.rows.length" kind="empty" title="这段时间没有会提示的线索" detail="调低综合得分，或者选一段更长的时间。" />
           <el-table v-else :data="data.rows" size="small" max-height="520">
             <TableColumn v-slot="{ row }" :of="data.rows" label="企业和排放口" min-width="320">
               <RouterLink :to="row.path">{{ plainText(row.enterprise) }}</RouterLink> {{ plainText(row.outlet) }}
@@ -137,7 +137,7 @@ const drafting = ref(false)
             只列出前 {{ data.rows.length }} 条，有变化的在前；缩短时间或者选一个地区可以看到其余的。
           </p>
         </section>
-        <AskForm v-model:open="drafting" path="/api/model-tuning" title="起草调整" verb="起草" next="成为规则草案，对所有地区生效；法制人员试算、核对后施行。"
+        <RequestForm v-model:open="drafting" path="/api/model-tuning" title="起草调整" verb="起草" next="成为规则草案，对所有地区生效；法制人员试算、核对后施行。"
           :given="{ inForceFrom: firstDay(data.ruleFrom), reason: `按 ${data.extent.from} 至 ${data.extent.to} 的数据试算：${grounds}` }"
           :along="{ clueFrom: asked.clueFrom, weights, thresholds }"
           @done="answer => router.push(`/rule-drafts/${(answer as Schemas['ProposeDraftProposed']).id}`)" />

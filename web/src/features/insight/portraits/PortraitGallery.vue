@@ -8,7 +8,7 @@ import DayRange from '@/ui/DayRange.vue'
 import FirmPicker from '@/ui/FirmPicker.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { periodNamed } from '@/ui/periods'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { useAddress } from '@/ui/useAddress'
 import { useLoad } from '@/ui/useLoad'
 import { kinds, usualDays } from './portrait'
@@ -43,7 +43,7 @@ const pathOf = (kind: string, key: string, query = days.value) => ({ path: `/por
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <StateBox v-if="!data.total" kind="empty" class="card" :title="`还没有${kinds[data.kind]?.word}`" :detail="kinds[data.kind]?.none" />
+        <EmptyState v-if="!data.total" kind="empty" class="card" :title="`还没有${kinds[data.kind]?.word}`" :detail="kinds[data.kind]?.none" />
         <template v-else>
           <p class="hint">
             {{ divisions.chosenName }}共 {{ data.total }} 个{{ data.cards.length < data.total ? `，显示前 ${data.cards.length} 个` : '' }}，比同类差的方面多的在前。

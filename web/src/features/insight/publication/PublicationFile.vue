@@ -3,9 +3,9 @@ import { computed, ref } from 'vue'
 import { call, get } from '@/api/client'
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
-import ActDialog from '@/ui/ActDialog.vue'
-import AskForm from '@/ui/AskForm.vue'
-import FilePage from '@/ui/FilePage.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
+import RequestForm from '@/ui/RequestForm.vue'
+import DetailPage from '@/ui/DetailPage.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { buttons } from '@/ui/next'
@@ -91,7 +91,7 @@ async function save() {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <FilePage :title="data.head.number" :subtitle="data.head.title" :state="publicationStates[data.head.state]" v-bind="dueOf(data.head)"
+      <DetailPage :title="data.head.number" :subtitle="data.head.title" :state="publicationStates[data.head.state]" v-bind="dueOf(data.head)"
         :provisional="data.head.provisional" :due-why="why" :acts="acts" :time-line="linesOf(data.steps)"
         :sections="[{ key: 'text', title: '公开文本' }, { key: 'after', title: '报送、惩戒与修复' }]" @act="press">
         <template #acts>
@@ -147,8 +147,8 @@ async function save() {
           </p>
           <p v-if="data.withdrawnAt" class="hint">{{ data.withdrawnByName }} {{ fullText(data.withdrawnAt) }} 撤回：{{ data.withdrawnReason }}</p>
         </template>
-      </FilePage>
-      <ActDialog v-model="model" v-model:open="asking" :title="`${dialog?.word ?? ''}：${data.head.number}`" :verb="dialog?.verb ?? ''" :next="dialog?.next"
+      </DetailPage>
+      <ActionDialog v-model="model" v-model:open="asking" :title="`${dialog?.word ?? ''}：${data.head.number}`" :verb="dialog?.verb ?? ''" :next="dialog?.next"
         :save="save" @done="load.reload()">
         <FormField v-if="asked === 'publish'" v-slot="{ id: field }" field="compared" label="核对" required>
           <el-checkbox :id="field" v-model="model.compared" :label="open ? `已逐项核对脱敏前后的文本，未决定的 ${open} 处存疑内容按现在的样子公开` : '已逐项核对脱敏前后的文本'" />
@@ -156,8 +156,8 @@ async function save() {
         <FormField v-else v-slot="{ id: field }" field="reason" :label="dialog?.reason ?? ''" required>
           <el-input :id="field" v-model="model.reason" type="textarea" :rows="3" />
         </FormField>
-      </ActDialog>
-      <AskForm v-model:open="proposing" :path="`${base}/propose-withholding`" title="提请不予公开" verb="提请" next="负责人批准以前，公开期限照常计算。"
+      </ActionDialog>
+      <RequestForm v-model:open="proposing" :path="`${base}/propose-withholding`" title="提请不予公开" verb="提请" next="负责人批准以前，公开期限照常计算。"
         :along="{ version: data.version }" @done="load.reload()" @stale="load.reload()" />
     </template>
   </LoadState>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { call } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { sayDone } from '@/ui/say'
 import type { ReportView } from './report'
@@ -19,7 +19,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="修改文字" verb="保存" next="数字、表格和图按统计结果，不在这里改。" :save="save" @done="emit('done')"
+  <ActionDialog v-model="model" v-model:open="open" title="修改文字" verb="保存" next="数字、表格和图按统计结果，不在这里改。" :save="save" @done="emit('done')"
     @update:open="on => { if (!on) emit('cancel') }">
     <template v-for="(one, at) in model.sections" :key="at">
       <FormField v-slot="{ id }" :field="`sections[${at}].heading`" :label="`第${at + 1}部分标题`" required>
@@ -29,5 +29,5 @@ async function save() {
         <el-input :id="id" v-model="one.text" type="textarea" :autosize="{ minRows: 3, maxRows: 12 }" maxlength="8000" />
       </FormField>
     </template>
-  </ActDialog>
+  </ActionDialog>
 </template>

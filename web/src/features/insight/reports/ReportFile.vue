@@ -2,8 +2,8 @@
 import { computed, ref } from 'vue'
 import { call, download, get } from '@/api/client'
 import { usePage } from '@/frame/usePage'
-import ActDialog from '@/ui/ActDialog.vue'
-import FilePage from '@/ui/FilePage.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
+import DetailPage from '@/ui/DetailPage.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { buttons } from '@/ui/next'
@@ -62,7 +62,7 @@ const save = () => run(asked.value, model.value.reason)
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <FilePage :title="data.head.title" :subtitle="`${data.head.number} · ${data.agency} · ${data.head.fromDay} 至 ${data.head.toDay}`"
+      <DetailPage :title="data.head.title" :subtitle="`${data.head.number} · ${data.agency} · ${data.head.fromDay} 至 ${data.head.toDay}`"
         :state="reportStates[data.head.state]" :acts="acts" :time-line="lines" @act="press"
         :sections="[...data.sections.map((one, index) => ({ key: `s${index}`, title: one.heading })), { key: 'figures', title: '数据' }]">
         <template #acts><el-button @click="act(() => download(`/api/reports/${id}/docx`))">下载 Word 文档</el-button></template>
@@ -73,14 +73,14 @@ const save = () => run(asked.value, model.value.reason)
           <ReportFigures :figures="data.figures" :counted="data.counted" :at="data.head.madeAt" />
           <p v-if="data.docxSha256" class="hint">归档文件摘要（SHA-256）<span class="code">{{ data.docxSha256 }}</span>，已记入存证日志。</p>
         </template>
-      </FilePage>
+      </DetailPage>
       <EditReport v-if="editing" :report="data" @done="editing = false; load.reload()" @cancel="editing = false" />
-      <ActDialog v-model="model" v-model:open="asking" :title="asked === 'approve' ? '审批通过' : '退回修改'" :verb="asked === 'approve' ? '审批通过' : '退回'"
+      <ActionDialog v-model="model" v-model:open="asking" :title="asked === 'approve' ? '审批通过' : '退回修改'" :verb="asked === 'approve' ? '审批通过' : '退回'"
         :next="asked === 'approve' ? '生成正式文件归档，摘要记入存证日志，不能再改。' : undefined" :save="save">
         <FormField v-slot="{ id: field }" field="reason" label="意见" :required="asked === 'sendBack'">
           <el-input :id="field" v-model="model.reason" type="textarea" :rows="3" maxlength="500" />
         </FormField>
-      </ActDialog>
+      </ActionDialog>
     </template>
   </LoadState>
 </template>

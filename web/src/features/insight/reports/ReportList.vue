@@ -4,7 +4,7 @@ import { useRouter } from 'vue-router'
 import { call } from '@/api/client'
 import { useSession } from '@/frame/session'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import DayRange from '@/ui/DayRange.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
@@ -41,7 +41,7 @@ async function save() {
     </template>
     <template #actions><el-button v-if="session.may('writeReports')" type="primary" @click="making = true">编制报告</el-button></template>
     <template #above>
-      <ActDialog v-model="model" v-model:open="making" title="编制报告" verb="编制草稿" next="按这一期的实际数据统计，文字可以修改，图表和数字不能改。" :save="save"
+      <ActionDialog v-model="model" v-model:open="making" title="编制报告" verb="编制草稿" next="按这一期的实际数据统计，文字可以修改，图表和数字不能改。" :save="save"
         @done="router.push(`/reports/${made}`)">
         <FormField field="kind" label="类别" required>
           <el-radio-group v-model="model.kind" aria-label="类别">
@@ -54,7 +54,7 @@ async function save() {
         <FormField v-slot="{ id }" field="division" label="区域" hint="不选就是本岗位的管辖区域。">
           <DivisionSelect :id="id" v-model="model.division" clearable />
         </FormField>
-      </ActDialog>
+      </ActionDialog>
     </template>
   </ListPage>
 </template>

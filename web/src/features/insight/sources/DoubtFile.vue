@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { fullText } from '@/ui/words'
 
 const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage :path="`/api/doubts/${id}`" topic="doubts" :title="doubt => `${doubt.enterpriseName}：${doubt.figure}`"
+  <WorkflowPage :path="`/api/doubts/${id}`" topic="doubts" :title="doubt => `${doubt.enterpriseName}：${doubt.figure}`"
     :state="doubt => words.DoubtState[doubt.state]"
     :due="doubt => doubt.dueAt" :looks="{ answer: { primary: true } }"
     :facts="doubt => [['数据', doubt.figure], ['当时显示', doubt.shown], ['质疑', doubt.text], ['提出', fullText(doubt.raisedAt)], ['公开答复', doubt.answer]]">
     <template #default="{ thing }"><p><RouterLink :to="`/sources/${thing.enterpriseId}`">企业档案</RouterLink></p></template>
-  </LifePage>
+  </WorkflowPage>
 </template>

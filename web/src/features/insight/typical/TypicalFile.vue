@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import { call, get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { act } from '@/ui/say'
 import DoubtTable from '../publication/DoubtTable.vue'
 import MaskedFields from '../publication/MaskedFields.vue'
@@ -21,7 +21,7 @@ const decide = (piece: Piece, hidden: boolean) =>
 </script>
 
 <template>
-  <LifePage :path="base" topic="typical-cases" :title="one => one.title" :state="one => words.TypicalCaseState[one.state]" :looks="looks" :beside="['decide']"
+  <WorkflowPage :path="base" topic="typical-cases" :title="one => one.title" :state="one => words.TypicalCaseState[one.state]" :looks="looks" :beside="['decide']"
     :given="(one, key) => key === 'edit' ? Object.fromEntries(one.fields.map(field => [field.key, field.before])) : {}"
     :facts="one => [['决定书文号', one.number], ['已隐去', `${hiddenIn(one.fields)} 处`]]">
     <template #default="{ thing, reload }">
@@ -34,7 +34,7 @@ const decide = (piece: Piece, hidden: boolean) =>
         <a v-if="thing.state === 'published'" :href="`/public/typical-cases/${id}`" target="_blank">公开页面</a>
       </p>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import YearlyTable from './YearlyTable.vue'
 
@@ -41,7 +41,7 @@ function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="填写数字" verb="保存" wide :save="save" @done="$emit('done')">
+  <ActionDialog v-model="model" v-model:open="open" title="填写数字" verb="保存" wide :save="save" @done="$emit('done')">
     <p class="ways">
       本系统没有这些记录，请按本局的台账填写。“启用前的”只填没有导入的部分，系统把它与已有的记录相加。
       <el-button size="small" @click="restIsNought">其余都是 0</el-button>
@@ -55,7 +55,7 @@ function save() {
     <FormField v-if="explains" v-slot="{ id: field }" field="typedNote" label="增减的理由" hint="这句话印在年报里。" required>
       <el-input :id="field" v-model="model.typedNote" maxlength="500" placeholder="例如：1至5月的处罚取自原办案系统" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -4,7 +4,7 @@ import { useRoute } from 'vue-router'
 import { download, get } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { act } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
@@ -41,7 +41,7 @@ const given = (one: Report) => ({ ...one, sentTo: one.sentTo ?? '', sentOn: one.
 
 <template>
   <div>
-    <LifePage ref="page" :path="at" topic="yearly-reports" :title="one => `${one.year}年度行政执法统计年报`" :subtitle="one => one.agency"
+    <WorkflowPage ref="page" :path="at" topic="yearly-reports" :title="one => `${one.year}年度行政执法统计年报`" :subtitle="one => one.agency"
       :state="one => words.YearlyState[one.state]" :due="one => one.dueOn" :looks="looks" :own-forms="['fill']" :given="given"
       :facts="one => [['统计于', minuteText(one.countedAt)], ['被撤销的决定', one.withRevoked ? '计入' : '不计入'], ['公开日期', one.publishedOn],
         ['报送', one.sentOn && `${one.sentTo}，${one.sentOn}`], ['增减的理由', one.typedNote]]" @act="fill">
@@ -70,7 +70,7 @@ const given = (one: Report) => ({ ...one, sentTo: one.sentTo ?? '', sentOn: one.
           </template>
         </LoadState>
       </template>
-    </LifePage>
+    </WorkflowPage>
     <YearlyFigures :id="id" v-model:open="filling" v-bind="filled" :sheets="sheets.data.value ?? []" @done="page?.reload(); sheets.reload()" />
   </div>
 </template>

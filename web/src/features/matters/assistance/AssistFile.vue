@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { fullText, plainText } from '@/ui/words'
 
 /** One request for help, and the evidence that came back with its custody. */
@@ -9,7 +9,7 @@ const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage :path="`/api/assist-requests/${id}`" topic="assist-requests" :title="it => it.target" :subtitle="it => it.number"
+  <WorkflowPage :path="`/api/assist-requests/${id}`" topic="assist-requests" :title="it => it.target" :subtitle="it => it.number"
     :state="it => words.AssistState[it.state]" :due="it => it.dueOn"
     :looks="{ take: { primary: true }, answer: { primary: true }, receive: { primary: true } }"
     :facts="it => [['请求单位', it.asker], ['协助单位', it.helper], ['发出', fullText(it.askedAt)], ['联系人', it.contact]]">
@@ -27,7 +27,7 @@ const id = String(useRoute().params.id)
         </p>
       </section>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -6,7 +6,7 @@ import { useMenuChoices } from '@/frame/menuChoices'
 import PageTitle from '@/frame/PageTitle.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -47,7 +47,7 @@ const menu = useMenuChoices()
           </div>
           <el-button v-if="session.may('manageSettings') && menu.whole" type="primary" @click="loading = true">载入一年</el-button>
         </header>
-        <StateBox v-if="data.length === 0" kind="empty" title="暂无工作日历" detail="由系统管理员载入。" />
+        <EmptyState v-if="data.length === 0" kind="empty" title="暂无工作日历" detail="由系统管理员载入。" />
         <template v-else>
           <nav class="years" aria-label="年份">
             <button v-for="year in data" :key="year.year" type="button" class="year" :class="{ on: year.year === chosen }" :aria-pressed="year.year === chosen"

@@ -3,7 +3,7 @@ import { computed, ref, shallowRef } from 'vue'
 import { call, get } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FileChoice from '@/ui/FileChoice.vue'
 import FormField from '@/ui/FormField.vue'
 import { sayDone } from '@/ui/say'
@@ -58,7 +58,7 @@ function done() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="载入工作日历" verb="载入" next="用到这一年的未了结期限当即重算，原来的日期记入办理记录。" :save="save" @done="done">
+  <ActionDialog v-model="model" v-model:open="open" title="载入工作日历" verb="载入" next="用到这一年的未了结期限当即重算，原来的日期记入办理记录。" :save="save" @done="done">
     <FormField v-slot="{ id }" field="text" label="日历文件" required hint="Excel、WPS 表格、CSV 或 JSON，一次一个年份。列名：日期、是否工作日（或类型）、名称。列出全年，或者只列放假和调休的日子。">
       <FileChoice :id="id" accept=".xlsx,.xls,.csv,.txt,.json" @chosen="take" />
     </FormField>
@@ -74,7 +74,7 @@ function done() {
     <FormField v-slot="{ id }" field="document" label="依据" required>
       <el-input :id="id" v-model="model.document" :placeholder="model.provisional ? '例如：按周末和固定日期的节日推算' : '例如：国务院办公厅关于2027年部分节假日安排的通知'" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

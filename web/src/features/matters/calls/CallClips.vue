@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { call, get } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import MediaPlayer from '@/ui/MediaPlayer.vue'
 import { useLive } from '@/ui/useLive'
@@ -43,12 +43,12 @@ const save = () => call('PUT', `/api/tasks/${props.taskId}/video-calls/marks/${m
         </li>
       </ul>
     </template>
-    <ActDialog v-model="form" v-model:open="open" title="连线片段" verb="保存" next="录像本身不变，这次修改记入办理记录。" :save="save" @done="load.reload">
+    <ActionDialog v-model="form" v-model:open="open" title="连线片段" verb="保存" next="录像本身不变，这次修改记入办理记录。" :save="save" @done="load.reload">
       <FormField v-slot="{ id }" field="note" label="证明内容"><el-input :id="id" v-model="form.note" type="textarea" maxlength="200" /></FormField>
       <FormField v-slot="{ id }" field="withdrawnFor" label="撤回的理由" hint="标记错了、不作为证据的才填写；清空即恢复。">
         <el-input :id="id" v-model="form.withdrawnFor" maxlength="200" />
       </FormField>
-    </ActDialog>
+    </ActionDialog>
   </div>
 </template>
 

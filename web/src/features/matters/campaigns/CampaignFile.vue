@@ -5,16 +5,16 @@ import { get, pathOf, take } from '@/api/client'
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
 import { reasonFor, type Filled, type Fit } from '@/ui/asked'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import CorrectionBar from '@/ui/correct/CorrectionBar.vue'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import LoadState from '@/ui/LoadState.vue'
 import type { NextAct } from '@/ui/next'
 import PaperLinks from '@/ui/PaperLinks.vue'
 import { act } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
 import { linesOf } from '@/ui/timeLine'
-import TimeLine from '@/ui/TimeLine.vue'
+import HistoryList from '@/ui/HistoryList.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { useNow } from '@/ui/useNow'
@@ -116,7 +116,7 @@ function pick(lon: number, lat: number) {
         </div>
         <p v-if="file.thing.state !== 'ended' && !withdrawn" class="clock">
           <span class="hint">{{ !exam ? '行动结束' : lead === '正在考试' ? `${minuteText(exam.endsAt)} 考完` : `${minuteText(exam.beginsAt)} 开考` }}</span>
-          <DueClock :due="!exam ? file.thing.until : lead === '正在考试' ? exam.endsAt : exam.beginsAt" />
+          <DeadlineTag :due="!exam ? file.thing.until : lead === '正在考试' ? exam.endsAt : exam.beginsAt" />
         </p>
         <el-button v-if="offered('start')?.blocked" type="primary" @click="press('approve', { on: today() })">登记批准</el-button>
         <el-button v-else-if="offered('start')" type="primary" @click="press('start')">启动</el-button>
@@ -178,9 +178,9 @@ function pick(lon: number, lat: number) {
           </table>
           <PaperLinks :papers="file.papers" />
         </section>
-        <section class="card"><h2>办理记录</h2><TimeLine :entries="linesOf(file.steps)" /></section>
+        <section class="card"><h2>办理记录</h2><HistoryList :entries="linesOf(file.steps)" /></section>
       </div>
-      <AskForm v-if="asked" v-model:open="asking" :path="pathOf(at, asked.next.act)" :title="asked.next.word" :verb="asked.next.word" :given="asked.given"
+      <RequestForm v-if="asked" v-model:open="asking" :path="pathOf(at, asked.next.act)" :title="asked.next.word" :verb="asked.next.word" :given="asked.given"
         :own="asked.next.asks === 'reason' ? reasonFor(asked.next.word) : undefined"
         :fit="fit" :along="{ version: file.version }" :preview="asked.next.previewPath" @done="load.reload()" @stale="load.reload()" />
     </template>

@@ -3,7 +3,7 @@ import { ref, shallowRef } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
@@ -54,7 +54,7 @@ function ask(point: Point) {
       </section>
     </template>
   </LoadState>
-  <AskForm v-if="chosen" v-model:open="asking" :path="`/api/guest-points/${chosen.id}/${chosen.inspected ? 'accompany' : 'record'}`"
+  <RequestForm v-if="chosen" v-model:open="asking" :path="`/api/guest-points/${chosen.id}/${chosen.inspected ? 'accompany' : 'record'}`"
     :title="`${wordOf(chosen)}：${plainText(chosen.name)}`" verb="登记" :along="{ version: chosen.version }"
     :given="chosen.inspected ? { note: chosen.accompanied } : chosen.state === 'clean' ? { result: 'clean', note: chosen.note } : {}"
     :next="chosen.inspected ? '记入本地执法人员的检查任务；再登记一次即更正。' : '有问题的列入主办单位的问题清单；登记错了，请他们撤回。'" @done="load.reload()" @stale="load.reload()" />

@@ -5,7 +5,7 @@ import { call } from '@/api/client'
 import { words } from '@/api/words'
 import ProblemStep from '@/features/matters/rectification/ProblemStep.vue'
 import { useSession } from '@/frame/session'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import { act, confirmAct } from '@/ui/say'
 import { dayText, plainText } from '@/ui/words'
 import { openOf, type Board, type Finding } from './board'
@@ -56,7 +56,7 @@ async function recheck(problem: Finding) {
           <p class="hint">{{ plainText(placeOf(one)) }}</p>
           <p class="hint">
             <b v-if="one.inQuietHours" class="quiet">禁噪时段内发现 · </b>{{ plainText(standing(one)) }}
-            <DueClock v-if="one.mendBy && one.state !== 'mended'" :due="one.mendBy" />
+            <DeadlineTag v-if="one.mendBy && one.state !== 'mended'" :due="one.mendBy" />
             <template v-if="one.recheck"> · <RouterLink :to="`/tasks/${one.recheck.taskId}`">{{ plainText(recheckText(one.recheck)) }}</RouterLink></template>
             <template v-else-if="dispatches"> · 尚未安排复查</template>
           </p>

@@ -4,8 +4,8 @@ import { call, get, take } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { whereAmI } from '@/features/matters/tasks/task'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
-import AskForm from '@/ui/AskForm.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import FormField from '@/ui/FormField.vue'
 import { act, confirmAct } from '@/ui/say'
 import { plainText } from '@/ui/words'
@@ -67,13 +67,13 @@ async function restore() {
     </template>
     <RouterLink v-if="point.problemId" :to="`/problems/${point.problemId}`">查看问题</RouterLink>
     <RouterLink v-else-if="point.taskId" :to="`/tasks/${point.taskId}`">查看任务</RouterLink>
-    <ActDialog v-model="why" v-model:open="reopening" :title="`撤回结果：${plainText(point.name)}`" verb="撤回" next="点位回到待查，尚未交办的问题一并撤回。"
+    <ActionDialog v-model="why" v-model:open="reopening" :title="`撤回结果：${plainText(point.name)}`" verb="撤回" next="点位回到待查，尚未交办的问题一并撤回。"
       :save="reopen" @done="emit('done')">
       <FormField v-slot="{ id }" field="reason" label="理由" required><el-input :id="id" v-model="why.reason" type="textarea" :rows="3" /></FormField>
-    </ActDialog>
-    <AskForm v-model:open="asking" :path="`${at()}/record`" :title="`登记结果：${plainText(point.name)}`" verb="登记" next="有问题的自动列入问题清单。" :along="{ version }"
+    </ActionDialog>
+    <RequestForm v-model:open="asking" :path="`${at()}/record`" :title="`登记结果：${plainText(point.name)}`" verb="登记" next="有问题的自动列入问题清单。" :along="{ version }"
       :given="point.state === 'clean' ? { result: 'clean', note: point.note } : {}" @done="emit('done')" />
-    <AskForm v-model:open="finding" :path="`${at()}/discover`" :title="`新发现：${plainText(point.name)}`" verb="登记" next="同时建立它的污染源档案。" :given="place"
+    <RequestForm v-model:open="finding" :path="`${at()}/discover`" :title="`新发现：${plainText(point.name)}`" verb="登记" next="同时建立它的污染源档案。" :given="place"
       :along="{ version }" @done="emit('done')" />
   </div>
 </template>

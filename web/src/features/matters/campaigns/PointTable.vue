@@ -2,9 +2,9 @@
 import { computed, ref, watch } from 'vue'
 import { downloadList } from '@/api/client'
 import { words } from '@/api/words'
-import AskButton from '@/ui/AskButton.vue'
-import ManyBar from '@/ui/many/ManyBar.vue'
-import { useMany } from '@/ui/many/useMany'
+import RequestButton from '@/ui/RequestButton.vue'
+import BulkBar from '@/ui/many/BulkBar.vue'
+import { useBulkAction } from '@/ui/many/useBulkAction'
 import { act } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
@@ -18,7 +18,7 @@ const by = defineModel<Narrowing>('by', { required: true })
 const emit = defineEmits<{ done: [] }>()
 const SIZE = 50
 const phone = matchMedia('(max-width: 700px)').matches
-const many = useMany({ done: () => emit('done') })
+const many = useBulkAction({ done: () => emit('done') })
 const typed = ref('')
 const page = ref(1)
 watch([by, typed], () => { page.value = 1 })
@@ -45,7 +45,7 @@ const whereabouts = ({ point, siteId, metres, pledgedOn }: Spot) =>
       </el-radio-group>
       <el-input v-model="typed" size="small" clearable placeholder="点位名称" aria-label="点位名称" class="find more" />
       <el-button size="small" @click="act(() => downloadList('/api/campaign-points', { campaignId: campaign.id, format: 'xlsx' }))">导出全部</el-button>
-      <AskButton v-if="!stage.ended" :path="`/api/campaigns/${campaign.id}/points`" word="添加点位" duty="dispatchTasks" size="small"
+      <RequestButton v-if="!stage.ended" :path="`/api/campaigns/${campaign.id}/points`" word="添加点位" duty="dispatchTasks" size="small"
         :given="() => (campaign.groups.length === 1 ? { group: campaign.groups[0]!.name } : {})" @done="emit('done')" />
     </header>
     <p v-if="withheld" class="hint none">有的点位没有列出：待查的只对负责人和行动启动后登记结果的人员开放；已派发检查的，到达现场以前只对承办人和负责人开放。</p>
@@ -74,7 +74,7 @@ const whereabouts = ({ point, siteId, metres, pledgedOn }: Spot) =>
     </el-table>
     <p v-else-if="!withheld" class="hint none">{{ board.spots.length ? '没有这样的点位。' : '暂无点位：按标签添加企业，粘贴地点，或者查找地点周边的单位。' }}</p>
     <el-pagination v-if="found.length > SIZE" v-model:current-page="page" layout="total, prev, pager, next" :total="found.length" :page-size="SIZE" />
-    <ManyBar :many="many" />
+    <BulkBar :many="many" />
   </section>
 </template>
 

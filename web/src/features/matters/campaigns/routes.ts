@@ -1,11 +1,11 @@
 import type { FeatureRoutes } from '@/frame/routes'
-import { plainRoutes } from '@/ui/plain/plainRoutes'
+import { generatedRoutes } from '@/ui/plain/generatedRoutes'
 
 export default [
   { path: '/campaigns', component: () => import('./CampaignList.vue'), meta: { duty: 'readCases' } },
   { path: '/campaigns/:id', component: () => import('./CampaignFile.vue'), meta: { title: '行动', duty: 'readCases' } },
   { path: '/guest-points', component: () => import('./GuestPoints.vue'), meta: { duty: 'joinCampaigns' } },
-  ...plainRoutes('/api/exam-sites', { title: '考点和值守', duty: 'readCases' }, {
+  ...generatedRoutes('/api/exam-sites', { title: '考点和值守', duty: 'readCases' }, {
     empty: { title: '暂无考点', detail: '新建一次“绿色护考”行动，在它的页面添加考点。' },
     looks: { staff: { primary: true }, drop: { danger: true } },
   }),

@@ -2,7 +2,7 @@
 import { get } from '@/api/client'
 import { usePage } from '@/frame/usePage'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import DraftEditor from './DraftEditor.vue'
@@ -22,9 +22,9 @@ useLive('checklists', () => void load.reload())
     <template #default="{ data: { file, content } }">
       <DraftEditor v-if="file.next.some(one => one.act === 'edit')" :id="id" :version="file.version" :content="content" :remarks="file.thing!.remarks"
         :reload="load.reload" />
-      <StateBox v-else kind="empty" title="这份清单现在不能修改" detail="只有起草人能修改起草中的清单。已经报请的可以取回，已经启用的可以修订。">
+      <EmptyState v-else kind="empty" title="这份清单现在不能修改" detail="只有起草人能修改起草中的清单。已经报请的可以取回，已经启用的可以修订。">
         <RouterLink :to="`/checklists/${id}`">查看清单</RouterLink>
-      </StateBox>
+      </EmptyState>
     </template>
   </LoadState>
 </template>

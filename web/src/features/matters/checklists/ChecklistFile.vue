@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import { download, get } from '@/api/client'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { act } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
@@ -19,7 +19,7 @@ const save = () => act(() => download(`/api/checklists/${id}/xlsform`), '已下�
 </script>
 
 <template>
-  <LifePage :path="`/api/checklists/${id}`" topic="checklists" :title="it => it.title" :subtitle="it => `${it.code} 第 ${it.edition} 版`"
+  <WorkflowPage :path="`/api/checklists/${id}`" topic="checklists" :title="it => it.title" :subtitle="it => `${it.code} 第 ${it.edition} 版`"
     :state="it => words.ChecklistState[it.state]" :given="() => ({ firstDay: today() })" :looks="{ enact: { primary: true }, submit: { primary: true } }"
     :own-forms="['edit']" @act="$router.push(`/checklists/${id}/edit`)"
     :facts="it => [
@@ -40,7 +40,7 @@ const save = () => act(() => download(`/api/checklists/${id}/xlsform`), '已下�
       </p>
       <LoadState :load="content"><template #default="{ data }"><ChecklistQuestions :content="data" /></template></LoadState>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { confirmAct } from '@/ui/say'
 import { itemsOf, newQuestion, repeatOf, shift, type Draft, type Section } from './draft'
@@ -70,11 +70,11 @@ const addAll = () => Promise.resolve(pasted.value.lines.split('\n').filter(line 
       </p>
     </section>
     <el-button @click="draft.sections.push({ title: '', items: [] })">添加分组</el-button>
-    <ActDialog v-model="pasted" v-model:open="pasting" title="粘贴多题" verb="添加" next="先按是否题添加，题型可以再改。" :save="addAll">
+    <ActionDialog v-model="pasted" v-model:open="pasting" title="粘贴多题" verb="添加" next="先按是否题添加，题型可以再改。" :save="addAll">
       <FormField v-slot="{ id }" field="lines" label="问题" hint="每行一题，可以从文档或者表格里复制。">
         <el-input :id="id" v-model="pasted.lines" type="textarea" :rows="10" />
       </FormField>
-    </ActDialog>
+    </ActionDialog>
   </nav>
 </template>
 

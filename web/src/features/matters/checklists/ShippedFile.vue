@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { useRoute } from 'vue-router'
 import { download, get } from '@/api/client'
 import { usePage } from '@/frame/usePage'
-import FilePage from '@/ui/FilePage.vue'
+import DetailPage from '@/ui/DetailPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { act } from '@/ui/say'
 import { useLoad } from '@/ui/useLoad'
@@ -22,13 +22,13 @@ const save = () => act(() => download(`/api/shipped-checklists/${id}/xlsform`), 
 <template>
   <LoadState :load="content">
     <template #default="{ data }">
-      <FilePage :title="data.form.title" :subtitle="`${id} 第 ${data.form.version} 版`" :sections="[{ key: 'questions', title: '检查项和写入笔录的语句' }]">
+      <DetailPage :title="data.form.title" :subtitle="`${id} 第 ${data.form.version} 版`" :sections="[{ key: 'questions', title: '检查项和写入笔录的语句' }]">
         <template #head><BeginButtons :copy-of="id" revisable /><el-button @click="save">下载表格（XLSForm）</el-button></template>
         <template #section-questions>
           <p v-if="head" class="hint">{{ head.document }}。自 {{ head.firstDay }} 起适用于：{{ head.industries || '各行业的企业自查' }}。</p>
           <ChecklistQuestions :content="data" />
         </template>
-      </FilePage>
+      </DetailPage>
     </template>
   </LoadState>
 </template>

@@ -2,9 +2,9 @@
 import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { call, pathOf } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import type { Filled } from '@/ui/asked'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import { sayDone } from '@/ui/say'
 import FormField from '@/ui/FormField.vue'
 import { plainText, today } from '@/ui/words'
@@ -61,7 +61,7 @@ async function verify() {
 </script>
 
 <template>
-  <ActDialog v-model="opinion" v-model:open="verifying" :title="`核实线索 ${clue.number}`" verb="核实" next="发起任务，进入研判和派发。" :save="verify" @done="emit('done')">
+  <ActionDialog v-model="opinion" v-model:open="verifying" :title="`核实线索 ${clue.number}`" verb="核实" next="发起任务，进入研判和派发。" :save="verify" @done="emit('done')">
     <FormField v-slot="{ id }" field="opinion" label="处理意见" required>
       <el-input :id="id" v-model="opinion.opinion" type="textarea" :rows="3" placeholder="例如：情况具体，建议现场核查" />
     </FormField>
@@ -75,13 +75,13 @@ async function verify() {
         <el-checkbox v-for="one in unverified" :key="one.id" :value="one.id">{{ one.number }} {{ plainText(one.content).slice(0, 60) }}</el-checkbox>
       </el-checkbox-group>
     </FormField>
-  </ActDialog>
-  <AskForm v-model:open="describedOpen" :path="pathOf(at(), act)" :title="`${form?.word} ${clue.number}`" :verb="form?.word ?? ''" :next="form?.next"
+  </ActionDialog>
+  <RequestForm v-model:open="describedOpen" :path="pathOf(at(), act)" :title="`${form?.word} ${clue.number}`" :verb="form?.word ?? ''" :next="form?.next"
     :given="given" :fit="clue.transfer?.unit || act !== 'logLetter' ? undefined : { reason: null }"
     :preview="clue.next.find(next => next.act === act)?.previewPath" :along="{ version: clue.version }" @done="emit('done')" />
-  <ActDialog v-model="why" v-model:open="extending" title="批准延长立案期限" verb="批准延长" next="依法只能延长一次。" :save="extend" @done="emit('done')">
+  <ActionDialog v-model="why" v-model:open="extending" title="批准延长立案期限" verb="批准延长" next="依法只能延长一次。" :save="extend" @done="emit('done')">
     <FormField v-slot="{ id }" field="reason" label="理由" required><el-input :id="id" v-model="why.reason" type="textarea" :rows="3" /></FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

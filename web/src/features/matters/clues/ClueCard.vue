@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { get } from '@/api/client'
 import DateTimeText from '@/ui/DateTimeText.vue'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import { daysLate } from '@/ui/clock'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import TimeLine from '@/ui/TimeLine.vue'
+import HistoryList from '@/ui/HistoryList.vue'
 import { linesOf } from '@/ui/timeLine'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
@@ -21,7 +21,7 @@ const load = useLoad(() => get(`/api/clues/${props.id}`))
   <LoadState :load="load">
     <template #default="{ data }">
       <p class="top">
-        <StateTag v-bind="clueStates[data.state]" /> <DueClock :due="data.filingDue" :since="data.filingFrom" :done="!data.running"
+        <StateTag v-bind="clueStates[data.state]" /> <DeadlineTag :due="data.filingDue" :since="data.filingFrom" :done="!data.running"
           :late="daysLate(data.filingDue, data.filingDone)" :provisional="data.filingProvisional" :why="() => get(`/api/clues/${id}/filing-clock`)" />
       </p>
       <dl class="facts">
@@ -44,7 +44,7 @@ const load = useLoad(() => get(`/api/clues/${props.id}`))
         </dd>
       </dl>
       <h3>办理记录</h3>
-      <TimeLine :entries="linesOf(data.steps)" />
+      <HistoryList :entries="linesOf(data.steps)" />
     </template>
   </LoadState>
 </template>

@@ -11,10 +11,10 @@ import OutletVideo from '@/features/registry/cameras/OutletVideo.vue'
 import SightingOfClue from '@/features/matters/sightings/SightingOfClue.vue'
 import { usePage } from '@/frame/usePage'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
-import DueClock from '@/ui/DueClock.vue'
-import FilePage from '@/ui/FilePage.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
+import DetailPage from '@/ui/DetailPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { buttons } from '@/ui/next'
 import PaperLinks from '@/ui/PaperLinks.vue'
@@ -49,7 +49,7 @@ function press(key: string) {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <FilePage :title="`线索 ${data.number}`" :subtitle="`${data.target} · ${data.divisionName}`" :state="clueStates[data.state]"
+      <DetailPage :title="`线索 ${data.number}`" :subtitle="`${data.target} · ${data.divisionName}`" :state="clueStates[data.state]"
         :due="data.filingDue ?? null" :since="data.filingFrom" :done="!data.running"
         :provisional="data.filingProvisional" :due-why="() => get(`/api/clues/${id}/filing-clock`)" :acts="acts" :time-line="linesOf(data.steps)" @act="press"
         :sections="[
@@ -134,7 +134,7 @@ function press(key: string) {
               {{ plainText(data.transfer.unit ?? '未登记') }} {{ plainText(data.transfer.letter ?? '') }}
             </el-descriptions-item>
             <el-descriptions-item label="当前环节">
-              {{ data.transfer.awaits }} <DueClock v-if="data.transfer.dueOn" :due="data.transfer.dueOn" dated />
+              {{ data.transfer.awaits }} <DeadlineTag v-if="data.transfer.dueOn" :due="data.transfer.dueOn" dated />
             </el-descriptions-item>
             <el-descriptions-item label="签收日期">{{ data.transfer.receivedOn ?? '未签收' }}</el-descriptions-item>
             <el-descriptions-item label="办理结果">{{ plainText(data.transfer.outcome ?? '未反馈') }}</el-descriptions-item>
@@ -177,8 +177,8 @@ function press(key: string) {
             </li>
           </ul>
         </template>
-      </FilePage>
-      <AskForm v-model:open="assisting" path="/api/assist-requests" title="请求协助调查" verb="发出协助调查函" next="证据连同取证经过交回后，由您核对接收。"
+      </DetailPage>
+      <RequestForm v-model:open="assisting" path="/api/assist-requests" title="请求协助调查" verb="发出协助调查函" next="证据连同取证经过交回后，由您核对接收。"
         :given="{ dueOn: today(15) }" :along="{ clueId: id }" @done="made => router.push(`/assist-requests/${(made as { id: string }).id}`)" />
       <ClueActs v-model="acting" :clue="data" @done="load.reload()" />
     </template>

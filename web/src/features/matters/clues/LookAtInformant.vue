@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
 import { call, get } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { plainText } from '@/ui/words'
 
@@ -35,11 +35,11 @@ async function reveal() {
         <dd><a v-for="file in files" :key="file.id" :href="`/api/${of}/${id}/originals/${file.id}`">{{ plainText(file.name) }}</a></dd>
       </template>
     </dl>
-    <ActDialog v-model="purpose" v-model:open="asking" title="查看举报人" verb="查看" next="查看的时间、人员和用途记入办理记录。" :save="reveal">
+    <ActionDialog v-model="purpose" v-model:open="asking" title="查看举报人" verb="查看" next="查看的时间、人员和用途记入办理记录。" :save="reveal">
       <FormField v-slot="{ id: field }" field="reason" label="用途" required>
         <el-input :id="field" v-model="purpose.reason" type="textarea" :rows="3" />
       </FormField>
-    </ActDialog>
+    </ActionDialog>
   </div>
 </template>
 

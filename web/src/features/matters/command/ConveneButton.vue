@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { call } from '@/api/client'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FirmPicker from '@/ui/FirmPicker.vue'
 import FormField from '@/ui/FormField.vue'
 import MomentPicker from '@/ui/MomentPicker.vue'
@@ -32,7 +32,7 @@ async function save() {
 <template>
   <template v-if="session.may('triageClues')">
     <el-button :type="size ? 'default' : 'primary'" :size="size" @click="model = blank(); open = true">发起会商</el-button>
-    <ActDialog v-model="model" v-model:open="open" title="发起会商" verb="开始记录" next="您是主持人；接着记录发言和议定事项。" :save="save"
+    <ActionDialog v-model="model" v-model:open="open" title="发起会商" verb="开始记录" next="您是主持人；接着记录发言和议定事项。" :save="save"
       :check="now => ({ heldAt: now.heldAt ? [] : ['请选择时间。'] })">
       <FormField v-slot="{ id }" field="topic" label="议题" required><el-input :id="id" v-model="model.topic" maxlength="100" /></FormField>
       <FormField v-if="!about" v-slot="{ id }" field="enterpriseId" label="涉及企业" hint="选了企业，议定的现场检查可以直接成为任务。">
@@ -41,6 +41,6 @@ async function save() {
       <FormField v-slot="{ id }" field="heldAt" label="时间" required><MomentPicker :id="id" v-model="model.heldAt" /></FormField>
       <FormField v-slot="{ id }" field="place" label="地点或方式" required><el-input :id="id" v-model="model.place" maxlength="60" /></FormField>
       <AttendeeFields v-model:people="model.people" v-model:others="model.others" />
-    </ActDialog>
+    </ActionDialog>
   </template>
 </template>

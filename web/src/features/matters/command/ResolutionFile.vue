@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { minuteText, plainText } from '@/ui/words'
 import { usePeople } from './people'
 
@@ -10,7 +10,7 @@ const { owner } = usePeople()
 </script>
 
 <template>
-  <LifePage :path="`/api/resolutions/${id}`" topic="resolutions" :title="it => it.text.length > 30 ? `${it.text.slice(0, 30)}…` : it.text"
+  <WorkflowPage :path="`/api/resolutions/${id}`" topic="resolutions" :title="it => it.text.length > 30 ? `${it.text.slice(0, 30)}…` : it.text"
     :subtitle="() => '议定事项'" :state="it => words.ResolutionState[it.state]" :due="it => it.dueOn"
     :fit="() => ({ ownerId: owner })" :given="(it, act) => act === 'change' ? { ownerId: it.ownerId, dueOn: it.dueOn } : {}"
     :facts="it => [
@@ -21,7 +21,7 @@ const { owner } = usePeople()
       <p>来自会商：<RouterLink :to="`/joint-sessions/${thing.sessionId}`">{{ plainText(thing.topic) }}</RouterLink></p>
       <p v-if="thing.taskId">检查任务：<RouterLink :to="`/tasks/${thing.taskId}`">{{ thing.taskNumber }}</RouterLink></p>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -5,9 +5,9 @@ import { call, get } from '@/api/client'
 import type { LifeFile, ThingOf } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
-import DueClock from '@/ui/DueClock.vue'
-import LifePage from '@/ui/LifePage.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { act, confirmAct } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
@@ -44,7 +44,7 @@ async function strike(line: { id: string, text: string }) {
 </script>
 
 <template>
-  <LifePage ref="page" :path="`/api/joint-sessions/${id}`" topic="joint-sessions" :title="it => it.topic" :subtitle="it => it.number ?? '会商记录'"
+  <WorkflowPage ref="page" :path="`/api/joint-sessions/${id}`" topic="joint-sessions" :title="it => it.topic" :subtitle="it => it.number ?? '会商记录'"
     :state="it => words.JointSessionState[it.state]" :beside="['strike']" :own-forms="['seat']" :fit="() => ({ ownerId: owner })"
     :facts="it => [
       ['时间', minuteText(it.heldAt)], ['地点或方式', it.place], ['主持人', it.chair],
@@ -71,7 +71,7 @@ async function strike(line: { id: string, text: string }) {
             <p v-if="one.now?.result">{{ plainText(one.now.result) }}</p>
           </div>
           <span v-if="one.now" class="stands">
-            <StateTag v-bind="words.ResolutionState[one.now.state]" /><DueClock v-if="one.now.state === 'open'" :due="one.now.dueOn" />
+            <StateTag v-bind="words.ResolutionState[one.now.state]" /><DeadlineTag v-if="one.now.state === 'open'" :due="one.now.dueOn" />
           </span>
           <button v-else-if="writes(thing)" type="button" class="as-link" @click="strike(one)">删去</button>
         </li>
@@ -86,11 +86,11 @@ async function strike(line: { id: string, text: string }) {
         </li>
       </ol>
     </template>
-  </LifePage>
-  <ActDialog v-model="seats" v-model:open="seating" title="调整参加人员" verb="保存" :save="() => call('POST', `/api/joint-sessions/${id}/seat`, seats)"
+  </WorkflowPage>
+  <ActionDialog v-model="seats" v-model:open="seating" title="调整参加人员" verb="保存" :save="() => call('POST', `/api/joint-sessions/${id}/seat`, seats)"
     @done="page?.reload()">
     <AttendeeFields v-model:people="seats.people" v-model:others="seats.others" />
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

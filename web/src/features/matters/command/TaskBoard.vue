@@ -2,7 +2,7 @@
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import { sayDone } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
 import type { Load } from '@/ui/useLoad'
@@ -34,7 +34,7 @@ function tried(sent: boolean) {
           <span class="hint facts">{{ plainText(one.facts) }}</span>
           <span class="tags">
             <StateTag v-if="one.priority !== 'normal'" v-bind="words.TaskPriority[one.priority]" /><StateTag v-bind="words.TaskState[one.state]" />
-            <DueClock :due="one.stepDue" />
+            <DeadlineTag :due="one.stepDue" />
           </span>
         </button>
         <div v-if="one.id === chosen" class="more">

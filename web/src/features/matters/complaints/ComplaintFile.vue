@@ -5,17 +5,17 @@ import { get, pathOf, take } from '@/api/client'
 import { words } from '@/api/words'
 import ImportedNote from '@/features/matters/past/ImportedNote.vue'
 import { usePage } from '@/frame/usePage'
-import ActButtons from '@/ui/ActButtons.vue'
-import ActDialog from '@/ui/ActDialog.vue'
-import AskForm from '@/ui/AskForm.vue'
+import ActionButtons from '@/ui/ActionButtons.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import CorrectionBar from '@/ui/correct/CorrectionBar.vue'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { buttons, type NextAct } from '@/ui/next'
 import StateTag from '@/ui/StateTag.vue'
 import { linesOf } from '@/ui/timeLine'
-import TimeLine from '@/ui/TimeLine.vue'
+import HistoryList from '@/ui/HistoryList.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
@@ -87,9 +87,9 @@ const acceptedBy = computed(() => load.data.value?.steps.find(step => step.kind.
               <button type="button" class="as-link" @click="showsSteps = true">办理记录 {{ data.steps.length }} 条 ›</button>
             </p>
           </div>
-          <ActButtons :acts="inHead" size="small" @act="press"><CorrectionBar :id="data.thing.id" @withdrawn="is => { withdrawn = is }" /></ActButtons>
+          <ActionButtons :acts="inHead" size="small" @act="press"><CorrectionBar :id="data.thing.id" @withdrawn="is => { withdrawn = is }" /></ActionButtons>
           <p v-if="clock" class="clock"><small>{{ clock.word }}</small><b>{{ lastText(clock.at) }}</b></p>
-          <p v-if="clock" class="clock"><small>距期限</small><DueClock :due="clock.at" /></p>
+          <p v-if="clock" class="clock"><small>距期限</small><DeadlineTag :due="clock.at" /></p>
         </header>
         <ImportedNote v-if="data.thing.importedOn" :id="data.thing.id" :on="data.thing.importedOn" @done="load.reload()" />
         <StageBar v-else-if="!withdrawn && !['declined', 'forwarded'].includes(data.thing.state)" :one="data.thing" :progress="data.progress" />
@@ -113,12 +113,12 @@ const acceptedBy = computed(() => load.data.value?.steps.find(step => step.kind.
           </div>
         </div>
       </article>
-      <el-drawer v-model="showsSteps" title="办理记录" size="380px" append-to-body><TimeLine :entries="linesOf(data.steps)" /></el-drawer>
-      <AskForm v-model:open="filling" :path="pathOf(at, asked?.act ?? '')" :title="asked?.word ?? ''" :verb="asked?.word ?? ''" :given="given"
+      <el-drawer v-model="showsSteps" title="办理记录" size="380px" append-to-body><HistoryList :entries="linesOf(data.steps)" /></el-drawer>
+      <RequestForm v-model:open="filling" :path="pathOf(at, asked?.act ?? '')" :title="asked?.word ?? ''" :verb="asked?.word ?? ''" :given="given"
         :along="{ version: data.version }" @done="load.reload()" @stale="load.reload()" />
-      <ActDialog v-model="why" v-model:open="reasoning" :title="asked?.word ?? ''" :verb="asked?.word ?? ''" :save="save" @done="load.reload()">
+      <ActionDialog v-model="why" v-model:open="reasoning" :title="asked?.word ?? ''" :verb="asked?.word ?? ''" :save="save" @done="load.reload()">
         <FormField v-slot="{ id }" field="reason" label="理由" required><el-input :id="id" v-model="why.reason" type="textarea" :rows="3" /></FormField>
-      </ActDialog>
+      </ActionDialog>
     </template>
   </LoadState>
 </template>

@@ -2,7 +2,7 @@
 import { computed, provide, reactive, ref, shallowRef, watch } from 'vue'
 import { call, get } from '@/api/client'
 import { asProblem, type Problem } from '@/api/problem'
-import ActButtons from '@/ui/ActButtons.vue'
+import ActionButtons from '@/ui/ActionButtons.vue'
 import { useAssistantOn } from '@/ui/assistant/useAssistant'
 import FirmPicker from '@/ui/FirmPicker.vue'
 import { formTie } from '@/ui/form'
@@ -165,7 +165,7 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
       </p>
       <div class="buttons">
         <el-button type="primary" :loading="busy" :disabled="!proposal || lacking !== ''" @click="send">{{ verb }}</el-button>
-        <ActButtons :acts="others" @act="key => emit('act', key)" />
+        <ActionButtons :acts="others" @act="key => emit('act', key)" />
       </div>
     </template>
   </StepCard>

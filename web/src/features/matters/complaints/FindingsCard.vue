@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { words } from '@/api/words'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { dayName, dayText, plainText, shortText } from '@/ui/words'
 import type { Beside, Progress } from './complaint'
@@ -68,7 +68,7 @@ const note = computed(() => {
         <span class="end">{{ progress.case.state }}</span>
       </li>
       <li v-else-if="progress.filingDue">
-        <b>立案</b><span class="wide">待提请，{{ dayName(progress.filingDue) }}前</span><DueClock class="end" :due="progress.filingDue" />
+        <b>立案</b><span class="wide">待提请，{{ dayName(progress.filingDue) }}前</span><DeadlineTag class="end" :due="progress.filingDue" />
       </li>
     </ul>
   </StepCard>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { get } from '@/api/client'
 import { useSession } from '@/frame/session'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import { useLoad } from '@/ui/useLoad'
 import { lastText } from './complaint'
 
@@ -12,7 +12,7 @@ const orders = useLoad(() => get('/api/complaints', { ...props.of, state: 'accep
 
 <template>
   <p class="outer-day">
-    <b>{{ channel }}，{{ lastText(due) }}前答复</b><DueClock :due="due" />
+    <b>{{ channel }}，{{ lastText(due) }}前答复</b><DeadlineTag :due="due" />
     <span v-if="feedbackBy">{{ lastText(feedbackBy) }}前反馈</span>
     <RouterLink v-for="order in orders.data.value?.items" :key="order.id" :to="`/complaints/${order.id}`">{{ order.outerNumber ?? order.number }} ›</RouterLink>
   </p>

@@ -5,7 +5,7 @@ import { call } from '@/api/client'
 import type { StoredFile } from '@/api/served'
 import { words } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import { useAssistantOn } from '@/ui/assistant/useAssistant'
 import CountyPicker from '@/ui/CountyPicker.vue'
 import FileUpload from '@/ui/FileUpload.vue'
@@ -82,7 +82,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="登记举报" verb="登记" next="举报人的姓名和电话单独加密保存。" wide :save="save" :check="check"
+  <ActionDialog v-model="model" v-model:open="open" title="登记举报" verb="登记" next="举报人的姓名和电话单独加密保存。" wide :save="save" :check="check"
     @done="router.push(`/complaints/${made}`)">
     <div class="fields">
       <div class="whole">
@@ -143,7 +143,7 @@ async function save() {
         接着受理时，被反映方先填{{ plainText(model.source.name) }}。<button type="button" class="as-link" @click="model.source = null">不填</button>
       </p>
     </div>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import AskButton from '@/ui/AskButton.vue'
+import RequestButton from '@/ui/RequestButton.vue'
 import { copyText } from '@/ui/copyText'
 import StateTag from '@/ui/StateTag.vue'
 import { plainText, shortText } from '@/ui/words'
@@ -45,7 +45,7 @@ const rewards = computed(() => props.one.named && props.one.clueId && props.besi
     </dl>
     <AppealList :appeals="one.appeals" />
     <p v-if="rewards && session.may('triageClues')">
-      <AskButton :path="`/api/complaints/${one.id}/reward`" word="提出奖励" next="按罚款和等级算出金额，由另一人审批。" size="small" @done="emit('done')" />
+      <RequestButton :path="`/api/complaints/${one.id}/reward`" word="提出奖励" next="按罚款和等级算出金额，由另一人审批。" size="small" @done="emit('done')" />
     </p>
   </StepCard>
 </template>

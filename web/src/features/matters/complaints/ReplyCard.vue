@@ -2,8 +2,8 @@
 import { computed, ref } from 'vue'
 import { call } from '@/api/client'
 import { asProblem } from '@/api/problem'
-import ActButtons from '@/ui/ActButtons.vue'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionButtons from '@/ui/ActionButtons.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import DraftButton from '@/ui/assistant/DraftButton.vue'
 import FormField from '@/ui/FormField.vue'
 import { mostOf } from '@/ui/limits'
@@ -92,11 +92,11 @@ const sendBack = () => call('POST', `/api/tasks/${task.value!.id}/send-back`, { 
       <div class="buttons">
         <el-button type="primary" :loading="busy" @click="send">{{ verb }}</el-button>
         <el-button v-if="task?.maySendBack" @click="returning = true">退回补查</el-button>
-        <ActButtons v-if="others.length" :acts="others" @act="key => emit('act', key)" />
+        <ActionButtons v-if="others.length" :acts="others" @act="key => emit('act', key)" />
       </div>
-      <ActDialog v-model="back" v-model:open="returning" title="退回补查" verb="退回" next="执法人员重新检查或者补充反馈。" :save="sendBack" @done="emit('done')">
+      <ActionDialog v-model="back" v-model:open="returning" title="退回补查" verb="退回" next="执法人员重新检查或者补充反馈。" :save="sendBack" @done="emit('done')">
         <FormField v-slot="{ id }" field="reason" label="补查事项" required><el-input :id="id" v-model="back.reason" type="textarea" :rows="3" /></FormField>
-      </ActDialog>
+      </ActionDialog>
     </template>
   </StepCard>
 </template>

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { fullText } from '@/ui/words'
 
 const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage :path="`/api/rewards/${id}`" topic="rewards" :title="it => `奖励 ${it.amount} 元`" :subtitle="it => it.complaintNumber"
+  <WorkflowPage :path="`/api/rewards/${id}`" topic="rewards" :title="it => `奖励 ${it.amount} 元`" :subtitle="it => it.complaintNumber"
     :state="it => words.RewardState[it.state]"
     :facts="it => [
       ['等级', words.HelpGrade[it.grade].word], ['罚款', it.fine === null ? null : `${it.fine} 元`], ['计算', it.working], ['提出人', it.proposedByName],
@@ -18,5 +18,5 @@ const id = String(useRoute().params.id)
       <p v-if="thing.state === 'approved'" class="hint">举报人凭查询码在公开网站上看到领取码，带领取码来就能领，不问姓名。</p>
       <p><RouterLink :to="`/complaints/${thing.complaintId}`">查看举报件</RouterLink></p>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>

@@ -3,7 +3,7 @@ import { ref, shallowRef, watch } from 'vue'
 import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { act } from '@/ui/say'
 import { plainText } from '@/ui/words'
@@ -32,7 +32,7 @@ async function tryOut() {
 </script>
 
 <template>
-  <ActDialog v-if="changes" v-model="model" v-model:open="open" :title="plainText(check?.title ?? '自建比对')" verb="保存" wide
+  <ActionDialog v-if="changes" v-model="model" v-model:open="open" :title="plainText(check?.title ?? '自建比对')" verb="保存" wide
     next="保存后重新比对，不再成立的结果自动撤回。" :save="() => call('POST', '/api/cross-checks', body())" @done="emit('done')">
     <OwnCheckFields v-if="model.own" v-model="model.own" />
     <template v-else-if="check">
@@ -53,7 +53,7 @@ async function tryOut() {
       <b>试算：{{ tried.hits }} 条不符{{ typeof check?.open === 'number' ? `（现在待核实 ${check.open} 条）` : '' }}，{{ tried.unjudged }} 行无法判断。</b>
       <p v-for="(one, at) in tried.first" :key="at">{{ plainText(`${one.party} ${one.period}：${one.sentence}`) }}</p>
     </section>
-  </ActDialog>
+  </ActionDialog>
   <el-dialog v-else v-model="open" :title="plainText(check?.title ?? '')" width="min(620px, 94vw)" append-to-body>
     <p>{{ plainText(check?.rule ?? '') }}</p>
     <p class="hint">预设的容差不是法定标准，也未经真实数据检验，请按本地的查实情况调整。执法机构的负责人可以修改。</p>

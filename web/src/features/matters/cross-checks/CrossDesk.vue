@@ -6,7 +6,7 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -102,7 +102,7 @@ function showRule(check?: Check) {
         <HitDetail v-if="chosen" :id="chosen" :key="chosen" @done="next">
           <button v-if="unfolded" type="button" class="as-link" @click="showRule(unfolded)">比对规则 ›</button>
         </HitDetail>
-        <StateBox v-else kind="empty" :title="checks.some(one => one.state === 'running') ? '正在比对' : ran ? '没有待核实的结果' : '先导入表格'"
+        <EmptyState v-else kind="empty" :title="checks.some(one => one.state === 'running') ? '正在比对' : ran ? '没有待核实的结果' : '先导入表格'"
           detail="把固废平台、排污许可平台、供电公司等导出的表格原样导入，半分钟内开始比对。点左边的名称，可以看每项比对的规则。" />
       </section>
     </div>

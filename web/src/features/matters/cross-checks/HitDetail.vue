@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import { download, file, get, pathOf } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import type { MapPoint } from '@/ui/map/points'
 import type { NextAct } from '@/ui/next'
@@ -11,7 +11,7 @@ import RegionMap from '@/ui/RegionMap.vue'
 import { act } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
 import { linesOf } from '@/ui/timeLine'
-import TimeLine from '@/ui/TimeLine.vue'
+import HistoryList from '@/ui/HistoryList.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
@@ -117,14 +117,14 @@ async function done() {
           <p v-if="data.nextStep"><b>怎样核查：</b>{{ plainText(data.nextStep) }}</p>
         </div>
       </div>
-      <details><summary>办理记录</summary><TimeLine :entries="linesOf(data.steps)" /></details>
+      <details><summary>办理记录</summary><HistoryList :entries="linesOf(data.steps)" /></details>
     </div>
     <footer class="no-print">
       <el-button v-for="one in data.next" :key="one.act" :type="one.act === 'raise' ? 'primary' : 'default'" :disabled="Boolean(one.blocked)"
         :title="one.blocked ?? undefined" @click="ask(one)">{{ one.word }}</el-button>
       <button type="button" class="as-link" @click="act(() => download(`/api/cross-hits/${thing.id}/sheet`))">导出比对表</button>
     </footer>
-    <AskForm v-if="asked" v-model:open="asking" :path="pathOf(`/api/cross-hits/${thing.id}`, asked.act)" :title="`${asked.word}：${plainText(thing.party)}`"
+    <RequestForm v-if="asked" v-model:open="asking" :path="pathOf(`/api/cross-hits/${thing.id}`, asked.act)" :title="`${asked.word}：${plainText(thing.party)}`"
       :verb="asked.word" :next="follows[asked.act]" :along="{ version: data.version }" tells @done="done" @stale="load.reload()" />
   </LoadState>
 </template>

@@ -2,9 +2,9 @@
 import { ElMessage } from 'element-plus'
 import { computed, ref, watch } from 'vue'
 import { post } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import ManyButton from '@/ui/many/ManyButton.vue'
+import BulkButton from '@/ui/many/BulkButton.vue'
 import { act, confirmAct, sayDone } from '@/ui/say'
 import { DAY, dayText, plainText, toMillis } from '@/ui/words'
 import { picked, seemsShut, useSending, type OpenVisit, type Progress, type Shown } from './progress'
@@ -78,7 +78,7 @@ async function press(cause: Cause) {
         <span class="count">{{ clean.length }}<small> 家</small></span>
         <span><b>未发现问题，尚未核验</b><span class="hint">{{ waited ? `最久已等 ${waited} 天 · ` : '' }}可以攒在一起，公开以前核验完</span></span>
       </button>
-      <ManyButton :things="picked(clean)" act="finish" word="批量核验" :type="progress.causes.length ? 'default' : 'primary'" @done="emit('done')" />
+      <BulkButton :things="picked(clean)" act="finish" word="批量核验" :type="progress.causes.length ? 'default' : 'primary'" @done="emit('done')" />
     </li>
     <li v-if="found.length" class="near">
       <button type="button" class="what" @click="emit('show', { title: '发现问题，尚未办结', visits: found })">
@@ -98,7 +98,7 @@ async function press(cause: Cause) {
       {{ progress.tasks.length ? '没有卡住的：每一家都已排定，人员都能到场。' : '全部办结。' }}
     </li>
   </ul>
-  <ActDialog v-model="model" v-model:open="sending" title="按抽取派发" verb="按抽取派发" :next="told || '每家一张审批表；检查人员的时限从各自的检查日算起。'"
+  <ActionDialog v-model="model" v-model:open="sending" title="按抽取派发" verb="按抽取派发" :next="told || '每家一张审批表；检查人员的时限从各自的检查日算起。'"
     :save="() => sendAll(model.visitOn, model.perDay)" @done="emit('done')">
     <FormField v-slot="{ id: field }" field="visitOn" label="开始检查的日期" required :hint="`从这天起尽早安排，最迟排到${dayText(progress.visitBy)}，避开休息日、请假和证件到期以后的日子。`">
       <el-date-picker :id="field" v-model="model.visitOn" value-format="YYYY-MM-DD" :clearable="false" />
@@ -106,7 +106,7 @@ async function press(cause: Cause) {
     <FormField v-slot="{ id: field }" field="perDay" label="每人每天最多几家" hint="不填则按期限算出最少的家数。">
       <el-input-number :id="field" v-model="model.perDay" :min="1" :max="20" placeholder="自动" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import ManyButton from '@/ui/many/ManyButton.vue'
+import BulkButton from '@/ui/many/BulkButton.vue'
 import { picked, stages, tasksOf, type Progress } from './progress'
 
 /** The stages of each county's visits, the one furthest behind first. Each part of a bar opens its tasks. */
@@ -34,7 +34,7 @@ const within = (division: string): Record<string, string> => (division.endsWith(
         {{ lead < 0 ? `慢 ${-lead}` : lead ? `快 ${lead}` : '持平' }}
       </td>
       <td>
-        <ManyButton v-if="lead < -1 && due(name).length" :things="picked(due(name))" act="urge" word="催办" link type="primary" @done="emit('done')" />
+        <BulkButton v-if="lead < -1 && due(name).length" :things="picked(due(name))" act="urge" word="催办" link type="primary" @done="emit('done')" />
       </td>
     </tr></tbody>
   </table>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { call, get } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText, today } from '@/ui/words'
@@ -98,7 +98,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="准备抽查" verb="封存名单" next="名单和随机种子的校验码当场公开，此后不能更改。" :save="save" wide
+  <ActionDialog v-model="model" v-model:open="open" title="准备抽查" verb="封存名单" next="名单和随机种子的校验码当场公开，此后不能更改。" :save="save" wide
     @done="emit('done', made)">
     <div class="row three">
       <FormField v-for="[key, word] in pools" :key="key" v-slot="{ id }" :field="key" :label="`按${word}定向`">
@@ -166,7 +166,7 @@ async function save() {
       </FormField>
       <FormField v-slot="{ id }" field="jointCount" label="联合抽取（家）"><el-input-number :id="id" v-model="model.counts.joint" :min="1" /></FormField>
     </details>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

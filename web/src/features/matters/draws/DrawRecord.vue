@@ -2,7 +2,7 @@
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { dayText, fullText, plainText, shortText } from '@/ui/words'
@@ -16,7 +16,7 @@ useLive('draws', () => { if (session.may('dispatchTasks')) void inside.reload() 
 </script>
 
 <template>
-  <LifePage :path="`/api/draws/${id}`" topic="draws" :title="it => it.number" :subtitle="it => `${it.year}年第${it.quarter}季度双随机抽查`"
+  <WorkflowPage :path="`/api/draws/${id}`" topic="draws" :title="it => it.number" :subtitle="it => `${it.year}年第${it.quarter}季度双随机抽查`"
     :state="it => words.DrawState[it.state]" :due="it => it.publishBy" :beside="['substitute']"
     :looks="{ enter: { primary: true }, draw: { primary: true }, annul: { danger: true }, publishFinished: { confirm: '已办结的当即公开，其余的随后。' } }"
     :facts="it => [['抽取', it.quotas.filter(quota => quota.count)
@@ -51,7 +51,7 @@ useLive('draws', () => { if (session.may('dispatchTasks')) void inside.reload() 
         <p v-else-if="thing.state !== 'voided'" class="hint">名单已封存。公开随机数公布后，由两人先后录入，随即抽取。</p>
       </template>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

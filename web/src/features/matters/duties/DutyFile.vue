@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import DueClock from '@/ui/DueClock.vue'
-import LifePage from '@/ui/LifePage.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { fullText, plainText } from '@/ui/words'
 
 const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage :path="`/api/duties/${id}`" topic="duties" :title="it => it.task" :subtitle="it => it.goal ? `${it.list} › ${it.goal}` : it.list"
+  <WorkflowPage :path="`/api/duties/${id}`" topic="duties" :title="it => it.task" :subtitle="it => it.goal ? `${it.list} › ${it.goal}` : it.list"
     :state="it => words.DutyState[it.state]" :due="it => it.dueOn" :given="(it, act) => act === 'progress' ? { percent: it.percent } : { measure: it.measure }"
     :facts="it => [
       ['牵头单位', it.lead], ['配合单位', it.support], ['完成', `${it.percent}%`],
@@ -19,13 +19,13 @@ const id = String(useRoute().params.id)
       <p v-if="thing.summary" class="said">{{ plainText(thing.summary) }}</p>
       <template v-if="thing.milestones.length"><h3>节点</h3>
         <p v-for="one in thing.milestones" :key="one.name + one.dueOn">
-          {{ one.dueOn }} {{ plainText(one.name) }} <span v-if="one.doneOn" class="hint">{{ one.doneOn }} 完成</span><DueClock v-else :due="one.dueOn" />
+          {{ one.dueOn }} {{ plainText(one.name) }} <span v-if="one.doneOn" class="hint">{{ one.doneOn }} 完成</span><DeadlineTag v-else :due="one.dueOn" />
         </p></template>
       <template v-if="thing.progress"><h3>进展</h3><p class="said">{{ plainText(thing.progress) }}</p></template>
       <template v-if="thing.fileIds.length"><h3>佐证材料</h3>
         <p v-for="(file, at) in thing.fileIds" :key="file"><a :href="`/api/files/${file}`" target="_blank" rel="noopener">材料 {{ at + 1 }}</a></p></template>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

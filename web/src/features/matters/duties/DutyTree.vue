@@ -3,7 +3,7 @@ import { get } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -30,7 +30,7 @@ const late = (one: Item) => one.state === 'running' && (one.milestones.find(step
   <h1 class="only-read">责任清单进展</h1>
   <LoadState :load="load">
     <template #default="{ data }">
-      <StateBox v-if="!data.length" kind="empty" title="暂无责任清单" detail="在“专项工作 › 责任清单”中建立。" />
+      <EmptyState v-if="!data.length" kind="empty" title="暂无责任清单" detail="在“专项工作 › 责任清单”中建立。" />
       <section v-for="[list, items] in by(data, 'list')" :key="list" class="card">
         <h2>{{ plainText(list) }} <span class="hint">已完成 {{ items.filter(one => one.state === 'done').length }}/{{ items.length }}</span></h2>
         <p v-if="items.some(late)" class="late">

@@ -6,8 +6,8 @@ import type { ThingOf } from '@/api/served'
 import { words } from '@/api/words'
 import ConveneButton from '@/features/matters/command/ConveneButton.vue'
 import type { Filled, Fit } from '@/ui/asked'
-import DueClock from '@/ui/DueClock.vue'
-import LifePage from '@/ui/LifePage.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import RegionMap from '@/ui/RegionMap.vue'
 import { useLoad } from '@/ui/useLoad'
 import { fullText, isoText, minuteText, plainText } from '@/ui/words'
@@ -40,7 +40,7 @@ const atHand = computed(() => near.data.value)
 </script>
 
 <template>
-  <LifePage :path="`/api/emergencies/${id}`" topic="emergencies" :title="it => `${it.drill ? '【演练】' : ''}${it.title}`" :subtitle="it => it.place"
+  <WorkflowPage :path="`/api/emergencies/${id}`" topic="emergencies" :title="it => `${it.drill ? '【演练】' : ''}${it.title}`" :subtitle="it => it.place"
     :state="it => words.EmergencyState[it.state]"
       :due="it => it.state === 'responding' ? it.steps.find(step => !step.doneAt)?.dueAt : null"
     :given="given" :fit="(act): Fit => (act === 'point' ? { standard: { required: true } } : {})" :beside="['adjust', 'strike']"
@@ -58,7 +58,7 @@ const atHand = computed(() => near.data.value)
           <ol><li v-for="step in thing.steps" :key="step.name" :class="{ done: step.doneAt }">
             <b>{{ step.name }}</b>
             <span v-if="step.doneAt">{{ minuteText(step.doneAt) }} {{ step.by }}<br><small>{{ plainText(step.note ?? '') }}</small></span>
-            <DueClock v-else-if="thing.state === 'responding'" :due="step.dueAt" /><span v-else>没有完成</span>
+            <DeadlineTag v-else-if="thing.state === 'responding'" :due="step.dueAt" /><span v-else>没有完成</span>
           </li></ol>
         </section>
         <section>
@@ -94,7 +94,7 @@ const atHand = computed(() => near.data.value)
           class="hint">5 公里内的企业：{{ atHand.neighbours.slice(0, 10).map(one => `${plainText(one.name)}（${one.kilometres} 公里）`).join('、') }}</p>
       </template>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

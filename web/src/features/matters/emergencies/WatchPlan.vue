@@ -4,8 +4,8 @@ import { get } from '@/api/client'
 import type { Schemas, ThingOf } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
-import DueClock from '@/ui/DueClock.vue'
+import RequestForm from '@/ui/RequestForm.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import SeriesChart from '@/ui/SeriesChart.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
@@ -83,7 +83,7 @@ async function strike(value: Value) { await look(); [wrong.value, striking.value
             <small>{{ shortText(row.last.at) }}{{ row.good > 1 ? `，连续 ${row.good} 次达标` : '' }}</small>
           </td>
           <td v-else class="hint">还没有</td>
-          <td><DueClock v-if="row.dueAt" :due="row.dueAt" /><span v-else class="hint">{{ row.place.stopped ? '已停止' : '未安排' }}</span></td>
+          <td><DeadlineTag v-if="row.dueAt" :due="row.dueAt" /><span v-else class="hint">{{ row.place.stopped ? '已停止' : '未安排' }}</span></td>
           <td :class="{ over: row.missed }">{{ row.missed ? `${row.missed} 次` : '无' }}</td>
         </tr>
       </tbody>
@@ -111,9 +111,9 @@ async function strike(value: Value) { await look(); [wrong.value, striking.value
       </table>
     </div>
   </template>
-  <AskForm v-model:open="adjusting" :path="`${at}/adjust`" title="调整点位" verb="保存" next="这个点位已有的结果按新的标准重新评价。" :given="{ ...place }"
+  <RequestForm v-model:open="adjusting" :path="`${at}/adjust`" title="调整点位" verb="保存" next="这个点位已有的结果按新的标准重新评价。" :given="{ ...place }"
     :along="{ version, point: place?.name }" @done="emit('changed')" @stale="look" />
-  <AskForm v-model:open="striking" :path="`${at}/strike`" :title="`撤销结果：${wrong?.point ?? ''} ${wrong?.factor ?? ''} ${wrong?.value ?? ''}`" verb="撤销"
+  <RequestForm v-model:open="striking" :path="`${at}/strike`" :title="`撤销结果：${wrong?.point ?? ''} ${wrong?.factor ?? ''} ${wrong?.value ?? ''}`" verb="撤销"
     :along="{ version, round: wrong?.round, point: wrong?.point, factor: wrong?.factor }" @done="emit('changed')" @stale="look" />
 </template>
 

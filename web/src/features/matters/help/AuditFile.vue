@@ -4,12 +4,12 @@ import { useRoute } from 'vue-router'
 import { call } from '@/api/client'
 import type { RowOf, StoredFile } from '@/api/served'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import { answerText, asked } from '@/ui/answers'
 import FileLinks from '@/ui/FileLinks.vue'
 import FileUpload from '@/ui/FileUpload.vue'
 import FormField from '@/ui/FormField.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { dateText, fullText, plainText } from '@/ui/words'
 
@@ -33,7 +33,7 @@ const save = () => call('POST', `/api/self-audits/${id}/mend`,
 </script>
 
 <template>
-  <LifePage ref="life" :path="`/api/self-audits/${id}`" topic="self-audits" :title="it => it.title" :subtitle="it => it.enterpriseName"
+  <WorkflowPage ref="life" :path="`/api/self-audits/${id}`" topic="self-audits" :title="it => it.title" :subtitle="it => it.enterpriseName"
     :state="it => words.AuditState[it.state]" :due="it => it.mendBy ?? undefined" :looks="{ mend: { primary: true } }"
     :facts="it => [['填表人', it.madeBy], ['自查时间', fullText(it.madeAt)]]" @act="(_, file) => mend(file)">
     <template #default="{ thing }">
@@ -57,8 +57,8 @@ const save = () => call('POST', `/api/self-audits/${id}/mend`,
         </template>
       </dl>
     </template>
-  </LifePage>
-  <ActDialog v-model="model" v-model:open="open" title="登记整改" verb="登记整改" :save="save" @done="life?.reload()">
+  </WorkflowPage>
+  <ActionDialog v-model="model" v-model:open="open" title="登记整改" verb="登记整改" :save="save" @done="life?.reload()">
     <FormField v-slot="{ id: control }" field="itemId" label="问题" required>
       <el-select :id="control" v-model="model.itemId"><el-option v-for="one in left" :key="one.itemId" :value="one.itemId" :label="one.question" /></el-select>
     </FormField>
@@ -66,7 +66,7 @@ const save = () => call('POST', `/api/self-audits/${id}/mend`,
       <el-input :id="control" v-model="model.mended" type="textarea" :rows="3" maxlength="1000" />
     </FormField>
     <FormField v-slot="{ id: control }" field="fileIds" label="附件" hint="整改前后的照片、单据。"><FileUpload :id="control" v-model="model.files" /></FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

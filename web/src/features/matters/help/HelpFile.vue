@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { fullText, plainText } from '@/ui/words'
 
 const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage :path="`/api/help-requests/${id}`" topic="help-requests" :title="it => it.topic" :subtitle="it => it.enterpriseName"
+  <WorkflowPage :path="`/api/help-requests/${id}`" topic="help-requests" :title="it => it.topic" :subtitle="it => it.enterpriseName"
     :state="it => words.HelpState[it.state]" :due="it => it.dueAt"
     :other-due="it => it.state === 'agreed' ? it.day : null"
     :facts="it => [['提出人', it.askedBy], ['提出时间', fullText(it.askedAt)], ['希望上门', it.wantedOn], ['约定日期', it.day], ['前往人员', it.visitors]]">
@@ -18,7 +18,7 @@ const id = String(useRoute().params.id)
       <template v-if="thing.advice"><h3>{{ thing.state === 'held' ? '现场建议' : '答复' }}</h3><p class="said">{{ plainText(thing.advice) }}</p></template>
       <p v-if="thing.state === 'agreed'" class="hint">帮扶不是检查，发现的问题由企业自行整改。</p>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

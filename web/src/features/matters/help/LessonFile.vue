@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
 import FileLinks from '@/ui/FileLinks.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { fullText, plainText } from '@/ui/words'
 
 /** One lesson of one enterprise: what is to be read, and who has. */
@@ -10,14 +10,14 @@ const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage :path="`/api/lessons/${id}`" topic="lessons" :title="it => it.title" :subtitle="it => it.enterpriseName" :state="it => words.LessonState[it.state]"
+  <WorkflowPage :path="`/api/lessons/${id}`" topic="lessons" :title="it => it.title" :subtitle="it => it.enterpriseName" :state="it => words.LessonState[it.state]"
     :due="it => it.dueAt" :looks="{ confirm: { primary: true } }" :facts="it => [['发布人', it.publishedBy], ['发布时间', fullText(it.publishedAt)],
       ['已学人员', it.readers.map(reader => `${plainText(reader.name)}（${fullText(reader.at)}）`).join('、') || '还没有']]">
     <template #default="{ thing }">
       <p class="said">{{ plainText(thing.text) }}</p>
       <p v-if="thing.fileIds.length">附件：<FileLinks :ids="thing.fileIds" /></p>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { call, get } from '@/api/client'
 import type { StoredFile } from '@/api/served'
 import { loadIndustries, useChoices } from '@/features/registry/sources/useChoices'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FileUpload from '@/ui/FileUpload.vue'
 import FormField from '@/ui/FormField.vue'
 import { sayDone } from '@/ui/say'
@@ -33,7 +33,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="发布培训" verb="发布" next="进入这些企业的待办，读完后由本人确认。" :save="save" @done="emit('done')">
+  <ActionDialog v-model="model" v-model:open="open" title="发布培训" verb="发布" next="进入这些企业的待办，读完后由本人确认。" :save="save" @done="emit('done')">
     <FormField v-slot="{ id }" field="title" label="标题" required>
       <el-input :id="id" v-model="model.title" maxlength="60" placeholder="例如：危险废物贮存新标准" />
     </FormField>
@@ -54,5 +54,5 @@ async function save() {
     <FormField v-slot="{ id }" field="dueOn" label="学习期限" required>
       <el-date-picker :id="id" v-model="model.dueOn" value-format="YYYY-MM-DD" :clearable="false" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

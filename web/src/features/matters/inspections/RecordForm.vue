@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { call } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import CodeLink from '@/ui/CodeLink.vue'
 import FormField from '@/ui/FormField.vue'
 import { buttons } from '@/ui/next'
@@ -57,12 +57,12 @@ function go(key: string) {
         <el-button v-if="discard" size="small" @click="discarding = true">{{ discard.word }}</el-button>
       </div>
     </header>
-    <ActDialog v-model="why" v-model:open="discarding" :title="`作废笔录 ${file.number}`" verb="作废" next="笔录留存备查，任务等待重新到场。" :save="discardRecord"
+    <ActionDialog v-model="why" v-model:open="discarding" :title="`作废笔录 ${file.number}`" verb="作废" next="笔录留存备查，任务等待重新到场。" :save="discardRecord"
       @done="record.again(true)">
       <FormField v-slot="{ id }" field="reason" label="理由" required>
         <el-input :id="id" v-model="why.reason" type="textarea" :rows="3" placeholder="例如：到达的不是检查地点" />
       </FormField>
-    </ActDialog>
+    </ActionDialog>
     <div v-if="record.problem.value" class="problem" role="alert">
       <p>
         <b>{{ record.problem.value.title }}</b> <template v-for="(list, field) in record.problem.value.errors" :key="field">{{ list.join('；') }}</template>

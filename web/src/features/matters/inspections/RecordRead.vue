@@ -7,11 +7,11 @@ import { partyKinds } from '@/field/found/party'
 import RecordingPanel from '@/features/matters/recordings/RecordingPanel.vue'
 import { downloadBundle } from '@/features/platform/evidence/download'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import { asked } from '@/ui/answers'
 import { saidText } from '@/ui/findings'
 import DateTimeText from '@/ui/DateTimeText.vue'
-import FilePage from '@/ui/FilePage.vue'
+import DetailPage from '@/ui/DetailPage.vue'
 import FormField from '@/ui/FormField.vue'
 import { buttons } from '@/ui/next'
 import { act } from '@/ui/say'
@@ -64,7 +64,7 @@ function press(key: string) {
 </script>
 
 <template>
-  <FilePage :title="`现场检查（勘察）笔录 ${file.number}`" :subtitle="`${file.target} · ${file.divisionName}`" :state="recordStates[file.state]" :acts="acts"
+  <DetailPage :title="`现场检查（勘察）笔录 ${file.number}`" :subtitle="`${file.target} · ${file.divisionName}`" :state="recordStates[file.state]" :acts="acts"
     :time-line="linesOf(file.steps)" @act="press"
     :sections="[
       { key: 'head', title: '检查与告知' },
@@ -191,14 +191,14 @@ function press(key: string) {
         </p>
       </div>
     </template>
-  </FilePage>
-  <ActDialog v-model="model" v-model:open="amending" :title="`补正笔录 ${file.number}`" verb="补正" next="原笔录不变；制作补正书，写明被补正的笔录，另行存证。"
+  </DetailPage>
+  <ActionDialog v-model="model" v-model:open="amending" :title="`补正笔录 ${file.number}`" verb="补正" next="原笔录不变；制作补正书，写明被补正的笔录，另行存证。"
     :save="() => call('POST', `/api/inspections/${file.id}/amendments`, model)" @done="emit('changed')">
     <FormField v-slot="{ id }" field="text" label="补正内容" required>
       <el-input :id="id" v-model="model.text" type="textarea" :rows="4" placeholder="原文哪一处，改为什么" />
     </FormField>
     <FormField v-slot="{ id }" field="reason" label="理由" required><el-input :id="id" v-model="model.reason" type="textarea" :rows="2" /></FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -2,8 +2,8 @@
 import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
-import DueClock from '@/ui/DueClock.vue'
-import LifePage from '@/ui/LifePage.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -16,7 +16,7 @@ const elementOf = (code: string | null) => (code ? (words.AlertElement as Record
 </script>
 
 <template>
-  <LifePage :path="`/api/alert-modes/${id}`" topic="alert-modes" :title="it => it.title" :state="it => words.AlertState[it.state]"
+  <WorkflowPage :path="`/api/alert-modes/${id}`" topic="alert-modes" :title="it => it.title" :state="it => words.AlertState[it.state]"
     :facts="it => [['环境要素', elementOf(it.element)], ['企业', it.label ?? '全部'], ['发起人', it.begunBy], ['开始', fullText(it.begunAt)]]">
     <template #default="{ thing }">
       <p v-if="thing.state !== 'on'" class="hint after">有关任务已经恢复原来的优先级和时限；另有战时涉及的除外。</p>
@@ -26,12 +26,12 @@ const elementOf = (code: string | null) => (code ? (words.AlertElement as Record
           <RouterLink :to="`/tasks/${one.id}`">{{ plainText(one.target) }}</RouterLink>
           <span>{{ words.TaskState[one.state].word }}</span>
           <span>{{ words.TaskPriority[one.own].word }} → <StateTag v-bind="words.TaskPriority[one.priority]" /></span>
-          <DueClock v-if="one.stepDue" :due="one.stepDue" />
+          <DeadlineTag v-if="one.stepDue" :due="one.stepDue" />
         </p>
         <p v-if="tasks.data.value.total > tasks.data.value.items.length" class="hint">只列出最先到期的，其余见任务列表。</p>
       </template>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { fullText } from '@/ui/words'
 import NoteList from './NoteList.vue'
 import TaskOfNotebook from './TaskOfNotebook.vue'
@@ -12,7 +12,7 @@ const session = useSession()
 </script>
 
 <template>
-  <LifePage :path="`/api/notebooks/${id}`" topic="notebooks" :title="book => `现场记录 ${book.target}`" :subtitle="book => `${book.personName}的手机`"
+  <WorkflowPage :path="`/api/notebooks/${id}`" topic="notebooks" :title="book => `现场记录 ${book.target}`" :subtitle="book => `${book.personName}的手机`"
     :state="book => words.NotebookState[book.state]" :looks="{ adopt: { primary: true } }"
     :facts="book => [['未入卷的原因', book.obstacle], ['记录', `${book.count} 条，末条摘要 ${book.head.slice(0, 16)}`], ['最近传来', fullText(book.heardAt)],
       ['传完', book.completeAt && fullText(book.completeAt)]]">
@@ -20,5 +20,5 @@ const session = useSession()
       <NoteList v-if="session.may('handleTasks')" :id="id" />
       <TaskOfNotebook :key="thing.state" :task-id="thing.taskId" />
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>

@@ -4,7 +4,7 @@ import { call } from '@/api/client'
 import { asProblem, toProblem } from '@/api/problem'
 import { readExport, type Exported } from '@/field/sending/exported'
 import { sendFile, sendNotes, submit } from '@/field/sending/send'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FileChoice from '@/ui/FileChoice.vue'
 import FormField from '@/ui/FormField.vue'
 
@@ -47,11 +47,11 @@ async function save() {
 
 <template>
   <el-button @click="open = true; done = undefined">收入手机导出的文件</el-button>
-  <ActDialog v-model="model" v-model:open="open" title="收入手机导出的文件" verb="收入" :save="save"
+  <ActionDialog v-model="model" v-model:open="open" title="收入手机导出的文件" verb="收入" :save="save"
     next="文件是加密的，由服务器打开。已签字封存的成为检查笔录，其余的留作现场记录；责令改正和送达回证一并收入，已经传过的不会重复。" @done="emit('done')">
     <FormField v-slot="{ id }" field="name" label="导出的文件" required hint="在手机上点顶部的状态条，再点“导出加密文件”。">
       <FileChoice :id="id" accept=".qjx" @chosen="choose" />
     </FormField>
     <el-progress v-if="done !== undefined" :percentage="done" />
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import AskButton from '@/ui/AskButton.vue'
+import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
 
 // Papers that enterprises are asked for.
@@ -8,6 +8,6 @@ import ListPage from '@/ui/ListPage.vue'
 <template>
   <ListPage name="material-requests" path="/api/material-requests" :row-path="row => `/material-requests/${row.id}`"
     :shows="['what', 'enterpriseName', 'state', 'dueOn', 'askedBy', 'givenAt']" :empty="{ title: '没有要提交的材料', detail: '生态环境部门需要查阅台账、单据时列在这里，由企业上传。' }">
-    <template #actions="{ reload }"><AskButton path="/api/material-requests" word="调取材料" next="进入企业的待办。" duty="checkOrders" @done="reload" /></template>
+    <template #actions="{ reload }"><RequestButton path="/api/material-requests" word="调取材料" next="进入企业的待办。" duty="checkOrders" @done="reload" /></template>
   </ListPage>
 </template>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import AskButton from '@/ui/AskButton.vue'
-import LifePage from '@/ui/LifePage.vue'
+import RequestButton from '@/ui/RequestButton.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { fullText, plainText } from '@/ui/words'
 
 /** One check without a visit: where to look, what was asked for, and what was frozen with the result. */
@@ -10,7 +10,7 @@ const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage :path="`/api/remote-checks/${id}`" topic="remote-checks" :title="it => it.enterpriseName" :state="it => words.RemoteState[it.state]"
+  <WorkflowPage :path="`/api/remote-checks/${id}`" topic="remote-checks" :title="it => it.enterpriseName" :state="it => words.RemoteState[it.state]"
     :facts="it => [['检查事项', it.matter], ['发起', `${it.begunBy}，${fullText(it.begunAt)}`], ['检查人', it.doneBy], ['结论时间', it.doneAt && fullText(it.doneAt)]]">
     <template #default="{ thing }">
       <template v-if="thing.state === 'looking'">
@@ -19,7 +19,7 @@ const id = String(useRoute().params.id)
           <RouterLink :to="`/sources/${thing.enterpriseId}`">企业档案和监测数据</RouterLink>
           <RouterLink :to="`/readings?enterprise=${thing.enterpriseId}`">图表</RouterLink>
           <RouterLink to="/meters">用电监控</RouterLink>
-          <AskButton path="/api/material-requests" word="调取材料" next="企业在“调取材料”中提交，提交的内容固定在检查记录里。" duty="checkOrders" size="small"
+          <RequestButton path="/api/material-requests" word="调取材料" next="企业在“调取材料”中提交，提交的内容固定在检查记录里。" duty="checkOrders" size="small"
             :given="() => ({ enterpriseId: thing.enterpriseId })" />
         </p>
       </template>
@@ -27,7 +27,7 @@ const id = String(useRoute().params.id)
       <template v-if="thing.findings"><h3>核查情况</h3><p class="said">{{ plainText(thing.findings) }}</p></template>
       <p class="task"><RouterLink :to="`/tasks/${thing.taskId}`">查看任务</RouterLink></p>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

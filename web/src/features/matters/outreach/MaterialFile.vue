@@ -2,14 +2,14 @@
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
 import FileLinks from '@/ui/FileLinks.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import OutreachTotals from './OutreachTotals.vue'
 
 const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage :path="`/api/outreach-materials/${id}`" topic="outreach-materials" :title="it => it.title" :state="it => words.OutreachMaterialState[it.state]"
+  <WorkflowPage :path="`/api/outreach-materials/${id}`" topic="outreach-materials" :title="it => it.title" :state="it => words.OutreachMaterialState[it.state]"
     :given="(it, act) => act === 'edit' ? { title: it.title, kind: it.kind, copies: it.copies, summary: it.summary } : {}"
     :facts="it => [['种类', words.OutreachMaterialKind[it.kind].word], ['累计入库', it.copies ? `${it.copies} 份` : '电子版'], ['登记人', it.madeBy],
       ['内容简介', it.summary]]">
@@ -18,5 +18,5 @@ const id = String(useRoute().params.id)
       <OutreachTotals :material="id" />
       <RouterLink :to="`/outreach?material=${id}`">使用这份材料的普法记录</RouterLink>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>

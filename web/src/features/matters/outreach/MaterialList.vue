@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import AskButton from '@/ui/AskButton.vue'
+import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
 </script>
 
@@ -8,7 +8,7 @@ import ListPage from '@/ui/ListPage.vue'
     :row-path="row => `/outreach-materials/${row.id}`"
     :empty="{ title: '暂无普法材料', detail: '登记宣传册、法规文本和课件。检查中登记普法时从这里选择，使用次数和库存自动计算。' }">
     <template #actions="{ reload }">
-      <AskButton path="/api/outreach-materials" word="登记材料" duty="handleTasks" @done="reload" />
+      <RequestButton path="/api/outreach-materials" word="登记材料" duty="handleTasks" @done="reload" />
     </template>
   </ListPage>
 </template>

@@ -2,7 +2,7 @@
 import { ref, shallowRef, watch } from 'vue'
 import { get } from '@/api/client'
 import type { RowOf } from '@/api/served'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import FormField from '@/ui/FormField.vue'
 import { act } from '@/ui/say'
 import { plainText } from '@/ui/words'
@@ -28,7 +28,7 @@ watch(open, async now => {
 </script>
 
 <template>
-  <AskForm v-if="ready" v-model:open="open" :path="corrects ? `/api/outreach/${task}/correct` : `/api/tasks/${task}/outreach`"
+  <RequestForm v-if="ready" v-model:open="open" :path="corrects ? `/api/outreach/${task}/correct` : `/api/tasks/${task}/outreach`"
     :title="corrects ? '更正普法记录' : '登记普法'" :verb="corrects ? '更正' : '登记普法'" next="计入普法人次，发出的份数从库存中减去。"
     :given="before && { matter: before.matter, people: before.people }"
     :along="{ version, materials: chosen.map(id => ({ id, copies: copies[id] ?? 0 })) }" @done="emit('done')">
@@ -41,7 +41,7 @@ watch(open, async now => {
       <span>{{ plainText(one.title) }} <span class="hint">{{ one.left === null ? '电子版' : `库存 ${one.left} 份` }}</span></span>
       发放 <el-input-number v-model="copies[one.id]" :min="0" :max="10000" :precision="0" size="small" :aria-label="`${one.title}发放份数`" /> 份
     </p>
-  </AskForm>
+  </RequestForm>
 </template>
 
 <style scoped>

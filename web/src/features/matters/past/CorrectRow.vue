@@ -2,7 +2,7 @@
 import { ref, shallowRef } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { act } from '@/ui/say'
 
@@ -27,7 +27,7 @@ function save() {
 </script>
 
 <template>
-  <ActDialog v-if="past" v-model="model" v-model:open="open" :title="`更正 ${past.row.number}`" verb="更正" wide :save="save" @done="emit('done')"
+  <ActionDialog v-if="past" v-model="model" v-model:open="open" :title="`更正 ${past.row.number}`" verb="更正" wide :save="save" @done="emit('done')"
     :next="past.blocked ?? '档案、统计和期限随之更新，理由记入办理记录。'">
     <div class="cells">
       <FormField v-for="cell in past.cells" :key="cell.title" v-slot="{ id: field }" :field="cell.title" :label="cell.title" :required="cell.required"
@@ -39,7 +39,7 @@ function save() {
       </FormField>
       <FormField v-slot="{ id: field }" field="reason" label="更正的理由" required class="wide"><el-input :id="field" v-model="model.reason" /></FormField>
     </div>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import { useSession } from '@/frame/session'
-import AskButton from '@/ui/AskButton.vue'
+import RequestButton from '@/ui/RequestButton.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
@@ -32,7 +32,7 @@ function corrected() {
       <button v-if="filled.length && !whole" type="button" class="as-link" @click="shown = !shown">{{ shown ? '收起' : '导入的内容' }}</button>
       <span v-if="past.data.value?.mayChange && !past.data.value.blocked" class="acts">
         <el-button size="small" @click="correcting = true">更正</el-button>
-        <AskButton :path="`/api/past/${id}/remove`" word="撤回" size="small" next="撤回后不再出现在档案和统计里，可以重新导入。" @done="router.replace('/past')" />
+        <RequestButton :path="`/api/past/${id}/remove`" word="撤回" size="small" next="撤回后不再出现在档案和统计里，可以重新导入。" @done="router.replace('/past')" />
       </span>
     </div>
     <dl v-if="shown">

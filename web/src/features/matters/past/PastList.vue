@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useSession } from '@/frame/session'
-import AskButton from '@/ui/AskButton.vue'
+import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
 import CorrectRow from './CorrectRow.vue'
 import DoubtfulFines from './DoubtfulFines.vue'
@@ -22,7 +22,7 @@ const doubtful = ref<{ reload: () => unknown }>()
     <template v-if="session.may('publish')" #row-actions="{ row, reload }">
       <template v-if="row.kind === 'decision' || session.may('dispatchTasks')">
         <el-button size="small" @click="correcting = row.id">更正</el-button>
-        <AskButton :path="`/api/past/${row.id}/remove`" word="撤回" :title="`撤回 ${row.number}`" size="small" @done="reload(); doubtful?.reload()"
+        <RequestButton :path="`/api/past/${row.id}/remove`" word="撤回" :title="`撤回 ${row.number}`" size="small" @done="reload(); doubtful?.reload()"
           next="撤回后不再出现在档案和统计里，可以重新导入。" />
       </template>
     </template>

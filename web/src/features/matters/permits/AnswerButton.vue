@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import type { Filled } from '@/ui/asked'
 import { sayTally } from './permit'
 
@@ -24,6 +24,6 @@ function done(answer: unknown) {
   <el-button v-if="rows.length" :type="primary || link ? 'primary' : 'default'" :link="link" @click="begin">
     {{ word }}{{ rows.length > 1 ? `（${rows.length}）` : '' }}
   </el-button>
-  <AskForm v-if="ids.length" v-model:open="open" :path="path" :title="ids.length > 1 ? `${word}：${ids.length} 项` : word" :verb="word" :next="next"
-    :given="given" :along="{ ids }" @done="done"><slot /></AskForm>
+  <RequestForm v-if="ids.length" v-model:open="open" :path="path" :title="ids.length > 1 ? `${word}：${ids.length} 项` : word" :verb="word" :next="next"
+    :given="given" :along="{ ids }" @done="done"><slot /></RequestForm>
 </template>

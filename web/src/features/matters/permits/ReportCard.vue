@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
@@ -96,7 +96,7 @@ function changed(period?: string) {
       </template>
     </LoadState>
     <ReportForm v-model:open="typing" :source="source" :today="today" :report="edited" :known="periods" @saved="changed" />
-    <AskForm v-model:open="removing" :path="`/api/sources/${source}/permit/reports/remove`" :title="`删除${edited?.name ?? ''}执行报告`" verb="删除"
+    <RequestForm v-model:open="removing" :path="`/api/sources/${source}/permit/reports/remove`" :title="`删除${edited?.name ?? ''}执行报告`" verb="删除"
       next="已经发出的问询和登记的线索不会随之撤回。" :along="{ period: edited?.name, stamp: edited?.stamp }" @done="changed()" />
   </section>
 </template>

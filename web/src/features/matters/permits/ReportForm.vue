@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { call } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import type { Period } from './permit'
 
@@ -29,7 +29,7 @@ const save = () => call('POST', `/api/sources/${props.source}/permit/reports`,
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="report ? '更正执行报告' : '录入执行报告'" verb="保存" next="保存后立即与实测比对。" :save="save"
+  <ActionDialog v-model="model" v-model:open="open" :title="report ? '更正执行报告' : '录入执行报告'" verb="保存" next="保存后立即与实测比对。" :save="save"
     @done="emit('saved', model.period)">
     <FormField v-slot="{ id }" field="period" label="报告期" required>
       <el-select :id="id" v-model="model.period" filterable placeholder="请选择"><el-option v-for="name in offered" :key="name" :value="name" /></el-select>
@@ -46,7 +46,7 @@ const save = () => call('POST', `/api/sources/${props.source}/permit/reports`,
       <div><el-button size="small" @click="model.lines.push(blank(model.lines[model.lines.length - 1]?.place))">加一行</el-button></div>
     </FormField>
     <FormField v-if="report" v-slot="{ id }" field="reason" label="更正理由" required><el-input :id="id" v-model="model.reason" maxlength="500" /></FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

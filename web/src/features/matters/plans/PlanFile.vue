@@ -5,8 +5,8 @@ import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import type { Filled } from '@/ui/asked'
-import AskForm from '@/ui/AskForm.vue'
-import LifePage from '@/ui/LifePage.vue'
+import RequestForm from '@/ui/RequestForm.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { act } from '@/ui/say'
@@ -38,7 +38,7 @@ async function begin(line: Line, state: string) {
 </script>
 
 <template>
-  <LifePage :path="`/api/year-plans/${id}`" topic="year-plans" :title="it => `${it.year} 年现场检查计划`"
+  <WorkflowPage :path="`/api/year-plans/${id}`" topic="year-plans" :title="it => `${it.year} 年现场检查计划`"
     :subtitle="it => situation(it.lines, progress.data.value)"
     :state="it => words.PlanState[it.state]" :beside="['change', 'revise']" :looks="{ approve: { primary: true }, drop: { danger: true } }"
     :facts="it => [['编制', `${it.madeByName}，${fullText(it.madeAt)}`], ['在产企业', `${sum(it.lines.map(line => line.enterprises))} 家`]]">
@@ -77,10 +77,10 @@ async function begin(line: Line, state: string) {
           </tr></tbody>
         </table></div>
       </template>
-      <AskForm v-model:open="changing" :path="`/api/year-plans/${id}/${change.act}`" :title="`${change.word}计划`" :verb="change.word" :given="change.given"
+      <RequestForm v-model:open="changing" :path="`/api/year-plans/${id}/${change.act}`" :title="`${change.word}计划`" :verb="change.word" :given="change.given"
         :along="{ version: change.version }" @done="reload" />
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { call } from '@/api/client'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import MediaPlayer from '@/ui/MediaPlayer.vue'
 import MomentPicker from '@/ui/MomentPicker.vue'
@@ -64,16 +64,16 @@ const withdraw = () =>
     </p>
     <p class="hint" :title="file.sha256">{{ plainText(file.addedByName) }} {{ fullText(file.addedAt) }} 存储 · 摘要 {{ file.sha256.slice(0, 16) }}…</p>
     <MediaPlayer v-if="playing" :id="file.fileId" :name="file.name" :sound="file.form === 'sound'" />
-    <ActDialog v-model="typed" v-model:open="typing" :title="`补填 ${file.name}`" verb="保存" next="只能补填文件没有记载的项目，都会标明“人工填写”。" :save="describe"
+    <ActionDialog v-model="typed" v-model:open="typing" :title="`补填 ${file.name}`" verb="保存" next="只能补填文件没有记载的项目，都会标明“人工填写”。" :save="describe"
       @done="emit('changed')">
       <FormField v-if="open.startedAt" v-slot="{ id }" field="startedAt" label="开始时间"><MomentPicker :id="id" v-model="typed.startedAt" /></FormField>
       <FormField v-if="open.device" v-slot="{ id }" field="device" label="设备型号和编号"><el-input :id="id" v-model="typed.device" /></FormField>
       <FormField v-if="open.place" v-slot="{ id }" field="place" label="拍摄地点"><el-input :id="id" v-model="typed.place" /></FormField>
-    </ActDialog>
-    <ActDialog v-model="why" v-model:open="withdrawing" :title="`撤下 ${file.name}`" verb="撤下" next="原件和存证保留，不再参与比对和统计。" :save="withdraw"
+    </ActionDialog>
+    <ActionDialog v-model="why" v-model:open="withdrawing" :title="`撤下 ${file.name}`" verb="撤下" next="原件和存证保留，不再参与比对和统计。" :save="withdraw"
       @done="emit('changed')">
       <FormField v-slot="{ id }" field="reason" label="理由" required><el-input :id="id" v-model="why.reason" type="textarea" :rows="2" /></FormField>
-    </ActDialog>
+    </ActionDialog>
   </li>
 </template>
 

@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { call, get } from '@/api/client'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
@@ -53,12 +53,12 @@ const note = ref({ reason: '' })
       </div>
     </template>
   </LoadState>
-  <ActDialog v-model="note" v-model:open="explaining" title="说明音像记录情况" verb="提交" next="说明附在笔录旁并存证，提交后不能修改，可以再作说明。"
+  <ActionDialog v-model="note" v-model:open="explaining" title="说明音像记录情况" verb="提交" next="说明附在笔录旁并存证，提交后不能修改，可以再作说明。"
     :save="() => call('POST', `/api/inspections/${record}/recordings/notes`, note)" @done="load.reload()">
     <FormField v-slot="{ id }" field="reason" label="没有摄录、中断或与笔录不符的原因" required>
       <el-input :id="id" v-model="note.reason" type="textarea" :rows="3" placeholder="例如：进入防爆区域，按厂方要求关闭了记录仪" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -5,7 +5,7 @@ import { download, get } from '@/api/client'
 import { words } from '@/api/words'
 import ImportedNote from '@/features/matters/past/ImportedNote.vue'
 import { useSession } from '@/frame/session'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import PhotoRow from '@/ui/PhotoRow.vue'
 import { act } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
@@ -32,7 +32,7 @@ const looks = computed(() => {
 </script>
 
 <template>
-  <LifePage :path="`/api/problems/${id}`" topic="problems" :title="it => headOf(it.matter)" :subtitle="it => `${it.target} · ${it.number}`"
+  <WorkflowPage :path="`/api/problems/${id}`" topic="problems" :title="it => headOf(it.matter)" :subtitle="it => `${it.target} · ${it.number}`"
     :state="it => words.ProblemState[it.state]" :due="it => it.mendBy" :given="draftOf" :looks="looks"
     :fit="() => ({ owner: { offers: problem ? [problem.target] : [] } })"
     :facts="it => [
@@ -73,7 +73,7 @@ const looks = computed(() => {
         <RouterLink v-if="thing.recheckTaskId" :to="`/tasks/${thing.recheckTaskId}`">回头看任务</RouterLink>
       </p>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -2,7 +2,7 @@
 import { ref, shallowRef } from 'vue'
 import { get, pathOf } from '@/api/client'
 import type { Answer } from '@/api/served'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import type { NextAct } from '@/ui/next'
 import { act as attempt, confirmAct } from '@/ui/say'
 import { plainText } from '@/ui/words'
@@ -25,7 +25,7 @@ async function press() {
 
 <template>
   <el-button size="small" :type="primary ? 'primary' : 'default'" @click.stop="attempt(press)">{{ word }}</el-button>
-  <AskForm v-if="file?.thing && next" v-model:open="open" :path="pathOf(`/api/problems/${id}`, act)"
+  <RequestForm v-if="file?.thing && next" v-model:open="open" :path="pathOf(`/api/problems/${id}`, act)"
     :title="`${next.word}：${plainText(headOf(file.thing.matter))}`"
     :verb="next.word" :given="draftOf(file.thing, act)" :fit="{ owner: { offers: [file.thing.target] } }" :along="{ version: file.version }"
     :preview="next.previewPath" @done="emit('done')" />

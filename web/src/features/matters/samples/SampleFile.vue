@@ -4,7 +4,7 @@ import { file, get } from '@/api/client'
 import type { RowOf, Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -33,7 +33,7 @@ function given(act: string) {
 </script>
 
 <template>
-  <LifePage :path="`/api/samples/${id}`" topic="field-samples" :title="it => `样品 ${it.bottle}`" :subtitle="it => it.target"
+  <WorkflowPage :path="`/api/samples/${id}`" topic="field-samples" :title="it => `样品 ${it.bottle}`" :subtitle="it => it.target"
     :state="it => words.FieldSampleState[it.state]" :given="(_, act) => given(act)"
     :looks="{ receive: { primary: true }, report: { primary: true }, tell: { primary: true } }"
     :facts="it => [['采样点位', it.point], ['监测项目', it.factors], ['封条号', it.seal], ['当前位置', it.holder]]">
@@ -67,7 +67,7 @@ function given(act: string) {
         <p v-if="signed()">{{ plainText(`${signed()?.number}：${record.results}`) }}{{ record.doubts && `（${record.doubts}）` }}</p>
       </template>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

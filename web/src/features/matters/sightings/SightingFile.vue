@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import PhotoRow from '@/ui/PhotoRow.vue'
 import { useLive } from '@/ui/useLive'
@@ -33,7 +33,7 @@ function given(it: Sighting) {
 </script>
 
 <template>
-  <LifePage :path="`/api/sightings/${id}`" topic="sightings" :title="it => it.target" :state="it => words.SightingState[it.state]" :due="it => it.dueAt"
+  <WorkflowPage :path="`/api/sightings/${id}`" topic="sightings" :title="it => it.target" :state="it => words.SightingState[it.state]" :due="it => it.dueAt"
     :subtitle="it => `${[it.personName, it.secondName].filter(Boolean).join('、')}现场发现`" :facts="facts" :given="given"
     :looks="{ approve: { primary: true }, approveOfficer: { primary: true }, refuse: { danger: true } }">
     <template #default="{ thing }">
@@ -67,7 +67,7 @@ function given(it: Sighting) {
         </template>
       </LoadState>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

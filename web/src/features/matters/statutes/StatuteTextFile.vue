@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { paperDate } from '@/ui/words'
 import StatutePreview from './StatutePreview.vue'
 
@@ -10,7 +10,7 @@ const id = usePage().param('id')
 </script>
 
 <template>
-  <LifePage :path="`/api/statute-texts/${id}`" topic="statute-texts" :title="text => text.title" :state="text => words.StatuteTextState[text.state]"
+  <WorkflowPage :path="`/api/statute-texts/${id}`" topic="statute-texts" :title="text => text.title" :state="text => words.StatuteTextState[text.state]"
     :facts="text => [
       ['案由库里的简称', text.name], ['范围', `${text.whole ? '全文' : '节选'}，${text.articleCount} 条`],
       ['施行日期', text.firstDay ? paperDate(text.firstDay) : '待填写'], ['最后有效日', text.lastDay ? paperDate(text.lastDay) : '未定'],
@@ -19,5 +19,5 @@ const id = usePage().param('id')
     :given="({ title, name, firstDay, lastDay, whole, issuer, document }) => ({ title, name, firstDay, lastDay, whole, issuer, document })"
     :looks="{ confirm: { primary: true, confirm: '已经对照原文核对过吗？启用后，文书将引用其中的条文。' }, withdraw: { danger: true } }">
     <template #default="{ thing }"><StatutePreview :key="thing.version" :text="thing" /></template>
-  </LifePage>
+  </WorkflowPage>
 </template>

@@ -4,7 +4,7 @@ import { useRouter } from 'vue-router'
 import { call } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { tellUploads } from '@/ui/uploads'
 import { plainText, sizeText } from '@/ui/words'
@@ -55,7 +55,7 @@ async function send(list?: FileList | null) {
       </template>
     </li>
   </ul>
-  <AskForm v-model:open="pasting" path="/api/statute-texts" title="粘贴条文" verb="保存并预览" next="另一人核对后才能引用"
+  <RequestForm v-model:open="pasting" path="/api/statute-texts" title="粘贴条文" verb="保存并预览" next="另一人核对后才能引用"
     @done="answer => router.push(`/statute-texts/${(answer as Brought).id}`)" />
 </template>
 

@@ -4,7 +4,7 @@ import { useRouter } from 'vue-router'
 import type { Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 
 /** Makes a list to inspect of the area that is chosen above the page. */
 const [router, session, divisions] = [useRouter(), useSession(), useDivisions()]
@@ -14,7 +14,7 @@ const open = ref(false)
 <template>
   <template v-if="session.may('dispatchTasks')">
     <el-button type="primary" @click="open = true">生成检查名单</el-button>
-    <AskForm v-model:open="open" path="/api/target-lists" title="生成检查名单" verb="生成名单" :given="{ size: 10 }" :along="{ division: divisions.scope.division }"
+    <RequestForm v-model:open="open" path="/api/target-lists" title="生成检查名单" verb="生成名单" :given="{ size: 10 }" :along="{ division: divisions.scope.division }"
       next="先看名单，下达以后才发起任务。" @done="answer => router.push(`/target-lists/${(answer as Schemas['MakeTargetListMade']).id}`)" />
   </template>
 </template>

@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import { download, get } from '@/api/client'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { act } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
@@ -19,7 +19,7 @@ useLive(['target-lists', 'tasks'], () => void picked.reload())
 </script>
 
 <template>
-  <LifePage :path="`/api/target-lists/${id}`" topic="target-lists" :title="list => list.number" :state="list => words.TargetListState[list.state]"
+  <WorkflowPage :path="`/api/target-lists/${id}`" topic="target-lists" :title="list => list.number" :state="list => words.TargetListState[list.state]"
     :looks="{ start: { primary: true, confirm: '为名单上的每家企业发起一项检查任务，之后在任务中派发人员。' } }"
     :facts="list => [['企业', `${list.size} 家：按排序 ${list.size - list.byLot} 家，随机 ${list.byLot} 家`], ['生成', `${list.madeByName} ${minuteText(list.madeAt)}`]]">
     <template #default="{ thing }">
@@ -50,7 +50,7 @@ useLive(['target-lists', 'tasks'], () => void picked.reload())
         </template>
       </LoadState>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { call, get } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FirmPicker from '@/ui/FirmPicker.vue'
 import FormField from '@/ui/FormField.vue'
 import { mostOf } from '@/ui/limits'
@@ -45,7 +45,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="source ? `派发检查：${source.name}` : '新建任务'" verb="发起任务"
+  <ActionDialog v-model="model" v-model:open="open" :title="source ? `派发检查：${source.name}` : '新建任务'" verb="发起任务"
     :next="model.offSite ? '执法人员看数据和材料，不占用检查次数。' : '任务列入待派发，接着选择检查日期和两名执法人员。'" :save="save">
     <FormField v-if="!source" v-slot="{ id }" field="enterpriseId" label="检查对象" required><FirmPicker :id="id" v-model="firm" /></FormField>
     <FormField field="offSite" label="检查方式" required :hint="exempt ? '这家企业在正面清单内，没有线索的不到现场。' : undefined">
@@ -66,5 +66,5 @@ async function save() {
     <FormField v-slot="{ id }" field="matter" label="检查事项" :required="!model.matters.length">
       <el-input :id="id" v-model="model.matter" type="textarea" :rows="3" :maxlength="mostOf('/api/tasks', 'matter')" placeholder="例如：治污设施运行、危险废物台账" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { call } from '@/api/client'
 import type { RowOf } from '@/api/served'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FirmPicker from '@/ui/FirmPicker.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
@@ -29,18 +29,18 @@ function end(row: Recusal) { model.value = { enterpriseId: '', reason: '' }; cho
       <span v-else class="hint">无</span>
     </template>
   </ListPage>
-  <ActDialog v-model="model" v-model:open="declaring" title="申报回避" verb="申报" :save="() => call('POST', '/api/recusals', model)" @done="list?.reload()">
+  <ActionDialog v-model="model" v-model:open="declaring" title="申报回避" verb="申报" :save="() => call('POST', '/api/recusals', model)" @done="list?.reload()">
     <FormField v-slot="{ id }" field="enterpriseId" label="企业" required>
       <FirmPicker :id="id" :model-value="model.enterpriseId" @update:model-value="firm => { model.enterpriseId = firm ?? '' }" />
     </FormField>
     <FormField v-slot="{ id }" field="reason" label="利害关系" required>
       <el-input :id="id" v-model="model.reason" type="textarea" :rows="3" placeholder="例如：近亲属在该单位任职" />
     </FormField>
-  </ActDialog>
-  <ActDialog v-model="model" v-model:open="ending" title="解除回避" verb="解除"
+  </ActionDialog>
+  <ActionDialog v-model="model" v-model:open="ending" title="解除回避" verb="解除"
     :save="() => call('POST', `/api/recusals/${chosen!.id}/end`, { version: chosen!.version, reason: model.reason })" @done="list?.reload()">
     <FormField v-slot="{ id }" field="reason" label="理由" required><el-input :id="id" v-model="model.reason" type="textarea" :rows="3" /></FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -5,7 +5,7 @@ import type { RowOf, Schemas } from '@/api/served'
 import { words as known } from '@/api/words'
 import type { FormAnswer } from '@/ui/answers'
 import FormFields from '@/ui/FormFields.vue'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import MomentPicker from '@/ui/MomentPicker.vue'
 import { plainText, today } from '@/ui/words'
@@ -95,7 +95,7 @@ const giveFeedback = () => call('POST', `${at()}/feedback`, { findings: words.va
 </script>
 
 <template>
-  <ActDialog v-model="triage" v-model:open="triaging" :title="`研判任务 ${task.number}`" verb="研判完成" next="进入派发。" :save="doTriage" @done="emit('done')">
+  <ActionDialog v-model="triage" v-model:open="triaging" :title="`研判任务 ${task.number}`" verb="研判完成" next="进入派发。" :save="doTriage" @done="emit('done')">
     <FormField v-slot="{ id }" field="priority" label="优先级" required hint="紧急、特急缩短每一环节的时限。">
       <el-radio-group aria-label="优先级" :id="id" v-model="triage.priority">
         <el-radio-button v-for="(word, key) in priorities" :key="key" :value="key">{{ word.word }}</el-radio-button>
@@ -108,42 +108,42 @@ const giveFeedback = () => call('POST', `${at()}/feedback`, { findings: words.va
     <FormField v-slot="{ id }" field="instruction" label="检查要求">
       <el-input :id="id" v-model="triage.instruction" type="textarea" :rows="3" placeholder="重点看什么、带什么设备" />
     </FormField>
-  </ActDialog>
-  <ActDialog v-model="dispatch" v-model:open="dispatching" :title="`派发任务 ${task.number}`" verb="派发" next="两名执法人员收到待办。" :save="doDispatch"
+  </ActionDialog>
+  <ActionDialog v-model="dispatch" v-model:open="dispatching" :title="`派发任务 ${task.number}`" verb="派发" next="两名执法人员收到待办。" :save="doDispatch"
     :check="checkCrew" @done="emit('done')">
     <DispatchForm v-model="dispatch" :task="task" />
-  </ActDialog>
-  <ActDialog v-model="dispatch" v-model:open="reassigning" :title="`改派任务 ${task.number}`" verb="改派" next="换下的人员不再承办，新的两人重新接受任务。" :save="reassign"
+  </ActionDialog>
+  <ActionDialog v-model="dispatch" v-model:open="reassigning" :title="`改派任务 ${task.number}`" verb="改派" next="换下的人员不再承办，新的两人重新接受任务。" :save="reassign"
     :check="checkCrew" @done="emit('done')">
     <DispatchForm v-model="dispatch" :task="task" again />
     <FormField v-slot="{ id }" field="reason" label="改派的理由" required><el-input :id="id" v-model="dispatch.reason" type="textarea" :rows="2" /></FormField>
-  </ActDialog>
-  <ActDialog v-if="said" v-model="words" v-model:open="saying" :title="`${said.title} ${task.number}`" :verb="said.verb" :next="said.next" :save="said.save"
+  </ActionDialog>
+  <ActionDialog v-if="said" v-model="words" v-model:open="saying" :title="`${said.title} ${task.number}`" :verb="said.verb" :next="said.next" :save="said.save"
     @done="emit('done')">
     <FormField v-slot="{ id }" field="reason" :label="said.label" :required="!said.optional">
       <el-input :id="id" v-model="words.reason" type="textarea" :rows="4" />
     </FormField>
-  </ActDialog>
-  <ActDialog v-model="words" v-model:open="transferring" :title="`转办任务 ${task.number}`" verb="转办" next="由接收单位重新派人。" :save="transfer" @done="emit('done')">
+  </ActionDialog>
+  <ActionDialog v-model="words" v-model:open="transferring" :title="`转办任务 ${task.number}`" verb="转办" next="由接收单位重新派人。" :save="transfer" @done="emit('done')">
     <FormField v-slot="{ id }" field="organisationId" label="接收单位" required>
       <el-select :id="id" v-model="words.organisationId" filterable>
         <el-option v-for="unit in units" :key="unit.id" :value="unit.id" :label="unit.name" />
       </el-select>
     </FormField>
     <FormField v-slot="{ id }" field="reason" label="理由" required><el-input :id="id" v-model="words.reason" type="textarea" :rows="3" /></FormField>
-  </ActDialog>
-  <ActDialog v-model="words" v-model:open="extending" :title="`延期任务 ${task.number}`" verb="批准延期" :save="extend" @done="emit('done')">
+  </ActionDialog>
+  <ActionDialog v-model="words" v-model:open="extending" :title="`延期任务 ${task.number}`" verb="批准延期" :save="extend" @done="emit('done')">
     <FormField v-slot="{ id }" field="until" label="延至" required>
       <MomentPicker :id="id" v-model="words.until" />
     </FormField>
     <FormField v-slot="{ id }" field="reason" label="理由" required><el-input :id="id" v-model="words.reason" type="textarea" :rows="3" /></FormField>
-  </ActDialog>
-  <ActDialog v-model="words" v-model:open="feeding" :title="`补充反馈 ${task.number}`" verb="提交反馈" next="已封存的笔录不变，补充内容随任务核验。" :save="giveFeedback"
+  </ActionDialog>
+  <ActionDialog v-model="words" v-model:open="feeding" :title="`补充反馈 ${task.number}`" verb="提交反馈" next="已封存的笔录不变，补充内容随任务核验。" :save="giveFeedback"
     @done="emit('done')">
     <FormField v-slot="{ id }" field="findings" label="补充情况" required><el-input :id="id" v-model="words.reason" type="textarea" :rows="4" /></FormField>
     <FormField v-slot="{ id }" field="measures" label="措施"><el-input :id="id" v-model="words.measures" type="textarea" :rows="2" /></FormField>
-  </ActDialog>
-  <ActDialog v-model="invited" v-model:open="inviting" :title="`协同或抄送 ${task.number}`" verb="通知" next="对方在“抄送我”里看到这项任务，不在本辖区的也能打开。"
+  </ActionDialog>
+  <ActionDialog v-model="invited" v-model:open="inviting" :title="`协同或抄送 ${task.number}`" verb="通知" next="对方在“抄送我”里看到这项任务，不在本辖区的也能打开。"
     :save="invite" @done="emit('done')">
     <FormField field="joining" label="协同事项" required>
       <el-radio-group v-model="invited.joining" aria-label="协同事项">
@@ -155,9 +155,9 @@ const giveFeedback = () => call('POST', `${at()}/feedback`, { findings: words.va
         <el-option v-for="one in colleagues" :key="one.personId" :value="one.personId" :label="plainText(`${one.name} · ${one.unit} ${one.jobTitle}`)" />
       </el-select>
     </FormField>
-  </ActDialog>
-  <ActDialog v-if="task.stepForm" v-model="filled" v-model:open="filling" :title="task.stepForm.title" verb="提交" :next="`之后可以${task.waitsFor}。`" :save="fill"
+  </ActionDialog>
+  <ActionDialog v-if="task.stepForm" v-model="filled" v-model:open="filling" :title="task.stepForm.title" verb="提交" :next="`之后可以${task.waitsFor}。`" :save="fill"
     @done="emit('done')">
     <FormFields v-model="filled.answers" :form="task.stepForm" />
-  </ActDialog>
+  </ActionDialog>
 </template>

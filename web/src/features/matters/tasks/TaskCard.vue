@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { get } from '@/api/client'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import TimeLine from '@/ui/TimeLine.vue'
+import HistoryList from '@/ui/HistoryList.vue'
 import { linesOf } from '@/ui/timeLine'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
@@ -19,7 +19,7 @@ const load = useLoad(() => get(`/api/tasks/${props.id}`))
   <LoadState :load="load">
     <template #default="{ data }">
       <p class="top">
-        <StateTag v-bind="taskStates[data.state]" /> <DueClock :due="data.stepDue" :since="data.stepSince" :done="!data.stepDue"
+        <StateTag v-bind="taskStates[data.state]" /> <DeadlineTag :due="data.stepDue" :since="data.stepSince" :done="!data.stepDue"
           :why="() => get(`/api/tasks/${id}/step-clock`)" />
       </p>
       <dl class="facts">
@@ -49,7 +49,7 @@ const load = useLoad(() => get(`/api/tasks/${props.id}`))
         </dd>
       </dl>
       <h3>办理记录</h3>
-      <TimeLine :entries="linesOf(data.steps)" />
+      <HistoryList :entries="linesOf(data.steps)" />
     </template>
   </LoadState>
 </template>

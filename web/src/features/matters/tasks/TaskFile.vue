@@ -9,7 +9,7 @@ import { useSession } from '@/frame/session'
 import OuterDay from '@/features/matters/complaints/OuterDay.vue'
 import { usePage } from '@/frame/usePage'
 import DateTimeText from '@/ui/DateTimeText.vue'
-import FilePage from '@/ui/FilePage.vue'
+import DetailPage from '@/ui/DetailPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { buttons } from '@/ui/next'
 import PaperLinks from '@/ui/PaperLinks.vue'
@@ -21,7 +21,7 @@ import { useLiveFor } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { words } from '@/api/words'
 import { dueText, hoursText, plainText } from '@/ui/words'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import OutreachForm from '../outreach/OutreachForm.vue'
 import SourceDoubts from './SourceDoubts.vue'
 import TaskActs from './TaskActs.vue'
@@ -97,7 +97,7 @@ async function press(key: string) {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <FilePage :title="data.title" :subtitle="`${data.number} · ${data.divisionName}`" :state="taskStates[data.state]" :due="data.stepDue ?? null"
+      <DetailPage :title="data.title" :subtitle="`${data.number} · ${data.divisionName}`" :state="taskStates[data.state]" :due="data.stepDue ?? null"
         :since="data.stepSince" :done="!data.stepDue" :due-why="() => get(`/api/tasks/${id}/step-clock`)" :acts="acts" :time-line="linesOf(data.steps)"
         @act="press"
         :sections="[
@@ -228,9 +228,9 @@ async function press(key: string) {
             </li>
           </ul>
         </template>
-      </FilePage>
+      </DetailPage>
       <OutreachForm v-if="acting === 'outreach'" v-model:open="asking" :task="id" :version="data.version" @done="load.reload()" />
-      <AskForm v-else-if="asked" v-model:open="asking" :path="pathOf(`/api/tasks/${id}`, acting)"
+      <RequestForm v-else-if="asked" v-model:open="asking" :path="pathOf(`/api/tasks/${id}`, acting)"
         :title="asked.word" :verb="asked.word" :next="asked.next"
         :given="acting === 'noteVisit' ? { officialCode: data.officialCode ?? '', jointWith: data.jointWith ?? '' }
           : acting === 'merge' && data.sameSite.length === 1 ? { number: data.sameSite[0]!.number } : undefined" :along="{ version: data.version }"

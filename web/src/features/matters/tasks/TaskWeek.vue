@@ -6,7 +6,7 @@ import type { Schemas } from '@/api/served'
 import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
 import CountyPicker from '@/ui/CountyPicker.vue'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { sayProblem } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
@@ -80,7 +80,7 @@ async function put(person: Person, day: string) {
             @dragstart="lift($event, one)" @dragend="held = undefined">
             <RouterLink :to="`/tasks/${one.id}`" draggable="false">{{ plainText(one.target) }}</RouterLink>
             <p>
-              <StateTag v-if="one.priority !== 'normal'" v-bind="priorities[one.priority]" /><DueClock :due="one.stepDue" />
+              <StateTag v-if="one.priority !== 'normal'" v-bind="priorities[one.priority]" /><DeadlineTag :due="one.stepDue" />
               <button v-if="movable(one)" type="button" class="as-link" @click="held = held?.id === one.id ? undefined : one">
                 {{ held?.id === one.id ? '取消' : '安排' }}
               </button>

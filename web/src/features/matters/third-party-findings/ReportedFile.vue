@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import FileLinks from '@/ui/FileLinks.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { minuteText } from '@/ui/words'
@@ -14,7 +14,7 @@ useLive(['third-party-findings', 'clues'], () => void reload())
 </script>
 
 <template>
-  <LifePage :path="`/api/third-party-findings/${id}`" topic="third-party-findings" :title="it => it.target" :subtitle="it => it.place"
+  <WorkflowPage :path="`/api/third-party-findings/${id}`" topic="third-party-findings" :title="it => it.target" :subtitle="it => it.place"
     :state="it => (fate ? words.FindingFate[fate.fate] : words.ThirdPartyFindingState[it.state])"
     :given="it => ({ target: it.target, place: it.place, content: it.content })"
     :facts="it => [['机构', `${it.bodyName} ${it.reportedBy}`], ['发现时间', minuteText(it.foundAt)], ['环境要素', words.FindingElement[it.element].word],
@@ -23,7 +23,7 @@ useLive(['third-party-findings', 'clues'], () => void reload())
       <FileLinks :ids="thing.fileIds" />
       <p v-if="fate?.clueId" class="clue"><RouterLink :to="`/clues/${fate.clueId}`">打开线索</RouterLink></p>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -3,7 +3,7 @@ import { nextTick, ref, watch } from 'vue'
 import { call } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import { newId } from '@/ui/newId'
 import { act } from '@/ui/say'
@@ -74,7 +74,7 @@ async function watchStream() {
       <el-input v-model="text" maxlength="500" aria-label="消息" placeholder="消息记入任务的办理记录；手机联网时收到" />
       <el-button native-type="submit" :disabled="!text.trim()">发送</el-button>
     </form>
-    <AskForm v-model:open="setting" :path="`/api/tasks/${taskId}/stream`" title="现场视频" verb="保存" next="每分钟探测一次是否应答。"
+    <RequestForm v-model:open="setting" :path="`/api/tasks/${taskId}/stream`" title="现场视频" verb="保存" next="每分钟探测一次是否应答。"
       :along="{ version: outing.stream?.version ?? 0 }" @done="emit('done')" @stale="emit('done')" />
   </div>
 </template>

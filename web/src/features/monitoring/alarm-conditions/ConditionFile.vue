@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { call, get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
@@ -89,12 +89,12 @@ const view = ref<'standings' | 'steps' | 'changes'>('standings')
           </article>
         </section>
       </div>
-      <ActDialog v-model="model" v-model:open="switching" :title="`${verb}：${data.condition.name}`" :verb="verb"
+      <ActionDialog v-model="model" v-model:open="switching" :title="`${verb}：${data.condition.name}`" :verb="verb"
         :next="on ? '停用后不再监视；已经进入值守的警情照常处置。' : '从现在起的数据重新监视。'" :save="save" @done="load.reload()">
         <FormField v-slot="{ id: field }" field="reason" label="原因" required>
           <el-input :id="field" v-model="model.reason" type="textarea" :rows="2" />
         </FormField>
-      </ActDialog>
+      </ActionDialog>
     </template>
   </LoadState>
 </template>

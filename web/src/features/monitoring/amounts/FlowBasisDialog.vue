@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
 import { call } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { flowStates, type FlowState } from './flowState'
 
@@ -29,7 +29,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="outlets.length > 1 ? `登记流量基准（${outlets.length} 个排放口）` : '登记流量基准'" verb="登记"
+  <ActionDialog v-model="model" v-model:open="open" :title="outlets.length > 1 ? `登记流量基准（${outlets.length} 个排放口）` : '登记流量基准'" verb="登记"
     next="系统随后重新统计排放量，原结果留存。" :save="save" :check="now => ({ state: now.state ? undefined : ['请选择流量的状态。'] })" @done="again()">
     <FormField field="state" label="数采仪上报的流量" required hint="见验收报告或数采仪的设置。">
       <el-radio-group v-model="model.state" aria-label="数采仪上报的流量">
@@ -43,5 +43,5 @@ async function save() {
       <el-input-number :id="id" v-model="model.atmosphericPa" :min="50000" :max="110000" :step="100" />
     </FormField>
     <FormField v-slot="{ id }" field="note" label="依据"><el-input :id="id" v-model="model.note" maxlength="200" placeholder="验收报告、数采仪设置" /></FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

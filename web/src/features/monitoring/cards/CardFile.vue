@@ -2,9 +2,9 @@
 import { computed, ref } from 'vue'
 import { call, get } from '@/api/client'
 import { usePage } from '@/frame/usePage'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
-import FilePage from '@/ui/FilePage.vue'
+import DetailPage from '@/ui/DetailPage.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { buttons } from '@/ui/next'
@@ -55,7 +55,7 @@ function save() {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <FilePage
+      <DetailPage
         :title="data.card.enterpriseName" :state="cardStates[data.card.state]" :acts="acts" :time-line="lines" @act="begin"
         :subtitle="`${data.card.period}${data.card.preview ? '（季度未结束，预测算）' : ''} · 超标比例 ${percent(data.card.share)}`"
         :sections="[{ key: 'working', title: '计算过程' }, { key: 'correction', title: '整改' }, { key: 'days', title: '每一个日均值', count: data.days.length }]"
@@ -90,8 +90,8 @@ function save() {
             <TableColumn v-slot="{ row }" :of="days" label="" width="90"><RouterLink :to="`/outlets/${row.outletId}/verdicts`">逐时判定</RouterLink></TableColumn>
           </el-table>
         </template>
-      </FilePage>
-      <ActDialog v-model="model" v-model:open="open" :title="`${verb}：${data.card.enterpriseName}`" :verb="verb" :next="kinds[act]?.brings" :save="save"
+      </DetailPage>
+      <ActionDialog v-model="model" v-model:open="open" :title="`${verb}：${data.card.enterpriseName}`" :verb="verb" :next="kinds[act]?.brings" :save="save"
         @done="load.reload()">
         <FormField v-slot="{ id: field }" field="reason" :label="act === 'orderCorrection' ? '责令内容' : '理由或依据'" required>
           <el-input :id="field" v-model="model.reason" type="textarea" :rows="3"
@@ -112,7 +112,7 @@ function save() {
             <el-input-number :id="field" v-model="model.limitPercent" :min="1" :max="99" />
           </FormField>
         </template>
-      </ActDialog>
+      </ActionDialog>
     </template>
   </LoadState>
 </template>

@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { call, get } from '@/api/client'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
@@ -34,12 +34,12 @@ const run = () => call('POST', '/api/cards/runs', model.value)
       </p>
     </template>
   </ListPage>
-  <ActDialog v-model="model" v-model:open="running" title="测算黄红牌" verb="测算" next="按季度末施行的规则计算；同一季度尚未审定的名单会被新的测算替换。" :save="run" @done="runs.reload()">
+  <ActionDialog v-model="model" v-model:open="running" title="测算黄红牌" verb="测算" next="按季度末施行的规则计算；同一季度尚未审定的名单会被新的测算替换。" :save="run" @done="runs.reload()">
     <FormField v-slot="{ id }" field="year" label="年份" required><el-input-number :id="id" v-model="model.year" :min="2015" :max="2100" /></FormField>
     <FormField v-slot="{ id }" field="quarter" label="季度" required>
       <el-select :id="id" v-model="model.quarter"><el-option v-for="each in 4" :key="each" :value="each" :label="`第${each}季度`" /></el-select>
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

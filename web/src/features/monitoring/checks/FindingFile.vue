@@ -3,9 +3,9 @@ import { computed, ref } from 'vue'
 import { call, get } from '@/api/client'
 import HitClues from '@/features/matters/targeting/HitClues.vue'
 import { usePage } from '@/frame/usePage'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
-import FilePage from '@/ui/FilePage.vue'
+import DetailPage from '@/ui/DetailPage.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import SeriesChart from '@/ui/SeriesChart.vue'
@@ -111,7 +111,7 @@ async function saved() {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <FilePage :title="data.name" :subtitle="`${data.code} · ${data.enterpriseName} · ${data.outletName} · ${data.factorName}`" :state="standing(data)"
+      <DetailPage :title="data.name" :subtitle="`${data.code} · ${data.enterpriseName} · ${data.outletName} · ${data.factorName}`" :state="standing(data)"
         :acts="acts" @act="asking = true"
         :sections="[
           { key: 'facts', title: '发现' },
@@ -209,14 +209,14 @@ async function saved() {
             </tbody>
           </table>
         </template>
-      </FilePage>
-      <ActDialog v-model="model" v-model:open="asking" :title="aside ? '恢复这项发现' : '搁置这项发现'" :verb="aside ? '恢复' : '搁置'" :check="check" :save="save"
+      </DetailPage>
+      <ActionDialog v-model="model" v-model:open="asking" :title="aside ? '恢复这项发现' : '搁置这项发现'" :verb="aside ? '恢复' : '搁置'" :check="check" :save="save"
         :next="aside ? '记入您的姓名、岗位和时间；恢复后重新计入综合得分。' : '记入您的姓名、岗位和时间；搁置后不再计入综合得分，发现本身保留，可以恢复。'" @done="saved">
         <FormField v-slot="{ id: field }" field="reason" label="理由" required>
           <el-input :id="field" v-model="model.reason" type="textarea" :rows="3" maxlength="1000" show-word-limit
             placeholder="例如：核对质控记录和现场照片，分析仪当日检修，数值保持。" />
         </FormField>
-      </ActDialog>
+      </ActionDialog>
     </template>
   </LoadState>
 </template>

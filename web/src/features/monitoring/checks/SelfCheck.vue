@@ -3,7 +3,7 @@ import { ref, shallowRef } from 'vue'
 import { get } from '@/api/client'
 import { asProblem, type Problem } from '@/api/problem'
 import { usePage } from '@/frame/usePage'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { act } from '@/ui/say'
 import { plainText, shortText, today } from '@/ui/words'
@@ -49,7 +49,7 @@ async function run() {
       <el-button type="primary" :loading="busy" :disabled="!outlet" @click="run()">开始自查</el-button>
     </header>
     <p class="hint">反馈督办、提交标记之前，用平台同样的核查先检查一遍自己的数据。结果只显示给您，不保存，也不通知任何人。每项核查的含义见<RouterLink to="/checks">核查目录</RouterLink>。</p>
-    <StateBox v-if="problem" kind="error" :title="problem.title" :detail="problem.detail" :code="problem.code" />
+    <EmptyState v-if="problem" kind="error" :title="problem.title" :detail="problem.detail" :code="problem.code" />
     <template v-else-if="answer">
       <p class="sentence">
         <b>{{ plainText(answer.enterpriseName) }} {{ plainText(answer.outletName) }}</b>，{{ answer.from }} 至 {{ answer.to }}：{{ answer.sentence }}
@@ -78,7 +78,7 @@ async function run() {
           </tr>
         </tbody>
       </table>
-      <StateBox v-else-if="answer.hours > 0" kind="empty" title="没有发现问题" detail="这个时段的数据通过了全部核查。" />
+      <EmptyState v-else-if="answer.hours > 0" kind="empty" title="没有发现问题" detail="这个时段的数据通过了全部核查。" />
     </template>
   </section>
 </template>

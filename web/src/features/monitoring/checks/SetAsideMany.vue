@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import type { Schemas } from '@/api/served'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import { sayEach } from './sayEach'
 
 /** Sets the ticked findings aside, or takes them up again, with one reason. */
@@ -16,6 +16,6 @@ function done(answer: unknown) {
 
 <template>
   <el-button v-if="rows.length" @click="open = true">{{ word }} {{ rows.length }} 项</el-button>
-  <AskForm v-model:open="open" :path="`/api/findings/${act}`" :title="`${word} ${rows.length} 项异常发现`" :verb="word"
+  <RequestForm v-model:open="open" :path="`/api/findings/${act}`" :title="`${word} ${rows.length} 项异常发现`" :verb="word"
     next="每项都记入您的姓名和理由；搁置的不计入综合得分，可以恢复。" :along="{ ids: rows.map(row => row.id) }" @done="done" />
 </template>

@@ -2,14 +2,14 @@
 import { computed, ref } from 'vue'
 import { call, get } from '@/api/client'
 import { usePage } from '@/frame/usePage'
-import ActButtons from '@/ui/ActButtons.vue'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionButtons from '@/ui/ActionButtons.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { buttons } from '@/ui/next'
 import StateTag from '@/ui/StateTag.vue'
-import TimeLine from '@/ui/TimeLine.vue'
+import HistoryList from '@/ui/HistoryList.vue'
 import { linesOf } from '@/ui/timeLine'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -63,7 +63,7 @@ const tryIt = () => call('POST', `/api/rule-drafts/${id}/trials`, period.value)
               <template v-if="head.in_force_until">，至 {{ head.in_force_until }}</template><template v-if="head.corrects"> · 更正已有的一版</template>
             </p>
           </div>
-          <ActButtons :acts="acts" @act="press" />
+          <ActionButtons :acts="acts" @act="press" />
         </header>
         <el-alert v-if="uploaded && data.draft.state === 'draft'" type="warning" :closable="false" show-icon
           :title="`尚未生效。下面是将要保存的内容，${data.mine ? '已进入法制审核人员和局领导的待办，由您以外的一人' : '请法制审核人员或者局领导'}对照原文逐项核对后施行。`" />
@@ -82,23 +82,23 @@ const tryIt = () => call('POST', `/api/rule-drafts/${id}/trials`, period.value)
         <TrialTable v-if="!uploaded || data.trials.length" :draft-id="id" :trials="data.trials" :of-clues="data.draft.kind === 'patterns'"
           @look-again="load.reload()" />
         <section class="card"><RuleContent :text="data.text" /></section>
-        <section class="card"><h2>办理记录</h2><TimeLine :entries="linesOf(data.steps)" /></section>
+        <section class="card"><h2>办理记录</h2><HistoryList :entries="linesOf(data.steps)" /></section>
       </div>
-      <ActDialog v-model="period" v-model:open="trying" title="在历史数据上试算" verb="开始试算" next="按草案和现行规则各判一遍，只列出不同的结果，不写入任何判定。" :save="tryIt" @done="load.reload()">
+      <ActionDialog v-model="period" v-model:open="trying" title="在历史数据上试算" verb="开始试算" next="按草案和现行规则各判一遍，只列出不同的结果，不写入任何判定。" :save="tryIt" @done="load.reload()">
         <FormField v-slot="{ id: field }" field="from" label="起始日" required>
           <el-date-picker :id="field" v-model="period.from" type="date" value-format="YYYY-MM-DD" />
         </FormField>
         <FormField v-slot="{ id: field }" field="to" label="截止日" required hint="早于今天，最长366天">
           <el-date-picker :id="field" v-model="period.to" type="date" value-format="YYYY-MM-DD" />
         </FormField>
-      </ActDialog>
-      <ActDialog v-model="reason" v-model:open="ending" :title="`${verb}：${data.draft.title}`" :verb="verb"
+      </ActionDialog>
+      <ActionDialog v-model="reason" v-model:open="ending" :title="`${verb}：${data.draft.title}`" :verb="verb"
         :next="follows" :save="end" @done="load.reload()">
         <FormField v-slot="{ id: field }" field="reason" :label="checking ? '核对的内容和结论' : '依据'" required>
           <el-input :id="field" v-model="reason.reason" type="textarea" :rows="3"
             :placeholder="checking ? '例如：对照公布的文本逐项核对，与原文一致' : '例如：2026年第3次局长办公会决定'" />
         </FormField>
-      </ActDialog>
+      </ActionDialog>
     </template>
   </LoadState>
 </template>

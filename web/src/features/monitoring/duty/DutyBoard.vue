@@ -7,10 +7,10 @@ import OutletVideo from '@/features/registry/cameras/OutletVideo.vue'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { sayDone } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
@@ -90,7 +90,7 @@ function done() {
       </header>
       <LoadState :load="alarms">
         <template #default="{ data }">
-          <StateBox v-if="data.items.length === 0" kind="empty" title="没有未处置的警情" detail="超标、断线、数据缺失和督办逾期一出现就显示在这里，并可用声音提醒。" />
+          <EmptyState v-if="data.items.length === 0" kind="empty" title="没有未处置的警情" detail="超标、断线、数据缺失和督办逾期一出现就显示在这里，并可用声音提醒。" />
           <ol v-else class="alarms">
             <li v-for="alarm in gravestFirst(data.items)" :key="alarm.id" :class="`level-${alarm.colour}`">
               <input v-if="session.may('standDuty')" v-model="chosen" type="checkbox" :value="alarm.id"
@@ -116,7 +116,7 @@ function done() {
       </LoadState>
     </section>
     <DutyDesk :load="now" @changed="done" />
-    <ActDialog v-model="model" v-model:open="open"
+    <ActionDialog v-model="model" v-model:open="open"
       :title="answered.length > 1 ? `处置 ${answered.length} 条警情` : `处置警情：${plainText(answered[0]?.title ?? '')}`" verb="记录处置" :save="save" @done="done">
       <p v-for="one in answered.slice(0, 6)" :key="one.id">{{ plainText(one.enterpriseName) }}：{{ plainText(one.sentence.split('\n')[0]!) }}</p>
       <p v-if="answered.length > 6" class="hint">另有 {{ answered.length - 6 }} 条</p>
@@ -124,7 +124,7 @@ function done() {
         <el-input :id="id" v-model="model.note" type="textarea" :rows="3" maxlength="1000" />
       </FormField>
       <p class="usual"><button v-for="words in usual" :key="words" type="button" class="as-link" @click="model.note = words">{{ words }}</button></p>
-    </ActDialog>
+    </ActionDialog>
   </div>
 </template>
 

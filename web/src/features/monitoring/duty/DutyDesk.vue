@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { call } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { sayDone } from '@/ui/say'
@@ -62,14 +62,14 @@ async function take() {
           <RouterLink to="/duty/roster">值班表 ›</RouterLink>
           <RouterLink to="/duty/handovers">交接班记录 ›</RouterLink>
         </p>
-        <ActDialog v-model="given" v-model:open="giving" title="交班" verb="签名交班" next="未处置的警情和逾期督办自动列入移交事项。" :save="give" @done="emit('changed')">
+        <ActionDialog v-model="given" v-model:open="giving" title="交班" verb="签名交班" next="未处置的警情和逾期督办自动列入移交事项。" :save="give" @done="emit('changed')">
           <FormField v-slot="{ id }" field="note" label="本班情况" required>
             <el-input :id="id" v-model="given.note" type="textarea" :rows="5" maxlength="4000" placeholder="例如：夜间两家企业超标，均已通知；3号数采仪断线待恢复。没有特别情况请写“无异常”。" />
           </FormField>
-        </ActDialog>
-        <ActDialog v-model="taken" v-model:open="taking" title="签收接班" verb="签名接班" :save="take" @done="emit('changed')">
+        </ActionDialog>
+        <ActionDialog v-model="taken" v-model:open="taking" title="签收接班" verb="签名接班" :save="take" @done="emit('changed')">
           <FormField v-slot="{ id }" field="note" label="接班意见"><el-input :id="id" v-model="taken.note" type="textarea" :rows="3" maxlength="1000" /></FormField>
-        </ActDialog>
+        </ActionDialog>
       </template>
     </LoadState>
   </aside>

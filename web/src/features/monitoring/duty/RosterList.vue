@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { call } from '@/api/client'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import DayRange from '@/ui/DayRange.vue'
 import FormDrawer from '@/ui/FormDrawer.vue'
 import FormField from '@/ui/FormField.vue'
@@ -48,7 +48,7 @@ async function save() {
       <FormDrawer v-slot="{ close }" v-model="making" title="排班">
         <MakeRoster @saved="making = false; list?.reload()" @cancel="close" />
       </FormDrawer>
-      <ActDialog v-model="model" v-model:open="open" :title="`换班：${changed ? plainText(changed.organisationName) : ''} ${changed?.name ?? ''}`" verb="换班"
+      <ActionDialog v-model="model" v-model:open="open" :title="`换班：${changed ? plainText(changed.organisationName) : ''} ${changed?.name ?? ''}`" verb="换班"
         :save="save" @done="list?.reload()">
         <FormField v-slot="{ id }" field="personIds" label="值班人员" required>
           <el-select :id="id" v-model="model.personIds" multiple filterable>
@@ -56,7 +56,7 @@ async function save() {
           </el-select>
         </FormField>
         <FormField v-slot="{ id }" field="reason" label="原因" required><el-input :id="id" v-model="model.reason" maxlength="200" /></FormField>
-      </ActDialog>
+      </ActionDialog>
     </template>
   </ListPage>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { unitText } from '@/ui/words'
 import OrderMatters from './OrderMatters.vue'
@@ -10,7 +10,7 @@ const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage v-slot="{ thing }" :path="`/api/verdict-changes/${id}`" topic="verdict-changes" :title="change => `${change.enterpriseName} 判定变更`"
+  <WorkflowPage v-slot="{ thing }" :path="`/api/verdict-changes/${id}`" topic="verdict-changes" :title="change => `${change.enterpriseName} 判定变更`"
     :state="change => words.VerdictChangeState[change.state]" :looks="{ review: { primary: true } }"
     :facts="change => [['排放口', change.outletName], ['数据日期', change.day], ['起因', change.cause], ['变化', change.summary]]">
     <p v-if="thing.lost" class="hint">读不到原始报文的值只存有标记的首字母，按存疑处理。请向企业调取数采仪的记录，再作人工审核。</p>
@@ -30,7 +30,7 @@ const id = String(useRoute().params.id)
       改判超标而过了督办时效的，不再下发督办单；需要查处的请登记线索。
       <RouterLink :to="`/outlets/${thing.outletId}/verdicts?day=${thing.day}`">查看当天的逐时判定</RouterLink>
     </p>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

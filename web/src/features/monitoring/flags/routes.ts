@@ -1,10 +1,10 @@
 import type { FeatureRoutes } from '@/frame/routes'
-import { plainRoutes } from '@/ui/plain/plainRoutes'
+import { generatedRoutes } from '@/ui/plain/generatedRoutes'
 
 const changes = { title: '判定变更', duty: 'checkOrders' } as const
 
 export default [
-  ...plainRoutes('/api/device-flags', { title: '设备自定标记', duty: 'readReadings' }, {
+  ...generatedRoutes('/api/device-flags', { title: '设备自定标记', duty: 'readReadings' }, {
     name: row => `${row.enterpriseName} 标记“${row.flag}”`,
     begins: { word: '添加标记', duty: 'manageMonitors', next: '添加以后打开它，登记含义。' },
     empty: { title: '没有标准以外的数据标记', detail: '数采仪的小时值或者分钟值带了标准里没有的标记时，自动列在这里，由工程师登记含义。' },

@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import type { LifeFile, Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
@@ -23,7 +23,7 @@ const counted = (mns: readonly string[]) => (mns.length > 3 ? `${mns.slice(0, 3)
 
 <template>
   <div>
-    <LifePage :path="`/api/relays/${id}`" topic="relays" :title="relay => relay.name" :state="relay => words.RelayState[relay.state]"
+    <WorkflowPage :path="`/api/relays/${id}`" topic="relays" :title="relay => relay.name" :state="relay => words.RelayState[relay.state]"
       :facts="relay => [
         ['地址', `${relay.address}:${relay.port}`], ['连接', relay.perMonitor ? '每个 MN 一条' : '共用一条'], ['命令', relay.choice.commands.join('、')],
         ['应答', `等待${relay.answerSeconds}秒，重发${relay.resends}次`], ['只转发', counted(relay.choice.only)], ['不转发', counted(relay.choice.except)],
@@ -51,7 +51,7 @@ const counted = (mns: readonly string[]) => (mns.length > 3 ? `${mns.slice(0, 3)
           </template>
         </LoadState>
       </template>
-    </LifePage>
+    </WorkflowPage>
     <RelayForm v-model:open="changing" :file="changed" />
   </div>
 </template>

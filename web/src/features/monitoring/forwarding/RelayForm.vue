@@ -2,7 +2,7 @@
 import { ref, watch } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import CountyPicker from '@/ui/CountyPicker.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
@@ -40,7 +40,7 @@ function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="file ? '修改转发' : '新增上级平台'" :verb="file ? '保存' : '开始转发'" :save="save" :check="check" wide
+  <ActionDialog v-model="model" v-model:open="open" :title="file ? '修改转发' : '新增上级平台'" :verb="file ? '保存' : '开始转发'" :save="save" :check="check" wide
     :next="file ? '对尚未发出的报文同样适用' : '从现在收到的报文起转发；以前的可以补发'" @done="emit('done')">
     <FormField v-slot="{ id }" field="name" label="平台名称" required><el-input :id="id" v-model="model.name" maxlength="50" /></FormField>
     <div class="pair">
@@ -74,7 +74,7 @@ function save() {
         <el-input-number :id="id" v-model="model.resends" :min="1" :max="10" :precision="0" :value-on-clear="3" :controls="false" />
       </FormField>
     </div>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -5,7 +5,7 @@ import { words } from '@/api/words'
 import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -27,7 +27,7 @@ const adding = ref(false)
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <StateBox v-if="!data.platforms.length" class="card" kind="empty" title="尚未向上级平台转发"
+        <EmptyState v-if="!data.platforms.length" class="card" kind="empty" title="尚未向上级平台转发"
           :detail="data.networks.length
             ? '数采仪的报文可以原样转发给省、部等多个平台，各排各的队，线路恢复后自动续传。由监控工程师新增。'
             : '报文带有数采仪的密码，只发往运维人员允许的网段。请运维人员设置允许转发的网段后重启，再由监控工程师新增平台。'" />

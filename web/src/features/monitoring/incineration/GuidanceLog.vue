@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { get } from '@/api/client'
-import AskButton from '@/ui/AskButton.vue'
+import RequestButton from '@/ui/RequestButton.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText, today } from '@/ui/words'
@@ -17,7 +17,7 @@ const load = useLoad(() => get(`/api/incineration/plants/${props.enterpriseId}/g
         <h2>
           云端帮扶
           <span class="hint">{{ data.lines.length }} 次，核查数据 {{ data.dataCount }} 条</span>
-          <AskButton v-if="data.mayAdd" :path="`/api/incineration/plants/${enterpriseId}/guidance`" word="记一次帮扶" size="small"
+          <RequestButton v-if="data.mayAdd" :path="`/api/incineration/plants/${enterpriseId}/guidance`" word="记一次帮扶" size="small"
             :given="() => ({ day: today(), dataCount: 0 })" @done="load.reload()" />
         </h2>
         <p v-if="!data.lines.length" class="hint">暂无帮扶记录。远程查看数据、指出问题、给出意见后，在这里记一次。</p>

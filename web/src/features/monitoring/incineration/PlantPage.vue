@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { call, get } from '@/api/client'
 import { usePage } from '@/frame/usePage'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
@@ -71,7 +71,7 @@ async function save() {
           </div>
         </div>
         <GuidanceLog :enterprise-id="id" />
-        <ActDialog v-model="model" v-model:open="open" title="焚烧炉设置" verb="保存" next="不用的测点不参与炉膛温度计算；公开的焚烧炉显示在公众网站和嵌入页上。" :save="save" @done="load.reload()">
+        <ActionDialog v-model="model" v-model:open="open" title="焚烧炉设置" verb="保存" next="不用的测点不参与炉膛温度计算；公开的焚烧炉显示在公众网站和嵌入页上。" :save="save" @done="load.reload()">
           <FormField v-slot="{ id: control }" field="name" label="名称" required><el-input :id="control" v-model="model.name" maxlength="40" /></FormField>
           <FormField v-slot="{ id: control }" field="spareProbes" label="不用的测点" hint="上部 i3331x，中部 i3332x；每一断面至少留一个。">
             <el-select :id="control" v-model="model.spareProbes" multiple filterable allow-create placeholder="全部使用">
@@ -79,7 +79,7 @@ async function save() {
             </el-select>
           </FormField>
           <FormField field="shown" label="公开"><el-switch v-model="model.shown" aria-label="公开" /></FormField>
-        </ActDialog>
+        </ActionDialog>
       </template>
     </LoadState>
   </section>

@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import type { RowOf, Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { usualYear } from '@/ui/periods'
 import { act } from '@/ui/say'
@@ -55,7 +55,7 @@ async function check(row: Row, from: 'lines' | 'measured') {
       </ul>
     </template>
     <template #foot>
-      <AskForm v-if="asked" v-model:open="checking" :path="`/api/self-monitoring/units/${asked.row.id}/published`" verb="保存"
+      <RequestForm v-if="asked" v-model:open="checking" :path="`/api/self-monitoring/units/${asked.row.id}/published`" verb="保存"
         :title="`核对公开情况：${asked.row.enterpriseName}`" next="以企业实际公开的为准：不同的改过来，没有公开的删去。"
         :given="{ address: asked.sheet.address, checkedOn: today(), lines: asked.lines }" :along="{ year: asked.row.year, version: asked.sheet.version }" />
     </template>

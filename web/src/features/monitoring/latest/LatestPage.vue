@@ -8,7 +8,7 @@ import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import { usePage } from '@/frame/usePage'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { act } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -135,9 +135,9 @@ const save = () => act(() => download('/api/readings/latest/export', {
     </header>
     <LoadState :load="load" :rows="16">
       <template #default="{ data }">
-        <StateBox v-if="data.items.length === 0" class="card" kind="empty" title="暂无排放口联网" detail="在企业档案里登记排放口和数采仪，收到第一组数据后显示在这里。">
+        <EmptyState v-if="data.items.length === 0" class="card" kind="empty" title="暂无排放口联网" detail="在企业档案里登记排放口和数采仪，收到第一组数据后显示在这里。">
           <el-button type="primary" @click="router.push('/sources')">登记企业</el-button>
-        </StateBox>
+        </EmptyState>
         <template v-else>
           <section class="card city">
             <div class="chips" role="group" aria-label="状态">
@@ -156,9 +156,9 @@ const save = () => act(() => download('/api/readings/latest/export', {
             <LatestTable v-if="shown.length" ref="table" :rows="shown" :medium="medium" :curve-of="kind === 'day' ? '30 天' : '24 小时'" :name-of="nameOf"
               :fresh="fresh"
               @look="look" @leave="leave" />
-            <StateBox v-else kind="nothing-found" title="没有符合条件的排放口" detail="可减少条件再看。">
+            <EmptyState v-else kind="nothing-found" title="没有符合条件的排放口" detail="可减少条件再看。">
               <el-button @click="q = ''; go({ state: '', q: '' })">重置条件</el-button>
-            </StateBox>
+            </EmptyState>
             <footer>
               <span>{{ shown.length }} 个{{ medium ? mediumWords[medium] : '' }}排放口，按离限值远近排列</span>
               <span class="legend"><i class="fine" />格内填满即到限值 <i class="amber" />达到 80% <i class="rose" />超过限值</span>

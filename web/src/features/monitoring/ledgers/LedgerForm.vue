@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { dayOfCell, today } from '@/ui/words'
 import type { LedgerRow } from './ledger'
@@ -41,7 +41,7 @@ const save = () => (props.row
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="row ? `更正${row.outletName} ${row.day} 的台账` : '填报台账'" :verb="row ? '更正' : '填报'"
+  <ActionDialog v-model="model" v-model:open="open" :title="row ? `更正${row.outletName} ${row.day} 的台账` : '填报台账'" :verb="row ? '更正' : '填报'"
     :next="row ? '原数值、更正人、时间和理由留存并记入干预留痕；该日重新衡算。' : '与当日自动监测的排放量衡算，结果在“物料衡算”中查看。'" :save="save" @done="emit('done')">
     <template v-if="!row">
       <FormField v-slot="{ id }" field="outletId" label="排放口" required>
@@ -76,5 +76,5 @@ const save = () => (props.row
     <FormField v-if="row" v-slot="{ id }" field="reason" label="更正理由" required>
       <el-input :id="id" v-model="model.reason" type="textarea" :rows="2" maxlength="500" show-word-limit placeholder="例如：化验室复核了入炉煤全硫分" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { call, get } from '@/api/client'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
 import { fullText, plainText } from '@/ui/words'
@@ -30,7 +30,7 @@ async function done() { await load.reload(); emit('done') }
     }}
   </p>
   <p v-if="session.may('editSources')"><el-button size="small" @click="model = blank(); open = true">登记进水口</el-button></p>
-  <ActDialog v-model="model" v-model:open="open" title="登记进水口" verb="登记" next="自起始日期起重新衡算，原结果留存。" :save="save" @done="done">
+  <ActionDialog v-model="model" v-model:open="open" title="登记进水口" verb="登记" next="自起始日期起重新衡算，原结果留存。" :save="save" @done="done">
     <FormField v-slot="{ id }" field="mn" label="监测进水的数采仪" hint="不选择即自起始日期起不再有进水口监测。">
       <el-select :id="id" v-model="model.mn" clearable :placeholder="load.data.value?.loggers.length ? '选择本企业的数采仪' : '本企业没有其他废水数采仪'">
         <el-option v-for="one in load.data.value?.loggers ?? []" :key="one.mn" :value="one.mn" :label="`${one.name} ${one.mn}`" />
@@ -40,7 +40,7 @@ async function done() { await load.reload(); emit('done') }
       <el-date-picker :id="id" v-model="model.fromOn" type="date" value-format="YYYY-MM-DD" />
     </FormField>
     <FormField v-slot="{ id }" field="note" label="依据"><el-input :id="id" v-model="model.note" maxlength="200" placeholder="位置、验收报告" /></FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -4,9 +4,9 @@ import { useRouter } from 'vue-router'
 import { call, get } from '@/api/client'
 import OutletVideo from '@/features/registry/cameras/OutletVideo.vue'
 import { usePage } from '@/frame/usePage'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
-import FilePage from '@/ui/FilePage.vue'
+import DetailPage from '@/ui/DetailPage.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { buttons } from '@/ui/next'
@@ -52,7 +52,7 @@ async function save() {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <FilePage :title="`${data.mark.name}（${levelWords[data.mark.level]}标记）`"
+      <DetailPage :title="`${data.mark.name}（${levelWords[data.mark.level]}标记）`"
         :subtitle="`${plainText(data.mark.enterpriseName)} · ${plainText(data.mark.outletName)}`" :state="markStates[data.mark.state]" :acts="acts"
         :time-line="linesOf(data.steps)"
         :sections="[
@@ -110,12 +110,12 @@ async function save() {
             </li>
           </ul>
         </template>
-      </FilePage>
-      <ActDialog v-if="kind" v-model="model" v-model:open="open" :title="kind.title" :verb="kind.verb" :next="kind.next" :save="save" @done="load.reload()">
+      </DetailPage>
+      <ActionDialog v-if="kind" v-model="model" v-model:open="open" :title="kind.title" :verb="kind.verb" :next="kind.next" :save="save" @done="load.reload()">
         <FormField v-slot="{ id: control }" field="reason" label="理由" required>
           <el-input :id="control" v-model="model.reason" type="textarea" :rows="3" :placeholder="kind.hint" />
         </FormField>
-      </ActDialog>
+      </ActionDialog>
     </template>
   </LoadState>
 </template>

@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { call, download, get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
@@ -110,12 +110,12 @@ async function receive() {
           <ol class="says"><li v-for="one in target.days" :key="one.day"><b>{{ one.day }}</b> <StateTag v-bind="results[one.result]" /> {{ one.say }}</li></ol>
         </section>
       </div>
-      <ActDialog v-model="model" v-model:open="lifting" title="提前解除指令" verb="解除" next="从现在起不再核查，此前的核查结果保留。"
+      <ActionDialog v-model="model" v-model:open="lifting" title="提前解除指令" verb="解除" next="从现在起不再核查，此前的核查结果保留。"
         :save="() => call('POST', `/api/control-orders/${id}/lift`, { version: data.order.version, reason: model.reason })" @done="load.reload()">
         <FormField v-slot="{ id: field }" field="reason" label="依据" required>
           <el-input :id="field" v-model="model.reason" type="textarea" :rows="2" placeholder="例如：预警解除通知及文号" />
         </FormField>
-      </ActDialog>
+      </ActionDialog>
     </template>
   </LoadState>
 </template>

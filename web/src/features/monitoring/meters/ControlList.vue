@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { isoText } from '@/ui/words'
@@ -51,7 +51,7 @@ function save() {
     :empty="{ title: '没有停限产指令', detail: '重污染天气应急、错峰生产、重大活动保障的停产、限产要求在这里下达，黄红牌整改的随牌下达；每天用生产设施用电量与平时的基准比较，核查是否执行。' }">
     <template #actions><el-button v-if="session.may('checkOrders')" type="primary" @click="begin">下达指令</el-button></template>
   </ListPage>
-  <ActDialog v-model="model" v-model:open="open" title="下达停限产指令" verb="下达" next="企业在待办中签收；每天零点半后核查前一日是否执行，未执行的转为线索。" :save="save" @done="list?.reload()">
+  <ActionDialog v-model="model" v-model:open="open" title="下达停限产指令" verb="下达" next="企业在待办中签收；每天零点半后核查前一日是否执行，未执行的转为线索。" :save="save" @done="list?.reload()">
     <FormField v-slot="{ id }" field="kind" label="类别" required>
       <el-select :id="id" v-model="model.kind"><el-option v-for="key in ordered" :key="key" :value="key" :label="controlKinds[key]" /></el-select>
     </FormField>
@@ -78,5 +78,5 @@ function save() {
       </el-select>
     </FormField>
     <FormField v-slot="{ id }" field="basis" label="依据" required><el-input :id="id" v-model="model.basis" placeholder="文件名称和文号" /></FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -4,7 +4,7 @@ import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FirmPicker from '@/ui/FirmPicker.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
@@ -60,7 +60,7 @@ const save = () => (editing.value ? call('PUT', `/api/meters/${editing.value.id}
       <RouterLink v-else :to="`/meters/plants/${row.enterpriseId}`">曲线</RouterLink>
     </template>
   </ListPage>
-  <ActDialog v-model="model" v-model:open="open" :title="editing ? `修改监控点：${editing.name}` : '登记用电监控点'" :verb="editing ? '保存' : '登记'" next="登记后每两分钟按新读数判断设备状态。"
+  <ActionDialog v-model="model" v-model:open="open" :title="editing ? `修改监控点：${editing.name}` : '登记用电监控点'" :verb="editing ? '保存' : '登记'" next="登记后每两分钟按新读数判断设备状态。"
     :save="save" @done="list?.reload()">
     <FormField v-if="!editing" v-slot="{ id }" field="enterpriseId" label="企业" required>
       <FirmPicker :id="id" :model-value="model.enterpriseId" @update:model-value="firm => { model.enterpriseId = firm ?? '' }" />
@@ -79,7 +79,7 @@ const save = () => (editing.value ? call('PUT', `/api/meters/${editing.value.id}
     <FormField v-slot="{ id }" field="code" label="设施编码" required hint="HJ 212-2025 的 d 编码，每台设备一个">
       <el-input :id="id" v-model="model.code" placeholder="例如：d10001" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

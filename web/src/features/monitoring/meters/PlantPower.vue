@@ -4,7 +4,7 @@ import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
@@ -110,7 +110,7 @@ const ofKind = (kind: string) => (load.data.value?.meters ?? []).filter(one => o
           </div>
         </section>
       </div>
-      <ActDialog v-model="model" v-model:open="linking" title="设置联动关系" verb="保存" next="生产设施运行而治理设施没有同步运行达到规则的分钟数，即列为问题并转线索。"
+      <ActionDialog v-model="model" v-model:open="linking" title="设置联动关系" verb="保存" next="生产设施运行而治理设施没有同步运行达到规则的分钟数，即列为问题并转线索。"
         :save="() => call('POST', '/api/meters/linkages', model)" @done="load.reload()">
         <FormField v-slot="{ id }" field="name" label="名称" required><el-input :id="id" v-model="model.name" placeholder="例如：窑磨与除尘、脱硝" /></FormField>
         <FormField v-slot="{ id }" field="production" label="生产设施" required>
@@ -128,7 +128,7 @@ const ofKind = (kind: string) => (load.data.value?.meters ?? []).filter(one => o
         </FormField>
         <FormField v-slot="{ id }" field="leadMinutes" label="提前启动（分钟）"><el-input-number :id="id" v-model="model.leadMinutes" :min="0" :max="240" /></FormField>
         <FormField v-slot="{ id }" field="lagMinutes" label="延后停止（分钟）"><el-input-number :id="id" v-model="model.lagMinutes" :min="0" :max="240" /></FormField>
-      </ActDialog>
+      </ActionDialog>
     </template>
   </LoadState>
 </template>

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { minuteText } from '@/ui/words'
 
 const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage :path="`/api/logger-enrolments/${id}`" topic="logger-enrolments" :title="one => `数采仪 ${one.loggerNo}`"
+  <WorkflowPage :path="`/api/logger-enrolments/${id}`" topic="logger-enrolments" :title="one => `数采仪 ${one.loggerNo}`"
     :state="one => words.LoggerEnrolmentState[one.state]" :looks="{ assign: { primary: true }, refuse: { danger: true } }"
     :given="one => ({ mn: one.mn ?? one.proposedMn })"
     :facts="one => [
@@ -26,7 +26,7 @@ const id = String(useRoute().params.id)
       </ol>
       <p v-else-if="thing.state === 'assigned'" class="hint">数采仪连着平台时立即下发，否则等它再次申请。MN 有误或者要重发，请再点一次“同意并下发 MN”。</p>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { fullText, shortText } from '@/ui/words'
 
 const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage :path="`/api/outages/${id}`" topic="outages" :title="outage => `平台中断 ${shortText(outage.since)}`"
+  <WorkflowPage :path="`/api/outages/${id}`" topic="outages" :title="outage => `平台中断 ${shortText(outage.since)}`"
     :state="outage => words.OutageState[outage.state]"
     :given="outage => ({ since: outage.since, endedAt: outage.endedAt, reason: outage.note ?? '' })"
     :facts="outage => [

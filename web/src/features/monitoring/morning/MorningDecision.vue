@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import { plainText, today } from '@/ui/words'
 import { sayEach } from '../checks/sayEach'
 import { decisionWords, followsOf, type Decision, type Matter, type MorningList } from './morning'
@@ -28,7 +28,7 @@ function done(sent: unknown) {
 </script>
 
 <template>
-  <AskForm v-model:open="open" :path="`/api/morning/${decision}`" :title="`${decisionWords[decision]}：${only?.subject ?? `${matters.length} 件`}`"
+  <RequestForm v-model:open="open" :path="`/api/morning/${decision}`" :title="`${decisionWords[decision]}：${only?.subject ?? `${matters.length} 件`}`"
     :verb="decisionWords[decision]" :next="followsOf(list)[decision]" :given="given" :fit="only ? undefined : { text: null }"
     :along="{ keys: matters.map(one => one.key) }" @done="done">
     <ul tabindex="0" aria-label="所选事项">
@@ -36,7 +36,7 @@ function done(sent: unknown) {
         <b>{{ plainText(one.enterpriseName) }}</b> {{ plainText(decision === 'ask' && !only ? one.draft ?? '' : `${one.outletName} ${one.subject}`) }}
       </li>
     </ul>
-  </AskForm>
+  </RequestForm>
 </template>
 
 <style scoped>

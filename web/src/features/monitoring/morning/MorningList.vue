@@ -5,7 +5,7 @@ import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -138,7 +138,7 @@ async function decided(refused: string[]) {
         <div v-else-if="chosen?.source" class="list">
           <component :is="chosen.source.detail" :id="chosen.key" :key="chosen.key" @done="chosen?.source?.reload().then(goOn)" />
         </div>
-        <StateBox v-else class="list" kind="empty" title="本栏暂无内容" detail="数据核查发现异常后，按排放口和原因归并，列在左边。" />
+        <EmptyState v-else class="list" kind="empty" title="本栏暂无内容" detail="数据核查发现异常后，按排放口和原因归并，列在左边。" />
       </div>
       <MorningDecision v-if="doing" :key="doing.decision" v-model:open="open" v-bind="doing" :list="data" @done="decided" />
     </template>

@@ -1,9 +1,9 @@
 import type { FeatureRoutes } from '@/frame/routes'
-import { plainRoutes } from '@/ui/plain/plainRoutes'
+import { generatedRoutes } from '@/ui/plain/generatedRoutes'
 
 export default [
   { path: '/morning', component: () => import('./MorningList.vue'), meta: { duty: 'readClues' } },
-  ...plainRoutes('/api/data-questions', { title: '数据问询', duty: 'readOrders' }, {
+  ...generatedRoutes('/api/data-questions', { title: '数据问询', duty: 'readOrders' }, {
     empty: { title: '暂无数据问询', detail: '监控中心就数据异常向企业提问时，问题和答复都留在这里。' },
     looks: { answer: { primary: true } },
   }),

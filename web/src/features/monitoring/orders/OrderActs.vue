@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { call } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { sayDone } from '@/ui/say'
 import type { OrderFileView } from './order'
@@ -50,12 +50,12 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-if="kind" v-model="model" v-model:open="open" :title="`${kind.title}：${order.number}`" :verb="kind.verb" :next="kind.next" :save="save"
+  <ActionDialog v-if="kind" v-model="model" v-model:open="open" :title="`${kind.title}：${order.number}`" :verb="kind.verb" :next="kind.next" :save="save"
     @done="emit('done')">
     <FormField v-slot="{ id }" field="reason" label="核查意见" required>
       <el-input :id="id" v-model="model.reason" type="textarea" :rows="4" :placeholder="kind.hint" />
     </FormField>
     <el-checkbox v-if="act === 'accept' && marks.length" v-model="model.acceptMarks"
       :label="`同时采纳企业的 ${marks.length} 项标记（${marks.map(mark => mark.name).join('、')}），相应时段重新判定`" />
-  </ActDialog>
+  </ActionDialog>
 </template>

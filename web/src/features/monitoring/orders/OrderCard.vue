@@ -3,10 +3,10 @@ import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import { colours } from '@/features/monitoring/verdicts/verdict'
 import DateTimeText from '@/ui/DateTimeText.vue'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import TimeLine from '@/ui/TimeLine.vue'
+import HistoryList from '@/ui/HistoryList.vue'
 import { linesOf } from '@/ui/timeLine'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
@@ -35,11 +35,11 @@ function open() {
         </p>
         <p>{{ plainText(data.summary) }}</p>
         <p class="hint">{{ plainText(data.enterpriseName) }} · {{ plainText(data.outletName) }} · {{ data.divisionName }}</p>
-        <p v-if="isWaiting(data.state)">反馈期限：<DueClock :due="data.dueAt" :since="data.issuedAt" /></p>
+        <p v-if="isWaiting(data.state)">反馈期限：<DeadlineTag :due="data.dueAt" :since="data.issuedAt" /></p>
         <p v-else-if="data.answeredAt">反馈时间：<DateTimeText :value="data.answeredAt" /></p>
         <el-button type="primary" @click="open">打开督办单</el-button>
         <h3>办理记录</h3>
-        <TimeLine :entries="linesOf(data.steps)" />
+        <HistoryList :entries="linesOf(data.steps)" />
       </div>
     </template>
   </LoadState>

@@ -9,7 +9,7 @@ import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import FileLinks from '@/ui/FileLinks.vue'
-import FilePage from '@/ui/FilePage.vue'
+import DetailPage from '@/ui/DetailPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { buttons } from '@/ui/next'
 import StateTag from '@/ui/StateTag.vue'
@@ -59,7 +59,7 @@ function press(key: string) {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <FilePage :title="data.title" :subtitle="`${data.number} · ${data.enterpriseName} · ${data.divisionName}`" :state="orderStates[data.state]"
+      <DetailPage :title="data.title" :subtitle="`${data.number} · ${data.enterpriseName} · ${data.divisionName}`" :state="orderStates[data.state]"
         :due="isWaiting(data.state) ? data.dueAt : data.state === 'answered' ? data.checkDueAt ?? undefined : undefined" :since="data.issuedAt"
         :provisional="data.state === 'answered' && data.dueProvisional" :acts="acts" :time-line="linesOf(data.steps)" @act="press"
         :sections="[
@@ -141,7 +141,7 @@ function press(key: string) {
             </tbody>
           </table>
         </template>
-      </FilePage>
+      </DetailPage>
       <OrderActs v-model="acting" :order="data" @done="load.reload()" />
     </template>
   </LoadState>

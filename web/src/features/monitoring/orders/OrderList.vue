@@ -2,7 +2,7 @@
 import { colours, figure, listedValue } from '@/features/monitoring/verdicts/verdict'
 import { dayName, unitText } from '@/ui/words'
 import DayRange from '@/ui/DayRange.vue'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import ListPage from '@/ui/ListPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import OrderCard from './OrderCard.vue'
@@ -32,7 +32,7 @@ const highest = (row: OrderRow) => (typeof row.value === 'number' ? `${listedVal
       {{ row.title }} <span class="hint">{{ dayName(row.day) }}</span> <StateTag v-if="row.goesOn && isWaiting(row.state)" word="持续中" tone="bad" />
     </template>
     <template #cell-dueAt="{ row }">
-      <DueClock v-if="isWaiting(row.state)" :due="row.dueAt" :since="row.issuedAt" dated />
+      <DeadlineTag v-if="isWaiting(row.state)" :due="row.dueAt" :since="row.issuedAt" dated />
       <span v-else class="hint">{{ row.answeredAt ? '已反馈' : '不需反馈' }}</span>
     </template>
     <template #drawer="{ row, close }"><OrderCard :id="row.id" @leave="close" /></template>

@@ -8,7 +8,7 @@ import DateTimeText from '@/ui/DateTimeText.vue'
 import DayRange from '@/ui/DayRange.vue'
 import FigureLink from '@/ui/FigureLink.vue'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { act } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -51,7 +51,7 @@ const save = () => act(() => download('/api/orders/statistics/export', query.val
     <section class="card">
       <LoadState :load="load">
         <template #default="{ data }">
-          <StateBox v-if="data.sum.issued === 0" kind="nothing-found" title="这段时间没有下发督办单" detail="换一段时间或者区域再看。" />
+          <EmptyState v-if="data.sum.issued === 0" kind="nothing-found" title="这段时间没有下发督办单" detail="换一段时间或者区域再看。" />
           <table v-else>
             <thead>
               <tr>

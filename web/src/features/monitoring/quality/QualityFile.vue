@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import type { QualityRow } from './quality'
 import FileLinks from '@/ui/FileLinks.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { fullText } from '@/ui/words'
 import { results, states } from './quality'
 
@@ -18,11 +18,11 @@ const facts = (row: QualityRow) => [
 </script>
 
 <template>
-  <LifePage :path="`/api/quality-checks/${id}`" :title="row => `${row.factorName}${row.kindWord}`"
+  <WorkflowPage :path="`/api/quality-checks/${id}`" :title="row => `${row.factorName}${row.kindWord}`"
     :subtitle="row => `${row.enterpriseName} · ${row.outletName}`" :state="row => states[row.state]" :facts="facts" topic="quality"
     :looks="{ accept: { primary: true } }">
     <template #default="{ thing }">
       <p v-if="thing.fileIds.length">附件：<FileLinks :ids="thing.fileIds" /></p>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>

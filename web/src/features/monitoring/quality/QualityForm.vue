@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas, StoredFile } from '@/api/served'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FileUpload from '@/ui/FileUpload.vue'
 import FormField from '@/ui/FormField.vue'
 import MomentPicker from '@/ui/MomentPicker.vue'
@@ -46,7 +46,7 @@ function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="登记质控记录" verb="登记" :next="own ? '提交后由生态环境部门审核，采纳后生效。' : '登记后即时生效；失控的，期间数据不参与判定，排放量按失控替代。'" :save="save"
+  <ActionDialog v-model="model" v-model:open="open" title="登记质控记录" verb="登记" :next="own ? '提交后由生态环境部门审核，采纳后生效。' : '登记后即时生效；失控的，期间数据不参与判定，排放量按失控替代。'" :save="save"
     @done="emit('done')">
     <FormField v-slot="{ id }" field="outletId" label="排放口" required>
       <el-select :id="id" v-model="model.outletId" filterable remote :remote-method="find" placeholder="输入企业或排放口名称">
@@ -84,5 +84,5 @@ function save() {
       <el-input :id="id" v-model="model.note" type="textarea" :rows="2" maxlength="500" placeholder="标准物质编号、仪器、调整情况" />
     </FormField>
     <FormField v-slot="{ id }" field="fileIds" label="附件" hint="校准、比对的原始记录，标准物质证书，现场照片。"><FileUpload :id="id" v-model="model.files" /></FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -2,8 +2,8 @@
 import { ref } from 'vue'
 import { call, get } from '@/api/client'
 import { useSession } from '@/frame/session'
-import ActButtons from '@/ui/ActButtons.vue'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionButtons from '@/ui/ActionButtons.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FileLinks from '@/ui/FileLinks.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
@@ -72,7 +72,7 @@ async function again() { await Promise.all([list.value?.reload(), control.reload
           </li>
           <li v-if="row.reviewedBy">{{ row.reviewedBy }}审核：{{ row.reviewReason }}</li>
         </ul>
-        <ActButtons :acts="buttons(row.next, { accept: { primary: true } })" @act="key => review(row, key === 'accept')" />
+        <ActionButtons :acts="buttons(row.next, { accept: { primary: true } })" @act="key => review(row, key === 'accept')" />
         <h3>该排放口的失控时段</h3>
         <LoadState :load="control">
           <template #default="{ data }">
@@ -89,12 +89,12 @@ async function again() { await Promise.all([list.value?.reload(), control.reload
     </template>
   </ListPage>
   <QualityForm v-model:open="entering" :own="!session.may('manageMonitors')" @done="again" />
-  <ActDialog v-model="model" v-model:open="reviewing" :title="model.accept ? '采纳质控记录' : '不予采纳质控记录'" :verb="model.accept ? '采纳' : '不予采纳'"
+  <ActionDialog v-model="model" v-model:open="reviewing" :title="model.accept ? '采纳质控记录' : '不予采纳质控记录'" :verb="model.accept ? '采纳' : '不予采纳'"
     next="失控时段随之改变，受影响的小时重新判定。" :save="save" @done="again">
     <FormField v-slot="{ id }" field="reason" label="理由" required>
       <el-input :id="id" v-model="model.reason" type="textarea" :rows="3" placeholder="核对了什么材料、依据是什么" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

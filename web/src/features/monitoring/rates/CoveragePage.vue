@@ -5,7 +5,7 @@ import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { numberText, plainText } from '@/ui/words'
 import RatePeriod from './RatePeriod.vue'
@@ -35,7 +35,7 @@ const below = (share: number | null | undefined, target: number) => share !== nu
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <StateBox v-if="data.total.units === 0" kind="empty" title="没有登记重点排污单位" detail="在企业档案的标签里写上“重点排污单位”，这里就会统计它是否联网。" />
+        <EmptyState v-if="data.total.units === 0" kind="empty" title="没有登记重点排污单位" detail="在企业档案的标签里写上“重点排污单位”，这里就会统计它是否联网。" />
         <template v-else>
           <section class="figures">
             <div><small>重点排污单位</small><b>{{ numberText(data.total.units) }}</b><span class="hint">家（在产）</span></div>

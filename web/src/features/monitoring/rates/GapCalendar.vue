@@ -4,7 +4,7 @@ import { RouterLink } from 'vue-router'
 import { get } from '@/api/client'
 import { usePage } from '@/frame/usePage'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { plainText, today } from '@/ui/words'
@@ -67,7 +67,7 @@ function open(day: string, hour: number) {
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <StateBox v-if="!data.factors.length" kind="nothing-found" title="这个月没有需要统计的数据"
+        <EmptyState v-if="!data.factors.length" kind="nothing-found" title="这个月没有需要统计的数据"
           detail="该排放口没有绑定数采仪，或者没有登记需要统计的因子（二氧化硫、氮氧化物、颗粒物、氧含量、流量；化学需氧量、氨氮、总磷、总氮、流量）。" />
         <template v-else>
           <ul class="legend" aria-label="图例">

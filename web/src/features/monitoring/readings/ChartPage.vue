@@ -7,7 +7,7 @@ import { usePage } from '@/frame/usePage'
 import PlotStack from '@/ui/chart/PlotStack.vue'
 import { colourOf } from '@/ui/chart/plots'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { copyText } from '@/ui/copyText'
 import { act } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
@@ -161,7 +161,7 @@ const copied = () => copyText(location.href, '已复制此视图的网址')
     </div>
     <LoadState :load="load" :rows="14">
       <template #default="{ data }">
-        <StateBox v-if="data.series.length === 0" class="card" kind="empty" title="选择一个排放口" detail="在上面加一个或几个排放口，放在一张图上比较；每个因子一幅，时间轴相同。" />
+        <EmptyState v-if="data.series.length === 0" class="card" kind="empty" title="选择一个排放口" detail="在上面加一个或几个排放口，放在一张图上比较；每个因子一幅，时间轴相同。" />
         <div v-else-if="view.rows" class="card table">
           <div v-if="data.series.length > 1" class="switch tabs" role="group" aria-label="排放口">
             <button v-for="(one, at) in data.series" :key="one.outletId" type="button" :aria-pressed="table === at" @click="table = at">{{ names[at] }}</button>
@@ -177,7 +177,7 @@ const copied = () => copyText(location.href, '已复制此视图的网址')
         </div>
         <div v-else class="both">
           <div class="card plots">
-            <StateBox v-if="plots.length === 0" kind="nothing-found" :title="view.percent ? '所选因子没有限值' : '这段时间没有数据'"
+            <EmptyState v-if="plots.length === 0" kind="nothing-found" :title="view.percent ? '所选因子没有限值' : '这段时间没有数据'"
               :detail="view.percent ? '可改看浓度，或者选择有限值的因子。' : '可换一个周期或时段，或到“联网传输”查看它是否在线。'" />
             <PlotStack v-else :plots="plots" :lanes="lanes" :from="data.from" :until="data.until" :selection="view.selection"
               @select="selection => go({ selection })" />

@@ -5,8 +5,8 @@ import type { StoredFile } from '@/api/served'
 import { figure } from '@/features/monitoring/verdicts/verdict'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
-import ActButtons from '@/ui/ActButtons.vue'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionButtons from '@/ui/ActionButtons.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import FileUpload from '@/ui/FileUpload.vue'
 import FormField from '@/ui/FormField.vue'
@@ -89,7 +89,7 @@ const word = computed(() => chosen.value?.next.find(one => one.act === step.valu
                 号瓶<template v-if="sample.factorName">，{{ sample.factorName }}<template v-if="sample.value !== null && sample.value !== undefined"> 自动监测
                     {{ figure(sample.value) }} {{ unitText(sample.unit) }}</template></template>
               </span>
-              <ActButtons :acts="buttons(sample.next)" size="small" @act="key => begin(sample, key)" />
+              <ActionButtons :acts="buttons(sample.next)" size="small" @act="key => begin(sample, key)" />
             </div>
             <p class="hint">
               <DateTimeText :value="sample.sampledAt" /> 采，保存至 <DateTimeText :value="sample.keepsUntil" />
@@ -124,7 +124,7 @@ const word = computed(() => chosen.value?.next.find(one => one.act === step.valu
           </el-table>
         </section>
       </div>
-      <ActDialog v-model="order" v-model:open="ordering" title="下达留样" verb="下达" next="命令发给数采仪，采样器留样后上报瓶号；样品按保存期到期前取走。"
+      <ActionDialog v-model="order" v-model:open="ordering" title="下达留样" verb="下达" next="命令发给数采仪，采样器留样后上报瓶号；样品按保存期到期前取走。"
         :save="() => call('POST', `/api/samplers/${id}/order`, order)" @done="load.reload()">
         <FormField v-slot="{ id: field }" field="reason" label="原因" required>
           <el-input :id="field" v-model="order.reason" type="textarea" :rows="2" placeholder="例如：群众举报夜间排水异常" />
@@ -137,8 +137,8 @@ const word = computed(() => chosen.value?.next.find(one => one.act === step.valu
             <el-option value="w21001" label="总氮" />
           </el-select>
         </FormField>
-      </ActDialog>
-      <ActDialog v-model="model" v-model:open="moving" :title="`${word}：${chosen?.number ?? ''}`" :verb="word" :next="kinds[step]?.brings" :save="save"
+      </ActionDialog>
+      <ActionDialog v-model="model" v-model:open="moving" :title="`${word}：${chosen?.number ?? ''}`" :verb="word" :next="kinds[step]?.brings" :save="save"
         @done="load.reload()">
         <FormField v-if="step === 'take' || step === 'receive'" v-slot="{ id: field }" field="sealNo" label="封条号" required>
           <el-input :id="field" v-model="model.sealNo" />
@@ -157,7 +157,7 @@ const word = computed(() => chosen.value?.next.find(one => one.act === step.valu
           <el-input :id="field" v-model="model.note" type="textarea" :rows="2" />
         </FormField>
         <FormField v-slot="{ id: field }" field="fileIds" label="照片、附件"><FileUpload :id="field" v-model="photos" /></FormField>
-      </ActDialog>
+      </ActionDialog>
     </template>
   </LoadState>
 </template>

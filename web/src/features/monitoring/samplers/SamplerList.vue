@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
 
@@ -28,7 +28,7 @@ function save() {
     :empty="{ title: '尚未登记自动采样器', detail: '废水排放口的自动采样器由监控中心登记，超标判定作出后自动留样，也可以人工下达。' }">
     <template #actions><el-button v-if="session.may('editSources')" type="primary" @click="model = blank(); open = true">登记采样器</el-button></template>
   </ListPage>
-  <ActDialog v-model="model" v-model:open="open" title="登记自动采样器" verb="登记" next="登记后超标判定会自动下达留样，两次留样至少间隔规则的分钟数。" :save="save" @done="list?.reload()">
+  <ActionDialog v-model="model" v-model:open="open" title="登记自动采样器" verb="登记" next="登记后超标判定会自动下达留样，两次留样至少间隔规则的分钟数。" :save="save" @done="list?.reload()">
     <FormField v-slot="{ id }" field="outletId" label="废水排放口" required>
       <el-select :id="id" v-model="model.outletId" filterable remote :remote-method="find" placeholder="输入企业或排放口名称">
         <el-option v-for="one in outlets" :key="one.outletId" :value="one.outletId" :label="`${one.enterprise} ${one.outlet}`" />
@@ -40,5 +40,5 @@ function save() {
       <el-input-number :id="id" v-model="model.volumeMl" :min="50" :max="5000" :step="50" />
     </FormField>
     <FormField v-slot="{ id }" field="automatic" label="超标自动留样"><el-switch :id="id" v-model="model.automatic" /></FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import { call, get } from '@/api/client'
 import type { RowOf, Schemas } from '@/api/served'
 import { unitsWord } from '@/features/registry/sources/source'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { act, sayDone } from '@/ui/say'
 import { today } from '@/ui/words'
@@ -41,7 +41,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="`为 ${rows.length} 个排放口指定执行标准`" verb="指定标准" :save="save" :check="check"
+  <ActionDialog v-model="model" v-model:open="open" :title="`为 ${rows.length} 个排放口指定执行标准`" verb="指定标准" :save="save" :check="check"
     next="起始日期以后收到的小时值按这个标准补判。" @done="emit('done')">
     <FormField v-slot="{ id }" field="standardNo" label="执行标准" required hint="列表里没有的标准，请法制审核人员先导入。">
       <el-select :id="id" v-model="model.standardNo" filterable @change="choose(categories.length === 1 ? categories[0]!.name : '')">
@@ -59,5 +59,5 @@ async function save() {
     <FormField v-slot="{ id }" field="from" label="起始日期" required hint="已填为最早收到数据的一天，请按排污许可证核对。">
       <el-date-picker :id="id" v-model="model.from" value-format="YYYY-MM-DD" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -3,7 +3,7 @@ import { ref, shallowRef } from 'vue'
 import { call } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { act, sayDone } from '@/ui/say'
@@ -53,12 +53,12 @@ async function saveWaiver() {
     <template #above>
       <p class="said">这些数据即使超标也不会下发督办。补齐以后，已经收到的小时值自动补判；过了督办时效的只记录判定，不再下发督办单。</p>
       <StandardForm v-model:open="naming" :rows="chosen" @done="reload" />
-      <ActDialog v-model="waiver" v-model:open="waiving" :title="`${chosen.length} 个排放口的这些数据不需判定`" verb="确认不需判定" :save="saveWaiver"
+      <ActionDialog v-model="waiver" v-model:open="waiving" :title="`${chosen.length} 个排放口的这些数据不需判定`" verb="确认不需判定" :save="saveWaiver"
         next="数据照常保存，不再提醒；排放口上传别的污染物时会重新列出。可以随时恢复。" @done="reload">
         <FormField v-slot="{ id }" field="reason" label="理由" required>
           <el-input :id="id" v-model="waiver.reason" type="textarea" :rows="3" maxlength="500" placeholder="例如：排污许可证对该因子没有规定限值" />
         </FormField>
-      </ActDialog>
+      </ActionDialog>
     </template>
     <template #bulk="{ rows }">
       <el-button v-if="withoutFactor(rows).length" size="small" type="primary" @click="register(withoutFactor(rows))">

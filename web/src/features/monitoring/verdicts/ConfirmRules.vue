@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
 import { call } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { isSetting, type RuleRow } from './rule'
 
@@ -27,7 +27,7 @@ async function confirm() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="`确认 ${chosen.length} 条规则`" verb="确认" next="每条规则各记一次确认。" :save="confirm" @done="again()">
+  <ActionDialog v-model="model" v-model:open="open" :title="`确认 ${chosen.length} 条规则`" verb="确认" next="每条规则各记一次确认。" :save="confirm" @done="again()">
     <ul class="chosen"><li v-for="rule in chosen" :key="rule.digest">
       <RouterLink :to="`/rules/${rule.digest}`" target="_blank">{{ rule.title }}</RouterLink>{{ ' ' }}
       <span class="hint">{{ isSetting(rule) ? '本系统的设置，没有原文' : rule.document }}</span>
@@ -39,7 +39,7 @@ async function confirm() {
       <el-input :id="id" v-model="model.note" type="textarea" :rows="3"
         :placeholder="hasOriginal ? '例如：有原文的逐项核对一致；设置已阅，同意采用' : '例如：已逐项阅读，同意采用'" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

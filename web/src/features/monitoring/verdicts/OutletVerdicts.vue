@@ -5,7 +5,7 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { usePage } from '@/frame/usePage'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -48,7 +48,7 @@ const why = (row: Row, factor: string) => openWhy(() => get('/api/verdicts/why',
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <StateBox v-if="!data.length" kind="nothing-found" title="这段时间没有判定" detail="没有收到小时数据，或者该排放口当时没有适用的限值。可换一个时段。" />
+        <EmptyState v-if="!data.length" kind="nothing-found" title="这段时间没有判定" detail="没有收到小时数据，或者该排放口当时没有适用的限值。可换一个时段。" />
         <div v-else class="card scroll">
           <table>
             <thead><tr><th scope="col">时段</th><th v-for="[code, name] in factors" :key="code" scope="col">{{ name }}</th></tr></thead>

@@ -8,7 +8,7 @@ import FileUpload from '@/ui/FileUpload.vue'
 import FormDrawer from '@/ui/FormDrawer.vue'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { sayDone } from '@/ui/say'
 import { plainText, unitText } from '@/ui/words'
@@ -53,7 +53,7 @@ function saved() {
 
 <template>
   <FormDrawer v-slot="{ close }" v-model="open" :title="`人工审核 ${day}`" :width="860">
-    <StateBox v-if="problem" kind="error" :title="problem.title" :detail="problem.detail" />
+    <EmptyState v-if="problem" kind="error" :title="problem.title" :detail="problem.detail" />
     <div v-else-if="sheet" class="review">
       <p class="hint">{{ plainText(sheet.enterpriseName) }} · {{ plainText(sheet.outletName) }} · {{ sheet.factorName }}。审核决定优先于标记和数据标志；重新判定后原判定保留备查。</p>
       <div class="frame">

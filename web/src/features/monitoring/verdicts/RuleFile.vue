@@ -4,7 +4,7 @@ import { call, get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
@@ -71,7 +71,7 @@ const confirm = () =>
         </section>
         <section class="card"><RuleContent :text="data.text" /></section>
       </div>
-      <ActDialog v-model="model" v-model:open="confirming" :title="`确认规则：${data.rule.title}`" verb="确认" next="确认只做一次，记入您的姓名和时间；此后依据此规则的文书可以签发。" :save="confirm"
+      <ActionDialog v-model="model" v-model:open="confirming" :title="`确认规则：${data.rule.title}`" verb="确认" next="确认只做一次，记入您的姓名和时间；此后依据此规则的文书可以签发。" :save="confirm"
         @done="load.reload()">
         <FormField v-if="!isSetting(data.rule)" v-slot="{ id }" field="source" label="对照的文件" required>
           <el-input :id="id" v-model="model.source" placeholder="例如：生态环境部公布的标准文本" />
@@ -79,7 +79,7 @@ const confirm = () =>
         <FormField v-slot="{ id }" field="note" label="核对的内容和结论" required>
           <el-input :id="id" v-model="model.note" type="textarea" :rows="4" placeholder="例如：逐项核对表4各污染物限值和基准氧含量，与原文一致" />
         </FormField>
-      </ActDialog>
+      </ActionDialog>
     </template>
   </LoadState>
 </template>

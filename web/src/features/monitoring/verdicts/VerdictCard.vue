@@ -3,7 +3,7 @@ import { get } from '@/api/client'
 import CurveBeside from '@/features/monitoring/readings/CurveBeside.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import WhyWorking from '@/ui/WhyWorking.vue'
+import ExplanationSteps from '@/ui/ExplanationSteps.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText, toMillis } from '@/ui/words'
 import { lengthOf, outcomeOf } from './verdict'
@@ -23,7 +23,7 @@ const load = useLoad(() => get(`/api/verdicts/${props.id}`))
         </p>
         <p v-if="data.orderId">督办单：<RouterLink :to="`/orders/${data.orderId}`">{{ data.orderNumber }}</RouterLink></p>
         <CurveBeside :outlet="data.outletId" :factor="data.factor" :from="toMillis(data.startAt)" :until="toMillis(data.startAt) + lengthOf(data)" />
-        <WhyWorking :why="data.why" />
+        <ExplanationSteps :why="data.why" />
       </div>
     </template>
   </LoadState>

@@ -11,7 +11,7 @@ import DateTimeText from '@/ui/DateTimeText.vue'
 import FileLinks from '@/ui/FileLinks.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import WhyWorking from '@/ui/WhyWorking.vue'
+import ExplanationSteps from '@/ui/ExplanationSteps.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { dateText, plainText, shortText, toMillis } from '@/ui/words'
@@ -76,7 +76,7 @@ const day = computed(() => (load.data.value ? dateText(load.data.value.startAt) 
         <section class="card">
           <CurveBeside :outlet="data.outletId" :factor="data.factor" :from="toMillis(data.startAt)" :until="toMillis(data.startAt) + lengthOf(data)" />
           <OutletVideo :outlet="data.outletId" :from="data.startAt" :until="toMillis(data.startAt) + lengthOf(data)" />
-          <WhyWorking :why="data.why" />
+          <ExplanationSteps :why="data.why" />
         </section>
       </div>
       <ReviewHours v-model:open="reviewing" :outlet-id="data.outletId" :factor="data.factor" :day="day" :hour="clock" />

@@ -2,7 +2,7 @@
 import { computed, ref, shallowRef } from 'vue'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { sayDone } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
@@ -43,7 +43,7 @@ function done(answer: unknown) {
       <el-alert v-if="kept.length" type="warning" title="以下各项没有收回" class="kept" @close="kept = []">
         <p v-for="line in kept" :key="line">{{ plainText(line) }}</p>
       </el-alert>
-      <AskForm v-model:open="asking" path="/api/access-review/withdraw" :title="title" verb="收回" :along="{ ids: chosen.map(row => row.id) }"
+      <RequestForm v-model:open="asking" path="/api/access-review/withdraw" :title="title" verb="收回" :along="{ ids: chosen.map(row => row.id) }"
         next="账号和岗位可在“账号与岗位”恢复，令牌和密钥不能恢复。" @done="done" />
     </template>
     <template #bulk="{ rows }">

@@ -5,7 +5,7 @@ import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
 import { roleWords } from '@/frame/roles'
-import AskButton from '@/ui/AskButton.vue'
+import RequestButton from '@/ui/RequestButton.vue'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
 import { act, confirmAct } from '@/ui/say'
@@ -84,7 +84,7 @@ async function newPassword() {
 <template>
   <div class="account">
     <p class="line">账号 <b>{{ account.userName }}</b>{{ account.disabled ? '已停用' : account.left ? '已离岗，岗位已自动失效' : account.locked ? '已锁定（连续失败，到时自动解锁）' : '正常' }}
-      <AskButton v-if="account.locked" :path="`/api/accounts/${account.id}/unlock`" word="解除锁定" size="small" @done="emit('changed')" />
+      <RequestButton v-if="account.locked" :path="`/api/accounts/${account.id}/unlock`" word="解除锁定" size="small" @done="emit('changed')" />
     </p>
     <p v-if="account.personId" class="line">人员档案
       <RouterLink :to="`/people/${account.personId}`" @click="emit('changed')">{{ plainText(account.name) }}</RouterLink>
@@ -97,14 +97,14 @@ async function newPassword() {
       </FormField>
     </FormPage>
     <p class="line">动态码 <b>{{ account.hasFactor ? '已设置' : '未设置' }}</b>
-      <AskButton v-if="account.hasFactor" :path="`/api/accounts/${account.id}/factor/reset`" word="重置" title="重置动态码" size="small"
+      <RequestButton v-if="account.hasFactor" :path="`/api/accounts/${account.id}/factor/reset`" word="重置" title="重置动态码" size="small"
         next="动态码和恢复码作废，其全部会话和个人令牌结束。" @done="emit('changed')" />
     </p>
     <p v-if="service.data.value?.name" class="line">{{ service.data.value.name }} <b>{{ plainText(account.subject ?? '未绑定') }}</b>
-      <AskButton :path="`/api/accounts/${account.id}/outside`" word="更改" title="绑定统一身份" size="small" @done="emit('changed')" />
+      <RequestButton :path="`/api/accounts/${account.id}/outside`" word="更改" title="绑定统一身份" size="small" @done="emit('changed')" />
     </p>
     <p class="line">企业微信账号 <b>{{ account.weCom ?? '未填写' }}</b>
-      <AskButton :path="`/api/accounts/${account.id}/wecom`" word="填写" title="企业微信账号" size="small" :given="() => ({ account: account.weCom ?? '' })"
+      <RequestButton :path="`/api/accounts/${account.id}/wecom`" word="填写" title="企业微信账号" size="small" :given="() => ({ account: account.weCom ?? '' })"
         @done="emit('changed')" />
     </p>
     <h3>岗位</h3>

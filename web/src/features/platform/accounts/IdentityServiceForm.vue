@@ -4,7 +4,7 @@ import { call } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 
 const { now } = defineProps<{ now: Schemas['IdentitySettingsView'] }>()
@@ -32,7 +32,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="form" v-model:open="open" title="统一身份认证" verb="保存" next="保存后请试登录。" wide :save="save" @done="emit('done')">
+  <ActionDialog v-model="form" v-model:open="open" title="统一身份认证" verb="保存" next="保存后请试登录。" wide :save="save" @done="emit('done')">
     <el-checkbox v-if="asksRebind" v-model="rebind">确定更换，大家重新绑定</el-checkbox>
     <FormField field="protocol" label="协议">
       <el-radio-group v-model="form.protocol" aria-label="协议">
@@ -80,7 +80,7 @@ async function save() {
       </template>
       <el-checkbox v-if="plain && (oauth || cas)" v-model="form.plainHttp" class="whole">允许不加密的地址（只限内网；能截听线路的人可以冒名登录）</el-checkbox>
     </div>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

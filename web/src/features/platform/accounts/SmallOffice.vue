@@ -4,7 +4,7 @@ import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useMenuChoices } from '@/frame/menuChoices'
 import { roleWords } from '@/frame/roles'
-import AskButton from '@/ui/AskButton.vue'
+import RequestButton from '@/ui/RequestButton.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { act, confirmAct } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
@@ -55,7 +55,7 @@ async function record(small: boolean) {
           <h2>现任管理员 <RouterLink to="/small-office/acts">查看管理员的操作 ›</RouterLink></h2>
           <div v-for="one in data.administrators" :key="one.accountId" class="line">
             <div><b>{{ plainText(one.name) }}</b>（{{ plainText(one.userName) }}）<span class="hint">{{ one.posts.map(plainText).join('、') }}</span></div>
-            <AskButton :path="`/api/small-office/administrators/${one.accountId}/restore`" word="重设口令和动态码" size="small"
+            <RequestButton :path="`/api/small-office/administrators/${one.accountId}/restore`" word="重设口令和动态码" size="small"
               next="用于忘记口令或者丢了手机。原口令、动态码和全部会话作废，随后打印新的口令条。" @done="restored" />
           </div>
         </section>

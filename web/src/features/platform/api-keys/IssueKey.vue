@@ -4,7 +4,7 @@ import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
 import { today } from '@/ui/words'
@@ -34,7 +34,7 @@ const save = () => call('POST', '/api/api-keys', { ...model.value, duties: chose
 
 <template>
   <el-button type="primary" @click="begin">签发密钥</el-button>
-  <ActDialog v-model="model" v-model:open="open" title="签发接口密钥" verb="签发" next="权限和数据范围签发后不能再改。密钥由系统管理员领取后交给对方。"
+  <ActionDialog v-model="model" v-model:open="open" title="签发接口密钥" verb="签发" next="权限和数据范围签发后不能再改。密钥由系统管理员领取后交给对方。"
     wide :save="save" :check="check" @done="emit('done')">
     <div class="pairs">
       <FormField v-slot="{ id }" field="name" label="对方系统" required hint="它的操作以这个名称记入审计">
@@ -69,7 +69,7 @@ const save = () => call('POST', '/api/api-keys', { ...model.value, duties: chose
     <FormField v-slot="{ id }" field="networks" label="允许的来源地址" hint="地址或网段，用逗号分开；留空则不限">
       <el-input :id="id" v-model="model.networks" placeholder="例如：10.20.0.15, 10.30.0.0/24" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

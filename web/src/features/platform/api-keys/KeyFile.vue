@@ -5,8 +5,8 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
-import AskForm from '@/ui/AskForm.vue'
-import LifePage from '@/ui/LifePage.vue'
+import RequestForm from '@/ui/RequestForm.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLoad } from '@/ui/useLoad'
 import { fullText, numberText, toMillis } from '@/ui/words'
 import KeyUse from './KeyUse.vue'
@@ -35,12 +35,12 @@ function drawn(answer: unknown) {
 </script>
 
 <template>
-  <LifePage ref="page" :path="`/api/api-keys/${id}`" topic="api-keys" :title="key => key.name" :state="key => words.ApiKeyState[key.state]"
+  <WorkflowPage ref="page" :path="`/api/api-keys/${id}`" topic="api-keys" :title="key => key.name" :state="key => words.ApiKeyState[key.state]"
     :subtitle="key => `接口密钥 · ${key.readOnly ? '只读' : '可报送'} · ${key.ending ? `尾号 ${key.ending}` : '系统管理员未领取'}`" :facts="facts" :own-forms="['draw']"
     :given="key => ({ perMinute: key.perMinute, perDay: key.perDay, networks: key.networks, lastDay: key.lastDay, hours: 24 })"
     @act="(_, file) => { version = file.version; drawing = true }">
     <template #default="{ thing }"><KeyUse :id="id" :per-day="thing.perDay" /></template>
-  </LifePage>
-  <AskForm v-model:open="drawing" :path="`/api/api-keys/${id}/draw`" title="领取密钥" verb="领取" :along="{ version }" @done="drawn" />
+  </WorkflowPage>
+  <RequestForm v-model:open="drawing" :path="`/api/api-keys/${id}/draw`" title="领取密钥" verb="领取" :along="{ version }" @done="drawn" />
   <SecretOnce v-model="secret" />
 </template>

@@ -7,13 +7,13 @@ import type { Schemas, StoredFile } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
-import AskedInput from '@/ui/AskedInput.vue'
+import RequestInput from '@/ui/RequestInput.vue'
 import ChangeTable from '@/ui/correct/ChangeTable.vue'
 import ConsequenceList from '@/ui/correct/ConsequenceList.vue'
 import FileUpload from '@/ui/FileUpload.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { sayDone, sayProblem } from '@/ui/say'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { gatherUploads, heldBack } from '@/ui/uploads'
 import { plainText, shortText } from '@/ui/words'
 import { useCorrection, type Field } from './useCorrection'
@@ -45,7 +45,7 @@ const rows = computed(() => shown.value.flatMap(field => [
   ...field.control === 'firm' ? brought.value : [],
 ]))
 const inputOf = (field: Field) => ({
-  kind: field.control as InstanceType<typeof AskedInput>['kind'],
+  kind: field.control as InstanceType<typeof RequestInput>['kind'],
   required: field.required,
   most: field.most,
   choices: field.choices?.map(one => [one.key, one.word] as const),
@@ -83,7 +83,7 @@ async function submit(back: string) {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <StateBox v-if="!data.thing || !(data.corrects || data.withdraws)" kind="empty" :title="data.withdrawn ? '该事项已经撤回' : '该事项不能在此更正'"
+      <EmptyState v-if="!data.thing || !(data.corrects || data.withdraws)" kind="empty" :title="data.withdrawn ? '该事项已经撤回' : '该事项不能在此更正'"
         :detail="data.advice.join('') || '它不由您的岗位登记，或者不在您的管辖范围内。'" />
       <div v-else class="correct">
         <header>
@@ -107,7 +107,7 @@ async function submit(back: string) {
             <ChangeTable v-if="rows.length" v-slot="{ row }" :rows="rows"
               :entered="data.thing.enteredAt && !shown.some(one => one.of) ? `${shortText(data.thing.enteredAt)} ${data.thing.enteredBy}登记` : undefined">
               <label class="unseen" :for="`correct-${row.key}`">{{ row.label }}</label>
-              <AskedInput :id="`correct-${row.key}`" v-model="values[row.key]" v-bind="inputOf(fieldOf(row.key))" />
+              <RequestInput :id="`correct-${row.key}`" v-model="values[row.key]" v-bind="inputOf(fieldOf(row.key))" />
             </ChangeTable>
             <p v-for="(group, at) in groups" :key="group.of" class="body chips" :class="{ grouped: group.of }" role="group" :aria-label="group.of || undefined">
               <span v-if="at === 0" class="hint">{{ rows.length ? `其余 ${rest.length} 项不变，还要改的请点：` : '请点要改的一项：' }}</span>

@@ -4,14 +4,14 @@ import { words } from '@/api/words'
 import ChangeTable from '@/ui/correct/ChangeTable.vue'
 import ConsequenceList from '@/ui/correct/ConsequenceList.vue'
 import FileLinks from '@/ui/FileLinks.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { minuteText, plainText } from '@/ui/words'
 
 const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage :path="`/api/corrections/${id}`" topic="corrections" :title="it => it.row.summary" :subtitle="it => it.row.title"
+  <WorkflowPage :path="`/api/corrections/${id}`" topic="corrections" :title="it => it.row.summary" :subtitle="it => it.row.title"
     :state="it => words.CorrectionState[it.row.state]" :looks="{ approve: { primary: true }, refuse: { danger: true } }"
     :facts="it => [
       ['申请人', `${it.row.askedBy}，${minuteText(it.row.askedAt)}`], ['批准人', it.row.decidedBy], ['原因', words.CorrectionCause[it.row.cause].word],
@@ -26,7 +26,7 @@ const id = String(useRoute().params.id)
       <h3>关联影响</h3>
       <ConsequenceList :items="thing.consequences" :withdraws="thing.purpose === 'withdraw'" />
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

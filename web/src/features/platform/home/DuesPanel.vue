@@ -3,7 +3,7 @@ import { get } from '@/api/client'
 import { shortName } from '@/features/monitoring/latest/latest'
 import OverviewPanel from '@/features/platform/overview/OverviewPanel.vue'
 import { useSession } from '@/frame/session'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { plainText, today } from '@/ui/words'
@@ -30,7 +30,7 @@ useLive(['marks', 'disclosures'], () => void load.reload())
           <RouterLink :to="one.path">
             <b>{{ one.what }}</b> <span v-if="session.together">{{ plainText(shortName(one.whose)) }}</span> <span>{{ plainText(one.about) }}</span>
           </RouterLink>
-          <DueClock v-if="one.due" :due="one.due" />
+          <DeadlineTag v-if="one.due" :due="one.due" />
         </li>
       </ul>
       <p v-else class="none">信息披露、自行监测和标记都齐了。</p>

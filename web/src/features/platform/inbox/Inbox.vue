@@ -4,12 +4,12 @@ import { useRoute, useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import PageTitle from '@/frame/PageTitle.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import { useWidth } from '@/ui/list/useWidth'
 import LoadState from '@/ui/LoadState.vue'
-import ManyBar from '@/ui/many/ManyBar.vue'
-import { useMany } from '@/ui/many/useMany'
-import StateBox from '@/ui/StateBox.vue'
+import BulkBar from '@/ui/many/BulkBar.vue'
+import { useBulkAction } from '@/ui/many/useBulkAction'
+import EmptyState from '@/ui/EmptyState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -35,7 +35,7 @@ const SIZE = 20
 const load = useLoad(() => get('/api/inbox', { box: box.value, kind: kind.value || undefined, page: page.value, size: SIZE }))
 
 const kinds = useLoad(() => get('/api/inbox/kinds', { box: box.value }))
-const many = useMany({ done: () => { void load.reload(); void whole.reload() } })
+const many = useBulkAction({ done: () => { void load.reload(); void whole.reload() } })
 watch(box, () => { many.clear(); void kinds.reload() })
 const ticks = computed(() => words.value.calls && load.data.value?.items.some(item => item.type))
 const tick = (items: InboxItem[], on: unknown) =>
@@ -91,12 +91,12 @@ function step(by: number) {
             <el-radio-button v-for="one in kinds.data.value" :key="one.kind" :value="one.kind">{{ one.kind }} {{ one.count }}</el-radio-button>
           </el-radio-group>
         </div>
-        <StateBox v-if="data.items.length === 0" kind="empty" :title="`${words.word}为空`" :detail="words.empty" />
+        <EmptyState v-if="data.items.length === 0" kind="empty" :title="`${words.word}为空`" :detail="words.empty" />
         <template v-else>
           <ul v-if="narrow" class="cards">
             <li v-for="item in data.items" :key="item.id">
               <RouterLink :to="item.path">
-                <span class="kind">{{ item.kind }}</span> <DueClock :due="item.dueAt" :since="item.arrivedAt" :done="past" />
+                <span class="kind">{{ item.kind }}</span> <DeadlineTag :due="item.dueAt" :since="item.arrivedAt" :done="past" />
                 <b>{{ leadOf(item) }}</b>
                 <span v-if="session.together" class="hint">{{ session.plantOf(item.enterpriseId) ?? '企业见事项' }}</span>
                 <span class="hint">{{ item.step ?? item.state ?? '' }} · {{ aboutOf(item) }}</span>
@@ -129,12 +129,12 @@ function step(by: number) {
               <DateTimeText :value="row.arrivedAt" none="未记录" />
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="data.items" label="时限" width="170" fixed="right">
-              <DueClock :due="row.dueAt" :since="row.arrivedAt" :done="past" dated />
+              <DeadlineTag :due="row.dueAt" :since="row.arrivedAt" :done="past" dated />
             </TableColumn>
           </el-table>
           <el-pagination v-if="data.total > SIZE" v-model:current-page="page" :page-size="SIZE" :total="data.total" layout="total, prev, pager, next" background
             class="pager" />
-          <ManyBar :many="many" />
+          <BulkBar :many="many" />
         </template>
       </template>
     </LoadState>

@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { interfaceDescription } from '@/api/client'
 import PageTitle from '@/frame/PageTitle.vue'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
 import { numberText } from '@/ui/words'
@@ -39,7 +39,7 @@ watch(chosen, () => { page.value = 1 })
     <p class="hint">示例只表明格式，其中的编号和取值是虚构的。修改一个事项时，<code>version</code> 填刚读到的版本。被拒绝时，答复中有原因和<a href="/help" target="_blank">编号</a>。</p>
     <LoadState :load="load">
       <template #default="{ data }">
-        <StateBox v-if="!found.length" kind="nothing-found" title="没有这样的接口" detail="请换一个词，或者少写几个词。" />
+        <EmptyState v-if="!found.length" kind="nothing-found" title="没有这样的接口" detail="请换一个词，或者少写几个词。" />
         <div v-else class="panes">
           <nav aria-label="接口分组">
             <button type="button" :aria-pressed="!group" @click="group = ''">全部<span class="hint">{{ numberText(found.length) }}</span></button>

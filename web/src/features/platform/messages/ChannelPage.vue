@@ -6,7 +6,7 @@ import PageTitle from '@/frame/PageTitle.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import FormDrawer from '@/ui/FormDrawer.vue'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { act } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
@@ -51,7 +51,7 @@ const menu = useMenuChoices()
           <el-button v-if="menu.whole" type="primary" @click="edited = 'new'">新增通道</el-button>
         </header>
         <section class="card">
-          <StateBox v-if="data.length === 0" kind="empty" title="暂无消息通道" detail="新增一个邮件、短信网关或者群机器人通道，按“测试”确认能收到，再启用。" />
+          <EmptyState v-if="data.length === 0" kind="empty" title="暂无消息通道" detail="新增一个邮件、短信网关或者群机器人通道，按“测试”确认能收到，再启用。" />
           <table v-else class="rows">
             <thead>
               <tr>

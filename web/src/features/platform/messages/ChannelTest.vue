@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { call, get } from '@/api/client'
 import { Problem } from '@/api/problem'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { sayDone } from '@/ui/say'
 import { useLoad } from '@/ui/useLoad'
@@ -24,7 +24,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="`测试“${channel.name}”`" verb="发送测试消息" next="立即发送一条，不受静默时段和停用影响。" :save="save" @done="emit('done')"
+  <ActionDialog v-model="model" v-model:open="open" :title="`测试“${channel.name}”`" verb="发送测试消息" next="立即发送一条，不受静默时段和停用影响。" :save="save" @done="emit('done')"
     @update:open="on => { if (!on) emit('done') }">
     <FormField v-if="!isRobot(channel.kind)" v-slot="{ id }" field="address" :label="addressWords(channel.kind)" required>
       <el-input :id="id" v-model="model.address" />
@@ -39,5 +39,5 @@ async function save() {
         <el-option value="" label="通用模板" /><el-option v-for="one in own" :key="one.kind" :value="one.kind" :label="one.name" />
       </el-select>
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { call } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { sayDone } from '@/ui/say'
 import { plainText } from '@/ui/words'
@@ -28,7 +28,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="group ? '为工作群订阅' : '新增订阅'" verb="订阅" :save="save" @done="emit('done')">
+  <ActionDialog v-model="model" v-model:open="open" :title="group ? '为工作群订阅' : '新增订阅'" verb="订阅" :save="save" @done="emit('done')">
     <FormField v-slot="{ id }" field="channelId" label="通道" required :hint="channels.length ? undefined : '暂无可用的通道，请系统管理员先建立。'">
       <el-select :id="id" v-model="model.channelId">
         <el-option v-for="one in channels" :key="one.id" :value="one.id" :label="`${plainText(one.name)}（${one.kindWord}${one.enabled ? '' : '，停用'}）`" />
@@ -53,5 +53,5 @@ async function save() {
     <FormField v-slot="{ id }" field="leastLevel" label="级别">
       <el-select :id="id" v-model="model.leastLevel"><el-option v-for="(word, key) in levelWords" :key="key" :value="key" :label="word" /></el-select>
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

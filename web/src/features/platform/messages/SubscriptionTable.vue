@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { call } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { act, confirmAct } from '@/ui/say'
 import type { Load } from '@/ui/useLoad'
@@ -31,7 +31,7 @@ const areaText = (one: Subscription) => divisions.nameOf(one.area.padEnd(6, '0')
   </div>
   <LoadState :load="load" :rows="2">
     <template #default="{ data }">
-      <StateBox v-if="data.subscriptions.length === 0" kind="empty" title="暂无订阅"
+      <EmptyState v-if="data.subscriptions.length === 0" kind="empty" title="暂无订阅"
         :detail="administrator ? '个人在“消息订阅”里自己订阅；工作群的机器人在这里订阅。' : '选择一个邮件或者短信通道，填写地址，就会在有新的督办、退回、升级时收到提醒。'" />
       <table v-else class="rows">
         <thead>

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { call, get } from '@/api/client'
 import { useMenuChoices } from '@/frame/menuChoices'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
@@ -42,11 +42,11 @@ const menu = useMenuChoices()
           </tr>
         </tbody>
       </table>
-      <ActDialog v-model="model" v-model:open="open" :title="`修改模板：${edited?.name ?? ''}`" verb="保存" :save="save" @done="load.reload()">
+      <ActionDialog v-model="model" v-model:open="open" :title="`修改模板：${edited?.name ?? ''}`" verb="保存" :save="save" @done="load.reload()">
         <FormField v-slot="{ id }" field="text" label="模板" required hint="可用 {类别}、{级别}、{编号}、{时间}，较短的有 {简称}、{序号}、{日期}、{时刻}；须请收件人登录平台查看，不能带案情。">
           <el-input :id="id" v-model="model.text" type="textarea" :rows="3" maxlength="160" show-word-limit />
         </FormField>
-      </ActDialog>
+      </ActionDialog>
     </template>
   </LoadState>
 </template>

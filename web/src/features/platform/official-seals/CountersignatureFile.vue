@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { minuteText } from '@/ui/words'
 import PaperToRead from './PaperToRead.vue'
 
@@ -9,12 +9,12 @@ const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage :path="`/api/countersignatures/${id}`" topic="countersignatures" :title="it => `签名：${it.title}`" :subtitle="it => it.number ?? ''"
+  <WorkflowPage :path="`/api/countersignatures/${id}`" topic="countersignatures" :title="it => `签名：${it.title}`" :subtitle="it => it.number ?? ''"
     :state="it => words.CountersignatureState[it.state]" :looks="{ sign: { primary: true } }"
     :facts="it => [['签名人', `${it.signer}（${it.capacity}）`], ['提请', `${it.askedBy} ${minuteText(it.askedAt)}`], ['理由', it.reason]]">
     <template #default="{ thing }">
       <p v-if="thing.capacity === '机关负责人' && thing.title === '行政检查审批表'" class="hint">签名即表示同意实施检查，签名页上将这样写明。</p>
       <PaperToRead :id="thing.paperId"><RouterLink to="/signature">我的签名 ›</RouterLink></PaperToRead>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>

@@ -4,7 +4,7 @@ import { useRoute } from 'vue-router'
 import { download, get } from '@/api/client'
 import type { LifeFile, Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { act } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -37,7 +37,7 @@ function facts(seal: Seal) {
 </script>
 
 <template>
-  <LifePage :path="path" topic="official-seals" :title="seal => seal.name" :subtitle="seal => seal.agencyName" :facts="facts" :looks="looks"
+  <WorkflowPage :path="path" topic="official-seals" :title="seal => seal.name" :subtitle="seal => seal.agencyName" :facts="facts" :looks="looks"
     :state="seal => words.OfficialSealState[seal.state]" :own-forms="['change']" @act="(_, file) => { changed = file; open = true }">
     <template #default="{ thing, reload }">
       <p v-for="warning in condition?.warnings" :key="warning" class="warning" role="alert">{{ plainText(warning) }}</p>
@@ -57,7 +57,7 @@ function facts(seal: Seal) {
       </div>
       <SealForm v-model:open="open" :seal="changed" :issued="!!condition?.issued" @done="reload(); lookAgain()" />
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import { call, get } from '@/api/client'
 import type { LifeFile, Schemas, StoredFile } from '@/api/served'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import { base64Of } from '@/ui/base64'
 import FileChoice from '@/ui/FileChoice.vue'
 import FileUpload from '@/ui/FileUpload.vue'
@@ -85,7 +85,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" :open="open && ready" :title="seal ? '修改印章' : '登记印章'" verb="保存" :save="save" :check="check"
+  <ActionDialog v-model="model" :open="open && ready" :title="seal ? '修改印章' : '登记印章'" verb="保存" :save="save" :check="check"
     :next="seal ? '已经盖章的文书不变。' : '保存后试盖样张，再启用。'" @update:open="open = $event" @done="emit('done', saved)">
     <FormField v-if="!seal" v-slot="{ id }" field="agencyId" label="所属机关" required hint="选文书落款上的机关。">
       <el-select :id="id" v-model="model.agencyId" no-data-text="请先在开通向导中登记机关">
@@ -131,5 +131,5 @@ async function save() {
     <FormField v-slot="{ id }" field="registration" label="备案情况">
       <el-input :id="id" v-model="model.registration" maxlength="200" placeholder="备案单位和印章编码" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

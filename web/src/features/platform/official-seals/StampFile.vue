@@ -4,9 +4,9 @@ import { useRoute } from 'vue-router'
 import { call, download } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { act } from '@/ui/say'
 import { minuteText } from '@/ui/words'
 import PaperToRead from './PaperToRead.vue'
@@ -23,7 +23,7 @@ const facts = (it: Schemas['ReadStampRequestsRow']) => [
 </script>
 
 <template>
-  <LifePage :path="path" topic="stamp-requests" :title="it => `用印：${it.title}`" :subtitle="it => it.number ?? ''" :facts="facts"
+  <WorkflowPage :path="path" topic="stamp-requests" :title="it => `用印：${it.title}`" :subtitle="it => it.number ?? ''" :facts="facts"
     :state="it => words.StampRequestState[it.state]" :looks="{ approve: { primary: true }, stamp: { primary: true }, annul: { danger: true } }"
     @act="(_, file) => { standIn = { version: file.version, personId: '' }; open = true }">
     <template #default="{ thing, reload }">
@@ -33,12 +33,12 @@ const facts = (it: Schemas['ReadStampRequestsRow']) => [
           <button type="button" class="as-link" @click="act(() => download(`/api/papers/${thing.paperId}/ofd`))">下载盖章的 OFD</button>
         </template>
       </PaperToRead>
-      <ActDialog v-model="standIn" v-model:open="open" title="指定盖章人" verb="指定" next="只对这一份文书有效。"
+      <ActionDialog v-model="standIn" v-model:open="open" title="指定盖章人" verb="指定" next="只对这一份文书有效。"
         :save="() => call('POST', `${path}/name-stand-in`, standIn)" @done="reload()">
         <FormField v-slot="{ id }" field="personId" label="盖章人" required hint="保管人不在，或者因保密不能查看这份文书时，由他代为盖章。">
           <ReaderSelect :id="id" v-model="standIn.personId" :paper-id="thing.paperId" />
         </FormField>
-      </ActDialog>
+      </ActionDialog>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { fullText } from '@/ui/words'
 
 const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <LifePage :path="`/api/system-alarms/${id}`" topic="system-alarms" :title="alarm => `${alarm.part}：${alarm.figure}`"
+  <WorkflowPage :path="`/api/system-alarms/${id}`" topic="system-alarms" :title="alarm => `${alarm.part}：${alarm.figure}`"
     :state="alarm => words.SystemAlarmState[alarm.state]"
     :facts="alarm => [
       ['级别', alarm.grave ? '红色' : '橙色'], ['范围', alarm.where], ['开始', fullText(alarm.beganAt)], ['解除', alarm.endedAt && fullText(alarm.endedAt)],
@@ -17,7 +17,7 @@ const id = String(useRoute().params.id)
     <template #default="{ thing }">
       <p v-if="!thing.endedAt" class="hint next">恢复后自动解除。<RouterLink :to="thing.path ?? '/system-health'">查看现在的状况 ›</RouterLink></p>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -5,7 +5,7 @@ import { words } from '@/api/words'
 import { useMenuChoices } from '@/frame/menuChoices'
 import PageTitle from '@/frame/PageTitle.vue'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { act, confirmAct } from '@/ui/say'
@@ -110,7 +110,7 @@ const menu = useMenuChoices()
               <p v-if="row.runs && row.checkedAt && minuteText(row.checkedAt) < minuteText(row.at)" class="hint">核验的是当天较早的一份</p>
             </TableColumn>
           </el-table>
-          <StateBox v-else kind="empty" title="暂无备份记录" detail="自动备份，以及在这里或者服务器上做的备份，都会列出来。" />
+          <EmptyState v-else kind="empty" title="暂无备份记录" detail="自动备份，以及在这里或者服务器上做的备份，都会列出来。" />
         </section>
         <section class="card">
           <h2>在服务器上</h2>

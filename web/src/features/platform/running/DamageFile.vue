@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { fullText, numberText } from '@/ui/words'
 
 const id = String(useRoute().params.id)
@@ -12,7 +12,7 @@ const effects = {
 </script>
 
 <template>
-  <LifePage :path="`/api/damaged-blocks/${id}`" topic="damaged-blocks" :title="block => block.name" :state="block => words.DamagedBlockState[block.state]"
+  <WorkflowPage :path="`/api/damaged-blocks/${id}`" topic="damaged-blocks" :title="block => block.name" :state="block => words.DamagedBlockState[block.state]"
     :looks="{ acknowledge: { primary: true } }"
     :facts="block => [
       ['种类', words.DamagedBlockKind[block.kind].word], ['月份', block.month], ['时段起', fullText(block.fromAt)], ['时段止', fullText(block.toAt)],
@@ -31,7 +31,7 @@ const effects = {
         </ol>
       </div>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

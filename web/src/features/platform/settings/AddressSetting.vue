@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { call, get } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import StateTag from '@/ui/StateTag.vue'
 import SettingRow from './SettingRow.vue'
@@ -18,9 +18,9 @@ const save = () => call('PUT', '/api/settings/public-address', form.value!)
     <p v-if="view.address"><a :href="`${view.address}/public/`" target="_blank" rel="noopener">{{ view.address }}</a></p>
     <p v-else><StateTag word="未设置" tone="near" /> 文书上不印核验二维码。</p>
   </SettingRow>
-  <ActDialog v-if="form" v-model="form" v-model:open="open" title="对外地址" verb="保存" next="已经制发的文书不变。" :save="save" @done="load.reload">
+  <ActionDialog v-if="form" v-model="form" v-model:open="open" title="对外地址" verb="保存" next="已经制发的文书不变。" :save="save" @done="load.reload">
     <FormField v-slot="{ id }" field="address" label="对外地址" hint="企业和群众在自己的手机上能打开的网址。保存后请用手机试一次。">
       <el-input :id="id" v-model="form.address" :placeholder="example" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

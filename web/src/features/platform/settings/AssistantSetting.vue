@@ -3,7 +3,7 @@ import { ref, watch } from 'vue'
 import { call, get } from '@/api/client'
 import type { Answer } from '@/api/served'
 import { useMenuChoices } from '@/frame/menuChoices'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import AssistantProgress from '@/ui/assistant/AssistantProgress.vue'
 import { useAssistant } from '@/ui/assistant/useAssistant'
 import FormField from '@/ui/FormField.vue'
@@ -43,7 +43,7 @@ watch([open, form], () => {
       <RouterLink v-if="menu.assistantLog" to="/assistant-calls">调用记录</RouterLink>
     </template>
   </SettingRow>
-  <ActDialog v-if="form" v-model="form" v-model:open="open" title="智能助手" verb="保存" next="隐去个人信息的案情和企业名称会发给这个服务。" :save="save"
+  <ActionDialog v-if="form" v-model="form" v-model:open="open" title="智能助手" verb="保存" next="隐去个人信息的案情和企业名称会发给这个服务。" :save="save"
     @done="load.reload(); menu.load()">
     <p><el-checkbox v-model="form.enabled">启用智能助手</el-checkbox></p>
     <FormField v-slot="{ id }" field="address" label="服务地址" hint="向提供服务的单位要“OpenAI 兼容接口”的地址，原样粘贴。">
@@ -71,7 +71,7 @@ watch([open, form], () => {
       <AssistantProgress :asking="asking" />
       <p v-if="answer" role="status"><StateTag word="连接正常" tone="good" /> 模型回答：{{ plainText(answer) }}</p>
     </div>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

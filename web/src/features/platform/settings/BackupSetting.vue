@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import { act } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
 import { minuteText, plainText, spanText } from '@/ui/words'
@@ -81,16 +81,16 @@ function changeKey() {
       <el-button v-if="!view.keyState.fixedBy && (view.keyNumber || view.folder)" @click="changeKey">{{ view.keyNumber ? '更换密钥' : '设置密钥' }}</el-button>
     </template>
   </SettingRow>
-  <ActDialog v-if="form" v-model="form" v-model:open="open" title="设置备份" verb="保存并备份" next="先试写目录，再立即备份一次。" :save="save"
+  <ActionDialog v-if="form" v-model="form" v-model:open="open" title="设置备份" verb="保存并备份" next="先试写目录，再立即备份一次。" :save="save"
     :check="model => (model.needsKey ? keyFault(key) : {})" @done="backUp">
     <FolderField v-model="form.folder" field="folder" label="备份目录" required hint="服务器上的目录，最好在另一块磁盘上。还没有的，可以先用已填好的这个。" />
     <FolderField v-model="form.secondFolder" field="secondFolder" label="第二存放处" hint="每份自动备份另存一份，最好是挂载的网络存储；可以不填。" />
     <NewBackupKey v-if="form.needsKey" v-model="key.made" v-model:kept="key.kept" />
-  </ActDialog>
-  <ActDialog v-model="key" v-model:open="changing" title="新的备份密钥" verb="启用并备份" :save="putKey" :check="keyFault" @done="backUp">
+  </ActionDialog>
+  <ActionDialog v-model="key" v-model:open="changing" title="新的备份密钥" verb="启用并备份" :save="putKey" :check="keyFault" @done="backUp">
     <p>密钥丢失、泄露或者保管人调离时更换。以前的备份仍要用以前的密钥恢复，系统也不再自动清理它们。</p>
     <NewBackupKey v-model="key.made" v-model:kept="key.kept" />
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { call, get } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import SettingRow from './SettingRow.vue'
 import { useSetting } from './useSetting'
@@ -15,7 +15,7 @@ const save = () => call('PUT', '/api/settings/cameras', form.value!)
     <p>{{ view.networks ? `网段：${view.networks.split(',').join('、')}` : '没有设置网段，不连接任何摄像机。' }}</p>
     <p v-if="view.networks">循环录像保存 {{ view.bufferHours }} 小时，最多 {{ view.bufferGigabytes }} GB；每 30 天最多自动留存 {{ view.clipGigabytes }} GB。</p>
   </SettingRow>
-  <ActDialog v-if="form" v-model="form" v-model:open="open" title="摄像机" verb="保存" :save="save" @done="load.reload">
+  <ActionDialog v-if="form" v-model="form" v-model:open="open" title="摄像机" verb="保存" :save="save" @done="load.reload">
     <FormField v-slot="{ id }" field="networks" label="摄像机和视频平台的网段" hint="例如 10.20.0.0/16,10.5.0.7。只填摄像机和视频平台的地址，不含办公电脑。">
       <el-input :id="id" v-model="form.networks" type="textarea" :rows="2" />
     </FormField>
@@ -28,5 +28,5 @@ const save = () => call('PUT', '/api/settings/cameras', form.value!)
     <FormField v-slot="{ id }" field="clipGigabytes" label="每 30 天最多自动留存（GB）" required hint="留存的录像是证据，不会删除，并且进入备份。人工留存不受此限。">
       <el-input-number :id="id" v-model="form.clipGigabytes" :min="0" :precision="0" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

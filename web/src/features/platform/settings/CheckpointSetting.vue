@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { call, get } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import StateTag from '@/ui/StateTag.vue'
 import SettingRow from './SettingRow.vue'
@@ -17,9 +17,9 @@ const save = () => call('PUT', '/api/settings/checkpoint', form.value!)
     <p v-else-if="view.folder"><StateTag word="另存第二处" tone="good" /> {{ view.folder }}</p>
     <p v-else><StateTag word="只存一处" /> 只存在数据目录里。服务器有第二块磁盘的，建议另存。</p>
   </SettingRow>
-  <ActDialog v-if="form" v-model="form" v-model:open="open" title="存证检查点的第二存放处" verb="保存" next="保存前先试写一次。" :save="save" @done="load.reload">
+  <ActionDialog v-if="form" v-model="form" v-model:open="open" title="存证检查点的第二存放处" verb="保存" next="保存前先试写一次。" :save="save" @done="load.reload">
     <FormField v-slot="{ id }" field="folder" label="目录" hint="服务器另一块磁盘上的空目录；不填则不另存。">
       <el-input :id="id" v-model="form.folder" placeholder="例如 /data/qingjian/checkpoint" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

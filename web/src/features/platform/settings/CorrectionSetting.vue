@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { call, get } from '@/api/client'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import SettingRow from './SettingRow.vue'
 import { useSetting } from './useSetting'
@@ -15,11 +15,11 @@ const save = () => call('PUT', '/api/settings/corrections', form.value!)
     @edit="edit">
     <p>{{ words.CorrectionApprover[view.approver].word }}</p>
   </SettingRow>
-  <ActDialog v-if="form" v-model="form" v-model:open="open" title="更正和撤回" verb="保存" :save="save" @done="load.reload">
+  <ActionDialog v-if="form" v-model="form" v-model:open="open" title="更正和撤回" verb="保存" :save="save" @done="load.reload">
     <FormField v-slot="{ id }" field="approver" label="批准人" hint="除申请人外没有这样的人时，依次改由执法负责人、另一名执法人员批准。已经提交的申请不受影响。">
       <el-select :id="id" v-model="form.approver">
         <el-option v-for="({ word }, key) in words.CorrectionApprover" :key="key" :value="key" :label="word" />
       </el-select>
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { call, get } from '@/api/client'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { numberText } from '@/ui/words'
 import SettingRow from './SettingRow.vue'
@@ -21,7 +21,7 @@ const amounts = { person: '个人、个体工商户（元）', organisation: '�
     </p>
     <p class="hint">法定：罚款和没收合计 {{ numberText(view.byLaw) }} 元以上，吊销许可证件、责令停产等，或者案情复杂（生态环境行政处罚办法第五十二条）。</p>
   </SettingRow>
-  <ActDialog v-if="form" v-model="form" v-model:open="open" title="集体讨论" verb="保存" :save="save" @done="load.reload">
+  <ActionDialog v-if="form" v-model="form" v-model:open="open" title="集体讨论" verb="保存" :save="save" @done="load.reload">
     <FormField v-slot="{ id }" field="from" label="须经集体讨论的案件" hint="已经制作告知书的案件不受影响。">
       <el-radio-group :id="id" v-model="form.from">
         <el-radio v-for="({ word }, key) in words.DiscussionFrom" :key="key" :value="key">{{ word }}</el-radio>
@@ -32,5 +32,5 @@ const amounts = { person: '个人、个体工商户（元）', organisation: '�
         <el-input-number :id="id" v-model="form[key]" :min="0" :precision="0" :controls="false" />
       </FormField>
     </template>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { call, download, get } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { act } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
@@ -55,7 +55,7 @@ async function sample() {
     </template>
     <template #more="{ view }"><el-button v-if="!view.fault" :loading="printing" @click="sample">下载样张</el-button></template>
   </SettingRow>
-  <ActDialog v-if="form && fonts" v-model="form" v-model:open="open" title="文书字体" verb="保存" next="已经生成过的 PDF 不变。" :save="save" @done="load.reload">
+  <ActionDialog v-if="form && fonts" v-model="form" v-model:open="open" title="文书字体" verb="保存" next="已经生成过的 PDF 不变。" :save="save" @done="load.reload">
     <p v-if="fonts.fault">{{ fonts.fault }}</p>
     <FontUpload :done="uploaded" />
     <el-checkbox-group v-if="fonts.files.length" v-model="form.remove" aria-label="已上传的字体">
@@ -69,7 +69,7 @@ async function sample() {
         <el-option v-for="family in fonts.families" :key="family" :value="family" :label="family" />
       </el-select>
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { call, get } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import StateTag from '@/ui/StateTag.vue'
 import SettingRow from './SettingRow.vue'
@@ -51,7 +51,7 @@ async function save() {
     <p v-else><StateTag :word="view.state.version ? '不用底图' : '未设置'" :tone="view.state.version ? 'plain' : 'near'" /> 地图上只有边界和点位。</p>
     <p v-for="one in view.faults" :key="one"><StateTag word="取不到" tone="bad" /> {{ one }}</p>
   </SettingRow>
-  <ActDialog v-if="form" v-model="form" v-model:open="open" title="底图" verb="保存" :next="form.kind === 'none' ? undefined : '保存前先试取一张。'" :save="save"
+  <ActionDialog v-if="form" v-model="form" v-model:open="open" title="底图" verb="保存" :next="form.kind === 'none' ? undefined : '保存前先试取一张。'" :save="save"
     @done="load.reload">
     <el-radio-group v-model="form.kind" aria-label="底图的来源">
       <el-radio v-for="kind in (['tianditu', 'own', 'none'] as const)" :key="kind" :value="kind">{{ words.BaseMapKind[kind].word }}</el-radio>
@@ -88,7 +88,7 @@ async function save() {
       <p v-if="fault" class="fault" role="status">{{ fault }}</p>
       <el-checkbox v-if="silent" v-model="untried">现在取不到，仍然保存</el-checkbox>
     </template>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { watch } from 'vue'
 import { byItself, call, get } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import StateTag from '@/ui/StateTag.vue'
 import SettingRow from './SettingRow.vue'
@@ -25,7 +25,7 @@ watch(load.data, (view, _, cleanUp) => {
     <p v-else-if="view.advice"><StateTag word="没有运行" tone="bad" /> {{ view.advice }}</p>
     <p v-else><StateTag word="运行中" tone="good" /> 防火墙要开放 {{ view.port }} 端口（UDP 和 TCP）。</p>
   </SettingRow>
-  <ActDialog v-if="form" v-model="form" v-model:open="open" title="视频服务" verb="保存" next="正在播放的画面会中断十秒左右。" :save="save" @done="load.reload">
+  <ActionDialog v-if="form" v-model="form" v-model:open="open" title="视频服务" verb="保存" next="正在播放的画面会中断十秒左右。" :save="save" @done="load.reload">
     <p><el-checkbox v-model="form.enabled">启用视频服务</el-checkbox></p>
     <FormField v-slot="{ id }" field="port" label="视频端口" hint="画面和声音走这个端口，不经过网页的代理服务器。UDP 和 TCP 都要开放。">
       <el-input-number :id="id" v-model="form.port" :controls="false" :precision="0" :value-on-clear="8189" />
@@ -36,5 +36,5 @@ watch(load.data, (view, _, cleanUp) => {
     <FormField v-if="load.data.value?.machine" v-slot="{ id }" field="machine" label="运行视频服务的服务器" hint="集群有多台服务器的，填写其中一台的内网 IP 地址。">
       <el-input :id="id" v-model="form.machine" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

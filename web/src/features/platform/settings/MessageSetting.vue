@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { call, get } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import SettingRow from './SettingRow.vue'
@@ -16,8 +16,8 @@ const save = () => call('PUT', '/api/settings/messages', form.value!)
     <p v-if="view.channels"><StateTag word="已设置" tone="good" /> <RouterLink to="/messages/channels">{{ view.channels }} 个通道在用</RouterLink></p>
     <p v-else><StateTag :word="view.notUsed ? '暂不使用' : '未设置'" :tone="view.notUsed ? 'plain' : 'near'" /> 提醒只出现在系统的待办里。</p>
   </SettingRow>
-  <ActDialog v-if="form" v-model="form" v-model:open="open" title="消息通道" verb="保存" :save="save" @done="load.reload">
+  <ActionDialog v-if="form" v-model="form" v-model:open="open" title="消息通道" verb="保存" :save="save" @done="load.reload">
     <p>邮件、短信和工作群的通道，<RouterLink to="/messages/channels" @click="open = false">到“消息通道”页面添加</RouterLink>。</p>
     <el-checkbox v-model="form.notUsed">本单位暂不使用消息通道，开通向导不再提示</el-checkbox>
-  </ActDialog>
+  </ActionDialog>
 </template>

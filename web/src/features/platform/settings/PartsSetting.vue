@@ -3,7 +3,7 @@ import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { catalogue } from '@/frame/catalogue'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import SettingRow from './SettingRow.vue'
 import { useSetting } from './useSetting'
 
@@ -19,14 +19,14 @@ const functionsOf = (part: Schemas['Part']) => Object.values(catalogue).flat().f
   <SettingRow v-slot="{ view }" name="parts" :title="title" :purpose="purpose" verb="选择功能" :load="load" @edit="edit">
     <p>{{ view.off.length ? `已停用：${view.off.map(part => words.Part[part].word).join('、')}` : '全部功能都在使用。' }}</p>
   </SettingRow>
-  <ActDialog v-if="form" v-model="form" v-model:open="open" :title="title" verb="保存" :save="save" wide @done="load.reload">
+  <ActionDialog v-if="form" v-model="form" v-model:open="open" :title="title" verb="保存" :save="save" wide @done="load.reload">
     <p>勾选不用的。数据不会删除，原来的网址仍能打开；其中还有期限的事项照常出现在待办里。</p>
     <el-checkbox-group v-model="form.off" aria-label="停用的功能">
       <el-checkbox v-for="part in parts" :key="part" :value="part">
         {{ words.Part[part].word }}<span v-if="functionsOf(part) !== words.Part[part].word" class="hint">（{{ functionsOf(part) }}）</span>
       </el-checkbox>
     </el-checkbox-group>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

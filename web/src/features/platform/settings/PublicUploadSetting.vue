@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { call, get } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { sizeText } from '@/ui/words'
@@ -23,7 +23,7 @@ const save = () => call('PUT', '/api/settings/public-uploads', form.value!)
     <p v-else><StateTag word="不收文件" /></p>
     <p>不予受理的，文件保留 {{ view.declinedDays }} 天后删除。</p>
   </SettingRow>
-  <ActDialog v-if="form" v-model="form" v-model:open="open" title="公众上传" verb="保存" next="缩短期限后，已经到期的文件在当天删除，不能恢复。" :save="save"
+  <ActionDialog v-if="form" v-model="form" v-model:open="open" title="公众上传" verb="保存" next="缩短期限后，已经到期的文件在当天删除，不能恢复。" :save="save"
     @done="load.reload">
     <FormField v-slot="{ id }" field="dailyMegabytes" label="每天总额度（MB）" hint="填 0 表示不收文件。">
       <el-input-number :id="id" v-model="form.dailyMegabytes" :min="0" :step="100" :precision="0" />
@@ -34,5 +34,5 @@ const save = () => call('PUT', '/api/settings/public-uploads', form.value!)
     <FormField v-slot="{ id }" field="declinedDays" label="不予受理后保留（天）" hint="期限内撤销不予受理的，文件继续保留。">
       <el-input-number :id="id" v-model="form.declinedDays" :min="1" :precision="0" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { call, get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
 import FormField from '@/ui/FormField.vue'
 import StateTag from '@/ui/StateTag.vue'
@@ -25,7 +25,7 @@ const save = () => call('PUT', '/api/settings/reports', form.value!)
     <p v-if="view.areas.length"><StateTag word="自动起草" tone="good" /> {{ view.areas.map(area => area.name).join('、') }}</p>
     <p v-else><StateTag word="不自动起草" /> 报告需要时手动编制。</p>
   </SettingRow>
-  <ActDialog v-if="form" v-model="form" v-model:open="open" title="自动报告" verb="保存" next="每个区域每天一份日报。" :save="save" @done="load.reload">
+  <ActionDialog v-if="form" v-model="form" v-model:open="open" title="自动报告" verb="保存" next="每个区域每天一份日报。" :save="save" @done="load.reload">
     <div class="areas">
       <el-tag v-for="code in form.divisions" :key="code" closable @close="form.divisions = form.divisions.filter(other => other !== code)">
         {{ nameOf(code) }}
@@ -36,7 +36,7 @@ const save = () => call('PUT', '/api/settings/reports', form.value!)
       <DivisionSelect :id="id" :model-value="undefined" @update:model-value="code => code && add(code)" />
     </FormField>
     <p v-if="below.length"><button type="button" class="as-link" @click="add(...below)">添加全部 {{ below.length }} 个下级区域</button></p>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

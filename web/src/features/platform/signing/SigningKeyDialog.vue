@@ -2,7 +2,7 @@
 import { computed, ref, shallowRef } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
 import CertificateFiles from './CertificateFiles.vue'
@@ -54,7 +54,7 @@ function save() {
 </script>
 
 <template>
-  <ActDialog v-model="form" v-model:open="open" :title="title" verb="保存" :save="save" @done="emit('done')">
+  <ActionDialog v-model="form" v-model:open="open" :title="title" verb="保存" :save="save" @done="emit('done')">
     <FormField v-if="!changed" v-slot="{ id }" field="way" label="密钥来源">
       <el-radio-group :id="id" v-model="form.way" aria-label="密钥来源">
         <el-radio v-for="(said, way) in ways" :key="way" :value="way">{{ said[0] }}</el-radio>
@@ -94,5 +94,5 @@ function save() {
     <FormField v-if="is('import', 'certificate')" v-slot="{ id }" field="password" label="文件口令" hint="没有口令的不填。">
       <el-input :id="id" v-model="form.password" type="password" show-password autocomplete="new-password" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

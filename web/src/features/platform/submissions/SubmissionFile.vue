@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import FileLinks from '@/ui/FileLinks.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { fullText, plainText } from '@/ui/words'
 
 /** What was filled in, for whoever signs it. */
@@ -12,7 +12,7 @@ const session = useSession()
 </script>
 
 <template>
-  <LifePage :path="`/api/submissions/${id}`" topic="submissions" :title="it => it.title" :state="it => words.SubmissionState[it.state]"
+  <WorkflowPage :path="`/api/submissions/${id}`" topic="submissions" :title="it => it.title" :state="it => words.SubmissionState[it.state]"
     :due="it => it.dueAt" :looks="{ sign: { primary: true, confirm: '签署后即以企业名义提交，请先核对填报内容和附件。' } }"
     :facts="it => [['企业', session.plantOf(it.enterpriseId)], ['填报人', it.filledBy], ['填报时间', fullText(it.filledAt)],
                    ['签署人', it.signedBy], [it.state === 'sentBack' ? '退回时间' : '签署时间', it.decidedAt && fullText(it.decidedAt)]]">
@@ -28,7 +28,7 @@ const session = useSession()
       </dl>
       <p v-if="thing.state === 'waiting'" class="hint next">签署后以企业名义提交，与直接填报的效力相同。报送时间按签署的时间计算，请尽快签署；标记过了期限才签署的，须经生态环境部门审核。内容不对的请退回填报人。</p>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -5,7 +5,7 @@ import type { Answer } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
@@ -49,7 +49,7 @@ async function end({ id, name, lastAt }: Supplier) {
         </section>
       </template>
     </LoadState>
-    <ActDialog v-model="model" v-model:open="making" title="新增平台" verb="生成密钥" :save="save" @done="load.reload()">
+    <ActionDialog v-model="model" v-model:open="making" title="新增平台" verb="生成密钥" :save="save" @done="load.reload()">
       <FormField v-slot="{ id }" field="name" label="平台名称" required><el-input :id="id" v-model="model.name" maxlength="50" /></FormField>
       <FormField v-slot="{ id }" field="division" label="区划" required>
         <DivisionSelect :id="id" v-model="model.division" />
@@ -65,7 +65,7 @@ async function end({ id, name, lastAt }: Supplier) {
         </el-select>
       </FormField>
       <FormField v-slot="{ id }" field="days" label="有效天数" required><el-input-number :id="id" v-model="model.days" :min="1" :max="1095" /></FormField>
-    </ActDialog>
+    </ActionDialog>
   </article>
 </template>
 

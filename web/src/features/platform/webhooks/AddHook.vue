@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { call, get } from '@/api/client'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
@@ -40,7 +40,7 @@ async function save() {
 
 <template>
   <el-button type="primary" @click="begin">新建推送</el-button>
-  <ActDialog v-model="model" v-model:open="open" title="新建事件推送" verb="新建" next="从现在起推送，随接口密钥到期或吊销而终止。" wide :save="save" :check="check"
+  <ActionDialog v-model="model" v-model:open="open" title="新建事件推送" verb="新建" next="从现在起推送，随接口密钥到期或吊销而终止。" wide :save="save" :check="check"
     @done="emit('done')">
     <FormField v-slot="{ id }" field="keyId" label="对方系统" required :hint="keys.length ? '按它的接口密钥选择' : '暂无能查看事件的接口密钥，请先到“对外接口”页签发。'">
       <el-select :id="id" v-model="model.keyId" filterable placeholder="请选择" @change="choose">
@@ -51,6 +51,6 @@ async function save() {
       <DivisionSelect :id="id" v-model="model.division" />
     </FormField>
     <HookFields v-model:url="model.url" v-model:kinds="model.kinds" :offered="offered" />
-  </ActDialog>
+  </ActionDialog>
   <SigningSecret v-model="secret" />
 </template>

@@ -5,9 +5,9 @@ import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
-import ActDialog from '@/ui/ActDialog.vue'
-import AskForm from '@/ui/AskForm.vue'
-import LifePage from '@/ui/LifePage.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
+import RequestForm from '@/ui/RequestForm.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLoad } from '@/ui/useLoad'
 import { fullText, toMillis } from '@/ui/words'
 import HookDeliveries from './HookDeliveries.vue'
@@ -46,13 +46,13 @@ function rotated(answer: unknown) {
 </script>
 
 <template>
-  <LifePage ref="page" :path="`/api/webhooks/${id}`" topic="webhooks" :title="hook => hook.name" :state="hook => words.WebhookState[hook.state]"
+  <WorkflowPage ref="page" :path="`/api/webhooks/${id}`" topic="webhooks" :title="hook => hook.name" :state="hook => words.WebhookState[hook.state]"
     :subtitle="() => '事件推送'" :facts="facts" :own-forms="['rotate', 'change']" @act="ask">
     <template #default="{ thing }"><HookDeliveries :id="id" :active="thing.state === 'active'" :word-of="wordOf" /></template>
-  </LifePage>
-  <ActDialog v-model="model" v-model:open="changing" title="修改事件推送" verb="保存" next="尚未送达的事件改发到新地址。" wide :save="change" @done="page?.reload()">
+  </WorkflowPage>
+  <ActionDialog v-model="model" v-model:open="changing" title="修改事件推送" verb="保存" next="尚未送达的事件改发到新地址。" wide :save="change" @done="page?.reload()">
     <HookFields v-model:url="model.url" v-model:kinds="model.kinds" :offered="kindsOf(choices.data.value, keyId)" />
-  </ActDialog>
-  <AskForm v-model:open="rotating" :path="`/api/webhooks/${id}/rotate`" title="轮换签名密钥" verb="轮换" :given="{ hours: 24 }" :along="{ version }" @done="rotated" />
+  </ActionDialog>
+  <RequestForm v-model:open="rotating" :path="`/api/webhooks/${id}/rotate`" title="轮换签名密钥" verb="轮换" :given="{ hours: 24 }" :along="{ version }" @done="rotated" />
   <SigningSecret v-model="secret" />
 </template>

@@ -6,7 +6,7 @@ import type { TaskFileView } from '@/features/matters/tasks/task'
 import TaskActs from '@/features/matters/tasks/TaskActs.vue'
 import { shortName } from '@/features/monitoring/latest/latest'
 import OverviewPanel from '@/features/platform/overview/OverviewPanel.vue'
-import DueClock from '@/ui/DueClock.vue'
+import DeadlineTag from '@/ui/DeadlineTag.vue'
 import { act } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -77,7 +77,7 @@ function offer(crew: Crew) {
       <p v-if="!waiting.length">现在没有等待派人的任务。要安排日常检查，请到<RouterLink to="/sources" @click="picked = undefined">一源一档</RouterLink>选择企业。</p>
       <ul class="waiting">
         <li v-for="one in waiting" :key="one.id">
-          <span>{{ plainText(one.target) }}</span><DueClock :due="one.stepDue" /><el-button size="small" @click="send(picked!, one)">派这一项</el-button>
+          <span>{{ plainText(one.target) }}</span><DeadlineTag :due="one.stepDue" /><el-button size="small" @click="send(picked!, one)">派这一项</el-button>
         </li>
       </ul>
     </el-dialog>

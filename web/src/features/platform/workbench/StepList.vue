@@ -5,7 +5,7 @@ import { useInbox } from '@/features/platform/inbox/boxes'
 import PageTitle from '@/frame/PageTitle.vue'
 import LoadState from '@/ui/LoadState.vue'
 import PageButton from '@/ui/PageButton.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { single, type Item } from './rows'
@@ -30,7 +30,7 @@ const sections = computed(() => {
     <PageTitle><small v-if="sections.length" class="hint">{{ empty }}</small></PageTitle>
     <LoadState :load="load">
       <WorkSections :sections="sections" />
-      <StateBox v-if="!sections.length" kind="empty" title="暂无要办的事项" :detail="empty"><PageButton to="/cases" /></StateBox>
+      <EmptyState v-if="!sections.length" kind="empty" title="暂无要办的事项" :detail="empty"><PageButton to="/cases" /></EmptyState>
     </LoadState>
   </div>
 </template>

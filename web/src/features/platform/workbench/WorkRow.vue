@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import ManyButton from '@/ui/many/ManyButton.vue'
+import BulkButton from '@/ui/many/BulkButton.vue'
 import { useNow } from '@/ui/useNow'
 import { dayText, shortText, today } from '@/ui/words'
 import { aboutOf, clockOf, leadOf, whoseOf, type Row } from './rows'
@@ -29,7 +29,7 @@ const things = computed(() => props.row.items.map(item => ({ id: item.id, name: 
       <span v-if="row.tag" class="tag" :class="{ hotline: /^\d/.test(row.tag) }">{{ row.tag }}</span>
       <button v-if="several" type="button" class="as-link" @click="open = !open">{{ open ? '收起' : '逐件查看' }}</button>
       <span v-if="past || looks" class="step">{{ past ? row.items[0]!.state : `待${row.items[0]!.step.replace(/^等?待/, '')}` }}</span>
-      <ManyButton v-else-if="row.many !== undefined" class="act bundle" :things="things" :word="row.word" :act="row.many || undefined" @done="$emit('done')" />
+      <BulkButton v-else-if="row.many !== undefined" class="act bundle" :things="things" :word="row.word" :act="row.many || undefined" @done="$emit('done')" />
       <RouterLink v-else :to="row.path!" class="act" :class="{ filled: first, bundle: several && !first }">{{ row.word }}</RouterLink>
     </span>
     <ul v-if="open && several" class="items">

@@ -1,7 +1,7 @@
 import { computed, reactive, ref, shallowRef, watch, type Ref } from 'vue'
 import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { AT_ONCE } from '@/ui/many/useMany'
+import { AT_ONCE } from '@/ui/many/useBulkAction'
 import { sayDone } from '@/ui/say'
 
 export type SigningRow = Schemas['ListSigningRow']

@@ -4,8 +4,8 @@ import { computed, ref, shallowRef } from 'vue'
 import { call, get } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
-import AskForm from '@/ui/AskForm.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import FormField from '@/ui/FormField.vue'
 import { act, confirmAct, sayDone } from '@/ui/say'
 import { plainText } from '@/ui/words'
@@ -95,7 +95,7 @@ async function turn(switches: { records?: boolean, pictureIgnored?: boolean }) {
     </el-button>
     <el-button v-if="cameras.some(camera => camera.pictureIgnored)" size="small" @click="turn({ pictureIgnored: false })">恢复检查画面</el-button>
     <el-button v-if="cameras.length === 1" size="small" :loading="checking" @click="check">立即检查</el-button>
-    <ActDialog v-model="login" v-model:open="asking" :title="`设置 ${shown.length} 台摄像机的账号`" verb="保存" :save="save"
+    <ActionDialog v-model="login" v-model:open="asking" :title="`设置 ${shown.length} 台摄像机的账号`" verb="保存" :save="save"
       next="密码加密保存，不再显示。地址改动后要重新设置。" @done="emit('done')">
       <p class="hosts">密码将用于：{{ plainText(hosts.join('、')) || '还没有填写地址' }}</p>
       <FormField v-slot="{ id }" field="account" label="账号" hint="建议用只能预览的账号。账号和密码都不填，就是清除。">
@@ -105,14 +105,14 @@ async function turn(switches: { records?: boolean, pictureIgnored?: boolean }) {
         <el-input :id="id" v-model="login.password" type="password" show-password autocomplete="new-password" />
       </FormField>
       <el-checkbox v-model="login.allowsPlain">允许明文认证（只用于专网内的老式设备）</el-checkbox>
-    </ActDialog>
-    <ActDialog v-model="trust" v-model:open="trusting" title="信任摄像机自带的证书" verb="信任" :save="saveTrust" next="以后如果换了证书，要重新信任。" @done="emit('done')">
+    </ActionDialog>
+    <ActionDialog v-model="trust" v-model:open="trusting" title="信任摄像机自带的证书" verb="信任" :save="saveTrust" next="以后如果换了证书，要重新信任。" @done="emit('done')">
       <p>系统核实不了下面的证书。信任以后，摄像机的密码会发给出示它的设备，请先同运维单位核对指纹。</p>
       <p v-for="each in trust.certificates" :key="each.host" class="certificate">
         <strong>{{ each.host }}</strong> 的 SHA-256 指纹：<br><code>{{ each.fingerprint.replace(/.{8}/g, '$& ') }}</code>
       </p>
-    </ActDialog>
-    <AskForm v-model:open="noting" path="/api/cameras/note" title="登记处理情况" verb="登记" next="登记后不再列入待办；恢复以后再出异常，会重新提醒。"
+    </ActionDialog>
+    <RequestForm v-model:open="noting" path="/api/cameras/note" title="登记处理情况" verb="登记" next="登记后不再列入待办；恢复以后再出异常，会重新提醒。"
       :along="{ ids }" @done="emit('done')" />
   </div>
 </template>

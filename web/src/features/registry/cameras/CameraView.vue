@@ -4,7 +4,7 @@ import { call, get } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { act } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
@@ -62,7 +62,7 @@ const save = () => call('POST', `/api/cameras/${props.camera.id}/clips`, { ...cl
     </figure>
     <CameraActs :cameras="[row]" @done="load.reload()" />
     <ClipLines :of="{ cameraId: camera.id }" />
-    <ActDialog v-model="clip" v-model:open="keeping" title="留存一段录像" verb="留存" next="从循环录像中截取，作为证据保存，不能删除。" :save="save">
+    <ActionDialog v-model="clip" v-model:open="keeping" title="留存一段录像" verb="留存" next="从循环录像中截取，作为证据保存，不能删除。" :save="save">
       <FormField v-slot="{ id }" field="from" label="开始时间" required>
         <el-date-picker :id="id" v-model="clip.from" type="datetime" value-format="YYYY-MM-DD HH:mm:ss" :clearable="false" />
       </FormField>
@@ -70,7 +70,7 @@ const save = () => call('POST', `/api/cameras/${props.camera.id}/clips`, { ...cl
         <el-input-number :id="id" v-model="clip.minutes" :min="1" :max="10" :precision="0" />
       </FormField>
       <FormField v-slot="{ id }" field="reason" label="留存理由" required><el-input :id="id" v-model="clip.reason" maxlength="200" /></FormField>
-    </ActDialog>
+    </ActionDialog>
   </div>
 </template>
 

@@ -4,10 +4,10 @@ import { useRoute } from 'vue-router'
 import { pathOf, post } from '@/api/client'
 import type { LifeFile, ThingOf } from '@/api/served'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FileLinks from '@/ui/FileLinks.vue'
 import FormField from '@/ui/FormField.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import DeductionTable from './DeductionTable.vue'
 
 const id = String(useRoute().params.id)
@@ -32,7 +32,7 @@ const save = () => post(pathOf(path, asked.value!.act), { version: asked.value!.
 </script>
 
 <template>
-  <LifePage ref="page" :path="path" topic="credit-ratings" :title="rating => rating.enterpriseName" :subtitle="rating => `${rating.year} 年度环境信用评价`"
+  <WorkflowPage ref="page" :path="path" topic="credit-ratings" :title="rating => rating.enterpriseName" :subtitle="rating => `${rating.year} 年度环境信用评价`"
     :state="rating => words.RatingState[rating.state]"
     :facts="rating => [['信用等级', words.CreditLevel[rating.level].word], ['得分', `${rating.points} 分`], ['异议截止', rating.objectionEnd],
       ['书面告知', rating.toldOn], ['公布日期', rating.publishedOn], ['企业提出', rating.objection], ['答复', rating.answer]]"
@@ -46,8 +46,8 @@ const save = () => post(pathOf(path, asked.value!.act), { version: asked.value!.
       <DeductionTable :deductions="thing.deductions" />
       <p class="hint">满分 100 分；同一项目扣分有上限，一票否决的直接评为环保不良企业。<RouterLink :to="`/sources/${thing.enterpriseId}`">企业档案</RouterLink></p>
     </template>
-  </LifePage>
-  <ActDialog v-model="model" v-model:open="deciding" :title="asked?.word ?? ''" :verb="asked?.word ?? ''" next="撤销后重新计分，并答复企业。" :save="save"
+  </WorkflowPage>
+  <ActionDialog v-model="model" v-model:open="deciding" :title="asked?.word ?? ''" :verb="asked?.word ?? ''" next="撤销后重新计分，并答复企业。" :save="save"
     @done="page?.reload()">
     <p v-if="asked?.file.thing.objection">企业提出：{{ asked.file.thing.objection }}</p>
     <FormField field="struck" label="撤销哪些扣分" hint="都不选则维持原结果。">
@@ -56,7 +56,7 @@ const save = () => post(pathOf(path, asked.value!.act), { version: asked.value!.
     <FormField v-slot="{ id: field }" field="reason" label="答复企业的理由" required>
       <el-input :id="field" v-model="model.reason" type="textarea" :rows="3" maxlength="500" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

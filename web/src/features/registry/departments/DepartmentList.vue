@@ -2,8 +2,8 @@
 import { ref } from 'vue'
 import { call, get } from '@/api/client'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
-import AskButton from '@/ui/AskButton.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
+import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { act } from '@/ui/say'
 
@@ -36,14 +36,14 @@ async function add() {
         <el-button @click="act(offer)">添加常见部门</el-button>
         <el-button @click="$router.push('/departments/import')">导入</el-button>
       </template>
-      <AskButton path="/api/departments" word="登记部门" duty="checkOrders" @done="reload" />
-      <ActDialog v-model="ticked" v-model:open="offering" title="添加常见部门" :verb="`添加 ${ticked.names.length} 个`" wide :save="add"
+      <RequestButton path="/api/departments" word="登记部门" duty="checkOrders" @done="reload" />
+      <ActionDialog v-model="ticked" v-model:open="offering" title="添加常见部门" :verb="`添加 ${ticked.names.length} 个`" wide :save="add"
         next="名称与当地不同的，添加后再修改。" @done="reload">
         <el-checkbox-group v-if="usual.length" v-model="ticked.names" class="usual" aria-label="常见部门">
           <el-checkbox v-for="name in usual" :key="name" :value="name">{{ name }}</el-checkbox>
         </el-checkbox-group>
         <p v-else class="hint">常见的部门都已经在名录里。</p>
-      </ActDialog>
+      </ActionDialog>
     </template>
   </ListPage>
 </template>

@@ -3,7 +3,7 @@ import { ref, shallowRef, watch } from 'vue'
 import { call, get } from '@/api/client'
 import type { Answer } from '@/api/served'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { today } from '@/ui/words'
 
@@ -24,7 +24,7 @@ const save = () => call('POST', session.may('editSources') ? '/api/disclosures' 
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="`${source?.name ?? ''} ${year} 年度已披露的内容`" verb="登记" :save="save">
+  <ActionDialog v-model="model" v-model:open="open" :title="`${source?.name ?? ''} ${year} 年度已披露的内容`" verb="登记" :save="save">
     <FormField field="items" label="已披露的内容" required>
       <el-checkbox-group v-model="model.items"><el-checkbox v-for="item in items" :key="item.code" :value="item.code" :label="item.name" /></el-checkbox-group>
     </FormField>
@@ -34,5 +34,5 @@ const save = () => call('POST', session.may('editSources') ? '/api/disclosures' 
     <FormField v-slot="{ id }" field="address" label="公开网址" required hint="公众可以直接打开的网页或者文件">
       <el-input :id="id" v-model="model.address" maxlength="500" placeholder="以 http 开头的网址" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { call, get } from '@/api/client'
 import type { StoredFile } from '@/api/served'
 import { useSession } from '@/frame/session'
-import AskedInput from '@/ui/AskedInput.vue'
+import RequestInput from '@/ui/RequestInput.vue'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
 import { sayDone } from '@/ui/say'
@@ -51,17 +51,17 @@ async function save() {
   <FormPage v-model="model" :name="`entry.${entry?.id ?? `${source}.${kind.code}`}`" :save="save" :check="missing" @cancel="emit('cancel')">
     <FormField v-for="field in kind.fields" :key="field.code" v-slot="{ id }" :field="field.code" :label="field.name" :required="field.required"
       :hint="hintOf(field)">
-      <AskedInput :id="id" v-model="model.answers[field.code]" :kind="controls[field.type]" :required="field.required" :unit="field.unit"
+      <RequestInput :id="id" v-model="model.answers[field.code]" :kind="controls[field.type]" :required="field.required" :unit="field.unit"
         :example="field.example ?? undefined" :choices="field.choices.map(word => [word, word] as const)"
         :offers="offersOf(field)" />
     </FormField>
     <FormField v-if="office" v-slot="{ id }" field="origin" label="来源" hint="各来源说法不一时并列显示，按固定次序取一个为准。">
-      <AskedInput :id="id" v-model="model.origin" kind="choice" required :choices="table.origins.map(origin => [origin.code, origin.name] as const)"
+      <RequestInput :id="id" v-model="model.origin" kind="choice" required :choices="table.origins.map(origin => [origin.code, origin.name] as const)"
         :disabled="Boolean(entry)" />
     </FormField>
-    <FormField v-slot="{ id }" field="from" label="起始日期" hint="自哪一天起是这样；不清楚的留空。"><AskedInput :id="id" v-model="model.from" kind="day" /></FormField>
-    <FormField v-slot="{ id }" field="until" label="截止日期" hint="仍然有效的留空。"><AskedInput :id="id" v-model="model.until" kind="day" /></FormField>
-    <FormField v-slot="{ id }" field="files" label="附件"><AskedInput :id="id" v-model="model.files" kind="files" /></FormField>
-    <FormField v-slot="{ id }" field="note" label="备注"><AskedInput :id="id" v-model="model.note" kind="long" :most="1000" /></FormField>
+    <FormField v-slot="{ id }" field="from" label="起始日期" hint="自哪一天起是这样；不清楚的留空。"><RequestInput :id="id" v-model="model.from" kind="day" /></FormField>
+    <FormField v-slot="{ id }" field="until" label="截止日期" hint="仍然有效的留空。"><RequestInput :id="id" v-model="model.until" kind="day" /></FormField>
+    <FormField v-slot="{ id }" field="files" label="附件"><RequestInput :id="id" v-model="model.files" kind="files" /></FormField>
+    <FormField v-slot="{ id }" field="note" label="备注"><RequestInput :id="id" v-model="model.note" kind="long" :most="1000" /></FormField>
   </FormPage>
 </template>

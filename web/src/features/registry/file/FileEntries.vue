@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import FormDrawer from '@/ui/FormDrawer.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
@@ -101,7 +101,7 @@ function saved() { opened.value = undefined; emit('changed') }
         <EntryEdit v-if="opened" :key="opened.entry?.id ?? opened.kind.code" :source="source" :kind="opened.kind" :table="data" :entry="opened.entry"
           :others="entries" @saved="saved" @cancel="close" />
       </FormDrawer>
-      <AskForm v-model:open="removes" :path="`/api/entries/${removing?.id ?? ''}/remove`" title="删除登记有误的条目" verb="删除" next="不再有效的条目请填写截止日期，不要删除。"
+      <RequestForm v-model:open="removes" :path="`/api/entries/${removing?.id ?? ''}/remove`" title="删除登记有误的条目" verb="删除" next="不再有效的条目请填写截止日期，不要删除。"
         :along="{ version: removing?.version }" @done="emit('changed')" />
     </template>
   </LoadState>

@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import { call, get } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import type { RowOf, Schemas } from '@/api/served'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FileChoice from '@/ui/FileChoice.vue'
 import FormField from '@/ui/FormField.vue'
 import RegionMap from '@/ui/RegionMap.vue'
@@ -72,7 +72,7 @@ const check = () => ({ shape: model.value.shape && !fault.value ? undefined : ['
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="`划定${grid.name}的边界`" verb="保存" :save="save" :check="check" @done="emit('done')">
+  <ActionDialog v-model="model" v-model:open="open" :title="`划定${grid.name}的边界`" verb="保存" :save="save" :check="check" @done="emit('done')">
     <FormField field="shape" label="边界" required>
       <RegionMap :region="grid.division.slice(0, 6)" :areas="areas" :reach="drawn && [drawn]" :drawing="drawing" label="网格边界" class="border-map"
         @drawn="enclose" />
@@ -92,7 +92,7 @@ const check = () => ({ shape: model.value.shape && !fault.value ? undefined : ['
         <el-option v-for="(word, key) in datumWord" :key="key" :value="key" :label="key === 'cgcs2000' ? `${word}、WGS-84` : word" />
       </el-select>
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import { call, get } from '@/api/client'
 import type { RowOf, Schemas } from '@/api/served'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import NamePicker from '@/ui/NamePicker.vue'
 
@@ -29,7 +29,7 @@ const save = () => (props.grid ? call('PUT', `/api/grids/${props.grid.id}`, mode
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="grid ? '修改网格' : '划定网格'" verb="保存" :save="save" @done="emit('done')">
+  <ActionDialog v-model="model" v-model:open="open" :title="grid ? '修改网格' : '划定网格'" verb="保存" :save="save" @done="emit('done')">
     <FormField v-slot="{ id }" field="name" label="网格名称" required><el-input :id="id" v-model="model.name" maxlength="50" /></FormField>
     <FormField v-slot="{ id }" field="division" label="区划" required>
       <DivisionSelect :id="id" v-model="model.division" />
@@ -45,5 +45,5 @@ const save = () => (props.grid ? call('PUT', `/api/grids/${props.grid.id}`, mode
     <FormField v-slot="{ id }" field="everyDays" label="几天巡查一次" required>
       <el-input-number :id="id" v-model="model.everyDays" :min="1" :max="365" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -4,7 +4,7 @@ import { useRouter } from 'vue-router'
 import { call } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import ListPage from '@/ui/ListPage.vue'
 import PhoneNumber from '@/ui/PhoneNumber.vue'
 import { act } from '@/ui/say'
@@ -57,7 +57,7 @@ async function walk(row: Row) {
     <template #foot>
       <GridForm v-model:open="editing" :grid="chosen" />
       <GridBorder v-if="chosen" :key="chosen.id" v-model:open="bordering" :grid="chosen" />
-      <AskForm v-model:open="walking" :path="`/api/grids/${chosen?.id ?? ''}/patrols`" :title="`补登巡查${chosen?.name ?? ''}`" verb="登记"
+      <RequestForm v-model:open="walking" :path="`/api/grids/${chosen?.id ?? ''}/patrols`" :title="`补登巡查${chosen?.name ?? ''}`" verb="登记"
         next="登记后可以上报发现的问题。" :given="{ at: isoText() }" @done="round => open(round as { id: string })" />
     </template>
   </ListPage>

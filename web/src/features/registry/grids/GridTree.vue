@@ -5,7 +5,7 @@ import type { RowOf, Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import type { MapArea } from '@/ui/map/points'
 import RegionMap from '@/ui/RegionMap.vue'
@@ -94,7 +94,7 @@ async function open(dialog: keyof typeof dialogs, node?: Node) {
     </LoadState>
     <GridForm v-model:open="editing" :grid="row" @done="load.reload()" />
     <GridBorder v-if="row" :key="row.id" v-model:open="bordering" :grid="row" />
-    <AskForm v-model:open="removing" :path="`/api/grids/${row?.id ?? ''}/remove`" title="删除划错的网格" verb="删除" :along="{ version: row?.version }"
+    <RequestForm v-model:open="removing" :path="`/api/grids/${row?.id ?? ''}/remove`" title="删除划错的网格" verb="删除" :along="{ version: row?.version }"
       @done="load.reload()" />
   </div>
 </template>

@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
@@ -55,7 +55,7 @@ const ending = ref(false)
         </LoadState>
       </section>
       <ProblemReport v-model:open="reporting" :patrol="id" @done="found.reload()" />
-      <AskForm v-model:open="ending" :path="`/api/grids/patrols/${id}/end`" :title="`结束巡查${gridName}`" verb="结束巡查" @done="load.reload()" />
+      <RequestForm v-model:open="ending" :path="`/api/grids/patrols/${id}/end`" :title="`结束巡查${gridName}`" verb="结束巡查" @done="load.reload()" />
     </template>
   </LoadState>
 </template>

@@ -3,7 +3,7 @@ import { ref, watch } from 'vue'
 import { call, get } from '@/api/client'
 import type { StoredFile } from '@/api/served'
 import { whereAmI } from '@/features/matters/tasks/task'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FileUpload from '@/ui/FileUpload.vue'
 import FirmPicker from '@/ui/FirmPicker.vue'
 import FormField from '@/ui/FormField.vue'
@@ -48,7 +48,7 @@ const check = (now: ReturnType<typeof fresh>) => ({
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="上报问题" verb="上报" next="登记为线索，由执法人员核实。" :save="save" :check="check" @done="emit('done')">
+  <ActionDialog v-model="model" v-model:open="open" title="上报问题" verb="上报" next="登记为线索，由执法人员核实。" :save="save" :check="check" @done="emit('done')">
     <FormField v-slot="{ id }" field="fileIds" label="照片"><FileUpload :id="id" v-model="model.files" /></FormField>
     <FormField v-slot="{ id }" field="content" label="情况" required>
       <el-input :id="id" v-model="model.content" type="textarea" :rows="3" :maxlength="mostOf('/api/clues', 'content')" placeholder="看到什么，例如：砂石露天堆放，没有覆盖" />
@@ -64,5 +64,5 @@ const check = (now: ReturnType<typeof fresh>) => ({
     <FormField v-slot="{ id }" field="enterpriseId" label="涉及的企业" hint="不清楚的不填。">
       <FirmPicker :id="id" :model-value="model.enterpriseId" @update:model-value="firm => { model.enterpriseId = firm ?? '' }" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

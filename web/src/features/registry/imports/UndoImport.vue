@@ -2,7 +2,7 @@
 import { ref, shallowRef } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { sayKept } from '@/ui/say'
@@ -56,7 +56,7 @@ function undone() {
 
 <template>
   <el-button size="small" @click="ask">{{ again ? '查看未撤销的行' : '撤销这次导入' }}</el-button>
-  <ActDialog v-model="form" v-model:open="asking" title="撤销这次导入" verb="撤销这次导入" wide :save="undo"
+  <ActionDialog v-model="form" v-model:open="asking" title="撤销这次导入" verb="撤销这次导入" wide :save="undo"
     :next="kind === 'people' ? '删除的账号，口令条随之作废。' : '撤销后可以重新导入；已经用掉的编号不再使用。'"
     :check="now => ({ reason: now.reason.trim() ? undefined : ['请填写撤销理由。'] })" @done="undone">
     <p v-if="sum?.left" role="status">
@@ -68,7 +68,7 @@ function undone() {
     <FormField v-slot="{ id: field }" field="reason" label="撤销理由" required>
       <el-input :id="field" v-model="form.reason" type="textarea" :rows="2" maxlength="500" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
   <el-dialog v-model="telling" title="撤销的结果" width="min(752px, 94vw)" top="5vh" append-to-body destroy-on-close @closed="emit('done')">
     <UndoneRows v-if="sum" :undone="sum" :of-people="kind === 'people'" done />
     <template #footer><el-button type="primary" @click="telling = false">知道了</el-button></template>

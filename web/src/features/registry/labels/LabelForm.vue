@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import { call } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { sayRule, type LabelRule } from './rule'
 
@@ -15,9 +15,9 @@ const save = () => call('POST', '/api/labels', { ...model.value, rule: props.rul
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="存为标签" verb="保存" next="符合条件的污染源自动带上标签，不再符合的自动移除。" :save="save" @done="emit('done')">
+  <ActionDialog v-model="model" v-model:open="open" title="存为标签" verb="保存" next="符合条件的污染源自动带上标签，不再符合的自动移除。" :save="save" @done="emit('done')">
     <FormField field="rule" label="条件"><p>{{ sayRule(rule) || '暂无条件，请先在列表上方筛选。' }}</p></FormField>
     <FormField v-slot="{ id }" field="name" label="标签名称" required><el-input :id="id" v-model="model.name" maxlength="20" placeholder="例如：沿江化工" /></FormField>
     <FormField v-slot="{ id }" field="note" label="说明"><el-input :id="id" v-model="model.note" maxlength="200" /></FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLoad } from '@/ui/useLoad'
 import { fullText, plainText } from '@/ui/words'
 import { groundText } from './ground'
@@ -12,7 +12,7 @@ const grounds = useLoad(() => get(`/api/listings/${id}/grounds`))
 </script>
 
 <template>
-  <LifePage :path="`/api/listings/${id}`" topic="listings" :title="listing => listing.enterpriseName" :subtitle="listing => listing.listName"
+  <WorkflowPage :path="`/api/listings/${id}`" topic="listings" :title="listing => listing.enterpriseName" :subtitle="listing => listing.listName"
     :state="listing => words.ListingState[listing.state]"
     :facts="listing => [['名单', listing.listName], ['年度', listing.year ?? '不分年度'], ['列入理由', listing.reason], ['提出', fullText(listing.proposedAt)],
       ['列入日期', listing.from],
@@ -30,7 +30,7 @@ const grounds = useLoad(() => get(`/api/listings/${id}/grounds`))
       </template>
       <p><RouterLink :to="`/sources/${thing.enterpriseId}`">企业档案</RouterLink></p>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -2,7 +2,7 @@
 import { computed, ref, shallowRef, watch } from 'vue'
 import { call, get } from '@/api/client'
 import type { RowOf, Schemas } from '@/api/served'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { groundText } from './ground'
 
@@ -27,7 +27,7 @@ const save = () => call('POST', '/api/listings', { ...model.value, category: mod
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="提出列入名单" verb="提出" next="由执法负责人审核；提出的人不能审核。" :save="save" @done="emit('done')">
+  <ActionDialog v-model="model" v-model:open="open" title="提出列入名单" verb="提出" next="由执法负责人审核；提出的人不能审核。" :save="save" @done="emit('done')">
     <FormField v-slot="{ id }" field="enterpriseId" label="企业" required>
       <el-select :id="id" v-model="model.enterpriseId" filterable remote :remote-method="findFirms" placeholder="输入名称片段或拼音首字母">
         <el-option v-for="firm in firms" :key="firm.id" :value="firm.id" :label="firm.name" />
@@ -45,5 +45,5 @@ const save = () => call('POST', '/api/listings', { ...model.value, category: mod
     <FormField v-slot="{ id }" field="reason" label="列入理由" required hint="企业可以看到。">
       <el-input :id="id" v-model="model.reason" type="textarea" :rows="3" maxlength="500" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

@@ -2,7 +2,7 @@
 import { ref, shallowRef, watch } from 'vue'
 import { call, get } from '@/api/client'
 import type { RowOf } from '@/api/served'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 
 /** 并入另一家: everything of this file goes over. */
@@ -23,7 +23,7 @@ const save = () => call('POST', `/api/sources/${props.source.id}/merge`, model.v
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="`把“${source.name}”并入另一家`" verb="合并" :save="save" @done="emit('done')"
+  <ActionDialog v-model="model" v-model:open="open" :title="`把“${source.name}”并入另一家`" verb="合并" :save="save" @done="emit('done')"
     next="排放口、设备、督办、线索和案件都转到留下的档案；这份档案关闭，过去的日期仍可查看。跨区县合并的，线索和案件仍由原单位办理，但原单位不能再打开档案，请先办结。合并后不能撤销。">
     <FormField v-slot="{ id }" field="intoId" label="留下的档案" required>
       <el-select :id="id" v-model="model.intoId" filterable remote :remote-method="find" placeholder="输入名称片段或拼音首字母">
@@ -36,5 +36,5 @@ const save = () => call('POST', `/api/sources/${props.source.id}/merge`, model.v
     <FormField v-slot="{ id }" field="reason" label="合并理由" required>
       <el-input :id="id" v-model="model.reason" type="textarea" :rows="3" maxlength="500" placeholder="例如：营业执照显示为同一家，2024年更名" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

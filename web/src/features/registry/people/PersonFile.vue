@@ -6,7 +6,7 @@ import { words } from '@/api/words'
 import PersonAccount from '@/features/platform/accounts/PersonAccount.vue'
 import { usePage } from '@/frame/usePage'
 import { useSession } from '@/frame/session'
-import FilePage from '@/ui/FilePage.vue'
+import DetailPage from '@/ui/DetailPage.vue'
 import FormDrawer from '@/ui/FormDrawer.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
@@ -58,7 +58,7 @@ async function remove(absenceId: string) {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <FilePage :title="data.name" :subtitle="`${data.organisation} · ${data.jobTitle || '职务未登记'}`" :state="certificateStates[data.state]" :acts="acts"
+      <DetailPage :title="data.name" :subtitle="`${data.organisation} · ${data.jobTitle || '职务未登记'}`" :state="certificateStates[data.state]" :acts="acts"
         :sections="sections" :time-line="data.history" @act="key => open(key as 'person')">
         <template #section-facts>
           <dl>
@@ -100,7 +100,7 @@ async function remove(absenceId: string) {
             </li>
           </ul>
         </template>
-      </FilePage>
+      </DetailPage>
       <FormDrawer v-slot="{ close }" :model-value="opened !== undefined" :title="opened ? titles[opened] : ''" @update:model-value="opened = undefined">
         <PersonEdit v-if="opened === 'person'" :person="data" @saved="saved" @cancel="close" />
         <CertificateEdit v-else-if="opened === 'certificate'" :person="data.id" :division="data.division" :certificate="certificate" @saved="saved"

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 
 /** Adds a development zone, or renames `zone`. */
@@ -24,7 +24,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="zone ? '开发区改名' : '添加开发区'" :verb="zone ? '保存' : '添加'" :save="save">
+  <ActionDialog v-model="model" v-model:open="open" :title="zone ? '开发区改名' : '添加开发区'" :verb="zone ? '保存' : '添加'" :save="save">
     <p v-if="!zone" class="hint">行政区划里没有的开发区、新区、基地。添加后，登记污染源、设立机构和岗位时都能选它。</p>
     <FormField v-slot="{ id }" field="name" label="名称" required><el-input :id="id" v-model="model.name" maxlength="30" /></FormField>
     <template v-if="!zone">
@@ -37,5 +37,5 @@ async function save() {
         <el-input :id="id" v-model="model.code" maxlength="9" />
       </FormField>
     </template>
-  </ActDialog>
+  </ActionDialog>
 </template>

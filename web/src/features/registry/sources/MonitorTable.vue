@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { call } from '@/api/client'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormDrawer from '@/ui/FormDrawer.vue'
 import FormField from '@/ui/FormField.vue'
 import StateTag from '@/ui/StateTag.vue'
@@ -58,11 +58,11 @@ const mayBind = () => props.source.outlets.some(outlet => !outlet.closed)
   <FormDrawer v-slot="{ close }" :model-value="binding !== undefined" title="绑定排放口" @update:model-value="binding = undefined">
     <BindingEdit v-if="binding" :monitor="binding" :outlets="source.outlets" @saved="bound" @cancel="close" />
   </FormDrawer>
-  <ActDialog v-model="ended" v-model:open="ending" title="终止绑定" verb="保存" next="指定了接替设备的，它自次日起代表该排放口。" :save="saveEnd" @done="emit('changed')">
+  <ActionDialog v-model="ended" v-model:open="ending" title="终止绑定" verb="保存" next="指定了接替设备的，它自次日起代表该排放口。" :save="saveEnd" @done="emit('changed')">
     <FormField v-slot="{ id }" field="until" label="终止日期" required hint="该设备代表排放口的最后一天，可以是过去的日期。">
       <el-date-picker :id="id" v-model="ended.until" value-format="YYYY-MM-DD" :clearable="false" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -4,7 +4,7 @@ import { useRoute } from 'vue-router'
 import { call, get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import PhoneNumber from '@/ui/PhoneNumber.vue'
 import { useLoad } from '@/ui/useLoad'
@@ -22,7 +22,7 @@ const shared = computed(() => {
 </script>
 
 <template>
-  <LifePage :path="`/api/third-parties/${id}`" topic="third-parties" :title="body => body.name" :subtitle="body => body.services"
+  <WorkflowPage :path="`/api/third-parties/${id}`" topic="third-parties" :title="body => body.name" :subtitle="body => body.services"
     :state="body => words.ThirdPartyState[body.state]" :given="(body, act) => act === 'edit' ? { ...body } : {}"
     :facts="body => [['统一社会信用代码', body.creditCode], ['负责人', body.person], ['资质证书编号', body.qualification],
       ['资质有效期至', body.qualifiedUntil && `${body.qualifiedUntil}${body.qualifiedUntil < today() ? '，已过期' : ''}`],
@@ -70,7 +70,7 @@ const shared = computed(() => {
         </template>
       </LoadState>
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { get } from '@/api/client'
 import type { RowOf } from '@/api/served'
-import AskButton from '@/ui/AskButton.vue'
+import RequestButton from '@/ui/RequestButton.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
@@ -19,9 +19,9 @@ const facts = { plateKind: '号牌种类', kind: '类型', fuel: '燃料', stage
     <el-descriptions-item v-for="(label, key) in facts" :key="key" :label="label">{{ plainText(vehicle[key] ?? '') || '未登记' }}</el-descriptions-item>
   </el-descriptions>
   <p class="acts">
-    <AskButton path="/api/vehicles" word="更正或登记检验" duty="editSources" size="small" :given="() => ({ ...vehicle, plate: vehicle.id, checkedOn: '' })"
+    <RequestButton path="/api/vehicles" word="更正或登记检验" duty="editSources" size="small" :given="() => ({ ...vehicle, plate: vehicle.id, checkedOn: '' })"
       @done="emit('changed')" />
-    <AskButton :path="`/api/vehicles/${encodeURIComponent(vehicle.id)}/remove`" word="删除" duty="editSources" size="small" @done="emit('changed')" />
+    <RequestButton :path="`/api/vehicles/${encodeURIComponent(vehicle.id)}/remove`" word="删除" duty="editSources" size="small" @done="emit('changed')" />
   </p>
   <h3>检验记录</h3>
   <LoadState :load="load">

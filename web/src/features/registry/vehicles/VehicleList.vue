@@ -2,7 +2,7 @@
 import { useRouter } from 'vue-router'
 import type { RowOf } from '@/api/served'
 import { useSession } from '@/frame/session'
-import AskButton from '@/ui/AskButton.vue'
+import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import type { Column } from '@/ui/list/columns'
@@ -34,7 +34,7 @@ const columns: Column<RowOf<'/api/vehicles'>>[] = [
     <template #above><p class="hint note">按号牌的开头查找全部车辆；不查找时先列最近检验不合格的。</p></template>
     <template #actions>
       <el-button v-if="session.may('editSources')" @click="router.push('/sources/import?kind=vehicles')">导入</el-button>
-      <AskButton path="/api/vehicles" word="登记" title="登记移动源" duty="editSources" />
+      <RequestButton path="/api/vehicles" word="登记" title="登记移动源" duty="editSources" />
     </template>
     <template #cell-passed="{ row }">
       <StateTag v-if="row.passed !== null" :word="row.passed ? '合格' : '不合格'" :tone="row.passed ? 'good' : 'bad'" /><span v-else class="hint">未检验</span>

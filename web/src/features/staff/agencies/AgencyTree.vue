@@ -6,7 +6,7 @@ import { words } from '@/api/words'
 import PageTitle from '@/frame/PageTitle.vue'
 import FigureLink from '@/ui/FigureLink.vue'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
@@ -44,7 +44,7 @@ const shown = computed(() => all(load.data.value ?? []).find(unit => unit.id ===
   <div class="agencies">
     <PageTitle />
     <LoadState :load="load">
-      <StateBox v-if="!lines.length" kind="empty" title="暂无机构" detail="安全管理员登记机构后，在这里登记各级的编制，与实有人员对照。" />
+      <EmptyState v-if="!lines.length" kind="empty" title="暂无机构" detail="安全管理员登记机构后，在这里登记各级的编制，与实有人员对照。" />
       <template v-else>
         <StrengthChart :units="compared" class="card" />
         <section class="card">

@@ -3,8 +3,8 @@ import { ref, shallowRef } from 'vue'
 import { useRoute } from 'vue-router'
 import type { LifeFile, RowOf } from '@/api/served'
 import { words } from '@/api/words'
-import AskForm from '@/ui/AskForm.vue'
-import LifePage from '@/ui/LifePage.vue'
+import RequestForm from '@/ui/RequestForm.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { dateText, plainText } from '@/ui/words'
 import { among } from '../qualifying/people'
@@ -21,7 +21,7 @@ function reach(_: string, file: LifeFile<RowOf<'/api/mentorings'>>) {
 </script>
 
 <template>
-  <LifePage ref="page" v-slot="{ thing }" :path="`/api/mentorings/${id}`" topic="mentorings" :title="pair => `${pair.mentor} 带 ${pair.learner}`"
+  <WorkflowPage ref="page" v-slot="{ thing }" :path="`/api/mentorings/${id}`" topic="mentorings" :title="pair => `${pair.mentor} 带 ${pair.learner}`"
     :state="pair => words.MentoringState[pair.state]" :due="pair => pair.dueAt" :own-forms="['reach']" @act="reach"
     :facts="pair => [['师傅', pair.mentor], ['徒弟', pair.learner], ['结对', dateText(pair.begunAt)], ['带教至', dateText(pair.dueAt)]]">
     <h3>带教目标</h3>
@@ -34,8 +34,8 @@ function reach(_: string, file: LifeFile<RowOf<'/api/mentorings'>>) {
     <template v-for="(text, label) in { 带教总结: thing.summary, 考核意见: thing.review }" :key="label">
       <template v-if="text"><h3>{{ label }}</h3><p>{{ plainText(text) }}</p></template>
     </template>
-  </LifePage>
-  <AskForm v-model:open="reaching" :path="`/api/mentorings/${id}/reach`" title="确认目标达成" verb="确认" :along="{ version: seen.version }"
+  </WorkflowPage>
+  <RequestForm v-model:open="reaching" :path="`/api/mentorings/${id}/reach`" title="确认目标达成" verb="确认" :along="{ version: seen.version }"
     :fit="{ goal: among(seen.open.map(text => ({ code: text, name: text }))) }" :given="{ goal: seen.open[0] }" @done="page?.reload()" />
 </template>
 

@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import type { Filled, Fit } from '@/ui/asked'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { dateText, moneyText, today } from '@/ui/words'
 import { useColleagues } from '../library/colleagues'
 import { shortKind, useHolders } from './choices'
@@ -35,7 +35,7 @@ const facts = (device: Device) => [
 </script>
 
 <template>
-  <LifePage :path="`/api/equipment/${id}`" topic="equipment" :title="device => `${device.number} ${shortKind(device.kindName)}`"
+  <WorkflowPage :path="`/api/equipment/${id}`" topic="equipment" :title="device => `${device.number} ${shortKind(device.kindName)}`"
     :state="device => words.EquipmentState[device.state]" :due="device => device.dueAt" :facts="facts" :given="given" :fit="fit"
     :looks="{ lose: { danger: true }, scrap: { danger: true } }">
     <template #default="{ thing }">
@@ -43,5 +43,5 @@ const facts = (device: Device) => [
       <DeviceRepairs :device="thing" />
       <DeviceModel :id="thing.modelId" :kind="thing.kindCode" />
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>

@@ -5,7 +5,7 @@ import { get } from '@/api/client'
 import LabelPaper from '@/features/matters/samples/LabelPaper.vue'
 import { onSheet } from '@/features/matters/samples/labels'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { shortKind } from './choices'
 
@@ -31,7 +31,7 @@ const print = () => window.print()
           <el-pagination v-if="data.total > size" v-model:current-page="page" :page-size="size" :total="data.total" layout="prev, pager, next" size="small" />
           <el-button type="primary" :disabled="!labels.length" @click="print">{{ data.total > size ? `打印这 ${labels.length} 枚` : '打印' }}</el-button>
         </section>
-        <StateBox v-if="!labels.length" kind="empty" title="没有要打印的标签" detail="请在装备台账里选择装备；已报废的不打印。" />
+        <EmptyState v-if="!labels.length" kind="empty" title="没有要打印的标签" detail="请在装备台账里选择装备；已报废的不打印。" />
         <LabelPaper :labels="labels" />
       </div>
     </template>

@@ -5,7 +5,7 @@ import type { Answer } from '@/api/served'
 import { words } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import { tabsOf, type StateTab } from '@/ui/list/columns'
 import ListPage from '@/ui/ListPage.vue'
 import { useKinds } from '../library/choices'
@@ -36,7 +36,7 @@ const opened = (made: unknown) => router.push(`/equipment/${(made as Answer<'/ap
       <el-button type="primary" @click="registering = true">登记装备</el-button>
       <el-button @click="router.push('/equipment/import')">导入</el-button>
       <el-button @click="labels({ ...route.query, division: divisions.scope.division ?? '' })">打印标签</el-button>
-      <AskForm v-model:open="registering" path="/api/equipment" title="登记装备" verb="登记" @done="opened"
+      <RequestForm v-model:open="registering" path="/api/equipment" title="登记装备" verb="登记" @done="opened"
         :fit="{ kindCode: { kind: 'choice', choices: kinds }, organisationId: { kind: 'choice', choices: holders } }" />
     </template>
     <template #bulk="{ rows }"><el-button @click="labels({ ids: rows.map(row => row.id).join() })">打印所选的标签</el-button></template>

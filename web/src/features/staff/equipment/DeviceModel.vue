@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { get } from '@/api/client'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
@@ -23,7 +23,7 @@ const writing = ref(false)
         <el-button v-if="mayChange" size="small" @click="writing = true">编辑型号资料</el-button>
       </header>
       <ModelGuide :guide="guide" :at="`/api/equipment-models/${id}`" />
-      <AskForm v-model:open="writing" :path="`/api/equipment-models/${id}/describe`" title="编辑型号资料" verb="保存" :along="{ version }"
+      <RequestForm v-model:open="writing" :path="`/api/equipment-models/${id}/describe`" title="编辑型号资料" verb="保存" :along="{ version }"
         next="任何人扫标签都能看到，请不要放入人名、价格和案情。" @done="load.reload()" @stale="load.reload()"
         :given="{ ...guide, videoIds: [...guide.videos], manualIds: [...guide.manuals] }" />
     </template>

@@ -2,7 +2,7 @@
 import { ref, shallowRef } from 'vue'
 import type { RowOf } from '@/api/served'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { numberText } from '@/ui/words'
 import { useKinds } from '../library/choices'
@@ -35,7 +35,7 @@ const priceText = (line: Line) => (line.priceFen === null ? '未知' : numberTex
       <template v-else>{{ priceText(row) }}</template>
     </template>
     <template #actions="{ reload }">
-      <AskForm v-if="priced" v-model:open="pricing" :path="`/api/equipment-gaps/prices/${priced.kind}`" :title="`${shortKind(priced.kindName)}的参考单价`"
+      <RequestForm v-if="priced" v-model:open="pricing" :path="`/api/equipment-gaps/prices/${priced.kind}`" :title="`${shortKind(priced.kindName)}的参考单价`"
         verb="保存" :given="{ price: priced.ownPriceFen && priced.ownPriceFen / 100 }" @done="reload" />
     </template>
     <template #foot><span v-if="session.may('keepEquipment')" class="hint">点单价可以填写参考单价</span></template>

@@ -6,10 +6,10 @@ import { words } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { act } from '@/ui/say'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -46,7 +46,7 @@ const save = () => act(() => downloadList('/api/equipment-gaps/lines', { divisio
 <template>
   <LoadState :load="load">
     <template #default="{ data: { all, organisations, kinds } }">
-      <StateBox v-if="!organisations.length" kind="empty" title="这个地区暂无机构" detail="登记机构和人员以后，这里按装备标准算出每个单位的缺口和经费。" />
+      <EmptyState v-if="!organisations.length" kind="empty" title="这个地区暂无机构" detail="登记机构和人员以后，这里按装备标准算出每个单位的缺口和经费。" />
       <div v-else class="sums">
         <section class="card">
           <header>
@@ -81,7 +81,7 @@ const save = () => act(() => downloadList('/api/equipment-gaps/lines', { divisio
             </TableColumn>
           </el-table>
         </section>
-        <AskForm v-if="edited" v-model:open="editing" :path="`/api/equipment-gaps/organisations/${edited.id}`" :title="edited.name" verb="保存"
+        <RequestForm v-if="edited" v-model:open="editing" :path="`/api/equipment-gaps/organisations/${edited.id}`" :title="edited.name" verb="保存"
           :given="{ applies: edited.applies, offices: edited.offices }" @done="load.reload()" />
       </div>
     </template>

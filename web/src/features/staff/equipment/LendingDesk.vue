@@ -5,7 +5,7 @@ import { asProblem } from '@/api/problem'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import PageTitle from '@/frame/PageTitle.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { plainText, today } from '@/ui/words'
 import { useColleagues } from '../library/colleagues'
@@ -77,7 +77,7 @@ function drop(kept: Line[]) {
         <el-input ref="box" v-model="typed" size="large" aria-label="标签或装备编号" placeholder="用扫码枪扫标签，或者输入装备编号后回车" autocomplete="off" />
       </form>
       <p class="said" role="status">{{ said }}</p>
-      <StateBox v-if="!lines.length" kind="empty" title="一件一件扫过去" detail="扫到的装备列在这里，再一次全部借出或者全部归还。" />
+      <EmptyState v-if="!lines.length" kind="empty" title="一件一件扫过去" detail="扫到的装备列在这里，再一次全部借出或者全部归还。" />
       <ul v-else>
         <li v-for="line in lines" :key="line.device.id">
           <div>

@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import type { StateWord } from '@/ui/tone'
@@ -48,7 +48,7 @@ const points = computed(() => {
       难度是平均得分率，越大越容易；区分度是总分最高和最低各 27% 的人在这道题上的得分率之差。
     </p>
     <section class="card">
-      <StateBox v-if="!measured.length" kind="empty" title="答卷还太少" :detail="`一道题至少有 ${data.least} 人次作答，才计算难度和区分度；人少时这两个数多半是偶然。`" />
+      <EmptyState v-if="!measured.length" kind="empty" title="答卷还太少" :detail="`一道题至少有 ${data.least} 人次作答，才计算难度和区分度；人少时这两个数多半是偶然。`" />
       <svg v-else viewBox="0 0 920 320" role="img" aria-label="各题的难度和区分度，数值见下表">
         <rect :x="x(hard)" :y="y(1)" :width="x(easy) - x(hard)" :height="y(weak) - y(1)" class="fit" />
         <text :x="x(hard) + 8" :y="y(weak) - 8">合适的范围</text>

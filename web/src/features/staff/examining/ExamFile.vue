@@ -2,7 +2,7 @@
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { stretchText, today } from '@/ui/words'
 import { validityText } from '../training/choices'
 import ExamResults from './ExamResults.vue'
@@ -14,7 +14,7 @@ const session = useSession()
 </script>
 
 <template>
-  <LifePage v-slot="{ thing }" :path="`/api/exams/${id}`" topic="exams" :title="exam => exam.title" :state="exam => words.ExamState[exam.state]"
+  <WorkflowPage v-slot="{ thing }" :path="`/api/exams/${id}`" topic="exams" :title="exam => exam.title" :state="exam => words.ExamState[exam.state]"
     :given="() => ({ opensAt: `${today(7)}T09:00:00+08:00`, closesAt: `${today(7)}T17:00:00+08:00` })"
     :facts="exam => [['时间', stretchText(exam.opensAt, exam.closesAt)], ['答题时间', `${exam.minutes}分钟，最迟到截止时间`],
       ['试卷', partsText(exam.parts)], ['合格线', `${exam.passScore}分，满分${exam.fullScore}分`], ['对象', exam.sessionId ? '培训班到场的学员' : '本辖区所有人员'],
@@ -26,7 +26,7 @@ const session = useSession()
     </p>
     <OwnChance :exam="thing" />
     <ExamResults v-if="session.may('runTraining')" :exam="thing" />
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

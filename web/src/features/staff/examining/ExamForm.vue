@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { call, get } from '@/api/client'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import MomentPicker from '@/ui/MomentPicker.vue'
 import { act } from '@/ui/say'
@@ -45,7 +45,7 @@ const show = () => router.push(`/exams/${made}`)
 
 <template>
   <el-button :type="session ? 'default' : 'primary'" @click="begin">发布考试</el-button>
-  <ActDialog v-model="model" v-model:open="open" title="发布考试" verb="发布" :next="session ? '到场的学员会在待办里看到。' : '本辖区所有人员都会在待办里看到。'" :save="save"
+  <ActionDialog v-model="model" v-model:open="open" title="发布考试" verb="发布" :next="session ? '到场的学员会在待办里看到。' : '本辖区所有人员都会在待办里看到。'" :save="save"
     :check="check" @done="show">
     <FormField v-if="!session" v-slot="{ id }" field="courseId" label="课程" required>
       <el-select :id="id" :model-value="model.courseId" filterable placeholder="请选择" @update:model-value="propose">
@@ -73,7 +73,7 @@ const show = () => router.push(`/exams/${made}`)
       <FormField v-slot="{ id }" field="opensAt" label="开考时间" required><MomentPicker :id="id" v-model="model.opensAt" /></FormField>
       <FormField v-slot="{ id }" field="closesAt" label="截止时间" required><MomentPicker :id="id" v-model="model.closesAt" /></FormField>
     </div>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

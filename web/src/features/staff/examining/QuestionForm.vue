@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { call } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { kinds, letterOf, type Kind } from './questions'
 
@@ -33,7 +33,7 @@ defineExpose({
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="model.id ? '修改试题' : '录入试题'" verb="保存" :next="model.id ? '已经抽出的试卷不变。' : undefined" :save="save">
+  <ActionDialog v-model="model" v-model:open="open" :title="model.id ? '修改试题' : '录入试题'" verb="保存" :next="model.id ? '已经抽出的试卷不变。' : undefined" :save="save">
     <template v-if="!model.id">
       <FormField v-slot="{ id }" field="courseId" label="课程" required>
         <el-select :id="id" v-model="model.courseId" filterable placeholder="请选择">
@@ -68,7 +68,7 @@ defineExpose({
     <FormField v-slot="{ id }" field="explanation" label="解析" hint="考试结束后给考生看。">
       <el-input :id="id" v-model="model.explanation" type="textarea" :rows="2" />
     </FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

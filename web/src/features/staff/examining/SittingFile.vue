@@ -5,9 +5,9 @@ import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { act } from '@/ui/say'
 import { minuteText } from '@/ui/words'
 import AnsweredQuestion from './AnsweredQuestion.vue'
@@ -39,7 +39,7 @@ const save = () =>
 
 <template>
   <div>
-    <LifePage ref="page" v-slot="{ thing }" :path="`/api/sittings/${id}`" topic="sittings" :title="one => `${one.name}的答卷`" :subtitle="one => one.examTitle"
+    <WorkflowPage ref="page" v-slot="{ thing }" :path="`/api/sittings/${id}`" topic="sittings" :title="one => `${one.name}的答卷`" :subtitle="one => one.examTitle"
       :state="one => words.SittingState[one.state]" :looks="{ mark: { primary: true } }" :beside="['handIn']"
       :facts="one => [['单位', one.unit], ['得分', one.score === null ? null : `${one.score}分，满分${one.fullScore}分`], ['开始答题', minuteText(one.begunAt)],
         ['交卷', one.handedAt && minuteText(one.handedAt)]]" @act="ask">
@@ -50,8 +50,8 @@ const save = () =>
         <span v-if="withheld" class="hint">作答只给组织考试的单位看，正在参加这门课程考试的人除外。</span>
       </p>
       <AnsweredQuestion v-for="(question, place) in questions" :key="place" :question="question" :place="place" />
-    </LifePage>
-    <ActDialog v-model="marks" v-model:open="marking" title="阅卷" verb="提交评分" next="提交后出成绩，合格的随即发证；再改须写明理由。" wide :save="save" :check="check"
+    </WorkflowPage>
+    <ActionDialog v-model="marks" v-model:open="marking" title="阅卷" verb="提交评分" next="提交后出成绩，合格的随即发证；再改须写明理由。" wide :save="save" :check="check"
       @done="page?.reload(); read()">
       <template v-for="mark in marks" :key="mark.place">
         <AnsweredQuestion :question="questions[mark.place]!" :place="mark.place" />
@@ -60,7 +60,7 @@ const save = () =>
         </FormField>
         <FormField v-slot="{ id: field }" :field="`comment${mark.place}`" label="评语"><el-input :id="field" v-model="mark.comment" maxlength="500" /></FormField>
       </template>
-    </ActDialog>
+    </ActionDialog>
   </div>
 </template>
 

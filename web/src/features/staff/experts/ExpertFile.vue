@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -29,7 +29,7 @@ const facts = (one: Expert) => [
 
 <template>
   <div>
-    <LifePage ref="page" :path="`/api/experts/${id}`" topic="experts" :title="one => one.name" :subtitle="one => one.unit" :facts="facts"
+    <WorkflowPage ref="page" :path="`/api/experts/${id}`" topic="experts" :title="one => one.name" :subtitle="one => one.unit" :facts="facts"
       :state="one => words.ExpertState[one.state]" @act="(_, file) => { amended = file; amending = true }">
       <template v-if="asked">
         <h3>咨询记录 <RouterLink v-if="asked.total" :to="`/expert-invitations?expertId=${id}`">全部 {{ asked.total }} 次</RouterLink></h3>
@@ -47,7 +47,7 @@ const facts = (one: Expert) => [
           <StateTag v-bind="words.TrainingSessionState[one.state]" />
         </p>
       </template>
-    </LifePage>
+    </WorkflowPage>
     <ExpertForm v-if="amended" v-model:open="amending" :grades="ladder?.grades ?? []" :file="amended" @done="page?.reload()" />
   </div>
 </template>

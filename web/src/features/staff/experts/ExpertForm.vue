@@ -3,7 +3,7 @@ import { ref, watch } from 'vue'
 import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { useColleagues } from '../library/colleagues'
 import type { Expert } from './expert'
@@ -32,7 +32,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="file ? `修改：${file.thing.name}` : '专家入库'" verb="保存" wide :save="save"
+  <ActionDialog v-model="model" v-model:open="open" :title="file ? `修改：${file.thing.name}` : '专家入库'" verb="保存" wide :save="save"
     :check="now => ({ personId: now.outside || now.personId ? [] : ['请选择一位同事。'] })" @done="emit('done', id)">
     <FormField v-if="!file" v-slot="{ id: field }" field="outside" label="来源">
       <el-radio-group :id="field" v-model="model.outside" aria-label="来源">
@@ -70,5 +70,5 @@ async function save() {
       <el-input :id="field" v-model="model.officePhone" maxlength="30" />
     </FormField>
     <FormField v-slot="{ id: field }" field="about" label="专长"><el-input :id="field" v-model="model.about" type="textarea" maxlength="1000" /></FormField>
-  </ActDialog>
+  </ActionDialog>
 </template>

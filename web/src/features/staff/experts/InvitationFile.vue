@@ -2,7 +2,7 @@
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { dateText } from '@/ui/words'
 import GuideFiles from '../library/GuideFiles.vue'
 
@@ -12,7 +12,7 @@ const inArea = (division: string) => division.startsWith((session.post?.division
 </script>
 
 <template>
-  <LifePage v-slot="{ thing }" :path="`/api/expert-invitations/${id}`" topic="expert-invitations" :title="one => `咨询${one.expertName}`"
+  <WorkflowPage v-slot="{ thing }" :path="`/api/expert-invitations/${id}`" topic="expert-invitations" :title="one => `咨询${one.expertName}`"
     :subtitle="one => one.matter" :state="one => words.InvitationState[one.state]" :due="one => one.dueAt"
     :looks="{ accept: { primary: true }, opine: { primary: true } }"
     :facts="one => [['专家', `${one.expertName}（${one.expertUnit}）`], ['答复方式', one.outside ? '外聘专家，由邀请人代为录入' : '本人登录答复'],
@@ -29,7 +29,7 @@ const inArea = (division: string) => division.startsWith((session.post?.division
       <p class="text">{{ thing.opinion }}</p>
       <GuideFiles :files="thing.enclosures" :at="`/api/expert-invitations/${id}`" />
     </template>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

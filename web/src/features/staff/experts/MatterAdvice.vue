@@ -3,7 +3,7 @@ import { ref, shallowRef } from 'vue'
 import { get } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import { act } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
@@ -50,7 +50,7 @@ async function invite() {
       <span v-if="!data.invitations.length" class="hint">尚未邀请专家。</span>
       <el-button v-if="data.mayInvite" size="small" class="no-print" @click="act(invite)">邀请专家</el-button>
     </p>
-    <AskForm v-model:open="inviting" path="/api/expert-invitations" title="邀请专家" verb="发出邀请" next="外聘专家请另行联系，再由您录入其答复。"
+    <RequestForm v-model:open="inviting" path="/api/expert-invitations" title="邀请专家" verb="发出邀请" next="外聘专家请另行联系，再由您录入其答复。"
       :fit="{ expertId: { kind: 'choice', choices } }" :given="{ until: today(7) }" :along="{ matterId: matter }" @done="follow" />
   </div>
 </template>

@@ -5,7 +5,7 @@ import type { RowOf, StoredFile } from '@/api/served'
 import { words } from '@/api/words'
 import { loadIndustries, useChoices } from '@/features/registry/sources/useChoices'
 import { useSession } from '@/frame/session'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FileUpload from '@/ui/FileUpload.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
@@ -53,7 +53,7 @@ async function remove(item: Item, close: () => void) {
     </template>
     <template #actions="{ reload }">
       <el-button v-if="session.may('keepEquipment')" type="primary" @click="write()">收录资料</el-button>
-      <ActDialog v-model="model" v-model:open="writing" :title="edited ? '修改资料' : '收录资料'" verb="保存" :save="save" @done="reload">
+      <ActionDialog v-model="model" v-model:open="writing" :title="edited ? '修改资料' : '收录资料'" verb="保存" :save="save" @done="reload">
         <FormField field="shelf" label="类别" required>
           <el-radio-group v-model="model.shelf" aria-label="类别">
             <el-radio-button v-for="({ word }, key) in words.LibraryShelf" :key="key" :value="key">{{ word }}</el-radio-button>
@@ -72,7 +72,7 @@ async function remove(item: Item, close: () => void) {
         </FormField>
         <FormField v-slot="{ id }" field="text" label="内容" required><el-input :id="id" v-model="model.text" type="textarea" :rows="6" /></FormField>
         <FormField v-slot="{ id }" field="fileIds" label="视频、图片和文档"><FileUpload :id="id" v-model="model.files" /></FormField>
-      </ActDialog>
+      </ActionDialog>
     </template>
     <template #drawer="{ row, close }">
       <p class="about">

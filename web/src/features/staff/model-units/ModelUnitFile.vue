@@ -3,8 +3,8 @@ import { computed, ref } from 'vue'
 import { useRoute } from 'vue-router'
 import { call, get } from '@/api/client'
 import { words } from '@/api/words'
-import ActDialog from '@/ui/ActDialog.vue'
-import LifePage from '@/ui/LifePage.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -31,7 +31,7 @@ const scored = () => Promise.all([reload(), page.value?.reload()])
 </script>
 
 <template>
-  <LifePage ref="page" v-slot="{ thing }" :path="`/api/model-units/${id}`" topic="model-units" :title="review => review.organisationName"
+  <WorkflowPage ref="page" v-slot="{ thing }" :path="`/api/model-units/${id}`" topic="model-units" :title="review => review.organisationName"
     :subtitle="() => '执法机构规范化建设示范单位申报'" :state="review => words.ModelUnitState[review.state]"
     :looks="{ accept: { primary: true, confirm: '认定后从今天起计为示范单位。' }, takeBack: { confirm: '撤回后要重新申报。' }, withdraw: { danger: true } }"
     :facts="review => [
@@ -59,11 +59,11 @@ const scored = () => Promise.all([reload(), page.value?.reload()])
         </TableColumn>
       </el-table>
     </template>
-  </LifePage>
-  <ActDialog v-if="sheet" v-model="marks" v-model:open="scoring" wide :title="`评审：${sheet.organisationName}`" verb="提交评审" next="交局领导认定。" :save="save"
+  </WorkflowPage>
+  <ActionDialog v-if="sheet" v-model="marks" v-model:open="scoring" wide :title="`评审：${sheet.organisationName}`" verb="提交评审" next="交局领导认定。" :save="save"
     :check="now => unscored(lines, now)" @done="scored">
     <MarkFields v-model="marks" :lines="lines" :pass-points="sheet.passPoints" note-word="扣分或者高于建议分的理由" />
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -4,11 +4,11 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import PageTitle from '@/frame/PageTitle.vue'
-import AskButton from '@/ui/AskButton.vue'
-import AskForm from '@/ui/AskForm.vue'
+import RequestButton from '@/ui/RequestButton.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { sayDone } from '@/ui/say'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -35,9 +35,9 @@ const lookOf = (free: number | null, seats: number) => (free === null ? 'past' :
       <span>
         <el-button :disabled="later === 0" @click="later--">前两周</el-button><el-button :disabled="later >= 25" @click="later++">后两周</el-button>
       </span>
-      <AskButton path="/api/training-bases" word="登记基地" duty="runTraining" @done="load.reload()" />
+      <RequestButton path="/api/training-bases" word="登记基地" duty="runTraining" @done="load.reload()" />
     </header>
-    <StateBox v-if="!data.length" kind="empty" title="暂无实训基地" detail="组织培训的单位登记综合基地、自动监控基地和企业基地后，各单位就可以在这里预约。" />
+    <EmptyState v-if="!data.length" kind="empty" title="暂无实训基地" detail="组织培训的单位登记综合基地、自动监控基地和企业基地后，各单位就可以在这里预约。" />
     <section v-for="{ base, bookable, days } in data" :key="base.id" class="card" :aria-label="base.name">
       <div class="about">
         <h2><RouterLink :to="`/training-bases/${base.id}`">{{ plainText(base.name) }}</RouterLink></h2>
@@ -58,7 +58,7 @@ const lookOf = (free: number | null, seats: number) => (free === null ? 'past' :
         </div>
       </div>
     </section>
-    <AskForm v-if="wish" v-model:open="booking" path="/api/base-bookings" :title="`预约${wish.base.name}`" verb="预约" next="名额够的，随即预约成功。"
+    <RequestForm v-if="wish" v-model:open="booking" path="/api/base-bookings" :title="`预约${wish.base.name}`" verb="预约" next="名额够的，随即预约成功。"
       :given="{ day: wish.day, part: wish.part }" :along="{ baseId: wish.base.id }" @done="sayDone('已预约'); load.reload()" />
   </LoadState>
 </template>

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 
 const id = usePage().param('id')
 </script>
 
 <template>
-  <LifePage v-slot="{ thing }" :path="`/api/training-bases/${id}`" topic="training-bases" :title="one => one.name"
+  <WorkflowPage v-slot="{ thing }" :path="`/api/training-bases/${id}`" topic="training-bases" :title="one => one.name"
     :subtitle="one => words.TrainingBaseKind[one.kind].word" :state="one => words.TrainingBaseState[one.state]"
     :facts="one => [['地址', one.address], ['容量', `${one.seats} 人`], ['实训内容', one.about]]" :given="({ address, seats, about }) => ({ address, seats, about })">
     <p class="ways">
@@ -15,7 +15,7 @@ const id = usePage().param('id')
       <RouterLink :to="{ path: '/base-bookings', query: { q: thing.name } }">预约记录</RouterLink>
       <RouterLink :to="`/scene-runs?base=${id}`">在这里的实训成绩</RouterLink>
     </p>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -4,8 +4,8 @@ import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
-import ActDialog from '@/ui/ActDialog.vue'
-import LifePage from '@/ui/LifePage.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { act, confirmAct } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
@@ -52,7 +52,7 @@ async function dropPicture(picture: string) {
 
 <template>
   <div>
-    <LifePage ref="page" v-slot="{ thing }" :path="`/api/scenes/${id}`" topic="scenes" :title="one => one.title" :subtitle="one => one.maker"
+    <WorkflowPage ref="page" v-slot="{ thing }" :path="`/api/scenes/${id}`" topic="scenes" :title="one => one.title" :subtitle="one => one.maker"
       :state="one => words.SceneState[one.state]" :beside="['placeSpots']" :looks="{ publish: { primary: true } }"
       :facts="one => [['限时', `${one.minutes} 分钟`], ['情景', one.brief]]" :given="({ title, brief, minutes }) => ({ title, brief, minutes })">
       <LoadState v-slot="{ data }" :load="load">
@@ -74,10 +74,10 @@ async function dropPicture(picture: string) {
           </template>
         </p>
       </LoadState>
-    </LifePage>
-    <ActDialog v-if="edited" v-model="edited" v-model:open="editing" :title="`第${place + 1}个热点`" verb="保存" :save="() => keep(withSpot(place, edited!))">
+    </WorkflowPage>
+    <ActionDialog v-if="edited" v-model="edited" v-model:open="editing" :title="`第${place + 1}个热点`" verb="保存" :save="() => keep(withSpot(place, edited!))">
       <SpotForm v-model="edited" />
-    </ActDialog>
+    </ActionDialog>
   </div>
 </template>
 

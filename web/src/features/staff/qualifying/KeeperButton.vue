@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import type { Filled, Fit } from '@/ui/asked'
 import { act } from '@/ui/say'
 
@@ -35,7 +35,7 @@ async function press() {
   <template v-if="session.may('keepStaffFiles')">
     <button v-if="look === 'link'" type="button" class="as-link no-print" @click.stop="press">{{ word }}</button>
     <el-button v-else :type="look ?? 'default'" :size="look ? undefined : 'small'" class="no-print" @click="press">{{ word }}</el-button>
-    <AskForm v-if="fitted" v-model:open="open" :path="path" :title="title ?? word" verb="保存" :next="next" :fit="fitted" :given="given" :along="sent"
+    <RequestForm v-if="fitted" v-model:open="open" :path="path" :title="title ?? word" verb="保存" :next="next" :fit="fitted" :given="given" :along="sent"
       @done="emit('done')" />
   </template>
 </template>

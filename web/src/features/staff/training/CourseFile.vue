@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { plainText, sizeText } from '@/ui/words'
 import { choice, useCourses, useDevices, validityText } from './choices'
 import OrderButton from './OrderButton.vue'
@@ -12,7 +12,7 @@ const addressOf = (file: { id: string }) => `/api/courses/${id}/material/${file.
 </script>
 
 <template>
-  <LifePage v-slot="{ thing }" :path="`/api/courses/${id}`" topic="courses" :title="course => course.title" :subtitle="course => course.provider"
+  <WorkflowPage v-slot="{ thing }" :path="`/api/courses/${id}`" topic="courses" :title="course => course.title" :subtitle="course => course.provider"
     :state="course => words.CourseState[course.state]" :fit="() => choice('deviceKind', devices)"
     :given="course => ({ ...course, fileIds: course.material })"
     :facts="course => [['类别', words.QualificationKind[course.kind].word], ['等级', words.Tier[course.tier].word],
@@ -33,7 +33,7 @@ const addressOf = (file: { id: string }) => `/api/courses/${id}/material/${file.
         <video v-if="file.type.startsWith('video/')" :src="addressOf(file)" controls playsinline preload="metadata" :aria-label="file.name" />
       </li>
     </ul>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

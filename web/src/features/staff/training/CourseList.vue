@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { useSession } from '@/frame/session'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { choice, useDevices, validityText } from './choices'
 import OrderButton from './OrderButton.vue'
@@ -16,7 +16,7 @@ const [session, router, devices, offering] = [useSession(), useRouter(), useDevi
     <template #actions>
       <OrderButton plain />
       <el-button v-if="session.may('runTraining')" type="primary" @click="offering = true">开设课程</el-button>
-      <AskForm v-model:open="offering" path="/api/courses" title="开设课程" verb="开设" :fit="choice('deviceKind', devices)"
+      <RequestForm v-model:open="offering" path="/api/courses" title="开设课程" verb="开设" :fit="choice('deviceKind', devices)"
         @done="made => router.push(`/courses/${(made as { id: string }).id}`)" />
     </template>
   </ListPage>

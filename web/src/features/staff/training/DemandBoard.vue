@@ -6,7 +6,7 @@ import { words } from '@/api/words'
 import PageTitle from '@/frame/PageTitle.vue'
 import { colourOf } from '@/ui/chart/plots'
 import LoadState from '@/ui/LoadState.vue'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { dayName, plainText } from '@/ui/words'
@@ -29,7 +29,7 @@ function plan(course: Schemas['GatherDemandWanted']) { [planned.value, planning.
   <div class="demand">
     <PageTitle />
     <LoadState v-slot="{ data }" :load="load">
-      <StateBox v-if="!data.length" kind="empty" title="没有等待安排的点单" detail="各单位点了本单位开设的课程后，这里按课程汇总，一个班可以同时满足几个单位。" />
+      <EmptyState v-if="!data.length" kind="empty" title="没有等待安排的点单" detail="各单位点了本单位开设的课程后，这里按课程汇总，一个班可以同时满足几个单位。" />
       <section v-for="course in data" :key="course.courseId" class="card">
         <header>
           <h2><RouterLink :to="`/courses/${course.courseId}`">{{ plainText(course.title) }}</RouterLink></h2>

@@ -2,7 +2,7 @@
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { dayName } from '@/ui/words'
 import { useCourses } from './choices'
 
@@ -11,7 +11,7 @@ const [session, own] = [useSession(), useCourses('own')]
 </script>
 
 <template>
-  <LifePage v-slot="{ thing }" :path="`/api/training-orders/${id}`" topic="training-orders" :title="order => order.courseTitle"
+  <WorkflowPage v-slot="{ thing }" :path="`/api/training-orders/${id}`" topic="training-orders" :title="order => order.courseTitle"
     :subtitle="order => `${order.unit}的点单`" :state="order => words.TrainingOrderState[order.state]"
     :facts="order => [['点单单位', order.unit], ['点单人', order.orderedByName], ['人数', order.people], ['希望的方式', words.TrainingManner[order.manner].word],
       ['希望在此之前', dayName(order.wishedBy)], ['具体需求', order.note]]">
@@ -20,7 +20,7 @@ const [session, own] = [useSession(), useCourses('own')]
       <RouterLink v-if="thing.state === 'ordered' && session.may('runTraining') && own[thing.courseId]" to="/training-demand">到培训需求里安排</RouterLink>
       <RouterLink :to="`/courses/${thing.courseId}`">课程资料</RouterLink>
     </p>
-  </LifePage>
+  </WorkflowPage>
 </template>
 
 <style scoped>

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { useRouter } from 'vue-router'
 import type { RowOf } from '@/api/served'
-import AskForm from '@/ui/AskForm.vue'
+import RequestForm from '@/ui/RequestForm.vue'
 import { today } from '@/ui/words'
 import { useColleagues } from '../library/colleagues'
 import { choice, useCourses } from './choices'
@@ -19,7 +19,7 @@ const given = computed(() => ({
 </script>
 
 <template>
-  <AskForm v-model:open="open" path="/api/training-sessions" :title="first ? `安排培训：${first.courseTitle}` : '安排培训'" verb="安排" next="讲师接受后开始报名。"
+  <RequestForm v-model:open="open" path="/api/training-sessions" :title="first ? `安排培训：${first.courseTitle}` : '安排培训'" verb="安排" next="讲师接受后开始报名。"
     :given="given" :fit="{ ...choice('trainerId', trainers), ...first ? { courseId: null } : choice('courseId', courses) }"
     :along="first && { courseId: first.courseId, orderIds: orders.map(order => order.id) }"
     @done="made => router.push(`/training-sessions/${(made as { id: string }).id}`)" />

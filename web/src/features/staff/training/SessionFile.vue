@@ -3,9 +3,9 @@ import { computed, ref } from 'vue'
 import { call, get } from '@/api/client'
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
-import ActDialog from '@/ui/ActDialog.vue'
+import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import LifePage from '@/ui/LifePage.vue'
+import WorkflowPage from '@/ui/WorkflowPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
@@ -41,7 +41,7 @@ const reload = () => Promise.all([page.value?.reload(), roll.reload()])
 
 <template>
   <div>
-    <LifePage ref="page" v-slot="{ thing }" :path="`/api/training-sessions/${id}`" topic="training-sessions" :title="one => one.title"
+    <WorkflowPage ref="page" v-slot="{ thing }" :path="`/api/training-sessions/${id}`" topic="training-sessions" :title="one => one.title"
       :subtitle="() => '培训班'" :state="one => words.TrainingSessionState[one.state]" :fit="() => choice('trainerId', trainers)"
       :looks="{ accept: { primary: true }, enrol: { primary: true }, rate: { primary: true } }"
       :facts="one => [['时间', stretchText(one.startsAt, one.endsAt)], ['地点', one.place], ['讲师', one.trainerName],
@@ -73,16 +73,16 @@ const reload = () => Promise.all([page.value?.reload(), roll.reload()])
           <StateTag :word="row.present === null ? '未登记' : row.present ? '到场' : '缺席'" :tone="row.present === null ? 'plain' : row.present ? 'good' : 'bad'" />
         </TableColumn>
       </el-table>
-    </LifePage>
-    <ActDialog v-model="attendance" v-model:open="attending" title="登记出勤" verb="登记" next="登记后不能再报名；到场的学员可以考试和评价。"
+    </WorkflowPage>
+    <ActionDialog v-model="attendance" v-model:open="attending" title="登记出勤" verb="登记" next="登记后不能再报名；到场的学员可以考试和评价。"
       :save="() => call('POST', `/api/training-sessions/${id}/attend`, attendance)" @done="reload">
       <FormField v-slot="{ id: field }" field="presentIds" label="到场的学员" hint="去掉没有来的人。">
         <el-checkbox-group :id="field" v-model="attendance.presentIds" aria-label="到场的学员">
           <el-checkbox v-for="one in people" :key="one.personId" :value="one.personId">{{ plainText(`${one.name}（${one.unit}）`) }}</el-checkbox>
         </el-checkbox-group>
       </FormField>
-    </ActDialog>
-    <ActDialog v-model="feedback" v-model:open="rating" title="评价这次培训" verb="提交评价" next="办理记录中记下您评价过；分数和意见不署名。"
+    </ActionDialog>
+    <ActionDialog v-model="feedback" v-model:open="rating" title="评价这次培训" verb="提交评价" next="办理记录中记下您评价过；分数和意见不署名。"
       :save="() => call('POST', `/api/training-sessions/${id}/rate`, feedback)" @done="reload">
       <FormField v-for="[key, label] in marks" :key="key" v-slot="{ id: field }" :field="key" :label="label" required>
         <el-rate :id="field" v-model="feedback[key]" size="large" :aria-label="label" show-text :texts="['很差', '较差', '一般', '较好', '很好']" />
@@ -90,7 +90,7 @@ const reload = () => Promise.all([page.value?.reload(), roll.reload()])
       <FormField v-slot="{ id: field }" field="remark" label="意见建议">
         <el-input :id="field" v-model="feedback.remark" type="textarea" :rows="3" maxlength="500" />
       </FormField>
-    </ActDialog>
+    </ActionDialog>
   </div>
 </template>
 

@@ -2,17 +2,17 @@
 import type { Component } from 'vue'
 import { shown, type ShownPath } from '@/api/shown'
 import { usePage } from '@/frame/usePage'
-import LifePage from '../LifePage.vue'
+import WorkflowPage from '../WorkflowPage.vue'
 import { wordsOf } from '../list/declared'
 import { plainText } from '../words'
-import type { PlainPages } from './plainRoutes'
+import type { PlainPages } from './generatedRoutes'
 import { textOf, type ShownRow } from './shownFields'
 
 /** The detail page of an entity for which the server declares what is shown. `path` is the path of its list, `kind` the title of that list. */
 const props = defineProps<{ path: ShownPath, kind: string, name?: PlainPages['name'], hint?: string, looks?: PlainPages['looks'] }>()
 
 // Path and fields come from one document, so there is nothing for types to hold against each other.
-const AnyLife = LifePage as unknown as Component
+const AnyLife = WorkflowPage as unknown as Component
 const id = usePage().param('id')
 const { topic, columns: fields } = shown[props.path]
 const states = wordsOf(fields.find(field => field.kind === 'state'))

@@ -1,7 +1,7 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import { expect, it } from 'vitest'
 import { defineComponent, h } from 'vue'
-import ActButtons from './ActButtons.vue'
+import ActionButtons from './ActionButtons.vue'
 import LoadState from './LoadState.vue'
 import { useLoad } from './useLoad'
 
@@ -13,7 +13,7 @@ it.each([[undefined, [1, 2]], ['已经形成记录', [1]]])('holds a press until
   load.data.value = { version: 1 }
   const sent: number[] = []
   const page = mount(defineComponent(() => () => h(LoadState<Thing>, { load }, {
-    default: ({ data }: { data: Thing }) => h(ActButtons, {
+    default: ({ data }: { data: Thing }) => h(ActionButtons, {
       acts: [{ key: 'conclude', word: '形成记录', refused: data.refused }], onAct: () => { sent.push(data.version) },
     }),
   })))

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useSession } from '@/frame/session'
-import AskForm from './AskForm.vue'
+import RequestForm from './RequestForm.vue'
 import type { Filled } from './asked'
 
 /** A button that opens the form for creating an entity. Hidden from users without the permission; the server refuses anyway. */
@@ -14,6 +14,6 @@ const open = ref(false)
 <template>
   <template v-if="!duty || session.may(duty)">
     <el-button :type="size ? 'default' : 'primary'" :size="size" @click="open = true">{{ word }}</el-button>
-    <AskForm v-model:open="open" :path="path" :title="title ?? word" :verb="word" :next="next" :given="given?.()" @done="answer => emit('done', answer)" />
+    <RequestForm v-model:open="open" :path="path" :title="title ?? word" :verb="word" :next="next" :given="given?.()" @done="answer => emit('done', answer)" />
   </template>
 </template>

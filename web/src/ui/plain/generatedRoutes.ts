@@ -21,11 +21,11 @@ export interface PlainPages<Row = ShownRow> {
 }
 
 /** The list and the detail page of an entity, made from the columns that the server declares: `/api/passes` is shown at `/passes` and `/passes/:id`. */
-export function plainRoutes<P extends ShownPath>(path: P, meta: RouteMeta, { name, begins, empty, hint, looks }: PlainPages<RowOf<P>> = {}): FeatureRoutes {
+export function generatedRoutes<P extends ShownPath>(path: P, meta: RouteMeta, { name, begins, empty, hint, looks }: PlainPages<RowOf<P>> = {}): FeatureRoutes {
   const at = path.slice('/api'.length)
   const { title, duty } = meta
   return [
-    { path: at, component: () => import('./PlainList.vue'), props: { path, at, begins, empty }, meta },
-    { path: `${at}/:id`, component: () => import('./PlainFile.vue'), props: { path, kind: title, name, hint, looks }, meta: { title, duty } },
+    { path: at, component: () => import('./GeneratedList.vue'), props: { path, at, begins, empty }, meta },
+    { path: `${at}/:id`, component: () => import('./GeneratedDetail.vue'), props: { path, kind: title, name, hint, looks }, meta: { title, duty } },
   ]
 }

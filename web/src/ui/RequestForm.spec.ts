@@ -1,7 +1,7 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import ElementPlus from 'element-plus'
 import { describe, expect, it, vi } from 'vitest'
-import AskForm from './AskForm.vue'
+import RequestForm from './RequestForm.vue'
 import { blank, fieldsOf, fitted, toSend } from './asked'
 
 vi.mock('@/api/forms', () => {
@@ -33,7 +33,7 @@ describe('a form that the server describes', () => {
   it('asks first for what is missing, then sends with what goes along', async () => {
     const sent = vi.fn(() => Promise.resolve(Response.json({ id: '1' })))
     vi.stubGlobal('fetch', sent)
-    const form = mount(AskForm, {
+    const form = mount(RequestForm, {
       props: { path: '/api/passes', title: '发放', verb: '发放', along: { version: 3 }, open: true }, global: { plugins: [ElementPlus] }, attachTo: document.body,
     })
     await flushPromises()
@@ -57,7 +57,7 @@ describe('a form that the server describes', () => {
     const sheet = { agency: '演示市生态环境局', title: '来访证', lines: [{ kind: 'text', text: '发给王五' }] }
     const sent = vi.fn((request: Request) => Promise.resolve(Response.json(request.url.endsWith('/api/previews/pass/7/lose') ? [sheet] : [])))
     vi.stubGlobal('fetch', sent)
-    const form = mount(AskForm, {
+    const form = mount(RequestForm, {
       props: { path: '/api/passes/7/lose', preview: '/api/previews/pass/7/lose', title: '报失', verb: '报失', given: { place: '门口' }, open: true },
       global: { plugins: [ElementPlus] }, attachTo: document.body,
     })

@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { post } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
-import ActDialog from './ActDialog.vue'
+import ActionDialog from './ActionDialog.vue'
 import { blank, bodyOf, faultsOf, fieldsIn, type Asking, type Filled } from './asked'
 import AskFields from './AskFields.vue'
 import PaperPreview from './PaperPreview.vue'
@@ -47,7 +47,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="title" :verb="verb ?? title" :next="next" :save="save" :check="now => faultsOf(fields, now)"
+  <ActionDialog v-model="model" v-model:open="open" :title="title" :verb="verb ?? title" :next="next" :save="save" :check="now => faultsOf(fields, now)"
     :wide="wide || Boolean(ticks)" @done="emit('done', answer)">
     <dl v-if="about?.length" class="about">
       <template v-for="[label, said] in about" :key="label"><dt>{{ label }}</dt><dd>{{ plainText(said) }}</dd></template>
@@ -56,7 +56,7 @@ async function save() {
     <AskFields v-model="model" :fields="fields" />
     <slot :body="body" />
     <template v-if="preview" #beside><PaperPreview :path="preview" :body="whole ? body : undefined" :held="sent" /></template>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

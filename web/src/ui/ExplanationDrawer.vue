@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import StateBox from './StateBox.vue'
-import WhyWorking from './WhyWorking.vue'
+import EmptyState from './EmptyState.vue'
+import ExplanationSteps from './ExplanationSteps.vue'
 import { closeWhy, shownWhy } from './why'
 
 const open = computed({ get: () => shownWhy.value.open, set: now => { if (!now) closeWhy() } })
@@ -9,8 +9,8 @@ const open = computed({ get: () => shownWhy.value.open, set: now => { if (!now) 
 
 <template>
   <el-drawer v-model="open" size="min(620px, 96vw)" append-to-body :title="shownWhy.why ? `依据：${shownWhy.why.title}` : '依据'">
-    <StateBox v-if="shownWhy.problem" kind="error" :title="shownWhy.problem.title" :detail="shownWhy.problem.detail" :code="shownWhy.problem.code" />
-    <WhyWorking v-else-if="shownWhy.why" :why="shownWhy.why" />
+    <EmptyState v-if="shownWhy.problem" kind="error" :title="shownWhy.problem.title" :detail="shownWhy.problem.detail" :code="shownWhy.problem.code" />
+    <ExplanationSteps v-else-if="shownWhy.why" :why="shownWhy.why" />
     <el-skeleton v-else :rows="8" animated />
   </el-drawer>
 </template>

@@ -1,7 +1,7 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import { expect, it, vi } from 'vitest'
 import { defineComponent, h, ref } from 'vue'
-import ActDialog from './ActDialog.vue'
+import ActionDialog from './ActionDialog.vue'
 import FormDrawer from './FormDrawer.vue'
 import FormPage from './FormPage.vue'
 import { confirmAct } from './say'
@@ -17,7 +17,7 @@ async function type(text: string) {
 }
 
 const boxes = {
-  'a dialog': (open: { value: boolean }) => h(ActDialog<{ reason: string }>, {
+  'a dialog': (open: { value: boolean }) => h(ActionDialog<{ reason: string }>, {
     'modelValue': { reason: '' }, 'title': '退回', 'verb': '退回', 'save': async () => {},
     'open': open.value, 'onUpdate:open': (now: boolean) => { open.value = now },
   }, { default: () => h('input') }),

@@ -1,7 +1,7 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import { afterEach, expect, it, vi } from 'vitest'
 import { defineComponent, h } from 'vue'
-import { useMany, type Many, type ManyHow } from './useMany'
+import { useBulkAction, type Many, type ManyHow } from './useBulkAction'
 
 const taken: string[][] = []
 const offer = { type: 'task', word: '接受', usual: true, path: '/api/tasks/{id}/accept', asks: 'nothing', text: null, cannot: [], readFirst: [] }
@@ -18,7 +18,7 @@ async function ticked(count: number, how?: ManyHow) {
     return Response.json({ done: part.filter(id => id !== '0'), kept: [], refused, untried: [] })
   })
   let many!: Many
-  mount(defineComponent(() => { many = useMany(how); return () => h('i') }))
+  mount(defineComponent(() => { many = useBulkAction(how); return () => h('i') }))
   many.tick(Array.from({ length: count }, (_, at) => ({ id: `${at}`, name: `任务${at}` })))
   await many.check()
   return many

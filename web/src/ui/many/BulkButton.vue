@@ -2,9 +2,9 @@
 import { onActivated, ref } from 'vue'
 import { act as attempt } from '../say'
 import { plainText } from '../words'
-import ManyBar from './ManyBar.vue'
-import ManyVerdict from './ManyVerdict.vue'
-import { useMany, type Picked } from './useMany'
+import BulkBar from './BulkBar.vue'
+import BulkResult from './BulkResult.vue'
+import { useBulkAction, type Picked } from './useBulkAction'
 
 /** One button for a group of entities. Where all allow the action and it needs no input, a click takes it; otherwise a dialog shows which allow it and why the
  * others do not. */
@@ -17,7 +17,7 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ done: [] }>()
 
-const many = useMany({ act: () => props.act, done: ended })
+const many = useBulkAction({ act: () => props.act, done: ended })
 const group = ref<readonly Picked[]>([])
 const open = ref(false)
 const busy = ref(false)
@@ -60,10 +60,10 @@ async function press() {
         <el-checkbox :model-value="many.has(thing.id)" :aria-label="`选择${thing.name}`" @change="on => many.tick([thing], Boolean(on))" />
         <RouterLink v-if="thing.path" :to="thing.path" class="name" @click="leave">{{ plainText(thing.name) }}</RouterLink>
         <span v-else class="name">{{ plainText(thing.name) }}</span>
-        <ManyVerdict :verdict="many.verdict(thing.id)" />
+        <BulkResult :verdict="many.verdict(thing.id)" />
       </li>
     </ul>
-    <ManyBar :many="many" brief @leave="leave" />
+    <BulkBar :many="many" brief @leave="leave" />
   </el-dialog>
 </template>
 

@@ -2,11 +2,11 @@
 import { useResizeObserver } from '@vueuse/core'
 import { inject, ref, watch } from 'vue'
 import { routeLocationKey } from 'vue-router'
-import ActButtons from './ActButtons.vue'
+import ActionButtons from './ActionButtons.vue'
 import CorrectionBar from './correct/CorrectionBar.vue'
-import DueClock from './DueClock.vue'
+import DeadlineTag from './DeadlineTag.vue'
 import StateTag from './StateTag.vue'
-import TimeLine from './TimeLine.vue'
+import HistoryList from './HistoryList.vue'
 import type { FileAct } from './next'
 import type { TimeLineEntry } from './timeLine'
 import type { StateWord } from './tone'
@@ -65,9 +65,9 @@ watch(() => props.state?.word, () => void bar.value?.reload())
         <p v-if="subtitle" class="hint">{{ plainText(subtitle) }}</p>
       </div>
       <slot name="head" />
-      <DueClock v-if="due !== undefined && !done && !withdrawn" :due="due" :since="since" :paused="paused" :provisional="provisional" :why="dueWhy"
+      <DeadlineTag v-if="due !== undefined && !done && !withdrawn" :due="due" :since="since" :paused="paused" :provisional="provisional" :why="dueWhy"
         class="clock" />
-      <ActButtons :acts="acts ?? []" @act="key => emit('act', key)"><slot name="acts" /></ActButtons>
+      <ActionButtons :acts="acts ?? []" @act="key => emit('act', key)"><slot name="acts" /></ActionButtons>
       <CorrectionBar v-if="thingId" :id="thingId" ref="bar" @withdrawn="is => { withdrawn = is }" />
     </header>
     <div class="body">
@@ -82,7 +82,7 @@ watch(() => props.state?.word, () => void bar.value?.reload())
           <slot :name="`section-${section.key}`" />
         </section>
       </div>
-      <aside v-if="timeLine" class="card line" aria-label="办理记录"><h2>办理记录</h2><TimeLine :entries="timeLine" /></aside>
+      <aside v-if="timeLine" class="card line" aria-label="办理记录"><h2>办理记录</h2><HistoryList :entries="timeLine" /></aside>
     </div>
   </article>
 </template>

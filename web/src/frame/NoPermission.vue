@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
-import StateBox from '@/ui/StateBox.vue'
+import EmptyState from '@/ui/EmptyState.vue'
 import { useSession } from './session'
 import WhomToAsk from './WhomToAsk.vue'
 
@@ -9,8 +9,8 @@ const session = useSession()
 </script>
 
 <template>
-  <StateBox kind="no-right" title="当前岗位不能使用此功能"
+  <EmptyState kind="no-right" title="当前岗位不能使用此功能"
     :detail="`“${route.query.title ?? '该页面'}”需要另外的岗位权限；当前岗位是 ${session.post?.organisation} ${session.post?.title}。`" code="no-right">
     <WhomToAsk :key="route.fullPath" :duty="String(route.query.duty ?? '')" :path="String(route.query.then ?? '/')" />
-  </StateBox>
+  </EmptyState>
 </template>

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import type { Component } from 'vue'
 import { shown, type ShownPath } from '@/api/shown'
-import AskButton from '../AskButton.vue'
+import RequestButton from '../RequestButton.vue'
 import ListPage from '../ListPage.vue'
-import type { PlainPages } from './plainRoutes'
+import type { PlainPages } from './generatedRoutes'
 import type { ShownRow } from './shownFields'
 
 /** The list of entities for which the server declares what is shown. `at` is the list's own address. */
@@ -17,6 +17,6 @@ const searchFor = shown[props.path].columns.filter(one => one.kind === 'text' &&
 <template>
   <AnyList :name="at.slice(1)" :path="path" :empty="empty"
     :search-for="searchFor.join('、') || undefined" :row-path="(row: ShownRow) => `${at}/${row.id as string}`">
-    <template v-if="begins" #actions="{ reload }"><AskButton :path="path" v-bind="begins" @done="reload" /></template>
+    <template v-if="begins" #actions="{ reload }"><RequestButton :path="path" v-bind="begins" @done="reload" /></template>
   </AnyList>
 </template>

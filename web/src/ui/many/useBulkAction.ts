@@ -26,7 +26,7 @@ export const MOST_TICKED = 1000
 export const AT_ONCE = 10
 
 /** The ticked entities, the actions that the server allows on each, and taking those actions. A refused entity stays ticked with its reason. */
-export function useMany(how: ManyHow = {}) {
+export function useBulkAction(how: ManyHow = {}) {
   const ticked = shallowRef<ReadonlyMap<string, Picked>>(new Map())
   const served = shallowRef<{ versions: Readonly<Record<string, number>>, offers: Offer[] }>()
   const checking = ref(false)
@@ -163,4 +163,4 @@ export function useMany(how: ManyHow = {}) {
   })
 }
 
-export type Many = ReturnType<typeof useMany>
+export type Many = ReturnType<typeof useBulkAction>

@@ -6,10 +6,10 @@ import type { Files, LifeFile, ThingOf } from '@/api/served'
 import type { Topic } from '@/api/words'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
-import ActDialog from './ActDialog.vue'
-import AskForm from './AskForm.vue'
+import ActionDialog from './ActionDialog.vue'
+import RequestForm from './RequestForm.vue'
 import { fieldsOf, isTicked, type Filled, type Fit } from './asked'
-import FilePage from './FilePage.vue'
+import DetailPage from './DetailPage.vue'
 import FormField from './FormField.vue'
 import LoadState from './LoadState.vue'
 import { buttons, type FileAct, type NextAct } from './next'
@@ -113,7 +113,7 @@ defineExpose({ reload: load.reload })
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <FilePage :title="title(data.thing)" :subtitle="subtitle?.(data.thing)" :state="state(data.thing)"
+      <DetailPage :title="title(data.thing)" :subtitle="subtitle?.(data.thing)" :state="state(data.thing)"
         :due="otherDue?.(data.thing) ?? (data.running ? due?.(data.thing) : undefined) ?? undefined"
         :acts="acts" :time-line="linesOf(data.steps)" :sections="[{ key: 'facts', title: '登记内容' }]" @act="press">
         <template #section-facts>
@@ -129,13 +129,13 @@ defineExpose({ reload: load.reload })
           <slot :thing="data.thing" :reload="load.reload" />
           <TickRecord v-if="ticked" :id="path.split('/').at(-1)!" :version="data.version" class="ticks" />
         </template>
-      </FilePage>
+      </DetailPage>
     </template>
   </LoadState>
-  <AskForm v-model:open="filling" :path="at" :title="asked?.word ?? ''" :verb="asked?.word ?? ''"
+  <RequestForm v-model:open="filling" :path="at" :title="asked?.word ?? ''" :verb="asked?.word ?? ''"
     :given="load.data.value && asked ? given?.(load.data.value.thing, asked.act) : undefined"
     :fit="asked && fit?.(asked.act)" :along="{ version: seen }" :preview="asked?.previewPath" @done="load.reload()" @stale="refresh" />
-  <ActDialog v-model="model" v-model:open="asking" :title="asked?.word ?? ''" :verb="asked?.word ?? ''" :save="save" @done="load.reload()">
+  <ActionDialog v-model="model" v-model:open="asking" :title="asked?.word ?? ''" :verb="asked?.word ?? ''" :save="save" @done="load.reload()">
     <FormField v-if="reasoned" v-slot="{ id }" field="reason" label="理由" required>
       <el-input :id="id" v-model="model.reason" type="textarea" :rows="3" />
     </FormField>
@@ -144,7 +144,7 @@ defineExpose({ reload: load.reload })
       <PaperPreview :path="asked.previewPath"
         :body="!reasoned ? { version: seen } : model.reason.trim() ? { version: seen, reason: model.reason } : undefined" />
     </template>
-  </ActDialog>
+  </ActionDialog>
 </template>
 
 <style scoped>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { ArrowUp, WarningFilled } from '@element-plus/icons-vue'
 import { computed, reactive, ref, watch } from 'vue'
-import AskForm from '../AskForm.vue'
+import RequestForm from '../RequestForm.vue'
 import { act } from '../say'
 import { plainText } from '../words'
 import type { NotDone } from './offers'
-import type { Many, Picked } from './useMany'
+import type { Many, Picked } from './useBulkAction'
 
 /** Stands below ticked rows: how many can and why the others cannot, the one text or form for all, and the button that names its count. */
 const props = defineProps<{ many: Many, /** The reasons stand beside the rows already. */ brief?: boolean }>()
@@ -113,7 +113,7 @@ async function press() {
       <el-button v-if="chosen" type="primary" :disabled="!count" :loading="many.checking" @click="press">{{ verb }}</el-button>
       <span v-else-if="many.idle" class="hint">所选的事项现在没有您能批量办理的步骤</span>
     </div>
-    <AskForm v-if="chosen?.fields" v-model:open="filling" :path="chosen.path ?? ''" :own="chosen.fields" :send="many.take" :title="verb" :verb="verb"
+    <RequestForm v-if="chosen?.fields" v-model:open="filling" :path="chosen.path ?? ''" :own="chosen.fields" :send="many.take" :title="verb" :verb="verb"
       next="填写的内容记入所选的每一项。" />
   </section>
 </template>

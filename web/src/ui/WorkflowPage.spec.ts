@@ -1,8 +1,8 @@
 import { flushPromises, shallowMount } from '@vue/test-utils'
 import { expect, it, vi } from 'vitest'
 import type { Component } from 'vue'
-import FilePage from './FilePage.vue'
-import LifePage from './LifePage.vue'
+import DetailPage from './DetailPage.vue'
+import WorkflowPage from './WorkflowPage.vue'
 
 const file = vi.hoisted(() => vi.fn())
 vi.mock('@/api/client', async original => ({ ...await original<object>(), file }))
@@ -11,7 +11,7 @@ vi.stubGlobal('matchMedia', () => ({ matches: false }))
 
 async function dueShown(running: boolean, tone: string, otherDue?: string) {
   file.mockResolvedValue({ thing: {}, version: 1, steps: [], papers: [], next: [], running })
-  const page = shallowMount(LifePage as unknown as Component, {
+  const page = shallowMount(WorkflowPage as unknown as Component, {
     props: {
       path: '/api/duties/1', title: () => '事项', state: () => ({ word: '状态', tone }), facts: () => [],
       due: () => '2026-10-09', otherDue: () => otherDue,
@@ -19,7 +19,7 @@ async function dueShown(running: boolean, tone: string, otherDue?: string) {
     global: { stubs: { LoadState: false } },
   })
   await flushPromises()
-  return page.findComponent(FilePage).props('due')
+  return page.findComponent(DetailPage).props('due')
 }
 
 it('shows the deadline while the server says that it runs, whatever the colour of the state', async () => {
