@@ -4,9 +4,9 @@ import typed from './scripts/typed-parser.mjs'
 
 // The clock of a machine may stand in any zone; what the pages show and send is Beijing time.
 const beijing = ['error',
-  { selector: 'NewExpression[callee.name="Date"]', message: '日期和时间一律用 ui/words.ts 的函数（北京时间）' },
-  { selector: 'CallExpression[callee.object.name="Date"][callee.property.name!="now"]', message: '日期和时间一律用 ui/words.ts 的函数（北京时间）' },
-  { selector: 'MemberExpression[property.name=/^toLocale/]', message: '日期、时间和数字一律用 ui/words.ts 的函数' }]
+  { selector: 'NewExpression[callee.name="Date"]', message: '日期和时间一律用 ui/format.ts 的函数（北京时间）' },
+  { selector: 'CallExpression[callee.object.name="Date"][callee.property.name!="now"]', message: '日期和时间一律用 ui/format.ts 的函数（北京时间）' },
+  { selector: 'MemberExpression[property.name=/^toLocale/]', message: '日期、时间和数字一律用 ui/format.ts 的函数' }]
 
 export default ts.config(
   { ignores: ['dist/', 'node_modules/', 'src/api/schema.d.ts', 'src/api/words.ts', 'src/api/shown.ts', 'tests/out/'] },
@@ -49,7 +49,7 @@ export default ts.config(
       'no-new-func': 'error',
     },
   },
-  { files: ['src/**'], ignores: ['src/ui/words.ts', '**/*.spec.ts'], rules: { 'no-restricted-syntax': beijing, 'vue/no-restricted-syntax': beijing } },
+  { files: ['src/**'], ignores: ['src/ui/format.ts', '**/*.spec.ts'], rules: { 'no-restricted-syntax': beijing, 'vue/no-restricted-syntax': beijing } },
   // The walks read markup to name what they found; nothing is written.
   { files: ['tests/**'], rules: { 'no-restricted-properties': 'off' } },
 )

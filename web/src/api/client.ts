@@ -1,7 +1,7 @@
 import { asProblem, Problem, toProblem } from './problem'
 import { readResult, type Progress } from './progress'
 import { forgetAnswered, keyRequest } from './requestKeys'
-import type { Answer, BodyOf, Given, LifeFile, Page, QueryOf, Schemas, Served, Verb } from './served'
+import type { Answer, BodyOf, Given, EntityDetails, Page, QueryOf, Schemas, Served, Verb } from './served'
 import { readInSteps } from './steps'
 
 let signedOut: () => void = () => {}
@@ -127,7 +127,7 @@ export function list<Row>(path: string, query: Query): Promise<Page<Row>>
 export function list(path: string, query: Query) { return exchange('GET', path + queryText(query)) }
 
 /** Fetches the details of one entity whose path the caller has checked: for the shared detail page. */
-export function file<Thing>(path: string): Promise<LifeFile<Thing>>
+export function file<Thing>(path: string): Promise<EntityDetails<Thing>>
 export function file(path: string) { return exchange('GET', path) }
 
 /** An OpenAPI description of the server, by its address. */

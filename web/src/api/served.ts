@@ -53,7 +53,7 @@ export type Lists<Row, P extends string> = [RowOf<P>] extends [never]
 export type StoredFile = Answer<'/api/files', 'post'>
 
 /** What the detail page of an entity with a state machine reads. */
-export interface LifeFile<Thing> {
+export interface EntityDetails<Thing> {
   thing: Thing
   version: number
   steps: Schemas['StepView'][]
@@ -64,7 +64,7 @@ export interface LifeFile<Thing> {
 }
 
 /** The entity at a path; never where the server returns no entity details there. */
-export type ThingOf<P extends string> = Answer<P> extends LifeFile<infer Thing> ? NonNullable<Thing> : never
+export type EntityOf<P extends string> = Answer<P> extends EntityDetails<infer Thing> ? NonNullable<Thing> : never
 
 /** Accepts a path at which the server returns the details of one entity. */
-export type Files<P extends string> = [ThingOf<P>] extends [never] ? { noFileInTheInterfaceDocument: P } : unknown
+export type Files<P extends string> = [EntityOf<P>] extends [never] ? { noFileInTheInterfaceDocument: P } : unknown

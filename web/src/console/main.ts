@@ -24,7 +24,7 @@ app.use(createPinia())
 const router = makeRouter()
 app.use(router)
 // Who signs in does not wait for the library that shows messages.
-const sayProblem = (fault: unknown) => void import('@/ui/say').then(say => say.sayProblem(fault), () => console.error(fault))
+const sayProblem = (fault: unknown) => void import('@/ui/feedback').then(say => say.sayProblem(fault), () => console.error(fault))
 app.config.errorHandler = sayProblem
 addEventListener('unhandledrejection', event => { sayProblem(event.reason); event.preventDefault() })
 

@@ -6,7 +6,7 @@ import App from './App.vue'
 import { install } from './link/install'
 import { watchLink } from './link/link'
 import { router } from './router'
-import { complain } from './ui/say'
+import { complain } from './ui/feedback'
 import { restoreRescued } from './vault/rescue'
 import { wake } from './vault/vault'
 

@@ -2,7 +2,7 @@
 import { Close, Lock, Search, Star, StarFilled } from '@element-plus/icons-vue'
 import { computed, onMounted, ref, useTemplateRef } from 'vue'
 import { useRouter } from 'vue-router'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { groups } from './catalogue'
 import { findFunctions, useFunctions, type OfficeFunction } from './functions'
 import { groupIcons } from './groupIcons'
@@ -58,7 +58,7 @@ function openFirst() {
                 {{ one.title }}<small v-if="as !== one.title">{{ as }}</small>
               </RouterLink>
               <button type="button" class="star" :class="{ on: starred(one) }" :aria-pressed="starred(one)" :aria-label="`常用：${one.title}`"
-                :title="starred(one) ? '移出常用' : '加入常用'" @click="act(() => choices.toggle(one.key))">
+                :title="starred(one) ? '移出常用' : '加入常用'" @click="perform(() => choices.toggle(one.key))">
                 <el-icon :size="16"><StarFilled v-if="starred(one)" /><Star v-else /></el-icon><template v-if="!starred(one)">加入常用</template>
               </button>
             </template>

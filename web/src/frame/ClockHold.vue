@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { call, get } from '@/api/client'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { useSession } from './session'
@@ -13,7 +13,7 @@ useLive('clock', () => void reload())
 const today = ref<string | null>(null)
 
 async function confirm(day: string) {
-  await act(() => call('POST', '/api/server-clock/confirm', { today: day }), '已确认日期')
+  await perform(() => call('POST', '/api/server-clock/confirm', { today: day }), '已确认日期')
   await reload()
 }
 </script>

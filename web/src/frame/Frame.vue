@@ -6,7 +6,7 @@ import { useRoute, useRouter } from 'vue-router'
 import { onEntry, onKept } from '@/api/client'
 import { askForDoubles } from '@/ui/correct/doubles'
 import { useRemembered } from '@/ui/remembered'
-import { sayKept } from '@/ui/say'
+import { showPending } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import ExplanationDrawer from '@/ui/ExplanationDrawer.vue'
 import AllFunctions from './AllFunctions.vue'
@@ -76,7 +76,7 @@ function toggle() {
   else folded.value = !folded.value
 }
 
-onKept(sayKept)
+onKept(showPending)
 onEntry(askForDoubles)
 onMounted(() => divisions.load())
 useLive('settings', () => void choices.load())

@@ -2,7 +2,7 @@
 import { Download } from '@element-plus/icons-vue'
 import { words } from '@/api/words'
 import StateTag from '@/ui/StateTag.vue'
-import { numberText, plainText, shortText, sizeText } from '@/ui/words'
+import { numberText, plainText, shortText, sizeText } from '@/ui/format'
 import { useExports, type Export } from './useExports'
 
 /** 我的导出. It stands in the top bar only while there are any. */

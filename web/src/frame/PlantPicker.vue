@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useRouter } from 'vue-router'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useDivisions } from './divisions'
 import { useSession } from './session'
 import { useTabs } from './tabs'
@@ -16,7 +16,7 @@ const router = useRouter()
 const chosen = computed({
   get: () => (session.together ? ALL : session.post?.id ?? ''),
   set: now => {
-    void act(async () => {
+    void perform(async () => {
       await session.switchPost(now === ALL ? session.plants[0]!.id : now, now === ALL)
       tabs.closeAll()
       await divisions.load()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useRouter } from 'vue-router'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useSession } from './session'
 import { useTabs } from './tabs'
 import { useSwitchPost } from './useSwitchPost'
@@ -15,7 +15,7 @@ const place = computed(() => session.post?.organisation ?? '')
 
 async function command(what: string) {
   if (what === 'out') {
-    await act(() => session.signOut())
+    await perform(() => session.signOut())
     tabs.closeAll()
     await router.push('/sign-in')
     return
@@ -23,7 +23,7 @@ async function command(what: string) {
   if (['me', 'phone', 'password', 'factor', 'signature'].includes(what)) return void router.push(`/${what}`)
   if (what === session.post?.id) return
   const post = session.posts.find(one => one.id === what)
-  if (!post || !await confirmAct(`切换到“${post.organisation} ${post.title}”后，已打开的页签将关闭，可见范围随岗位变化。`, '切换岗位')) return
+  if (!post || !await confirmAction(`切换到“${post.organisation} ${post.title}”后，已打开的页签将关闭，可见范围随岗位变化。`, '切换岗位')) return
   await switchPost(post)
 }
 </script>

@@ -3,7 +3,7 @@ import { ArrowRight, Close, Menu, StarFilled, Top } from '@element-plus/icons-vu
 import { computed, ref, useTemplateRef, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import { useInbox } from '@/features/platform/inbox/boxes'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { functionAt, useFunctions } from './functions'
 import { groupIcons } from './groupIcons'
 import { useMenu, type MenuBranch } from './menu'
@@ -17,7 +17,7 @@ const [menu, functions, choices, inbox, route] = [useMenu(), useFunctions(), use
 const active = computed(() => functionAt(functions.value, route.path)?.path ?? route.path)
 const favourites = computed(() => choices.favourites.flatMap(key => functions.value.filter(one => one.key === key && one.may && !one.off)))
 const editing = ref(false)
-const toTop = (key: string) => act(() => choices.keep([key, ...choices.favourites.filter(one => one !== key)]))
+const toTop = (key: string) => perform(() => choices.keep([key, ...choices.favourites.filter(one => one !== key)]))
 
 // The first group is never folded. Another group with one function is that function.
 const flat = (branch: MenuBranch) => branch.group === '工作台' || branch.entries.length === 1
@@ -68,7 +68,7 @@ watch(active, (_now, _before, onCleanup) => {
           <RouterLink :to="one.path" @click="emit('went')"><el-icon><StarFilled /></el-icon>{{ one.title }}</RouterLink>
           <template v-if="editing">
             <button v-if="at > 0" type="button" :aria-label="`把${one.title}移到最前`" @click="toTop(one.key)"><el-icon><Top /></el-icon></button>
-            <button type="button" :aria-label="`移出${one.title}`" @click="act(() => choices.toggle(one.key))"><el-icon><Close /></el-icon></button>
+            <button type="button" :aria-label="`移出${one.title}`" @click="perform(() => choices.toggle(one.key))"><el-icon><Close /></el-icon></button>
           </template>
         </p>
       </section>

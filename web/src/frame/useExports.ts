@@ -1,7 +1,7 @@
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue'
 import { byItself, call, download, get, onLongExport } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { act, sayKept } from '@/ui/say'
+import { perform, showPending } from '@/ui/feedback'
 
 export type Export = Schemas['ExportView']
 
@@ -14,7 +14,7 @@ export function useExports() {
   let timer: ReturnType<typeof setTimeout> | undefined
   let latest = 0
 
-  const save = (one: Export) => act(() => download(`/api/my/exports/${one.id}/file`), `${one.title}已下载`)
+  const save = (one: Export) => perform(() => download(`/api/my/exports/${one.id}/file`), `${one.title}已下载`)
 
   async function load() {
     const asked = ++latest
@@ -32,14 +32,14 @@ export function useExports() {
 
   async function remove(one: Export) {
     awaited.delete(one.id)
-    await act(() => call('DELETE', `/api/my/exports/${one.id}`), one.state === 'running' ? '已取消导出' : '已删除')
+    await perform(() => call('DELETE', `/api/my/exports/${one.id}`), one.state === 'running' ? '已取消导出' : '已删除')
     await load()
   }
 
   onLongExport(begun => {
     awaited.add(begun.id)
     all.value = [begun, ...all.value.filter(one => one.id !== begun.id)]
-    sayKept('已转到后台导出，完成后自动下载')
+    showPending('已转到后台导出，完成后自动下载')
     if (open.value) void load()
     open.value = true
   })

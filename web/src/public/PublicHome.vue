@@ -6,7 +6,7 @@ import { words } from '@/api/words'
 import PublicCounties from '@/features/ambient/quality/PublicCounties.vue'
 import WarningBanners from '@/features/ambient/forecasts/WarningBanners.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** What people come for: how a plant near them does, and whom to tell of pollution. Below it what was decided and drawn lately. */
 const router = useRouter()

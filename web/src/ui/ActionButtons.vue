@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, inject, ref, watch } from 'vue'
-import type { FileAct } from './next'
-import { confirmAct } from './say'
+import type { PageAction } from './nextActions'
+import { confirmAction } from './feedback'
 import { renewing } from './useLoad'
 
 /** The next lawful actions as buttons. A refused action stays visible, and says why when pointed at; where none can be taken, the reason is shown below. */
-const props = defineProps<{ acts: readonly FileAct[], size?: 'small' }>()
+const props = defineProps<{ acts: readonly PageAction[], size?: 'small' }>()
 const emit = defineEmits<{ act: [key: string] }>()
 const mendable = computed(() => props.acts.find(act => act.refused && act.mendPath))
 
@@ -18,9 +18,9 @@ watch(stale, () => {
   if (act) void press(act)
 }, { flush: 'post' })
 
-async function press(act: FileAct) {
+async function press(act: PageAction) {
   if (stale()) waiting.value = act.key
-  else if (!act.confirm || await confirmAct(act.confirm, act.word)) emit('act', act.key)
+  else if (!act.confirm || await confirmAction(act.confirm, act.word)) emit('act', act.key)
 }
 </script>
 

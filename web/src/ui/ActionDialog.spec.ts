@@ -4,9 +4,9 @@ import { defineComponent, h, ref } from 'vue'
 import ActionDialog from './ActionDialog.vue'
 import FormDrawer from './FormDrawer.vue'
 import FormPage from './FormPage.vue'
-import { confirmAct } from './say'
+import { confirmAction } from './feedback'
 
-vi.mock('./say', () => ({ confirmAct: vi.fn(async () => false) }))
+vi.mock('./feedback', () => ({ confirmAct: vi.fn(async () => false) }))
 
 const cancel = () => [...document.querySelectorAll<HTMLElement>('.end button')].at(-1)!
 const field = () => document.querySelector<HTMLInputElement>('.end')!.parentElement!.querySelector('input')!
@@ -36,19 +36,19 @@ it.each(Object.entries(boxes))('%s closes at once when nothing was typed, and as
   await flushPromises()
   cancel().click()
   await flushPromises()
-  expect([open.value, vi.mocked(confirmAct).mock.calls.length]).toEqual([false, 0])
+  expect([open.value, vi.mocked(confirmAction).mock.calls.length]).toEqual([false, 0])
 
   open.value = true
   await flushPromises()
   await type('群众反映')
   cancel().click()
   await flushPromises()
-  expect([open.value, vi.mocked(confirmAct).mock.calls.length]).toEqual([true, 1])
+  expect([open.value, vi.mocked(confirmAction).mock.calls.length]).toEqual([true, 1])
 
-  vi.mocked(confirmAct).mockResolvedValueOnce(true)
+  vi.mocked(confirmAction).mockResolvedValueOnce(true)
   cancel().click()
   await flushPromises()
   expect(open.value).toBe(false)
-  vi.mocked(confirmAct).mockClear()
+  vi.mocked(confirmAction).mockClear()
   shown.unmount()
 })

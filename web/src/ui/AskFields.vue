@@ -2,15 +2,15 @@
 import { computed } from 'vue'
 import { words } from '@/api/words'
 import RequestInput from './RequestInput.vue'
-import { isOutOfBounds, shownOf, type Filled, type FittedField } from './asked'
+import { isOutOfBounds, shownOf, type FormValues, type ShownField } from './formOptions'
 import DraftButton from './assistant/DraftButton.vue'
 import FormField from './FormField.vue'
 
 /** Shows the fields that the server declares, inside a dialog or a FormPage. A slot with the key of a field replaces its control. */
-defineProps<{ fields: readonly FittedField[] }>()
+defineProps<{ fields: readonly ShownField[] }>()
 defineSlots<Record<string, ((control: { id: string }) => unknown) | undefined>>()
 const model = defineModel<Model>({ required: true })
-const filled = computed(() => model.value as Filled)
+const filled = computed(() => model.value as FormValues)
 
 const choicesOf = (name: keyof typeof words) =>
   Object.entries(words[name] as Record<string, { word: string }>).map(([key, { word }]) => [key, word] as const)

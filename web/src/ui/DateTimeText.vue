@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { dateText, fullText, isoText, minuteText, shortText, toMillis, type Instant } from './words'
+import { dateText, fullText, isoText, minuteText, shortText, toMillis, type Instant } from './format'
 
 /** An instant in Beijing time: 11月21日 14:05, with the full date on hover; `date` for a day alone. */
 const props = withDefaults(defineProps<{

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { words } from '@/api/words'
 import { useMenuChoices } from '@/frame/menuChoices'
 import { daysOfPeriod, type Period } from './periods'
-import { cellOfDay } from './words'
+import { cellOfDay } from './format'
 
 /** A stretch of Beijing days, both ends included, as `yyyy-MM-dd`. Where it begins before the installation did, it says so. */
 defineProps<{

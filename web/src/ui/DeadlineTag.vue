@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { readClock } from './clock'
 import { openWhy, type Why } from './why'
 import { useNow } from './useNow'
-import { fullText, type Instant } from './words'
+import { fullText, type Instant } from './format'
 
 /** A deadline: green in time, yellow near, red overdue, grey paused, each with its word; 依据 opens its working. */
 const props = defineProps<{

@@ -7,11 +7,11 @@ import CorrectionBar from './correct/CorrectionBar.vue'
 import DeadlineTag from './DeadlineTag.vue'
 import StateTag from './StateTag.vue'
 import HistoryList from './HistoryList.vue'
-import type { FileAct } from './next'
-import type { TimeLineEntry } from './timeLine'
+import type { PageAction } from './nextActions'
+import type { TimeLineEntry } from './history'
 import type { StateWord } from './tone'
 import type { Why } from './why'
-import { plainText, type Instant } from './words'
+import { plainText, type Instant } from './format'
 
 export interface FileSection { key: string, title: string, count?: number }
 
@@ -29,7 +29,7 @@ const props = defineProps<{
   provisional?: boolean
   /** The working of the deadline, or how to ask for it. */
   dueWhy?: Why | (() => Promise<Why>)
-  acts?: readonly FileAct[]
+  acts?: readonly PageAction[]
   sections: readonly FileSection[]
   timeLine?: readonly TimeLineEntry[]
 }>()

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
-import { numberText } from './words'
+import { numberText } from './format'
 
 /** A number that opens the rows it counts; its definition stands in the hint. */
 defineProps<{ figure: Schemas['Figure'] }>()

@@ -2,7 +2,7 @@
 import { watch } from 'vue'
 import { get } from '@/api/client'
 import { useLoad } from './useLoad'
-import { plainText, sizeText } from './words'
+import { plainText, sizeText } from './format'
 
 /** Stored files by the names under which they were sent; by their numbers until those are known. */
 const props = defineProps<{ ids: readonly string[] }>()

@@ -6,11 +6,11 @@ import type { StoredFile } from '@/api/served'
 import { upload } from '@/api/upload'
 import FileUpload from './FileUpload.vue'
 import FormPage from './FormPage.vue'
-import { confirmAct } from './say'
+import { confirmAction } from './feedback'
 import { useClosing } from './uploads'
 
 vi.mock('@/api/upload', () => ({ upload: vi.fn() }))
-vi.mock('./say', () => ({ confirmAct: vi.fn(async () => false) }))
+vi.mock('./feedback', () => ({ confirmAct: vi.fn(async () => false) }))
 
 const stored = (name: string): StoredFile => ({ id: name, name, size: 3, type: 'image/png', sha256: 'a'.repeat(64) }) as StoredFile
 let ends: { done: (file: StoredFile) => void, fail: (why: unknown) => void, signal?: AbortSignal }[]
@@ -71,7 +71,7 @@ it('closing asks while a file is on its way; a file given up stops going', async
   await choose('现场.png')
   await cancel()
   await flushPromises()
-  expect(vi.mocked(confirmAct).mock.lastCall?.[0]).toContain('1 个文件还在上传')
+  expect(vi.mocked(confirmAction).mock.lastCall?.[0]).toContain('1 个文件还在上传')
   expect(closed).not.toHaveBeenCalled()
   await form.find('button[aria-label="不传 现场.png"]').trigger('click')
   expect(ends[0]!.signal?.aborted).toBe(true)

@@ -4,8 +4,8 @@ import { asProblem } from '@/api/problem'
 import type { StoredFile } from '@/api/served'
 import { upload } from '@/api/upload'
 import { attachments } from '@/api/words'
-import { tellUploads } from './uploads'
-import { plainText, sizeText } from './words'
+import { reportUploads } from './uploads'
+import { plainText, sizeText } from './format'
 
 /**
  * Files sent up and stored under their digest. A file that fails stays listed with the reason and can be sent again. The form around
@@ -16,7 +16,7 @@ const files = defineModel<StoredFile[]>({ required: true })
 
 interface Going { key: number, file: File, part: number, fault?: string }
 const going = ref<Going[]>([])
-tellUploads(computed(() => ({ going: going.value.filter(one => !one.fault).length, failed: going.value.filter(one => one.fault).length })))
+reportUploads(computed(() => ({ going: going.value.filter(one => !one.fault).length, failed: going.value.filter(one => one.fault).length })))
 const stops = new Map<number, AbortController>()
 onBeforeUnmount(() => { for (const stop of stops.values()) stop.abort() })
 const input = ref<HTMLInputElement>()

@@ -7,7 +7,7 @@ import {
 import FindingFields from './FindingFields.vue'
 import { answering, type Change } from './findings'
 import TimeAnswer from './TimeAnswer.vue'
-import { halfWidth } from './words'
+import { halfWidth } from './format'
 
 /** The questions of a form, to be answered. A finding asks for a word, and for a photo where the form says so. */
 const props = defineProps<{

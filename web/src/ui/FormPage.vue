@@ -4,8 +4,8 @@ import { asProblem, Problem } from '@/api/problem'
 import CodeLink from './CodeLink.vue'
 import { formTie, type FieldErrors } from './form'
 import { recall, remember } from './remembered'
-import { gatherUploads, heldBack, tellUploads } from './uploads'
-import { shortText } from './words'
+import { gatherUploads, heldBack, reportUploads } from './uploads'
+import { shortText } from './format'
 
 /**
  * One column, labels above; faults stand beside their field and are listed on top; what was typed is kept as a draft until it is
@@ -35,7 +35,7 @@ const top = ref<HTMLElement>()
 const uploads = gatherUploads()
 // What has a name is kept as a draft.
 const typed = ref(false)
-tellUploads(computed(() => ({ going: 0, failed: 0, typed: Number(typed.value && !props.name) })))
+reportUploads(computed(() => ({ going: 0, failed: 0, typed: Number(typed.value && !props.name) })))
 const held = computed(() => heldBack(uploads.value))
 
 const own = computed<FieldErrors>(() => {

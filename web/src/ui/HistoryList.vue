@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import DateTimeText from './DateTimeText.vue'
-import { plainText, toMillis } from './words'
-import type { TimeLineEntry } from './timeLine'
+import { plainText, toMillis } from './format'
+import type { TimeLineEntry } from './history'
 
 /** Everything that happened, newest first: who, when, why, and its proof. */
 const props = defineProps<{ entries: readonly TimeLineEntry[] }>()

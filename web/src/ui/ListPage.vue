@@ -15,16 +15,16 @@ import OfferedFilters from './list/OfferedFilters.vue'
 import { useCellWidths } from './list/useCellWidths'
 import { useList, type Filter, type ListView } from './list/useList'
 import { useTicks } from './list/useTicks'
-import BulkBar from './many/BulkBar.vue'
-import BulkResult from './many/BulkResult.vue'
-import type { OwnForms } from './many/offers'
-import { MOST_TICKED } from './many/useBulkAction'
+import BulkBar from './bulk/BulkBar.vue'
+import BulkResult from './bulk/BulkResult.vue'
+import type { OwnForms } from './bulk/offers'
+import { MOST_TICKED } from './bulk/useBulkAction'
 import PageButton from './PageButton.vue'
 import { useRemembered } from './remembered'
 import { useWidth } from './list/useWidth'
-import { act } from './say'
+import { perform } from './feedback'
 import EmptyState from './EmptyState.vue'
-import { plainText } from './words'
+import { plainText } from './format'
 
 type Conditions = Partial<Record<keyof QueryOf<P> & string, string>>
 
@@ -192,7 +192,7 @@ const save = (format: 'xlsx' | 'csv', only?: string[]) => list.save(format, prop
 
 // Their ids go into an address. More are exported by the filter that found them.
 const MOST_EXPORTED = 200
-const saveTicked = () => act(() => save('xlsx', many.things.map(thing => thing.id)))
+const saveTicked = () => perform(() => save('xlsx', many.things.map(thing => thing.id)))
 
 watch(state, () => many.clear())
 watch(list.ticksAll, wanted => {

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { fullText } from './words'
+import { fullText } from './format'
 
 /** Picks a moment by the clock of Beijing, whatever clock the machine has; the model is an instant as the server gives and takes it. */
 const model = defineModel<string | null | undefined>({ required: true })

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { moneyText } from './words'
+import { moneyText } from './format'
 
 /** Money held in fen; `bare` where the unit stands in the head. */
 withDefaults(defineProps<{ fen?: number | null, none?: string, bare?: boolean }>(), { fen: undefined, none: '无' })

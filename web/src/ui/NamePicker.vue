@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { call, get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import { namesIn, narrowed, offersOf, several, type Offer, type Picks } from './names'
-import { act } from './say'
+import { perform } from './feedback'
 import { useLoad } from './useLoad'
 
 /**
@@ -39,7 +39,7 @@ async function choose(now?: string | string[]) {
   name.value = names.join('、')
   if (!adds) return
   for (const one of names.filter(one => !before.includes(one) && !all.value.some(offer => offer.name === one && !offer.usual))) {
-    if (await act(() => call('POST', '/api/departments', { name: one }), `已把“${one}”加入部门名录`)) await offers.reload()
+    if (await perform(() => call('POST', '/api/departments', { name: one }), `已把“${one}”加入部门名录`)) await offers.reload()
   }
 }
 </script>

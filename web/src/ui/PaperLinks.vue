@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { download } from '@/api/client'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import StampState from '@/ui/StampState.vue'
 import { useStamps } from '@/ui/useStamps'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** The papers made at a step outside a case: title, number, and the stamped files or the DOCX. */
 const props = defineProps<{
@@ -28,10 +28,10 @@ const replaced = (at: number, code = '') => props.reissued?.includes(code) && pr
         <template v-else>
           <StampState :stamp="stamps.of(paper.id)" @asked="stamps.reload()" />
           <template v-if="stamps.stamped(paper.id)">
-            <button type="button" class="as-link no-print" @click="act(() => download(`/api/papers/${paper.id}/pdf`))">盖章的 PDF</button>
-            <button type="button" class="as-link no-print" @click="act(() => download(`/api/papers/${paper.id}/ofd`))">盖章的 OFD</button>
+            <button type="button" class="as-link no-print" @click="perform(() => download(`/api/papers/${paper.id}/pdf`))">盖章的 PDF</button>
+            <button type="button" class="as-link no-print" @click="perform(() => download(`/api/papers/${paper.id}/ofd`))">盖章的 OFD</button>
           </template>
-          <button v-else type="button" class="as-link no-print" @click="act(() => download(`/api/papers/${paper.id}/docx`))">下载 Word 文档</button>
+          <button v-else type="button" class="as-link no-print" @click="perform(() => download(`/api/papers/${paper.id}/docx`))">下载 Word 文档</button>
         </template>
       </li>
     </ul>

@@ -2,7 +2,7 @@
 import { onBeforeUnmount, watch } from 'vue'
 import { post } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import type { Filled } from './asked'
+import type { FormValues } from './formOptions'
 import PaperSheet from './PaperSheet.vue'
 import { useLoad } from './useLoad'
 
@@ -11,7 +11,7 @@ const props = defineProps<{
   /** `previewPath` of the action. */
   path: string
   /** What would be sent; undefined while the form lacks something. */
-  body?: Filled
+  body?: FormValues
   /** The action is being sent: a preview requested after it would be refused as out of order. */
   held?: boolean
 }>()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
-import { plainText } from './words'
+import { plainText } from './format'
 
 /** A paper as it reads: issued, or as it would be. */
 const props = defineProps<{

@@ -2,7 +2,7 @@
 import { ref, watch } from 'vue'
 import { ElMessageBox } from 'element-plus'
 import 'element-plus/es/components/message-box/style/css'
-import { act } from './say'
+import { perform } from './feedback'
 
 /** A masked number. The whole number is shown to a user who gives a reason, which the audit log records. */
 const props = defineProps<{ phone: string, /** Asks the server for the whole number. */ show: (reason: string) => Promise<string> }>()
@@ -17,7 +17,7 @@ async function ask() {
     confirmButtonText: '查看', cancelButtonText: '取消', inputValue: '工作联系', inputPattern: /\S/, inputErrorMessage: '请填写事由',
   }).then(answer => String((answer as { value: string }).value), () => '')
   reason.value = why
-  if (why) whole.value = await act(() => props.show(why)) ?? ''
+  if (why) whole.value = await perform(() => props.show(why)) ?? ''
 }
 </script>
 

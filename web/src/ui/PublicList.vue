@@ -7,7 +7,7 @@ import { ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** A list of the public site: a search, its rows, and its pages. */
 const props = defineProps<{

@@ -2,10 +2,10 @@
 import { ref } from 'vue'
 import { useSession } from '@/frame/session'
 import RequestForm from './RequestForm.vue'
-import type { Filled } from './asked'
+import type { FormValues } from './formOptions'
 
 /** A button that opens the form for creating an entity. Hidden from users without the permission; the server refuses anyway. */
-defineProps<{ path: string, word: string, title?: string, next?: string, duty?: string, given?: () => Filled, size?: 'small' }>()
+defineProps<{ path: string, word: string, title?: string, next?: string, duty?: string, given?: () => FormValues, size?: 'small' }>()
 const emit = defineEmits<{ done: [answer: unknown] }>()
 const session = useSession()
 const open = ref(false)

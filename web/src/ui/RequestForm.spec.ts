@@ -2,7 +2,7 @@ import { flushPromises, mount } from '@vue/test-utils'
 import ElementPlus from 'element-plus'
 import { describe, expect, it, vi } from 'vitest'
 import RequestForm from './RequestForm.vue'
-import { blank, fieldsOf, fitted, toSend } from './asked'
+import { blank, fieldsOf, overrideFields, toSend } from './formOptions'
 
 vi.mock('@/api/forms', () => {
   const field = { most: 200, hint: '', example: '', required: true }
@@ -21,7 +21,7 @@ describe('a form that the server describes', () => {
   })
 
   it('shows a reader his own fields, and marks what he must give', () => {
-    expect(fitted(fieldsOf('/api/passes')!, { visitor: null, until: { required: true } })).toMatchObject([{ key: 'until', label: '应交回', required: true }])
+    expect(overrideFields(fieldsOf('/api/passes')!, { visitor: null, until: { required: true } })).toMatchObject([{ key: 'until', label: '应交回', required: true }])
   })
 
   it('leaves out what nobody gave, so that the server takes its own value', () => {

@@ -4,20 +4,20 @@ import { post } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
 import ActionDialog from './ActionDialog.vue'
-import { blank, bodyOf, faultsOf, fieldsIn, type Asking, type Filled } from './asked'
+import { blank, bodyOf, validateFields, fieldsIn, type FormOptions, type FormValues } from './formOptions'
 import AskFields from './AskFields.vue'
 import PaperPreview from './PaperPreview.vue'
-import { sayDone } from './say'
+import { showSuccess } from './feedback'
 import TickList from './TickList.vue'
-import { plainText } from './words'
+import { plainText } from './format'
 
 /** Asks in a dialog for what the server wants at a path, and sends it there. */
-const props = defineProps<Asking & {
+const props = defineProps<FormOptions & {
   title: string
   /** The button, where it is not the title. */
   verb?: string
   /** Sent along without being asked for: the version that the page shows. */
-  along?: Filled
+  along?: FormValues
   /** Says with a passing word that it is done. */
   tells?: boolean
 }>()
@@ -26,12 +26,12 @@ const emit = defineEmits<{ done: [answer: unknown], /** Somebody else changed th
 
 const fields = computed(() => fieldsIn(props))
 const ticks = computed(() => fields.value.find(field => field.kind === 'ticks'))
-const model = ref<Filled>({})
+const model = ref<FormValues>({})
 const sent = ref(false)
 watch(open, now => { if (now) [model.value, sent.value] = [blank(fields.value, props.given), false] }, { immediate: true })
 
 const body = computed(() => ({ ...bodyOf(props, model.value), ...props.along }))
-const whole = computed(() => Object.keys(faultsOf(fields.value, model.value)).length === 0)
+const whole = computed(() => Object.keys(validateFields(fields.value, model.value)).length === 0)
 
 let answer: unknown
 async function save() {
@@ -42,12 +42,12 @@ async function save() {
     if (asProblem(thrown).status === 409) emit('stale')
     throw thrown
   }
-  if (props.tells) sayDone(`已${props.title}`)
+  if (props.tells) showSuccess(`已${props.title}`)
 }
 </script>
 
 <template>
-  <ActionDialog v-model="model" v-model:open="open" :title="title" :verb="verb ?? title" :next="next" :save="save" :check="now => faultsOf(fields, now)"
+  <ActionDialog v-model="model" v-model:open="open" :title="title" :verb="verb ?? title" :next="next" :save="save" :check="now => validateFields(fields, now)"
     :wide="wide || Boolean(ticks)" @done="emit('done', answer)">
     <dl v-if="about?.length" class="about">
       <template v-for="[label, said] in about" :key="label"><dt>{{ label }}</dt><dd>{{ plainText(said) }}</dd></template>

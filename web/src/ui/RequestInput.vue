@@ -8,7 +8,7 @@ import MomentPicker from './MomentPicker.vue'
 import NamePicker from './NamePicker.vue'
 import type { Picks } from './names'
 import PersonPicker from './PersonPicker.vue'
-import { dayOfCell } from './words'
+import { dayOfCell } from './format'
 
 /** The control of one field, by the kind of what it holds. */
 defineProps<{

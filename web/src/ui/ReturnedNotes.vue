@@ -5,7 +5,7 @@ import { useSession } from '@/frame/session'
 import StateTag from './StateTag.vue'
 import { useLive } from './useLive'
 import { useLoad } from './useLoad'
-import { plainText } from './words'
+import { plainText } from './format'
 
 /** On the page of a matter: which system from above still wants it or has given it a number, and which has refused it. */
 const props = defineProps<{ matter: string, /** It is of a kind that is entered elsewhere. */ entered?: boolean }>()

@@ -3,7 +3,7 @@ import { computed, onBeforeUnmount, onMounted, ref } from 'vue'
 import { asProblem } from '@/api/problem'
 import type { StoredFile } from '@/api/served'
 import { upload } from '@/api/upload'
-import { tellUploads } from './uploads'
+import { reportUploads } from './uploads'
 
 /** A signature by finger, pen or mouse, stored as a PNG; the strokes are drawn thicker for slow movements, like ink. */
 /** One press stores the picture and hands it to `send`. If that fails the strokes stay, to be confirmed again. */
@@ -16,7 +16,7 @@ const empty = ref(true)
 const width = ref(0)
 const busy = ref(false)
 const fault = ref('')
-tellUploads(computed(() => ({ going: busy.value ? 1 : 0, failed: 0 })))
+reportUploads(computed(() => ({ going: busy.value ? 1 : 0, failed: 0 })))
 let pen: CanvasRenderingContext2D | null = null
 // Where each finger was last: the hand that rests on the glass is not joined to the one that writes.
 const lasts = new Map<number, { x: number, y: number }>()

@@ -2,9 +2,9 @@
 import { ref } from 'vue'
 import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { act } from './say'
+import { perform } from './feedback'
 import StateTag from './StateTag.vue'
-import { plainText } from './words'
+import { plainText } from './format'
 
 /** Whether a paper bears the official seal, for whom that waits, and the way to ask for it. */
 defineProps<{ stamp?: Schemas['ReadStampRequestsOfPaper'] }>()
@@ -13,7 +13,7 @@ const busy = ref(false)
 
 async function ask(paperId: string) {
   busy.value = true
-  await act(() => call('POST', '/api/stamp-requests', { paperId }), '已申请用印')
+  await perform(() => call('POST', '/api/stamp-requests', { paperId }), '已申请用印')
   emit('asked')
   busy.value = false
 }

@@ -5,7 +5,7 @@ import type { Schemas } from '@/api/served'
 import FormField from './FormField.vue'
 import LoadState from './LoadState.vue'
 import { useLoad } from './useLoad'
-import { plainText } from './words'
+import { plainText } from './format'
 
 type Tick = Schemas['ReviewItem']
 

@@ -2,7 +2,7 @@
 import { watch } from 'vue'
 import { get } from '@/api/client'
 import { useLoad } from './useLoad'
-import { minuteText, plainText } from './words'
+import { minuteText, plainText } from './format'
 
 /** What reviewers and approvers ticked on a case or on something beside it; nothing while nobody has. */
 const props = defineProps<{ id: string, version: number }>()

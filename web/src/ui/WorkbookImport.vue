@@ -5,8 +5,8 @@ import { call } from '@/api/client'
 import { asProblem, type Problem } from '@/api/problem'
 import { upload } from '@/api/upload'
 import CodeLink from './CodeLink.vue'
-import { tellUploads } from './uploads'
-import { plainText } from './words'
+import { reportUploads } from './uploads'
+import { plainText } from './format'
 
 /** A workbook becomes a draft and its page opens, or every fault of it is listed by its place. */
 const props = defineProps<{
@@ -24,7 +24,7 @@ const props = defineProps<{
 const router = useRouter()
 const input = ref<HTMLInputElement>()
 const busy = ref(false)
-tellUploads(computed(() => ({ going: Number(busy.value), failed: 0 })))
+reportUploads(computed(() => ({ going: Number(busy.value), failed: 0 })))
 const refused = shallowRef<{ name: string, problem: Problem }>()
 
 async function send() {

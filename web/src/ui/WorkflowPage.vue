@@ -2,28 +2,28 @@
 import { computed, ref, shallowRef } from 'vue'
 import { file, pathOf, take } from '@/api/client'
 import { asProblem } from '@/api/problem'
-import type { Files, LifeFile, ThingOf } from '@/api/served'
+import type { Files, EntityDetails, EntityOf } from '@/api/served'
 import type { Topic } from '@/api/words'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
 import ActionDialog from './ActionDialog.vue'
 import RequestForm from './RequestForm.vue'
-import { fieldsOf, isTicked, type Filled, type Fit } from './asked'
+import { fieldsOf, isTicked, type FormValues, type FieldOverrides } from './formOptions'
 import DetailPage from './DetailPage.vue'
 import FormField from './FormField.vue'
 import LoadState from './LoadState.vue'
-import { buttons, type FileAct, type NextAct } from './next'
+import { actionButtons, type PageAction, type NextAction } from './nextActions'
 import PaperLinks from './PaperLinks.vue'
 import PaperPreview from './PaperPreview.vue'
-import { act } from './say'
+import { perform } from './feedback'
 import TickRecord from './TickRecord.vue'
-import { linesOf } from './timeLine'
+import { historyOf } from './history'
 import type { StateWord } from './tone'
 import { useLive } from './useLive'
 import { useLoad } from './useLoad'
-import { plainText, type Instant } from './words'
+import { plainText, type Instant } from './format'
 
-type Thing = ThingOf<P>
+type Thing = EntityOf<P>
 
 /** The detail page of an entity with a state machine: its fields, papers and history, and its next actions. An action that needs no more than a reason is
  * filled in and sent here. */
@@ -42,9 +42,9 @@ const props = defineProps<{
   /** Live topic upon which the page looks again. */
   topic?: Topic
   /** The initial values in the form of an action. */
-  given?: (thing: Thing, act: string) => Filled
+  given?: (thing: Thing, act: string) => FormValues
   /** Fits the form of an action to the user who fills it in. */
-  fit?: (act: string) => Fit
+  fit?: (act: string) => FieldOverrides
   /** The page shows the papers itself. */
   ownPapers?: boolean | ((thing: Thing) => boolean)
   /** Actions that the page offers itself, beside what they are about. */
@@ -52,10 +52,10 @@ const props = defineProps<{
   /** Actions whose form the page has itself, although the server describes one. */
   ownForms?: readonly string[]
   /** How the buttons look, by act. */
-  looks?: Record<string, Partial<FileAct>>
+  looks?: Record<string, Partial<PageAction>>
 }>()
 /** An action whose form the server does not describe: the page shows its own. */
-const emit = defineEmits<{ act: [key: string, file: LifeFile<Thing>] }>()
+const emit = defineEmits<{ act: [key: string, file: EntityDetails<Thing>] }>()
 defineSlots<{
   default?: (props: { thing: Thing, reload: () => Promise<void> }) => unknown
   /** Long texts, between facts and papers. */
@@ -68,14 +68,14 @@ const load = useLoad(() => file<Thing>(props.path))
 usePage(() => load.data.value && props.title(load.data.value.thing))
 if (props.topic) useLive(props.topic, () => void load.reload())
 
-const asked = shallowRef<NextAct>()
+const asked = shallowRef<NextAction>()
 const asking = ref(false)
 /** The version that stood there when the form was opened: what somebody else did meanwhile is not overwritten unseen. */
 const seen = ref(0)
 const filling = ref(false)
 const at = computed(() => pathOf(props.path, asked.value?.act ?? ''))
 const model = ref({ reason: '' })
-const acts = computed(() => buttons(load.data.value?.next.filter(one => !props.beside?.includes(one.act)), props.looks))
+const acts = computed(() => actionButtons(load.data.value?.next.filter(one => !props.beside?.includes(one.act)), props.looks))
 const reasoned = computed(() => asked.value?.asks === 'reason')
 
 /** The action without a form that is being sent: the second half of a double click sends nothing. */
@@ -91,7 +91,7 @@ async function press(key: string) {
   else if (next.asks === 'reason' || next.previewPath) [asked.value, model.value, asking.value] = [next, { reason: '' }, true]
   else if (taking !== key) {
     taking = key
-    await act(() => take(props.path, key, data.version), `已${next.word}`)
+    await perform(() => take(props.path, key, data.version), `已${next.word}`)
     await load.reload()
     taking = ''
   }
@@ -115,7 +115,7 @@ defineExpose({ reload: load.reload })
     <template #default="{ data }">
       <DetailPage :title="title(data.thing)" :subtitle="subtitle?.(data.thing)" :state="state(data.thing)"
         :due="otherDue?.(data.thing) ?? (data.running ? due?.(data.thing) : undefined) ?? undefined"
-        :acts="acts" :time-line="linesOf(data.steps)" :sections="[{ key: 'facts', title: '登记内容' }]" @act="press">
+        :acts="acts" :time-line="historyOf(data.steps)" :sections="[{ key: 'facts', title: '登记内容' }]" @act="press">
         <template #section-facts>
           <el-descriptions :column="columns" border size="small">
             <template v-for="[label, text] in facts(data.thing)" :key="label">

@@ -1,5 +1,5 @@
 import type { Schemas } from '@/api/served'
-import { paperDate } from './words'
+import { paperDate } from './format'
 
 export type FormDefinition = Schemas['FormDefinition']
 export type FormQuestion = Schemas['FormQuestion']

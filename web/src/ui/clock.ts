@@ -1,4 +1,4 @@
-import { DAY, dateText, dayText, spanText, toMillis, type Instant } from './words'
+import { DAY, dateText, dayText, spanText, toMillis, type Instant } from './format'
 
 export type ClockState = 'in-time' | 'near' | 'overdue' | 'paused' | 'done' | 'none'
 

@@ -1,5 +1,5 @@
 import { ElMessage } from 'element-plus'
-import { sayDone } from './say'
+import { showSuccess } from './feedback'
 
 // A page without TLS has no navigator.clipboard. The old command works there, and takes no focus from a dialog.
 function byCommand(text: string): boolean {
@@ -27,6 +27,6 @@ export async function copyText(text: string, done = '已复制') {
       return false
     }
   }
-  if (done) sayDone(done)
+  if (done) showSuccess(done)
   return true
 }

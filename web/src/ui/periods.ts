@@ -1,5 +1,5 @@
 import { words } from '@/api/words'
-import { dateText, DAY, monthDays, monthStart, today, toMillis, weekdayOf } from './words'
+import { dateText, DAY, monthDays, monthStart, today, toMillis, weekdayOf } from './format'
 
 export type Period = Exclude<keyof typeof words.AnalysisPeriod, 'days'>
 

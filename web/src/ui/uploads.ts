@@ -1,5 +1,5 @@
 import { computed, inject, onBeforeUnmount, provide, shallowReactive, type ComputedRef, type InjectionKey, type Ref } from 'vue'
-import { confirmAct } from './say'
+import { confirmAction } from './feedback'
 
 /** Files that the server or the form does not have yet. */
 export interface Pending {
@@ -16,7 +16,7 @@ export interface Pending {
 const tie: InjectionKey<Set<Readonly<Ref<Pending>>>> = Symbol('uploads')
 
 /** A control that sends files tells the form, dialog and page around it what is still missing. */
-export function tellUploads(pending: Readonly<Ref<Pending>>) {
+export function reportUploads(pending: Readonly<Ref<Pending>>) {
   const above = inject(tie, undefined)
   above?.add(pending)
   onBeforeUnmount(() => above?.delete(pending))
@@ -27,7 +27,7 @@ export function gatherUploads(): ComputedRef<Required<Pending>> {
   const below = shallowReactive(new Set<Readonly<Ref<Pending>>>())
   const sum = (what: keyof Pending) => [...below].reduce((all, one) => all + (one.value[what] ?? 0), 0)
   const pending = computed(() => ({ going: sum('going'), failed: sum('failed'), unused: sum('unused'), typed: sum('typed') }))
-  tellUploads(pending)
+  reportUploads(pending)
   provide(tie, below)
   return pending
 }
@@ -39,8 +39,8 @@ export const heldBack = ({ going, failed, unused }: Pending) => [
 
 /** Asks before something is closed that files are still on their way to, or in which typed text would be lost. */
 export async function mayClose({ going, typed }: Pending) {
-  if (going > 0) return confirmAct(`${going} 个文件还在上传，现在关闭，这些文件不会保存。`, '关闭')
-  return !typed || confirmAct('填写的内容尚未提交，现在关闭就会丢失。', '关闭')
+  if (going > 0) return confirmAction(`${going} 个文件还在上传，现在关闭，这些文件不会保存。`, '关闭')
+  return !typed || confirmAction('填写的内容尚未提交，现在关闭就会丢失。', '关闭')
 }
 
 /** Closing of a dialog, drawer or panel with a form: for its 取消 and for its `before-close`. */

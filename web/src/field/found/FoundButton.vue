@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useRouter } from 'vue-router'
 import Icon from '../ui/Icon.vue'
-import { useBusy } from '../ui/say'
+import { useBusy } from '../ui/feedback'
 import { beginSighting } from './sighting'
 
 const router = useRouter()

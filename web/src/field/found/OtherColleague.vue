@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useRouter } from 'vue-router'
 import type { Notebook } from '../notebook/notebook'
-import { useBusy } from '../ui/say'
+import { useBusy } from '../ui/feedback'
 import Screen from '../ui/Screen.vue'
 import { colleagues, correctSecond } from './sighting'
 

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { halfWidth } from '@/ui/words'
+import { halfWidth } from '@/ui/format'
 import { isMistyped } from '../notebook/lacks'
 import Entry from '../ui/Entry.vue'
-import { complain } from '../ui/say'
+import { complain } from '../ui/feedback'
 import { reportsOnly } from '../vault/vault'
 import { asKind, isWrongCode, partyKinds, type Party } from './party'
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { shortText } from '@/ui/words'
+import { shortText } from '@/ui/format'
 import { online, signedOut } from '../link/link'
 import { findPlace } from '../link/place'
 import Icon from '../ui/Icon.vue'

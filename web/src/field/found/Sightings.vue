@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, onMounted } from 'vue'
-import { shortText } from '@/ui/words'
+import { shortText } from '@/ui/format'
 import { isEnded, notebooks } from '../sending/held'
 import { nameOf } from '../sending/names'
 import { askAgain } from '../sending/outbox'

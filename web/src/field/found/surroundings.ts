@@ -1,6 +1,6 @@
 import { shallowRef, watch } from 'vue'
 import { get } from '@/api/client'
-import { toMillis } from '@/ui/words'
+import { toMillis } from '@/ui/format'
 import { now } from '../link/clock'
 import { online, signedOut } from '../link/link'
 import { keep, kept } from '../vault/shelf'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { marked } from '@/ui/marked'
-import { unitText } from '@/ui/words'
+import { unitText } from '@/ui/format'
 
 /** The paragraphs of an article or the lines of a table, with what was looked for marked. */
 withDefaults(defineProps<{ paragraphs: readonly string[], words?: readonly string[] }>(), { words: () => [] })

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
-import { paperDate } from '@/ui/words'
+import { paperDate } from '@/ui/format'
 import Screen from '../ui/Screen.vue'
 import ArticleText from './ArticleText.vue'
 import { handbook, notInForce, trustWords } from './handbook'

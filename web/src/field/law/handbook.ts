@@ -1,7 +1,7 @@
 import { shallowRef, watch } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { dateText, DAY, paperDate, toMillis } from '@/ui/words'
+import { dateText, DAY, paperDate, toMillis } from '@/ui/format'
 import { now } from '../link/clock'
 import { online, signedOut } from '../link/link'
 import { keep, kept } from '../vault/shelf'

@@ -1,5 +1,5 @@
 import type { Schemas } from '@/api/served'
-import { DAY, dateText, toMillis, weekdayOf } from '@/ui/words'
+import { DAY, dateText, toMillis, weekdayOf } from '@/ui/format'
 import { above, exact, minus, over, rounded, shown, times, type Exact, type Typed } from './exact'
 
 /** What a calculator comes to, with each step. `open` where no verdict is asked for or none can be given. */

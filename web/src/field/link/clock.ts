@@ -1,5 +1,5 @@
 import { ref } from 'vue'
-import { isoText } from '@/ui/words'
+import { isoText } from '@/ui/format'
 
 const minute = 60_000
 const kept = (name: string) => { const text = localStorage.getItem(`field.${name}`); return text === null ? null : Number(text) }

@@ -1,7 +1,7 @@
 import { ref } from 'vue'
 import { onSignedOut } from '@/api/client'
 import type { Answer } from '@/api/served'
-import { toMillis } from '@/ui/words'
+import { toMillis } from '@/ui/format'
 import { heard } from './clock'
 
 /** Whether the server answered when it was last asked; a network without a way to it is no use. */

@@ -1,6 +1,6 @@
 import type { Schemas } from '@/api/served'
 import { undetected, undetectedText, type FormQuestion } from '@/ui/answers'
-import { dateText, numberText, paperDate, unitText } from '@/ui/words'
+import { dateText, numberText, paperDate, unitText } from '@/ui/format'
 import { converted } from '../law/reckon'
 import type { Job } from '../tasks/pack'
 import type { Measurement } from './notes'

@@ -1,6 +1,6 @@
 import { answerText, asked, evidenceWords, isFinding, undetected, wrong, type Asked, type FormAnswer, type FormQuestion } from '@/ui/answers'
 import { emptyBlanks } from '@/ui/findings'
-import { dateText, toMillis } from '@/ui/words'
+import { dateText, toMillis } from '@/ui/format'
 import { isWrongCode } from '../found/party'
 import { numberOf } from './gauge'
 import { listed, type Content } from './notes'

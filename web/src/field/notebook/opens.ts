@@ -1,4 +1,4 @@
-import { Hindrance } from '../ui/say'
+import { Hindrance } from '../ui/feedback'
 import type { Bytes } from '../vault/seal'
 import type { Medium } from '../vault/store'
 

@@ -1,4 +1,4 @@
-import { say } from '../ui/say'
+import { say } from '../ui/feedback'
 import { store } from '../vault/store'
 import { vault } from '../vault/vault'
 import { finishRescuedFile, rescuedPrefix, type RescuedFile } from './files'

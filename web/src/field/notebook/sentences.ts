@@ -1,7 +1,7 @@
 import type { Schemas } from '@/api/served'
 import { asked, isFinding, type Asked, type FormAnswer, type FormDefinition, type FormQuestion } from '@/ui/answers'
 import { ended, isClean, statement } from '@/ui/findings'
-import { minuteText, numberText, paperDate, type Instant } from '@/ui/words'
+import { minuteText, numberText, paperDate, type Instant } from '@/ui/format'
 import type { Job } from '../tasks/pack'
 import { gauged, gaugeText, made, shownUnit } from './gauge'
 import { listed, mediumWords, type Content, type Exhibit, type Visit } from './notes'

@@ -1,7 +1,7 @@
 import type { Schemas } from '@/api/served'
 import { asked, grouped, type Asked } from '@/ui/answers'
 import { cleanAnswer, saidText } from '@/ui/findings'
-import { dateText, toMillis } from '@/ui/words'
+import { dateText, toMillis } from '@/ui/format'
 import { filledRows, partyRows } from '../found/party'
 import { readCode } from '../scan/codes'
 import { gaugeText } from './gauge'

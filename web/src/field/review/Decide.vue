@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
 import { post } from '@/api/client'
-import { blank, bodyOf, faultsOf, fieldsIn, shownOf } from '@/ui/asked'
-import { plainText } from '@/ui/words'
+import { blank, bodyOf, validateFields, fieldsIn, shownOf } from '@/ui/formOptions'
+import { plainText } from '@/ui/format'
 import { online } from '../link/link'
-import { Hindrance, say, useBusy } from '../ui/say'
+import { Hindrance, say, useBusy } from '../ui/feedback'
 import Screen from '../ui/Screen.vue'
 import PaperText from './PaperText.vue'
 import type { Offer, Sheet } from './things'
@@ -22,7 +22,7 @@ const papers = shallowRef<Sheet[]>()
 const reading = computed(() => !!form.preview && !papers.value)
 
 function body() {
-  const [fault] = Object.values(faultsOf(fields, values.value)).flat()
+  const [fault] = Object.values(validateFields(fields, values.value)).flat()
   if (fault) throw new Hindrance(fault)
   return { ...bodyOf(form, values.value), version: props.version }
 }

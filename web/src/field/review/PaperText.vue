@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { Sheet } from './things'
 
 /** A paper whole, as running text: the cells of a form stand one below the other. */

@@ -2,7 +2,7 @@
 import { computed, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, shortText } from '@/ui/words'
+import { plainText, shortText } from '@/ui/format'
 import Icon from '../ui/Icon.vue'
 import Screen from '../ui/Screen.vue'
 import Asked from './Asked.vue'

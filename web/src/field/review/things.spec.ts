@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { reasonFor } from '@/ui/asked'
+import { reasonFor } from '@/ui/formOptions'
 import { offerOf } from './things'
 
 const next = { act: 'decide', word: '作出处罚决定', blocked: null, asks: 'form' as const, previews: true, previewPath: null, mendPath: null }

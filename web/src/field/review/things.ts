@@ -4,13 +4,13 @@ import { words } from '@/api/words'
 import { askingOf } from '@/features/cases/ordinary/asking'
 import { penaltyText } from '@/features/cases/ordinary/case'
 import { shareText, titled } from '@/features/cases/ordinary/violations'
-import { fieldsIn, ownField, reasonFor, type Asking } from '@/ui/asked'
-import { shortText } from '@/ui/words'
+import { fieldsIn, ownField, reasonFor, type FormOptions } from '@/ui/formOptions'
+import { shortText } from '@/ui/format'
 
 export type Sheet = Schemas['ReadPaperPaperSheet']
 
 /** An action that the server offers. Without a `form` it does not fit a phone; with a `preview` in the form it issues papers, which are read first. */
-export type Offer = Schemas['NextAct'] & { form?: Asking }
+export type Offer = Schemas['NextAct'] & { form?: FormOptions }
 
 /** A task, a clue or a case as the phone shows it. */
 export interface Thing {
@@ -26,12 +26,12 @@ export interface Thing {
 }
 
 /** Only texts and amounts are asked for on the phone, and no action is taken whose papers cannot be shown before. */
-export function offerOf(next: Schemas['NextAct'], form?: Asking): Offer {
+export function offerOf(next: Schemas['NextAct'], form?: FormOptions): Offer {
   const fits = form && fieldsIn(form).every(({ kind, picks, control }) => ['text', 'long', 'money'].includes(kind) && !picks && !control)
   return fits && (form.preview || !next.previews) ? { ...next, form } : next
 }
 
-const plainForm = (at: string, { act, asks, word }: Schemas['NextAct']): Asking | undefined =>
+const plainForm = (at: string, { act, asks, word }: Schemas['NextAct']): FormOptions | undefined =>
   (asks === 'form' ? undefined : { path: pathOf(at, act), own: asks === 'reason' ? reasonFor(word) : [] })
 
 const paperOf = ({ id, title, number }: { id: string, title: string, number: string | null }) =>

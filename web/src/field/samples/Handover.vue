@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { bottleOf } from '@/features/matters/samples/labels'
-import { minuteText, toMillis } from '@/ui/words'
+import { minuteText, toMillis } from '@/ui/format'
 import { now } from '../link/clock'
 import { discard, sendAgain, type Handover } from '../sending/letters'
 import NotTaken from '../sending/NotTaken.vue'
-import { Hindrance, useBusy } from '../ui/say'
+import { Hindrance, useBusy } from '../ui/feedback'
 
 /** A handover that is on this phone only. One that the server has refused can be corrected. */
 const { handover } = defineProps<{ handover: Handover }>()

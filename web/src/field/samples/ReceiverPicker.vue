@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { narrowed } from '@/ui/names'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { receivers } from './receivers'
 
 /** Chooses who gets a sample from the registers on the phone. Somebody who is in none of them, such as a driver, is written in. */

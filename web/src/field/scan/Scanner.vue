@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import jsQR from 'jsqr'
 import { onBeforeUnmount, onMounted, ref } from 'vue'
-import { say } from '../ui/say'
+import { say } from '../ui/feedback'
 
 /** The one scanner: the camera, or a picture of a code. It needs no network. */
 const emit = defineEmits<{ read: [text: string] }>()

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { dateText } from '@/ui/words'
+import { dateText } from '@/ui/format'
 import { now } from '../link/clock'
 import { sealServed } from '../serve/delivery'
-import { say, useBusy } from '../ui/say'
+import { say, useBusy } from '../ui/feedback'
 import { store } from '../vault/store'
 import { phone } from '../vault/vault'
 import { writeExport } from './exported'

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { useBusy } from '../ui/say'
+import { useBusy } from '../ui/feedback'
 import { isRefused, sendAgain, type Letter } from './letters'
 
 /** Why the server has not taken some letters, which share one reason. The slot has the ways to put right what it has refused. */

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { words } from '@/api/words'
-import { dayText, shortText, sizeText } from '@/ui/words'
+import { dayText, shortText, sizeText } from '@/ui/format'
 import { online, signedOut } from '../link/link'
 import { partSize } from '../notebook/files'
 import { mediumWords } from '../notebook/notes'

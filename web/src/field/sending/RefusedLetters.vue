@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { plainText, shortText } from '@/ui/words'
+import { plainText, shortText } from '@/ui/format'
 import Handover from '../samples/Handover.vue'
 import ServedState from '../serve/ServedState.vue'
 import { discard, letters, type Letter } from './letters'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useRouter } from 'vue-router'
-import { say, useBusy } from '../ui/say'
+import { say, useBusy } from '../ui/feedback'
 import type { NotebookRow } from '../vault/store'
 import { vault } from '../vault/vault'
 import { notebooks, unconfirmed } from './held'

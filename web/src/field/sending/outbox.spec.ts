@@ -1,6 +1,6 @@
 import 'fake-indexeddb/auto'
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest'
-import { DAY, isoText } from '@/ui/words'
+import { DAY, isoText } from '@/ui/format'
 import { heard } from '../link/clock'
 import { online } from '../link/link'
 import { base64, utf8 } from '../vault/seal'

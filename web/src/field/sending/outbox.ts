@@ -1,7 +1,7 @@
 import { ref, watch } from 'vue'
 import { Problem, toProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
-import { DAY, toMillis } from '@/ui/words'
+import { DAY, toMillis } from '@/ui/format'
 import { now } from '../link/clock'
 import { online, probe, signedOut } from '../link/link'
 import { dropFile } from '../notebook/files'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, onMounted } from 'vue'
 import { useRoute } from 'vue-router'
-import { shortText } from '@/ui/words'
+import { shortText } from '@/ui/format'
 import { linked } from '../site/trips'
 import Screen from '../ui/Screen.vue'
 import { store } from '../vault/store'

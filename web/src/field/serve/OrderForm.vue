@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { partyWords } from '@/features/cases/ordinary/party'
 import { asked, isFinding } from '@/ui/answers'
-import { dateText, DAY, halfWidth } from '@/ui/words'
+import { dateText, DAY, halfWidth } from '@/ui/format'
 import { now } from '../link/clock'
 import type { Notebook } from '../notebook/notebook'
 import Entry from '../ui/Entry.vue'

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, onMounted, ref } from 'vue'
-import { shortText } from '@/ui/words'
+import { shortText } from '@/ui/format'
 import { linked } from '../site/trips'
 import Icon from '../ui/Icon.vue'
-import { useBusy } from '../ui/say'
+import { useBusy } from '../ui/feedback'
 import Screen from '../ui/Screen.vue'
 import { carried, refreshPapers, takeAlong, toServe, unsent } from './carried'
 import { taken } from './delivery'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { shortText } from '@/ui/words'
+import { shortText } from '@/ui/format'
 import { discard } from '../sending/letters'
 import NotTaken from '../sending/NotTaken.vue'
 import Icon from '../ui/Icon.vue'

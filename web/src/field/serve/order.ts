@@ -1,6 +1,6 @@
 import type { Schemas } from '@/api/served'
 import { partyWords, type PartyForm } from '@/features/cases/ordinary/party'
-import { dateText, DAY, isoText, minuteText, paperDate, toMillis } from '@/ui/words'
+import { dateText, DAY, isoText, minuteText, paperDate, toMillis } from '@/ui/format'
 import { isWrongCode } from '../found/party'
 import { isMistyped } from '../notebook/lacks'
 import { ended } from '../notebook/sentences'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { toMillis } from '@/ui/words'
+import { toMillis } from '@/ui/format'
 import { demandOf, doubtsOf, lackOf, offered, orderOf, sentencesOf, toggled, type Draft, type Ground, type Visited, type Wording } from './order'
 import { capacities, gistOf, lackOf as lackAtDoor, signersOf, type Signing } from './signing'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import { lateText } from '@/features/matters/tracks/outing'
-import { plainText, shortText } from '@/ui/words'
+import { plainText, shortText } from '@/ui/format'
 
 /** The messages of a task; those of one's own side stand right. The slot takes further lines. */
 defineProps<{ messages: readonly Schemas['ReadOutingMessage'][], side: Schemas['OutingSide'] }>()

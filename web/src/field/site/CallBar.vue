@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { useBusy } from '../ui/say'
+import { useBusy } from '../ui/feedback'
 import { camera, current, flowing, hangUp, mark, resume, status, taken } from './videoCall'
 
 /** On every page while the camera is on, so that the officer never sends without knowing it. */

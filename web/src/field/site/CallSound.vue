@@ -4,7 +4,7 @@ import { call } from '@/api/client'
 import { useLive } from '@/ui/useLive'
 import type { Signal } from '@/ui/video/connection'
 import LivePlayer from '@/ui/video/LivePlayer.vue'
-import { complain } from '../ui/say'
+import { complain } from '../ui/feedback'
 import { camera, hangUp, known, refresh, resume } from './videoCall'
 
 /** Stays beside all pages while a call lasts: plays the voice from the office, follows the call, and keeps the screen on. */

@@ -7,11 +7,11 @@ const chosen = ref<string>()
 
 <script setup lang="ts">
 import { metresText } from '@/features/matters/tracks/outing'
-import { plainText, shortText } from '@/ui/words'
+import { plainText, shortText } from '@/ui/format'
 import { findPlace, here, metres } from '../link/place'
 import { isRefused, lettersOf, write } from '../sending/letters'
 import Icon from '../ui/Icon.vue'
-import { say, useBusy } from '../ui/say'
+import { say, useBusy } from '../ui/feedback'
 import Screen from '../ui/Screen.vue'
 import CallEntry from './CallEntry.vue'
 import { record, recording, sketchOf } from './recorder'

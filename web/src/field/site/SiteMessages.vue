@@ -2,7 +2,7 @@
 import { computed, nextTick, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import { useLive } from '@/ui/useLive'
-import { plainText, shortText } from '@/ui/words'
+import { plainText, shortText } from '@/ui/format'
 import { online } from '../link/link'
 import { discard, isRefused, lettersOf, write } from '../sending/letters'
 import NotTaken from '../sending/NotTaken.vue'

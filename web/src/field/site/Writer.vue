@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useBusy } from '../ui/say'
+import { useBusy } from '../ui/feedback'
 
 /** The line in which a message is typed; it is emptied once `send` has taken it. */
 const props = defineProps<{ send: (text: string) => Promise<unknown> }>()

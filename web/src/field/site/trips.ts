@@ -1,10 +1,10 @@
 import { computed } from 'vue'
 import { byItself, get } from '@/api/client'
 import type { Answer, Schemas } from '@/api/served'
-import { dateText, toMillis } from '@/ui/words'
+import { dateText, toMillis } from '@/ui/format'
 import { now } from '../link/clock'
 import { online, signedOut } from '../link/link'
-import { say } from '../ui/say'
+import { say } from '../ui/feedback'
 import { shelved } from '../vault/shelved'
 import { reportsOnly, stage } from '../vault/vault'
 

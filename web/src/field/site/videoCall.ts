@@ -4,10 +4,10 @@ import { call, getUnattended, Problem } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { type Connection, publish } from '@/ui/video/connection'
 import { deviceTrouble, microphone, release } from '@/ui/video/devices'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { online } from '../link/link'
 import { here } from '../link/place'
-import { Hindrance, say } from '../ui/say'
+import { Hindrance, say } from '../ui/feedback'
 
 export const current = shallowRef<{ taskId: string, id: string }>()
 export const known = shallowRef<Schemas['ReadCallsRow']>()

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { minuteText, shortNumber, toMillis } from '@/ui/words'
+import { minuteText, shortNumber, toMillis } from '@/ui/format'
 import type { Series } from './sights'
 
 /** 72 hours against the limit; red only beyond it, and a gap where there is no value. */

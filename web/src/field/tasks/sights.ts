@@ -1,5 +1,5 @@
 import type { Schemas } from '@/api/served'
-import { dateText } from '@/ui/words'
+import { dateText } from '@/ui/format'
 import { now } from '../link/clock'
 import type { Job } from './pack'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { inChatProgram, onHomeScreen } from '../link/install'
-import { useBusy } from '../ui/say'
+import { useBusy } from '../ui/feedback'
 import NewLock from './NewLock.vue'
 import SignIn from './SignIn.vue'
 import { barred, barredWords, phone, stage, unlock, vault } from './vault'

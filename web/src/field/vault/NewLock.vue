@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { Hindrance, useBusy } from '../ui/say'
+import { Hindrance, useBusy } from '../ui/feedback'
 import { mayHavePasskey } from './locks'
 import { setUp } from './vault'
 

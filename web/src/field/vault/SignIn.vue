@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { get } from '@/api/client'
 import { Problem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
-import { Hindrance, useBusy } from '../ui/say'
+import { Hindrance, useBusy } from '../ui/feedback'
 import { changePassword, signIn } from './vault'
 
 const [name, password, code] = [ref(''), ref(''), ref('')]

@@ -1,4 +1,4 @@
-import { Hindrance } from '../ui/say'
+import { Hindrance } from '../ui/feedback'
 import { keyOf, random, utf8, type Bytes } from './seal'
 
 /** How the key that opens a vault is come by. It is never stored: a key that a browser calls "not extractable" lies readable in its files. */

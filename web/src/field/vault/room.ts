@@ -1,5 +1,5 @@
-import { sizeText } from '@/ui/words'
-import { Hindrance } from '../ui/say'
+import { sizeText } from '@/ui/format'
+import { Hindrance } from '../ui/feedback'
 import { random } from './seal'
 
 // Space held back for notes and signatures. It lies in a cache: data deleted in the database free their space only some time later.

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import {
   answerText, choicesOf, chosen, entries, isConcentration, mostEntries, positionOf, rangeText, takesNumber, typedPosition, type FormQuestion,
 } from '@/ui/answers'
-import { unitText } from '@/ui/words'
+import { unitText } from '@/ui/format'
 import { here } from '../link/place'
 import { figures } from '../notebook/gauge'
 import Entry from '../ui/Entry.vue'

@@ -5,7 +5,7 @@ import { backFromCamera, leavingForCamera } from '../link/camera'
 import { storeFileWithNote } from '../notebook/files'
 import type { Notebook } from '../notebook/notebook'
 import Icon from '../ui/Icon.vue'
-import { complain, say, useBusy } from '../ui/say'
+import { complain, say, useBusy } from '../ui/feedback'
 import type { Medium } from '../vault/store'
 
 /** Takes a photo or film with the camera, or without a `medium` files that the phone has. Each is hashed and on the disk before it is called saved. */

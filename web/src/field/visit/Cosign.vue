@@ -4,7 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import { storeFileWithNote } from '../notebook/files'
 import type { Notebook } from '../notebook/notebook'
 import Pad from '../ui/Pad.vue'
-import { useBusy } from '../ui/say'
+import { useBusy } from '../ui/feedback'
 import Screen from '../ui/Screen.vue'
 import { phone } from '../vault/vault'
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { dayText, minuteText, sizeText } from '@/ui/words'
+import { dayText, minuteText, sizeText } from '@/ui/format'
 import { outcomeOf } from '../found/outcome'
 import { online, signedOut } from '../link/link'
 import type { Notebook } from '../notebook/notebook'

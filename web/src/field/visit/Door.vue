@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { rightsText } from '@/features/matters/inspections/rights'
-import { halfWidth, isoText } from '@/ui/words'
+import { halfWidth, isoText } from '@/ui/format'
 import { headOf } from '../found/party'
 import PartyEntries from '../found/PartyEntries.vue'
 import { now } from '../link/clock'

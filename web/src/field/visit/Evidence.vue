@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
-import { minuteText, sizeText, toMillis } from '@/ui/words'
+import { minuteText, sizeText, toMillis } from '@/ui/format'
 import { storeFile, storing } from '../notebook/files'
 import type { Notebook } from '../notebook/notebook'
 import { files } from '../sending/held'
-import { useBusy } from '../ui/say'
+import { useBusy } from '../ui/feedback'
 import Screen from '../ui/Screen.vue'
 import { little, roomLeft } from '../vault/room'
 import { isUnfinished } from '../vault/store'

@@ -5,7 +5,7 @@ import { readCode } from '../scan/codes'
 import Scanner from '../scan/Scanner.vue'
 import Code from '../ui/Code.vue'
 import Icon from '../ui/Icon.vue'
-import { Hindrance, useBusy } from '../ui/say'
+import { Hindrance, useBusy } from '../ui/feedback'
 import Screen from '../ui/Screen.vue'
 
 /** A code out and a code back between the two phones. What comes back must be the colleague's, and about this. */

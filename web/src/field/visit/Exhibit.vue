@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount, ref } from 'vue'
 import { useRoute } from 'vue-router'
-import { fullText, sizeText } from '@/ui/words'
+import { fullText, sizeText } from '@/ui/format'
 import { original } from '../notebook/files'
 import type { Notebook } from '../notebook/notebook'
 import { mediumWords, type Caption } from '../notebook/notes'
 import FileState from '../sending/FileState.vue'
 import Entry from '../ui/Entry.vue'
-import { useBusy } from '../ui/say'
+import { useBusy } from '../ui/feedback'
 import Screen from '../ui/Screen.vue'
 import Glimpse from './Glimpse.vue'
 

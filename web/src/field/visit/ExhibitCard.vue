@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { minuteText, sizeText } from '@/ui/words'
+import { minuteText, sizeText } from '@/ui/format'
 import type { Notebook } from '../notebook/notebook'
 import { mediumWords, type Exhibit } from '../notebook/notes'
 import FileState from '../sending/FileState.vue'

@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { undetected } from '@/ui/answers'
-import { isoText, minuteText, numberText } from '@/ui/words'
+import { isoText, minuteText, numberText } from '@/ui/format'
 import { now } from '../link/clock'
 import { online } from '../link/link'
 import { boundText, figures, gauged, heldText, shownUnit, unfit } from '../notebook/gauge'
@@ -14,7 +14,7 @@ import { readCode } from '../scan/codes'
 import Scanner from '../scan/Scanner.vue'
 import Entry from '../ui/Entry.vue'
 import Icon from '../ui/Icon.vue'
-import { Hindrance } from '../ui/say'
+import { Hindrance } from '../ui/feedback'
 
 /** Is this reading over the limit, and does the monitor agree? The limit is on the phone; the monitor's value is asked for, never guessed. */
 const props = defineProps<{ book: Notebook, measurement: Measurement, change: (change: (was: Measurement) => Partial<Measurement>) => Promise<unknown> }>()

@@ -3,7 +3,7 @@ import { onBeforeUnmount, shallowRef } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import { shortText } from '@/ui/words'
+import { shortText } from '@/ui/format'
 
 /** What the phones on a task have sent so far, for whoever watches from elsewhere. */
 const { taskId } = defineProps<{ taskId: string }>()

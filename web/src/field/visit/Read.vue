@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed, nextTick, onBeforeUnmount, onMounted, reactive, ref, shallowRef } from 'vue'
 import { useRouter } from 'vue-router'
-import { isoText } from '@/ui/words'
+import { isoText } from '@/ui/format'
 import { now } from '../link/clock'
 import type { Notebook } from '../notebook/notebook'
 import { marked, parts } from '../notebook/sentences'
 import { sheetOf, titleOf, type Sheet } from '../notebook/sheet'
 import ShownSketch from '../sketch/ShownSketch.vue'
 import Icon from '../ui/Icon.vue'
-import { useBusy } from '../ui/say'
+import { useBusy } from '../ui/feedback'
 import Screen from '../ui/Screen.vue'
 import { useLacks } from './useLacks'
 

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { onBeforeUnmount, ref, watch } from 'vue'
-import { isoText, minuteText } from '@/ui/words'
+import { isoText, minuteText } from '@/ui/format'
 import { addPart, finishFile, newFile, partSize, withFileRescue } from '../notebook/files'
 import type { Notebook } from '../notebook/notebook'
 import Icon from '../ui/Icon.vue'
-import { complain, Hindrance, say, useBusy } from '../ui/say'
+import { complain, Hindrance, say, useBusy } from '../ui/feedback'
 import { disconnected } from '../vault/connection'
 import { makeRoom } from '../vault/room'
 

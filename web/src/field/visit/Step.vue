@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { minuteText } from '@/ui/words'
+import { minuteText } from '@/ui/format'
 import Icon from '../ui/Icon.vue'
 
 /** A step that the law asks for, with the time at which it was taken. */

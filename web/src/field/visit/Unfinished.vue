@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { sizeText } from '@/ui/words'
+import { sizeText } from '@/ui/format'
 import { aboutOf, dropFile, finishFile, partSize, storeFile } from '../notebook/files'
 import type { Notebook } from '../notebook/notebook'
 import { mediumWords } from '../notebook/notes'
-import { say, useBusy } from '../ui/say'
+import { say, useBusy } from '../ui/feedback'
 import type { FileRow } from '../vault/store'
 
 /** A file whose storing was cut off: choose it again to complete it, or keep the part and call it one. */

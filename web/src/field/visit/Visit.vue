@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watchEffect } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { findPlace } from '../link/place'
 import { openNotebook, type Notebook } from '../notebook/notebook'
-import { wordsOf } from '../ui/say'
+import { wordsOf } from '../ui/feedback'
 import Screen from '../ui/Screen.vue'
 
 /** Opens the notebook for the pages below it. Of a sealed one only those are shown that change nothing. */

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { marked } from '@/ui/marked'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** A text with what was looked for marked. */
 defineProps<{ text: string, words: readonly string[] }>()

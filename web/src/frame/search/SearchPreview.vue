@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount, shallowRef, watch } from 'vue'
 import { file } from '@/api/client'
-import type { LifeFile } from '@/api/served'
+import type { EntityDetails } from '@/api/served'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText, shortText } from '@/ui/words'
+import { plainText, shortText } from '@/ui/format'
 import { useMenuChoices } from '../menuChoices'
 import MarkedText from './MarkedText.vue'
 import type { Result } from './results'
@@ -14,7 +14,7 @@ import type { Result } from './results'
 const { result, words } = defineProps<{ result: Result, words: readonly string[] }>()
 defineEmits<{ open: [] }>()
 const choices = useMenuChoices()
-const read = shallowRef<Partial<LifeFile<unknown>>>()
+const read = shallowRef<Partial<EntityDetails<unknown>>>()
 let timer: ReturnType<typeof setTimeout> | undefined
 
 // Only a result on which the user stays is loaded. Without its history the preview is still of use.
@@ -55,7 +55,7 @@ const starred = computed(() => choices.favourites.includes(result.favourite ?? '
     </div>
     <div class="buttons">
       <el-button type="primary" @click="$emit('open')">打开{{ result.sort === '事项' ? result.kind : '' }}</el-button>
-      <el-button v-if="result.favourite" @click="act(() => choices.toggle(result.favourite!))">{{ starred ? '移出常用' : '加入常用' }}</el-button>
+      <el-button v-if="result.favourite" @click="perform(() => choices.toggle(result.favourite!))">{{ starred ? '移出常用' : '加入常用' }}</el-button>
     </div>
   </aside>
 </template>

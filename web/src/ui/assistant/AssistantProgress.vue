@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { Asking } from './useAssistant'
 
 /** How far a call to the assistant is, with the button that cancels it; afterwards why it failed. */

@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** An answer of the assistant with what the check found. Each mark is decided by itself; only then does the server give the text. */
 const props = defineProps<{

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, useId } from 'vue'
 import { useHeight, useWidth } from '../list/useWidth'
-import { minuteText, numberText } from '../words'
+import { minuteText, numberText } from '../format'
 import { showLonePoints, spread, ticksOf, timeTicks } from './scale'
 import type { Lane, Plot, PlotLine } from './plots'
 

@@ -1,5 +1,5 @@
 import type { EChartsCoreOption } from 'echarts/core'
-import { minuteText, numberText } from '../words'
+import { minuteText, numberText } from '../format'
 import { ticksOf } from './scale'
 import { bandWords, lineColour, type ChartBand, type ChartSeries, type LimitLine } from './series'
 import { hatch } from './hatch'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { showLonePoints, spread, ticksOf, timeTicks } from './scale'
-import { toMillis } from '../words'
+import { toMillis } from '../format'
 
 it('numbers on an axis are round and go over all that is drawn', () => {
   expect(ticksOf(0, 493, 3)).toEqual([0, 200, 400, 600])

@@ -1,4 +1,4 @@
-import { DAY, minuteText, monthAndDay } from '../words'
+import { DAY, minuteText, monthAndDay } from '../format'
 
 const HOUR = DAY / 24
 const MINUTE = HOUR / 60

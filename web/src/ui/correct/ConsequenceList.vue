@@ -2,7 +2,7 @@
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import StateTag from '../StateTag.vue'
-import { plainText } from '../words'
+import { plainText } from '../format'
 
 /** What follows, what is to be decided, and what stays. With a model the boxes can be ticked; it holds the unticked ones. */
 defineProps<{ items: readonly Schemas['CorrectionConsequence'][], withdraws?: boolean }>()

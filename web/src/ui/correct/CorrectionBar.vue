@@ -5,7 +5,7 @@ import { words } from '@/api/words'
 import StateTag from '../StateTag.vue'
 import { useLive } from '../useLive'
 import { useLoad } from '../useLoad'
-import { plainText, shortText } from '../words'
+import { plainText, shortText } from '../format'
 
 /** 更正 and 撤回 in the head of an entity's page: the link to them, a pending request, and what was corrected before. */
 const props = defineProps<{ id: string }>()

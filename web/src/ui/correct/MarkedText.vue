@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { plainText } from '../words'
+import { plainText } from '../format'
 import { marked } from './marked'
 
 /** A value, with what differs from the other one in bold. */

@@ -3,7 +3,7 @@ import { h } from 'vue'
 import 'element-plus/es/components/message-box/style/css'
 import { call } from '@/api/client'
 import { Problem } from '@/api/problem'
-import { plainText, shortText } from '../words'
+import { plainText, shortText } from '../format'
 
 /** The addresses at which a matter is entered, each with the kind that the server knows it by. */
 const entries: Record<string, string> = { '/api/complaints': 'complaint', '/api/clues': 'clue', '/api/tasks': 'task', '/api/problems': 'problem' }

@@ -4,7 +4,7 @@ import DateTimeText from '../DateTimeText.vue'
 import DeadlineTag from '../DeadlineTag.vue'
 import Money from '../Money.vue'
 import StateTag from '../StateTag.vue'
-import { numberText, plainText } from '../words'
+import { numberText, plainText } from '../format'
 import { valueOf, type Column } from './columns'
 
 const props = defineProps<{ column: Column<Row>, row: Row }>()

@@ -1,7 +1,7 @@
 <script setup lang="ts" generic="Row">
 import { Download, Grid, Printer, Refresh } from '@element-plus/icons-vue'
 import { computed, ref } from 'vue'
-import { act } from '../say'
+import { perform } from '../feedback'
 import type { Column } from './columns'
 
 const props = defineProps<{ columns: Column<Row>[], total: number, save: (format: 'xlsx' | 'csv') => Promise<void> }>()
@@ -15,7 +15,7 @@ const choices = computed(() => props.columns.slice(1))
 
 async function exportAs(format: 'xlsx' | 'csv') {
   saving.value = true
-  await act(() => props.save(format))
+  await perform(() => props.save(format))
   saving.value = false
 }
 

@@ -2,7 +2,7 @@
 import { Collection } from '@element-plus/icons-vue'
 import { computed, ref } from 'vue'
 import { useRemembered } from '../remembered'
-import { sayDone } from '../say'
+import { showSuccess } from '../feedback'
 import type { ListView } from './useList'
 
 /** Named views of one list, kept for this person: conditions, state, order, columns and density together. */
@@ -20,7 +20,7 @@ function keep() {
   const kept = { name, view: props.now() }
   views.value = taken.value ? views.value.map(one => (one.name === name ? kept : one)) : [...views.value, kept]
   naming.value = ''
-  sayDone(`已保存视图“${name}”`)
+  showSuccess(`已保存视图“${name}”`)
 }
 
 function apply(view: ListView) {

@@ -1,9 +1,9 @@
 import { computed, reactive, ref } from 'vue'
 import { asProblem, Problem } from '@/api/problem'
 import { useSession } from '@/frame/session'
-import type { OwnForms } from '../many/offers'
-import { MOST_TICKED, useBulkAction, type Picked } from '../many/useBulkAction'
-import { sayProblem } from '../say'
+import type { OwnForms } from '../bulk/offers'
+import { MOST_TICKED, useBulkAction, type Picked } from '../bulk/useBulkAction'
+import { showProblem } from '../feedback'
 
 interface TicksHow<Row> {
   /** Whoever holds one of these permissions can take bulk actions; none where the rows have no state machine. */
@@ -40,7 +40,7 @@ export function useTicks<Row>(how: TicksHow<Row>) {
       many.clear()
       tick(rows, true)
     }
-    catch (thrown) { sayProblem(asProblem(thrown)) }
+    catch (thrown) { showProblem(asProblem(thrown)) }
     fetching.value = false
   }
 

@@ -1,4 +1,4 @@
-import { halfWidthSigns, monthDays } from '../words'
+import { halfWidthSigns, monthDays } from '../format'
 
 export type TimeKind = 'date' | 'datetime' | 'month' | 'time'
 

@@ -6,11 +6,11 @@ import { words } from '@/api/words'
 import PageTitle from '@/frame/PageTitle.vue'
 import RequestButton from '@/ui/RequestButton.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, thisYear } from '@/ui/words'
+import { dateText, thisYear } from '@/ui/format'
 import { useOpening } from '../laboratories/choices'
 import CountySheet from './CountySheet.vue'
 
@@ -22,7 +22,7 @@ const ofYear = computed(() => kept.data.value?.items.filter(one => one.year === 
 watch(year, () => void load.reload())
 useLive('monitoring-appraisals', () => void kept.reload())
 useLive(['monitoring-plans', 'blind-rounds', 'station-audits'], () => void load.reload())
-const save = () => act(() => download('/api/monitoring-appraisals/sheet/export', { year: year.value }))
+const save = () => perform(() => download('/api/monitoring-appraisals/sheet/export', { year: year.value }))
 </script>
 
 <template>

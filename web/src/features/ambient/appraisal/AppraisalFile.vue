@@ -3,12 +3,12 @@ import { useRoute } from 'vue-router'
 import { download } from '@/api/client'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { act } from '@/ui/say'
-import { minuteText } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { minuteText } from '@/ui/format'
 import CountySheet from './CountySheet.vue'
 
 const id = String(useRoute().params.id)
-const save = () => act(() => download(`/api/monitoring-appraisals/${id}/export`))
+const save = () => perform(() => download(`/api/monitoring-appraisals/${id}/export`))
 </script>
 
 <template>

@@ -4,7 +4,7 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import EmptyState from '@/ui/EmptyState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { minuteText, numberText, plainText } from '@/ui/words'
+import { minuteText, numberText, plainText } from '@/ui/format'
 
 type County = Schemas['CountyScoresCounty']
 

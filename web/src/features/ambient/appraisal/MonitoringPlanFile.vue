@@ -9,7 +9,7 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import PlanMonths from './PlanMonths.vue'
@@ -30,7 +30,7 @@ const version = () => data.value?.version ?? 0
 function add() { [line.value, adding.value] = [blank(), true] }
 const save = () => call('POST', `/api/monitoring-plans/${id}/plan-site`, { version: version(), ...line.value })
 async function drop({ siteId, pace }: Schemas['MonitoringTask']) {
-  await act(() => call('POST', `/api/monitoring-plans/${id}/drop-site`, { version: version(), siteId, pace }), '已移除')
+  await perform(() => call('POST', `/api/monitoring-plans/${id}/drop-site`, { version: version(), siteId, pace }), '已移除')
   await changed()
 }
 </script>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { thisYear } from '@/ui/words'
+import { thisYear } from '@/ui/format'
 import { useOpening } from '../laboratories/choices'
 
 const opened = useOpening('/monitoring-plans')

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import { numberText, plainText } from '@/ui/words'
+import { numberText, plainText } from '@/ui/format'
 
 type Tally = Schemas['MonitoringTaskTally']
 type Month = Schemas['PlannedMonth']

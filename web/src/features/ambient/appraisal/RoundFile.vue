@@ -7,7 +7,7 @@ import WorkflowPage from '@/ui/WorkflowPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, minuteText, plainText } from '@/ui/words'
+import { dateText, minuteText, plainText } from '@/ui/format'
 import { byName } from '../laboratories/choices'
 
 type Round = RowOf<'/api/blind-rounds'>

@@ -4,7 +4,7 @@ import { words } from '@/api/words'
 import FileLinks from '@/ui/FileLinks.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 import CapabilityBars from '../laboratories/CapabilityBars.vue'
 
 const id = String(useRoute().params.id)

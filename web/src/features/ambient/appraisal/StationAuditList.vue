@@ -5,7 +5,7 @@ import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { useLoad } from '@/ui/useLoad'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 import { byName, useOpening } from '../laboratories/choices'
 
 const [session, opened, entering] = [useSession(), useOpening('/station-audits'), ref(false)]

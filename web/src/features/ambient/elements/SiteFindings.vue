@@ -4,7 +4,7 @@ import type { Schemas } from '@/api/served'
 import type { ChartSeries } from '@/ui/chart/series'
 import SeriesChart from '@/ui/SeriesChart.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { DAY, numberText, paperDate, plainText, toMillis } from '@/ui/words'
+import { DAY, numberText, paperDate, plainText, toMillis } from '@/ui/format'
 import ClassTag from './ClassTag.vue'
 
 /** One site: each figure beside its limit, and its course. */

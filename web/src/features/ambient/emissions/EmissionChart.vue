@@ -6,7 +6,7 @@ import { CanvasRenderer } from 'echarts/renderers'
 import { ref, watch } from 'vue'
 import type { Answer } from '@/api/served'
 import { useChart } from '@/ui/chart/useChart'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 
 use([BarChart, LineChart, GridComponent, LegendComponent, TooltipComponent, CanvasRenderer])
 

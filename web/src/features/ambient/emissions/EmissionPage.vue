@@ -6,9 +6,9 @@ import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 import { useAsked } from '../quality/useAsked'
 import YearPicker from '../quality/YearPicker.vue'
 import EmissionChart from './EmissionChart.vue'
@@ -44,7 +44,7 @@ const lines = computed(() => {
         </el-select>
       </template>
       <YearPicker v-model="year" />
-      <el-button class="no-print" @click="act(() => download('/api/emissions/export', question), '已导出')">导出</el-button>
+      <el-button class="no-print" @click="perform(() => download('/api/emissions/export', question), '已导出')">导出</el-button>
     </header>
     <LoadState v-slot="{ data }" :load="load">
       <EmptyState v-if="!data.industries.length && data.months.every(one => !Object.keys(one.values).length)" kind="empty" title="这一年暂无排放量和浓度"

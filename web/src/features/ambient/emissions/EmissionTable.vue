@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import type { Answer } from '@/api/served'
-import { plainText, shortNumber } from '@/ui/words'
+import { plainText, shortNumber } from '@/ui/format'
 import { figure } from '../quality/quality'
 
 /** The figures of the chart, with how many days and outlets stand behind each month. */

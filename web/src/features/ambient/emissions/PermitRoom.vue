@@ -4,7 +4,7 @@ import { get, queryText } from '@/api/client'
 import { leftText, usedUpText, weight } from '@/features/monitoring/amounts/amount'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dayName, plainText } from '@/ui/words'
+import { dayName, plainText } from '@/ui/format'
 
 /** The enterprises that come nearest to their permitted quantity. */
 const props = defineProps<{ factor: string, year: string, division?: string }>()

@@ -8,7 +8,7 @@ import { useSession } from '@/frame/session'
 import RequestButton from '@/ui/RequestButton.vue'
 import RequestForm from '@/ui/RequestForm.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { masses } from './cuts'
 import CutTotals from './CutTotals.vue'
 
@@ -24,8 +24,8 @@ const edited = shallowRef<Cut>()
 const editing = ref(false)
 function edit(row: Cut) { [edited.value, editing.value] = [row, true] }
 async function remove(row: Cut) {
-  if (await confirmAct(`${row.enterpriseName}以后不再随预警停限产；已经下达的指令不变。`, '移出清单'))
-    await act(() => call('DELETE', `/api/emission-cuts/${row.id}`), '已移出')
+  if (await confirmAction(`${row.enterpriseName}以后不再随预警停限产；已经下达的指令不变。`, '移出清单'))
+    await perform(() => call('DELETE', `/api/emission-cuts/${row.id}`), '已移出')
 }
 </script>
 

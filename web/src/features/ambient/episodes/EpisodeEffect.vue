@@ -10,7 +10,7 @@ import TableColumn from '@/ui/TableColumn.vue'
 import type { StateWord } from '@/ui/tone'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 import SavedMasses from './SavedMasses.vue'
 
 /** The levels of an episode, who kept their orders, and what may have come of it. */

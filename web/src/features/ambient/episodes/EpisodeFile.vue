@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { DAY, isoText, minuteText, toMillis } from '@/ui/words'
+import { DAY, isoText, minuteText, toMillis } from '@/ui/format'
 import CutTotals from './CutTotals.vue'
 import EpisodeEffect from './EpisodeEffect.vue'
 

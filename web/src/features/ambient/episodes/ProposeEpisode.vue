@@ -5,8 +5,8 @@ import type { Schemas } from '@/api/served'
 import { useDivisions, type Division } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
-import type { Fit } from '@/ui/asked'
-import { isoText, today } from '@/ui/words'
+import type { FieldOverrides } from '@/ui/formOptions'
+import { isoText, today } from '@/ui/format'
 
 const props = defineProps<{ level?: Schemas['ControlLevel'], division?: string }>()
 const [router, session, divisions] = [useRouter(), useSession(), useDivisions()]
@@ -15,7 +15,7 @@ const open = ref(false)
 // Not counties alone: a province proposes for one of its cities too.
 const areasOf = (level: readonly Division[]): [string, string][] =>
   level.filter(area => area.code.length === 6).flatMap(area => [[area.code, area.name], ...areasOf(area.children ?? [])])
-const fit = computed<Fit>(() => ({ division: { kind: 'choice', choices: Object.fromEntries(areasOf(divisions.tree)) } }))
+const fit = computed<FieldOverrides>(() => ({ division: { kind: 'choice', choices: Object.fromEntries(areasOf(divisions.tree)) } }))
 const given = () => ({ fromAt: isoText(), untilAt: isoText(`${today(3)}T00:00:00+08:00`), level: props.level ?? null, division: props.division ?? null })
 </script>
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
-import { numberText, plainText } from '@/ui/words'
+import { numberText, plainText } from '@/ui/format'
 
 type Plant = Schemas['ShowEffectPlant']
 

@@ -9,7 +9,7 @@ import DivisionSelect from '@/ui/DivisionSelect.vue'
 import FormField from '@/ui/FormField.vue'
 import MomentPicker from '@/ui/MomentPicker.vue'
 import { recall, remember } from '@/ui/remembered'
-import { DAY, dateText, dayName, isoText, toMillis } from '@/ui/words'
+import { DAY, dateText, dayName, isoText, toMillis } from '@/ui/format'
 
 /** The two ways in which an official forecast comes in. The form has a line for the day of issue and for each of the week after it. */
 const emit = defineEmits<{ done: [] }>()

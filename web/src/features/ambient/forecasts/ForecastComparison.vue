@@ -12,7 +12,7 @@ import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dayName, today } from '@/ui/words'
+import { dayName, today } from '@/ui/format'
 import GradeChip from '../quality/GradeChip.vue'
 import { useQuestion } from './useQuestion'
 

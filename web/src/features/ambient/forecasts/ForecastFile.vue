@@ -7,7 +7,7 @@ import { usePage } from '@/frame/usePage'
 import DetailPage from '@/ui/DetailPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dayName, minuteText } from '@/ui/words'
+import { dayName, minuteText } from '@/ui/format'
 import { rangeText, valueText, type ForecastRow } from './forecast'
 import GradeChip from './GradeChip.vue'
 

@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { dayName, minuteText, plainText } from '@/ui/words'
+import { dayName, minuteText, plainText } from '@/ui/format'
 import { gradesText, indexText, issuedText } from './forecast'
 
 type Forecast = Schemas['OfficialForecastLifeRow']

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { words } from '@/api/words'
 import StateTag from '@/ui/StateTag.vue'
-import { dayName, plainText } from '@/ui/words'
+import { dayName, plainText } from '@/ui/format'
 import { paint } from '../quality/quality'
 import { gradesText, indexText, issuedText, type OfficialArea } from './forecast'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import { minuteText } from '@/ui/words'
+import { minuteText } from '@/ui/format'
 
 /** Warnings of heavy pollution, as the public is told of them. */
 defineProps<{ warnings: readonly Schemas['PublicForecastWarning'][] }>()

@@ -1,5 +1,5 @@
 import type { Schemas } from '@/api/served'
-import { numberText, shortText } from '@/ui/words'
+import { numberText, shortText } from '@/ui/format'
 
 export type ForecastRow = Schemas['ListForecastsRow']
 export type ForecastDay = Schemas['ForecastDay']

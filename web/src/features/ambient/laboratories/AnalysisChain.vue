@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { RowOf } from '@/api/served'
 import FileLinks from '@/ui/FileLinks.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { minuteText, plainText, shortText } from '@/ui/words'
+import { minuteText, plainText, shortText } from '@/ui/format'
 
 /** One result with all that it rests on: sample, method, instrument, analyst, review. */
 const props = defineProps<{ sample: RowOf<'/api/lab-samples'>, place: number }>()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import StateTag from '@/ui/StateTag.vue'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 
 type Check = Schemas['CapabilityCheck']
 

@@ -3,11 +3,11 @@ import { useRoute } from 'vue-router'
 import { file, get } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
-import type { Fit } from '@/ui/asked'
+import type { FieldOverrides } from '@/ui/formOptions'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { isoText, minuteText } from '@/ui/words'
+import { isoText, minuteText } from '@/ui/format'
 import AnalysisChain from './AnalysisChain.vue'
 import { byText, choiceOf } from './choices'
 
@@ -21,7 +21,7 @@ const { data, reload } = useLoad(async () => {
 useLive('lab-samples', () => void reload())
 
 const places = (sample: Sample, struck: boolean) => sample.analyses.flatMap(({ made }, at) => (Boolean(made.struck) === struck ? [at] : []))
-function fit(act: string): Fit {
+function fit(act: string): FieldOverrides {
   if (!data.value) return {}
   const { sample, station } = data.value
   const counting = sample.analyses.filter(({ made }) => !made.struck).map(({ made }) => made.item)

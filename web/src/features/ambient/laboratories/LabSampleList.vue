@@ -5,7 +5,7 @@ import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { useLoad } from '@/ui/useLoad'
-import { isoText, shortText } from '@/ui/words'
+import { isoText, shortText } from '@/ui/format'
 import { byName, choiceOf, useOpening } from './choices'
 
 const [session, opened] = [useSession(), useOpening('/lab-samples')]

@@ -7,15 +7,15 @@ import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
 import RequestForm from '@/ui/RequestForm.vue'
-import type { Filled } from '@/ui/asked'
+import type { FormValues } from '@/ui/formOptions'
 import DetailPage from '@/ui/DetailPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import CapabilityBars from './CapabilityBars.vue'
 
 const id = String(useRoute().params.id)
@@ -24,16 +24,16 @@ const load = useLoad(() => get(`/api/laboratories/${id}`))
 usePage(() => load.data.value?.name)
 useLive('laboratories', () => void load.reload())
 
-const [amending, entering, entered] = [ref(false), ref(false), ref<Filled>({})]
+const [amending, entering, entered] = [ref(false), ref(false), ref<FormValues>({})]
 const acts = keeps ? [{ key: 'enter', word: '添加认定项目', primary: true }, { key: 'amend', word: '修改' }] : []
-function enter(given: Filled) { [entered.value, entering.value] = [given, true] }
+function enter(given: FormValues) { [entered.value, entering.value] = [given, true] }
 function press(key: string) {
   if (key === 'amend') amending.value = true
   else enter({ matrix: 'water', unit: 'mg/L', validUntil: load.data.value?.items[0]?.validUntil ?? null })
 }
 async function remove(item: Schemas['ReadLaboratoriesItem']) {
-  if (await confirmAct(`删除认定项目${item.name}？已有的分析记录不受影响。`, '删除')) {
-    await act(() => call('POST', `/api/laboratories/${id}/items/${item.id}/remove`), '已删除')
+  if (await confirmAction(`删除认定项目${item.name}？已有的分析记录不受影响。`, '删除')) {
+    await perform(() => call('POST', `/api/laboratories/${id}/items/${item.id}/remove`), '已删除')
     await load.reload()
   }
 }

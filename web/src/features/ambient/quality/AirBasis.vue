@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** The stations that a figure rests on, and what is left out of it. */
 defineProps<{ basis: Schemas['AirBasis'] }>()

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { dayName, monthDays, weekdayOf } from '@/ui/words'
+import { dayName, monthDays, weekdayOf } from '@/ui/format'
 import { figure, paint, type AirYear } from './quality'
 
 /** Each day of the year with its index. */

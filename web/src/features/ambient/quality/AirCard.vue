@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import GradeChip from './GradeChip.vue'
 import { airWord, figure, type AirPlace } from './quality'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import SparkLine from '@/ui/chart/SparkLine.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import GradeChip from './GradeChip.vue'
 import { airWord, figure, hourText, type AirNow, type AirPlace } from './quality'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import StateTag from '@/ui/StateTag.vue'
-import { dayName } from '@/ui/words'
+import { dayName } from '@/ui/format'
 import GradeLegend from './GradeLegend.vue'
 import { figure, type AirYear } from './quality'
 

@@ -6,9 +6,9 @@ import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 import AirBasis from './AirBasis.vue'
 import AirDays from './AirDays.vue'
 import AirMonths from './AirMonths.vue'
@@ -37,7 +37,7 @@ watch(() => part.value !== 'now' && JSON.stringify(question.value), wanted => { 
       <PageTitle />
       <template v-if="part !== 'now'">
         <el-checkbox v-if="part === 'months' && (keepDust || ofYear.data.value?.basis?.dustDays)" v-model="keepDust">不扣除沙尘天气</el-checkbox>
-        <el-button class="no-print" @click="act(() => download('/api/air/year/export', question), '已导出')">导出日报</el-button>
+        <el-button class="no-print" @click="perform(() => download('/api/air/year/export', question), '已导出')">导出日报</el-button>
         <YearPicker v-model="year" />
       </template>
       <el-select v-if="now.data.value" v-model="place" :placeholder="now.data.value.air.area.name" aria-label="区县或站点" clearable filterable class="no-print">

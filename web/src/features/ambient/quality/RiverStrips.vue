@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { words } from '@/api/words'
-import { dayName, plainText } from '@/ui/words'
+import { dayName, plainText } from '@/ui/format'
 import GradeChip from './GradeChip.vue'
 import { riverText, type Section } from './quality'
 

@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dayName, plainText } from '@/ui/words'
+import { dayName, plainText } from '@/ui/format'
 import GradeChip from './GradeChip.vue'
 import { figure, paint, shortClass, waterText, type WaterVerdict } from './quality'
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Answer } from '@/api/served'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import GradeChip from './GradeChip.vue'
 import { figure, paint, purposeNote, riverText, shortClass, waterText } from './quality'
 

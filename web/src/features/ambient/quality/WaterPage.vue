@@ -7,9 +7,9 @@ import PageTitle from '@/frame/PageTitle.vue'
 import LoadState from '@/ui/LoadState.vue'
 import RegionMap from '@/ui/RegionMap.vue'
 import EmptyState from '@/ui/EmptyState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 import GradeLegend from './GradeLegend.vue'
 import { paint, shortClass, type Section } from './quality'
 import RiverStrips from './RiverStrips.vue'
@@ -65,7 +65,7 @@ function open(id?: string) {
         <section class="card">
           <header>
             <h2>各月水质</h2><YearPicker v-model="year" />
-            <el-button class="no-print" @click="act(() => download('/api/water/year/export', question), '已导出')">导出</el-button>
+            <el-button class="no-print" @click="perform(() => download('/api/water/year/export', question), '已导出')">导出</el-button>
           </header>
           <LoadState v-slot="{ data: found }" :load="months">
             <WaterMonths :year="found" @open="(id, month) => choose({ section: id, period: month })" />

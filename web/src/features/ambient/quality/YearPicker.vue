@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { thisYear } from '@/ui/words'
+import { thisYear } from '@/ui/format'
 
 /** The last years; with `coming` the next one too. */
 const props = defineProps<{ coming?: boolean }>()

@@ -1,6 +1,6 @@
 import type { Answer } from '@/api/served'
 import { words } from '@/api/words'
-import { dayText, minuteText, numberText, type Instant } from '@/ui/words'
+import { dayText, minuteText, numberText, type Instant } from '@/ui/format'
 
 export type AirNow = Answer<'/api/air/now'>
 export type AirPlace = AirNow['air']['area']

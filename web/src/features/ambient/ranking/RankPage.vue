@@ -8,10 +8,10 @@ import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dayName, today } from '@/ui/words'
+import { dayName, today } from '@/ui/format'
 import { useAsked } from '../quality/useAsked'
 import YearPicker from '../quality/YearPicker.vue'
 import RankTables from './RankTables.vue'
@@ -29,11 +29,11 @@ const ended = computed(() => period.value < today().slice(0, period.value.length
 const keepDust = ref(false)
 const question = computed(() => ({ division: divisions.scope.division, period: period.value, keepDust: keepDust.value }))
 const load = useLoad(() => get('/api/quality-ranks', question.value))
-const save = (table: 'air' | 'water' | 'sections') => act(() => download('/api/quality-ranks/export', { ...question.value, table }), '已导出')
+const save = (table: 'air' | 'water' | 'sections') => perform(() => download('/api/quality-ranks/export', { ...question.value, table }), '已导出')
 watch([period, keepDust, () => divisions.chosen], () => void load.reload())
 useLive(['quality-targets', 'dust-periods'], () => void load.reload())
 useLive('sites', () => void load.reload(), 5000)
-const draft = () => act(async () => {
+const draft = () => perform(async () => {
   await router.push(`/quality-bulletins/${(await call('POST', '/api/quality-bulletins', { period: period.value })).id}`)
 }, '已起草')
 </script>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import '../quality/quality.css'
 import type { Answer } from '@/api/served'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import AirBasis from '../quality/AirBasis.vue'
 import GradeChip from '../quality/GradeChip.vue'
 import { figure } from '../quality/quality'

@@ -11,10 +11,10 @@ import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dayName, plainText, today } from '@/ui/words'
+import { dayName, plainText, today } from '@/ui/format'
 import GradeChip from '../quality/GradeChip.vue'
 import { useAsked } from '../quality/useAsked'
 import YearPicker from '../quality/YearPicker.vue'
@@ -38,7 +38,7 @@ async function stale() {
   chosen.value = load.data.value?.air.find(one => one.division === chosen.value?.division)
 }
 async function setClass({ siteId, version }: Tracked['water'][number], level?: number) {
-  await act(() => call('POST', '/api/quality-targets/water', { siteId, version, year: load.data.value!.year, level: level ?? null }), '已设定')
+  await perform(() => call('POST', '/api/quality-targets/water', { siteId, version, year: load.data.value!.year, level: level ?? null }), '已设定')
   await load.reload()
 }
 </script>
@@ -49,7 +49,7 @@ async function setClass({ siteId, version }: Tracked['water'][number], level?: n
       <PageTitle />
       <span v-if="load.data.value?.until.startsWith(year)" class="hint">数据至{{ dayName(load.data.value.until) }}；竖线是目标</span>
       <YearPicker v-model="year" coming />
-      <el-button class="no-print" @click="act(() => download('/api/quality-targets/export', question), '已导出')">导出</el-button>
+      <el-button class="no-print" @click="perform(() => download('/api/quality-targets/export', question), '已导出')">导出</el-button>
     </header>
     <LoadState v-slot="{ data }" :load="load">
       <EmptyState v-if="!data.air.length && !data.water.length" kind="empty" title="暂无可以设定目标的点位"

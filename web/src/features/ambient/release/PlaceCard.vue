@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import StateTag from '@/ui/StateTag.vue'
-import { dateText, minuteText, numberText, plainText, shortText } from '@/ui/words'
+import { dateText, minuteText, numberText, plainText, shortText } from '@/ui/format'
 
 /** One factor at one place: the departments side by side, with method, time and distance. */
 const props = defineProps<{ line: Schemas['ReleaseLine'] }>()

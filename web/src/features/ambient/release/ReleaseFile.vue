@@ -2,7 +2,7 @@
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { minuteText } from '@/ui/words'
+import { minuteText } from '@/ui/format'
 import ReleaseLines from './ReleaseLines.vue'
 
 const id = usePage().param('id')

@@ -7,10 +7,10 @@ import { useSession } from '@/frame/session'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLoad } from '@/ui/useLoad'
-import { monthDays, numberText, plainText } from '@/ui/words'
+import { monthDays, numberText, plainText } from '@/ui/format'
 import PlaceCard from './PlaceCard.vue'
 
 type Line = Schemas['ReleaseLine']
@@ -57,7 +57,7 @@ async function save() {
       </PlaceCard>
       <h2>
         发布的数据 <span class="hint">有效值的月平均，{{ release.releasedAt ? '以批准时为准' : '批准前随监测数据变动' }}</span>
-        <el-button size="small" class="no-print" @click="act(() => download(`/api/data-releases/${release.id}/lines/export`))">导出</el-button>
+        <el-button size="small" class="no-print" @click="perform(() => download(`/api/data-releases/${release.id}/lines/export`))">导出</el-button>
       </h2>
       <el-table :data="rows" size="small" empty-text="这个月没有有效数据">
         <TableColumn :of="rows" label="点位" min-width="150"><template #default="{ row }">{{ plainText(row.place.place) }}</template></TableColumn>

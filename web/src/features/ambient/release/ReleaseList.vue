@@ -6,7 +6,7 @@ import { useSession } from '@/frame/session'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 
 const [session, router] = [useSession(), useRouter()]
 

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import type { Schemas } from '@/api/served'
 import RequestForm from '@/ui/RequestForm.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** Sets the purpose of those of some sites that can have one. */
 const props = defineProps<{ sites: readonly Schemas['ListSitesRow'][] }>()

@@ -4,8 +4,8 @@ import { call } from '@/api/client'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import MomentPicker from '@/ui/MomentPicker.vue'
-import { sayDone } from '@/ui/say'
-import { plainText } from '@/ui/words'
+import { showSuccess } from '@/ui/feedback'
+import { plainText } from '@/ui/format'
 import type { Course } from './course'
 
 /** Declares values invalid, or valid again. */
@@ -22,7 +22,7 @@ const check = (now: typeof model.value) => ({
 async function save() {
   const { from = '', to = '', ...rest } = model.value
   const { values } = await call('POST', `/api/sites/${props.id}/values/review`, { ...rest, from, to, period: props.course.period })
-  sayDone(`${values} 个数值已${rest.valid ? '恢复有效' : '判为无效'}`)
+  showSuccess(`${values} 个数值已${rest.valid ? '恢复有效' : '判为无效'}`)
 }
 </script>
 

@@ -2,7 +2,7 @@
 import type { Schemas } from '@/api/served'
 import { trusts } from '@/features/monitoring/verdicts/verdict'
 import StateTag from '@/ui/StateTag.vue'
-import { paperDate } from '@/ui/words'
+import { paperDate } from '@/ui/format'
 
 /** A version of a standard: which, since when, and how far its copy here can be trusted. */
 defineProps<{ rule: Schemas['ElementLawRule'] }>()

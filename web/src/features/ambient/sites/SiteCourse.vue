@@ -5,14 +5,14 @@ import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import SeriesChart from '@/ui/SeriesChart.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { isoText, minuteText, numberText, shortText, toMillis } from '@/ui/words'
+import { isoText, minuteText, numberText, shortText, toMillis } from '@/ui/format'
 import { cellText, curveOf, headOf, latestOf, type Course } from './course'
 import ReviewForm from './ReviewForm.vue'
 import { useAsked } from './useAsked'
@@ -58,7 +58,7 @@ function drawn(first: number, last: number) {
     </el-radio-group>
     <DayRange :from="from ?? course?.from" :to="to ?? course?.to" @update:from="day => { from = day }" @update:to="day => { to = day }" />
     <template v-if="course?.rows.length">
-      <el-button @click="act(() => download(`/api/sites/${id}/values/export`, question))">导出</el-button>
+      <el-button @click="perform(() => download(`/api/sites/${id}/values/export`, question))">导出</el-button>
       <el-button v-if="session.may('reviewData')" @click="review()">审核数据</el-button>
       <span v-if="session.may('reviewData')" class="hint">也可以在曲线上拖出要审核的一段。</span>
     </template>

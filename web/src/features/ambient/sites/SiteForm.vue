@@ -7,7 +7,7 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import CountyPicker from '@/ui/CountyPicker.vue'
 import FormField from '@/ui/FormField.vue'
 import NamePicker from '@/ui/NamePicker.vue'
-import { halfWidth } from '@/ui/words'
+import { halfWidth } from '@/ui/format'
 
 /** Registers a site, or changes the one that is given. */
 const props = defineProps<{ file?: Schemas['ShowSiteView'] }>()

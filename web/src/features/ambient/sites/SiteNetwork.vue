@@ -6,7 +6,7 @@ import { useDivisions } from '@/frame/divisions'
 import RegionMap from '@/ui/RegionMap.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** The sites in use on the map, and how many of each element each level answers for. */
 const props = defineProps<{ kind?: string, level?: string }>()

@@ -7,7 +7,7 @@ import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, plainText } from '@/ui/words'
+import { dateText, plainText } from '@/ui/format'
 import PurposeButton from './PurposeButton.vue'
 
 /** For which evaluation a site counts and counted, and which of its hours are suspect. */

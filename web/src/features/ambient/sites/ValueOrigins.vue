@@ -6,10 +6,10 @@ import type { InspectedPacket } from '@/features/monitoring/packets/packet'
 import PacketAnatomy from '@/features/monitoring/packets/PacketAnatomy.vue'
 import { useSession } from '@/frame/session'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, minuteText, numberText, plainText } from '@/ui/words'
+import { fullText, minuteText, numberText, plainText } from '@/ui/format'
 import type { Course } from './course'
 
 /** All that was sent or said of one period, the latest first. */
@@ -23,7 +23,7 @@ watch(() => props.at, at => {
   if (at) void load.reload()
 })
 const factorOf = (code: string) => props.course.factors.find(one => one.code === code)
-async function inspect(id: string) { packet.value = await act(() => get(`/api/packets/${id}`)) }
+async function inspect(id: string) { packet.value = await perform(() => get(`/api/packets/${id}`)) }
 </script>
 
 <template>

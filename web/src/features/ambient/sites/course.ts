@@ -1,7 +1,7 @@
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import type { ChartBand, ChartSeries } from '@/ui/chart/series'
-import { numberText, toMillis } from '@/ui/words'
+import { numberText, toMillis } from '@/ui/format'
 
 export type Course = Schemas['ShowValuesCourse']
 export type Factor = Schemas['ShowValuesColumn']

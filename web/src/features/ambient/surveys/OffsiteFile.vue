@@ -7,7 +7,7 @@ import WorkflowPage from '@/ui/WorkflowPage.vue'
 import PhotoRow from '@/ui/PhotoRow.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 import ResponseLine from '../tracing/ResponseLine.vue'
 
 const id = String(useRoute().params.id)

@@ -3,7 +3,7 @@ import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
 import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { isoText } from '@/ui/words'
+import { isoText } from '@/ui/format'
 
 /** What was seen of sources without going there, by every means. */
 const session = useSession()

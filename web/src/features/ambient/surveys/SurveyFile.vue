@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
 import FileLinks from '@/ui/FileLinks.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { numberText, stretchText } from '@/ui/words'
+import { numberText, stretchText } from '@/ui/format'
 import SurveyTrack from './SurveyTrack.vue'
 
 const id = String(useRoute().params.id)

@@ -7,7 +7,7 @@ import type { MapLine, MapPoint } from '@/ui/map/points'
 import type { Place } from '@/ui/map/reach'
 import RegionMap from '@/ui/RegionMap.vue'
 import { useLoad, type Load } from '@/ui/useLoad'
-import { numberText, plainText, stretchText } from '@/ui/words'
+import { numberText, plainText, stretchText } from '@/ui/format'
 
 /** What is read of an instrument's file: the track, what was left out, and which column is taken for what. */
 const props = defineProps<{ load: Load<Schemas['PreviewSurveyView'] | undefined> }>()

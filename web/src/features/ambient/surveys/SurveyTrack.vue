@@ -5,10 +5,10 @@ import { useSession } from '@/frame/session'
 import LoadState from '@/ui/LoadState.vue'
 import type { MapPoint } from '@/ui/map/points'
 import { sectorsOf, type Place } from '@/ui/map/reach'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import SeriesChart from '@/ui/SeriesChart.vue'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 import NearMap from '../tracing/NearMap.vue'
 import { piecesOf, shadesOf, unmeasured, valueText } from './shades'
 
@@ -41,7 +41,7 @@ const series = computed(() => (load.data.value
 const sending = ref(false)
 async function enter(spot: number, enterpriseId: string) {
   sending.value = true
-  await act(() => call('POST', `/api/surveys/${props.id}/findings`, { spot, enterpriseId }), '已登记为非现场发现')
+  await perform(() => call('POST', `/api/surveys/${props.id}/findings`, { spot, enterpriseId }), '已登记为非现场发现')
   await load.reload()
   sending.value = false
 }

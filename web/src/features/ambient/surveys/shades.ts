@@ -1,6 +1,6 @@
 import type { Schemas } from '@/api/served'
 import type { MapLine } from '@/ui/map/points'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 
 type Track = Schemas['ReadSurveyView']
 export interface Shade { above: number, colour: string, word: string }

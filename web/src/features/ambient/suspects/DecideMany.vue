@@ -3,9 +3,9 @@ import { computed, ref } from 'vue'
 import { call } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
-import type { Filled } from '@/ui/asked'
+import type { FormValues } from '@/ui/formOptions'
 import RequestForm from '@/ui/RequestForm.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import { effectOf, verbOf } from './suspects'
 
 /** One decision with one reason on all ticked matters, for the days that the list shows. */
@@ -14,7 +14,7 @@ const emit = defineEmits<{ done: [] }>()
 const open = ref(false)
 const waiting = computed(() => props.rows.filter(row => row.hours > 0))
 
-async function send({ reason }: Filled) {
+async function send({ reason }: FormValues) {
   const rows = waiting.value
   for (const { id, firstDay: from, lastDay: to } of rows) {
     try { await call('POST', `/api/site-suspects/${id}/decide`, { valid: props.valid, reason: reason as string, from, to }) }
@@ -23,7 +23,7 @@ async function send({ reason }: Filled) {
       if (asProblem(thrown).status !== 404 && asProblem(thrown).code !== 'suspect-none') throw thrown
     }
   }
-  sayDone(`${rows.length} 项已核实`)
+  showSuccess(`${rows.length} 项已核实`)
 }
 </script>
 

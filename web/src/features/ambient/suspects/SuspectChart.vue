@@ -6,7 +6,7 @@ import type { ChartBand, ChartSeries } from '@/ui/chart/series'
 import LoadState from '@/ui/LoadState.vue'
 import SeriesChart from '@/ui/SeriesChart.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, DAY, toMillis } from '@/ui/words'
+import { dateText, DAY, toMillis } from '@/ui/format'
 import { curveOf } from '../sites/course'
 
 /** The station's hours around those that wait, and the neighbours' days where it is far from them. */

@@ -8,7 +8,7 @@ import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 import SuspectChart from './SuspectChart.vue'
 import { daysText, effectOf, verbOf } from './suspects'
 

@@ -2,7 +2,7 @@ import { defineAsyncComponent } from 'vue'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import type { MorningSource } from '@/features/monitoring/morning/sources'
-import { dateText, today } from '@/ui/words'
+import { dateText, today } from '@/ui/format'
 
 /** The stations' part of 今日核实: what keeps hours from a rank, and what was decided today. */
 export default {

@@ -1,4 +1,4 @@
-import { dayName } from '@/ui/words'
+import { dayName } from '@/ui/format'
 
 export const daysText = ({ firstDay, lastDay }: { firstDay: string, lastDay: string }) =>
   (firstDay === lastDay ? dayName(firstDay) : `${dayName(firstDay)}至${dayName(lastDay)}`)

@@ -7,7 +7,7 @@ import FormField from '@/ui/FormField.vue'
 import MomentPicker from '@/ui/MomentPicker.vue'
 import SeriesChart from '@/ui/SeriesChart.vue'
 import { useLoad } from '@/ui/useLoad'
-import { isoText, toMillis } from '@/ui/words'
+import { isoText, toMillis } from '@/ui/format'
 import { HOUR, pointsOf } from './curves'
 
 /** Site, factor and hours of a tracing; the hours can be drawn over the site's curve. */

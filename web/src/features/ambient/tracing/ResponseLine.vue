@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** The task that was sent to a source, and what its officers found. */
 defineProps<{ response: Schemas['ResponseStanding'] }>()

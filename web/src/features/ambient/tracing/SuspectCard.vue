@@ -4,7 +4,7 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { toneColours } from '@/ui/map/points'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** One source of a tracing; the chosen one says what speaks for and against it. Its slot is what was done about it, or can be. */
 const props = defineProps<{ suspect: Schemas['TraceSuspect'], rank?: number, chosen: boolean }>()

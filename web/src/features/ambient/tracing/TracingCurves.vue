@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import type { ChartSeries } from '@/ui/chart/series'
 import SeriesChart from '@/ui/SeriesChart.vue'
-import { toMillis } from '@/ui/words'
+import { toMillis } from '@/ui/format'
 import { HOUR, pointsOf } from './curves'
 
 /** The site's curve beside that of an outfall, which is moved on by the lag, and beside the other sites. */

@@ -6,14 +6,14 @@ import { usePage } from '@/frame/usePage'
 import RequestForm from '@/ui/RequestForm.vue'
 import DetailPage from '@/ui/DetailPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { buttons } from '@/ui/next'
-import { act } from '@/ui/say'
+import { actionButtons } from '@/ui/nextActions'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
-import { linesOf } from '@/ui/timeLine'
+import { historyOf } from '@/ui/history'
 import HistoryList from '@/ui/HistoryList.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, shortText, stretchText } from '@/ui/words'
+import { plainText, shortText, stretchText } from '@/ui/format'
 import ResponseLine from './ResponseLine.vue'
 import SuspectCard from './SuspectCard.vue'
 import TracingCurves from './TracingCurves.vue'
@@ -40,11 +40,11 @@ const mayRespond = computed(() => load.data.value?.next.some(one => one.act === 
 const [concluding, sending] = [ref(false), ref(false)]
 async function press(key: string) {
   if (key === 'conclude') concluding.value = true
-  else await act(() => take(`/api/tracings/${id}`, key, load.data.value!.version), '已重新溯源').then(load.reload)
+  else await perform(() => take(`/api/tracings/${id}`, key, load.data.value!.version), '已重新溯源').then(load.reload)
 }
 async function respond(enterpriseId: string) {
   sending.value = true
-  await act(() => call('POST', `/api/tracings/${id}/respond`, { version: load.data.value!.version, enterpriseId }), '已发起任务')
+  await perform(() => call('POST', `/api/tracings/${id}/respond`, { version: load.data.value!.version, enterpriseId }), '已发起任务')
   await load.reload()
   sending.value = false
 }
@@ -54,7 +54,7 @@ async function respond(enterpriseId: string) {
   <LoadState :load="load">
     <template #default="{ data: { thing, report, beyond, responses, next, steps, version } }">
       <DetailPage :title="`${thing.siteName} ${thing.factorName}溯源`" :subtitle="`${thing.number} · ${stretchText(thing.fromAt, thing.untilAt)}`"
-        :state="words.TraceState[thing.state]" :acts="buttons(next.filter(one => one.act !== 'respond'))" :sections="[]" @act="press" />
+        :state="words.TraceState[thing.state]" :acts="actionButtons(next.filter(one => one.act !== 'respond'))" :sections="[]" @act="press" />
       <div class="tracing">
         <section class="card verdict" aria-label="升高情况">
           <p class="said"><StateTag v-bind="words.RiseExtent[thing.extent]" /> {{ report.rise.words }}</p>
@@ -106,7 +106,7 @@ async function respond(enterpriseId: string) {
             </p>
             <p v-if="!report.complaints.length" class="hint">截至{{ shortText(thing.tracedAt) }}，站点和嫌疑源附近没有同期的举报。</p>
           </section>
-          <section class="card stack"><h2>办理记录</h2><HistoryList :entries="linesOf(steps)" /></section>
+          <section class="card stack"><h2>办理记录</h2><HistoryList :entries="historyOf(steps)" /></section>
         </div>
       </div>
       <RequestForm v-model:open="concluding" :path="`/api/tracings/${id}/conclude`" title="办结" verb="办结" :along="{ version }" @done="load.reload()"

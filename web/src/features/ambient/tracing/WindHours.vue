@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import { compass } from '@/features/registry/map/wind'
-import { minuteText, numberText } from '@/ui/words'
+import { minuteText, numberText } from '@/ui/format'
 
 /** The wind hour by hour; an arrow points where it blew. Hours that were not weighed are pale. */
 defineProps<{ hours: readonly Schemas['TraceWind'][] }>()

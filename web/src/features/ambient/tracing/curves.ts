@@ -1,6 +1,6 @@
 import type { Schemas } from '@/api/served'
 import type { ChartSeries } from '@/ui/chart/series'
-import { toMillis } from '@/ui/words'
+import { toMillis } from '@/ui/format'
 
 export const HOUR = 3_600_000
 

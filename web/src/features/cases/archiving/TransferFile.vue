@@ -8,7 +8,7 @@ import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText, sizeText, today } from '@/ui/words'
+import { minuteText, plainText, sizeText, today } from '@/ui/format'
 
 const id = String(useRoute().params.id)
 const session = useSession()

@@ -6,7 +6,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText, sizeText } from '@/ui/words'
+import { minuteText, plainText, sizeText } from '@/ui/format'
 import TransferButton from './TransferButton.vue'
 
 /** The packages of a case with their reports and receipts. On the page of the case it is brief: the newest, without the report. */

@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { download, downloadInSteps } from '@/api/client'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 
 /** Saves the file of a case in one of its forms, and says how far the binding has come. */
 const props = defineProps<{ id: string, /** On the page of the file itself. */ large?: boolean }>()
@@ -20,7 +20,7 @@ const saves = {
 async function choose(what: keyof typeof saves | 'page') {
   if (what === 'page') return void router.push(`/cases/${props.id}/dossier`)
   busy.value = '正在生成…'
-  await act(saves[what], '已下载')
+  await perform(saves[what], '已下载')
   busy.value = ''
 }
 </script>

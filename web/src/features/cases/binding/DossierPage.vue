@@ -8,7 +8,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { useStamps } from '@/ui/useStamps'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 import DossierButton from './DossierButton.vue'
 
 /** The contents of a case file, in the order of binding, beside the case's history checked against the evidence log. */

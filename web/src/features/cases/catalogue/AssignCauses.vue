@@ -7,7 +7,7 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { sendAssignment } from './assign'
 
 /** One document of the local government usually assigns many causes. Each gets a draft with it, which a second person confirms. */

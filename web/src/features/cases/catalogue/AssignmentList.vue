@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useDivisions } from '@/frame/divisions'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { Entry } from './cause'
 
 /** The local documents that give the bureau the power to punish a cause whose articles leave that open. */

@@ -3,7 +3,7 @@ import { computed, shallowRef } from 'vue'
 import { get } from '@/api/client'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
 import FormField from '@/ui/FormField.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { Basis } from './cause'
 import ConditionEdit from './ConditionEdit.vue'
 

@@ -5,16 +5,16 @@ import type { Schemas } from '@/api/served'
 import ActionButtons from '@/ui/ActionButtons.vue'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import { buttons, type NextAct } from '@/ui/next'
-import { act } from '@/ui/say'
-import { plainText } from '@/ui/words'
+import { actionButtons, type NextAction } from '@/ui/nextActions'
+import { perform } from '@/ui/feedback'
+import { plainText } from '@/ui/format'
 import type { Reading } from './cause'
 import ChangeTable from './ChangeTable.vue'
 
 /** Sending, confirming and giving up a draft, with what it changes beside the form. */
 const props = defineProps<{
   draft: Schemas['ReadCauseEdition']
-  next: readonly NextAct[]
+  next: readonly NextAction[]
   reading: Reading
   /** Saves what was typed, and gives the version of the draft; undefined where it could not be saved. */
   settled: () => Promise<number | undefined>
@@ -27,7 +27,7 @@ const asks: Record<string, { label: string, hint: string }> = {
   sendBack: { label: '修改意见', hint: '再送来时，只须看退回后改动的地方。' },
   withdraw: { label: '理由', hint: '在用的版本不变。' },
 }
-const acts = computed(() => buttons(props.next, {
+const acts = computed(() => actionButtons(props.next, {
   submit: { primary: true, refused: props.reading.faults.length ? `还有 ${props.reading.faults.length} 处要补全或者改正。` : undefined },
   confirm: { primary: true }, withdraw: { danger: true },
 }))
@@ -43,7 +43,7 @@ async function press(key: string) {
   const version = await props.settled()
   if (version === undefined) return
   if (key === 'recall') {
-    await act(() => take(path.value, key, version))
+    await perform(() => take(path.value, key, version))
     emit('done', key)
     return
   }

@@ -2,7 +2,7 @@
 import { useRouter } from 'vue-router'
 import { call } from '@/api/client'
 import { usePage } from '@/frame/usePage'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 
 /** Where the inbox sends the legal desk when a case rests on a typed basis. */
 const page = usePage()
@@ -10,7 +10,7 @@ const router = useRouter()
 const caseId = page.param('id')
 
 async function begin() {
-  const begun = await act(() => call('POST', '/api/cause-drafts', { caseId }))
+  const begun = await perform(() => call('POST', '/api/cause-drafts', { caseId }))
   if (!begun) return
   await router.push(`/causes/${begun.code}`)
   await page.close()

@@ -4,9 +4,9 @@ import { useRouter } from 'vue-router'
 import { call, get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import AssignCauses from './AssignCauses.vue'
 
 const router = useRouter()
@@ -16,7 +16,7 @@ const assigning = ref(false)
 const list = ref<{ reload: () => Promise<void> }>()
 
 async function begin() {
-  const begun = await act(() => call('POST', '/api/cause-drafts', {}))
+  const begun = await perform(() => call('POST', '/api/cause-drafts', {}))
   if (begun) await router.push(`/causes/${begun.code}`)
 }
 </script>

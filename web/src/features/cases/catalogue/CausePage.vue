@@ -8,11 +8,11 @@ import { useDivisions } from '@/frame/divisions'
 import { usePage } from '@/frame/usePage'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act, confirmAct, sayProblem } from '@/ui/say'
+import { perform, confirmAction, showProblem } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
-import { linesOf } from '@/ui/timeLine'
+import { historyOf } from '@/ui/history'
 import HistoryList from '@/ui/HistoryList.vue'
-import { plainText, shortText } from '@/ui/words'
+import { plainText, shortText } from '@/ui/format'
 import AssignmentList from './AssignmentList.vue'
 import BasisForm from './BasisForm.vue'
 import { fill, inOrder, newBasis, newTier, tierName, type Place, type Use, type Whole } from './cause'
@@ -50,7 +50,7 @@ const verdict = computed(() => {
 })
 
 async function begin(from: number | null = null) {
-  await act(() => call('POST', '/api/cause-drafts', { code, from }))
+  await perform(() => call('POST', '/api/cause-drafts', { code, from }))
   await show()
 }
 
@@ -69,11 +69,11 @@ function addBasis() {
 }
 
 async function removeTier() {
-  if (await confirmAct(`从草案中删除${tierName(chosen.value.tier)}？`, '删除')) basis.value?.tiers.splice(chosen.value.tier, 1)
+  if (await confirmAction(`从草案中删除${tierName(chosen.value.tier)}？`, '删除')) basis.value?.tiers.splice(chosen.value.tier, 1)
 }
 
 async function removeBasis() {
-  if (await confirmAct('只有填错的依据才删除。法规废止或者修改的，请填写最后一日，以前的行为还要用它。', '删除')) entry.value?.bases.splice(chosen.value.basis, 1)
+  if (await confirmAction('只有填错的依据才删除。法规废止或者修改的，请填写最后一日，以前的行为还要用它。', '删除')) entry.value?.bases.splice(chosen.value.basis, 1)
 }
 
 async function use(kind: Use, selected: string, cited: string) {
@@ -83,7 +83,7 @@ async function use(kind: Use, selected: string, cited: string) {
     (chosen.value.tier === 0 && part[kind] === null ? whole : part)[kind] = cited
     return
   }
-  const said = await act(() => get('/api/cause-drafts/selection', { words: selected.slice(0, 300) }))
+  const said = await perform(() => get('/api/cause-drafts/selection', { words: selected.slice(0, 300) }))
   if (!said) return
   // Words from another paragraph than that of the tier bring their own citation.
   const home = part.penalty || whole.penalty
@@ -91,7 +91,7 @@ async function use(kind: Use, selected: string, cited: string) {
   if (kind === 'further') for (const one of said.further) one.article = elsewhere
   if (!fill(part, kind, said as Whole<typeof said>)) {
     const what = kind === 'further' ? '写着没收、吊销、责令停业等的文字' : '一个罚款幅度，例如“处二万元以上十万元以下的罚款”'
-    sayProblem(new Problem(422, 'selection-unread', `请只选中${what}；读不出的请直接填写`))
+    showProblem(new Problem(422, 'selection-unread', `请只选中${what}；读不出的请直接填写`))
     return
   }
   if (!whole.penalty) whole.penalty = cited
@@ -229,7 +229,7 @@ async function acted(key: string) {
               </section>
               <section class="card">
                 <h2>两人确认后才启用 <span class="hint">起草人不能确认自己的草案</span></h2>
-                <HistoryList v-if="data.steps.length" :entries="linesOf(data.steps)" />
+                <HistoryList v-if="data.steps.length" :entries="historyOf(data.steps)" />
                 <p v-else class="hint">本局没有改过。随附版本由清鉴项目按条文整理，未经律师逐条审定，第一次据以处罚之前请对照原文。</p>
               </section>
             </div>

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { call, get } from '@/api/client'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { Entry } from './cause'
 
 /** What officers call a cause, and what they searched for in vain. */
@@ -22,7 +22,7 @@ const missed = useLoad(() => get('/api/cause-search/missed'), props.keeps)
 const offered = computed(() => (missed.data.value?.items ?? []).filter(one => !entry.value.words.includes(one.words)))
 const most = ref(5)
 async function dismiss(words: string) {
-  await act(() => call('POST', '/api/cause-search/missed/clear', { words }))
+  await perform(() => call('POST', '/api/cause-search/missed/clear', { words }))
   await missed.reload()
 }
 const told = computed({ get: () => entry.value.told.join('\n'), set: text => { entry.value.told = text.split('\n') } })

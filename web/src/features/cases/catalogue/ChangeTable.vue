@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** Old beside new, only where they differ. */
 defineProps<{ changes: readonly Schemas['CauseChange'][], before: string, after: string }>()

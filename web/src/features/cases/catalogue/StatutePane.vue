@@ -6,7 +6,7 @@ import type { Schemas } from '@/api/served'
 import { marked } from '@/ui/marked'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { tierName, type Basis, type Place, type Reading, type Use } from './cause'
 
 type Article = Schemas['ReadCitedArticle'] & { roles: string[] }

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { barOf, conditionOf, furtherText, kindsOf, newFine, newFurther, newPersons, shortRange, within, type Basis, type Further } from './cause'
 import ConditionEdit from './ConditionEdit.vue'
 import FineEdit from './FineEdit.vue'

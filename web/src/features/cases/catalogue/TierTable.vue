@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import StateTag from '@/ui/StateTag.vue'
-import { dayName, plainText, today } from '@/ui/words'
+import { dayName, plainText, today } from '@/ui/format'
 import { checkedText, conditionOf, inOrder, kindsOf, newFurther, tierName, within, type Entry, type Place, type Reading } from './cause'
 import TierCell from './TierCell.vue'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { CaseFileView } from '../ordinary/case'
 import { rangeText } from '../ordinary/range'
 import CitedWords from './CitedWords.vue'

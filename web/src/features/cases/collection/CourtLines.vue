@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** What was asked of the court, and what it ruled. */
 defineProps<{ execution: Schemas['Execution'] }>()

@@ -6,7 +6,7 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import PaperPreview from '@/ui/PaperPreview.vue'
 import TickList from '@/ui/TickList.vue'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 import { yuan } from '../ordinary/case'
 import { monthly, shortOf, type Step } from './plan'
 

@@ -3,7 +3,7 @@ import { useSession } from '@/frame/session'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
 import type { StateTab } from '@/ui/list/columns'
-import { dayOfCell, today } from '@/ui/words'
+import { dayOfCell, today } from '@/ui/format'
 import FineTotals from './FineTotals.vue'
 
 /** 罚没台账 at the end of any day. */

@@ -5,7 +5,7 @@ import type { Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { moneyText } from '@/ui/words'
+import { moneyText } from '@/ui/format'
 import FineEquation from './FineEquation.vue'
 import { shares } from './shares'
 

@@ -1,4 +1,4 @@
-import { monthDays } from '@/ui/words'
+import { monthDays } from '@/ui/format'
 import { fen } from './shares'
 
 export interface Step { on: string, amount: number }

@@ -7,7 +7,7 @@ import PageTitle from '@/frame/PageTitle.vue'
 import { roleWords } from '@/frame/roles'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 import { arrange, citable } from './conditions'
 import ConditionTable from './ConditionTable.vue'
 

@@ -9,10 +9,10 @@ import FormDrawer from '@/ui/FormDrawer.vue'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { yuan, type CaseFileView } from '../ordinary/case'
 import { rangeText } from '../ordinary/range'
 import { titled, violationOf } from '../ordinary/violations'
@@ -131,7 +131,7 @@ async function save() {
     ...asked.value, ...used.value ? { tableId } : { tableId: null, choices: [] }, confirmed: confirmed ?? 0, reason, deviation, outlierReason,
     violation: props.violation, version: props.file.case.version,
   })
-  sayDone('已保存裁量')
+  showSuccess('已保存裁量')
   open.value = false
   emit('done')
 }

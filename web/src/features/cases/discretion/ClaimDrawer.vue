@@ -7,7 +7,7 @@ import FormDrawer from '@/ui/FormDrawer.vue'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
 import type { CaseFileView } from '../ordinary/case'
@@ -40,7 +40,7 @@ async function save() {
   const { itemId, kind, notes, evidence } = model.value
   const proofs = item.value!.conditions.map(({ id }) => ({ conditionId: id, note: notes[id] ?? '', evidenceIds: evidence[id] ?? [] }))
   await call('POST', `/api/cases/${props.file.case.id}/claim-ground`, { itemId, kind, proofs, violation: props.violation, version: props.file.case.version })
-  sayDone('已适用清单事项')
+  showSuccess('已适用清单事项')
   open.value = false
   emit('done')
 }

@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** The article and the range of the fine for an offence, by the law in force today. */
 const q = ref('')

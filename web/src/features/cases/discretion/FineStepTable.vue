@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** The calculation of a fine row by row, as the annex of notice and decision has it. */
 defineProps<{ steps: readonly Schemas['FineStep'][] }>()

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** What the file knows, with the way to where it stands. */
 defineProps<{ known: Schemas['Known'] }>()

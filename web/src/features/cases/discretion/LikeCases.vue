@@ -5,7 +5,7 @@ import { words } from '@/api/words'
 import LoadState from '@/ui/LoadState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { yuan } from '../ordinary/case'
 import SpreadChart from './SpreadChart.vue'
 

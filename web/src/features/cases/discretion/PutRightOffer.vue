@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { get } from '@/api/client'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** What the party put right during the visit, offered as 及时改正 (处罚法 art 32, 33). Whether it counts is the handler's to say. */
 const props = defineProps<{ recordId: string }>()

@@ -7,9 +7,9 @@ import { useSession } from '@/frame/session'
 import FileUpload from '@/ui/FileUpload.vue'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import TableSheet from './TableSheet.vue'
 import { roundings } from './tables'
 
@@ -44,7 +44,7 @@ async function send(preview: boolean) {
 }
 async function take() {
   busy.value = true
-  await act(() => send(false), '已导入')
+  await perform(() => send(false), '已导入')
   busy.value = false
 }
 const check = (now: Model) => ({ firstDay: now.firstDay ? undefined : ['请填写施行日期'] })

@@ -3,7 +3,7 @@ import { ref, watch } from 'vue'
 import { download, get } from '@/api/client'
 import { usePage } from '@/frame/usePage'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import TableSheet from './TableSheet.vue'
 
@@ -11,7 +11,7 @@ const title = ref<string>()
 const id = usePage(() => title.value).param('id')
 const load = useLoad(() => get(`/api/shipped-discretion-tables/${id}/sheet`))
 watch(load.data, sheet => { title.value = sheet?.title })
-const save = () => act(() => download(`/api/shipped-discretion-tables/${id}/workbook`), '已下载')
+const save = () => perform(() => download(`/api/shipped-discretion-tables/${id}/workbook`), '已下载')
 </script>
 
 <template>

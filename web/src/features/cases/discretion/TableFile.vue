@@ -8,16 +8,16 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import TableSheet from './TableSheet.vue'
 
 /** A table or an item that a bureau loaded; as a draft, the preview that a second person holds against the text. */
 const id = String(useRoute().params.id)
 const page = ref<{ reload: () => Promise<void> }>()
 const sheet = useLoad(() => get(`/api/discretion-tables/${id}/sheet`))
-const save = () => act(() => download(`/api/discretion-tables/${id}/workbook`), '已下载')
+const save = () => perform(() => download(`/api/discretion-tables/${id}/workbook`), '已下载')
 
 const amending = ref(false)
 const model = ref<{ version: number, firstDay: string, lastDay?: string | null, tiers: string[] }>({ version: 0, firstDay: '', tiers: [] })
@@ -25,7 +25,7 @@ const offered = shallowRef<Schemas['ShowTablesTier'][]>([])
 const sought = ref('')
 let bound = false
 async function seek() {
-  const found = await act(() => get(`/api/discretion-tables/${id}/tiers`, { q: sought.value })) ?? []
+  const found = await perform(() => get(`/api/discretion-tables/${id}/tiers`, { q: sought.value })) ?? []
   const ticked = offered.value.filter(one => model.value.tiers.includes(one.key))
   offered.value = [...ticked, ...found.filter(one => !ticked.some(kept => kept.key === one.key))]
 }

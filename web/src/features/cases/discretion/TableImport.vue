@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { download } from '@/api/client'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import WorkbookImport from '@/ui/WorkbookImport.vue'
 
 const example: string = 'EX-GENERAL-1'
-const template = () => act(() => download(`/api/shipped-discretion-tables/${example}/workbook`), '已下载')
+const template = () => perform(() => download(`/api/shipped-discretion-tables/${example}/workbook`), '已下载')
 const parts = [
   ['裁量表', '名称、发布机关、文号、施行日期、适用案由，以及模型：多因素百分比、权重累加、幅度，或者公式（如二维叠加函数）'],
   ['因素', '每个档次一行，由轻到重。填了“自动取值”和“起点”的因素，办案时按案卷材料自动选定档次'],

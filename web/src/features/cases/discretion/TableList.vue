@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useSession } from '@/frame/session'
-import { ownField } from '@/ui/asked'
+import { ownField } from '@/ui/formOptions'
 import ListPage from '@/ui/ListPage.vue'
 import { keepsTables } from './tables'
 

@@ -2,7 +2,7 @@
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { yuan } from '../ordinary/case'
 import { worthOf } from './tables'
 

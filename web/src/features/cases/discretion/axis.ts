@@ -1,4 +1,4 @@
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 
 /** 17.5万, 8,000 */
 export const shortYuan = (yuan: number) => yuan >= 10_000 ? `${numberText(yuan / 10_000, 2)}万` : numberText(yuan, 2)

@@ -1,4 +1,4 @@
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 import type { Known } from '../ordinary/beside'
 import { yuan, type CaseFileView } from '../ordinary/case'
 import { rangeText } from '../ordinary/range'

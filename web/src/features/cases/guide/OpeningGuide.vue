@@ -5,9 +5,9 @@ import { words } from '@/api/words'
 import { useMenuChoices } from '@/frame/menuChoices'
 import { useSession } from '@/frame/session'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 import { largeOf, stopsOf, whoOf } from './guide'
 import SampleSheet from './SampleSheet.vue'
 import StageBar from './StageBar.vue'
@@ -37,7 +37,7 @@ const whole = ref(false)
 const noOutlets = computed(() => load.data.value?.steps.some(step => step.lacks.some(lack => lack.path === '/sources/import?kind=outlets')))
 
 async function sayLoggers(none: boolean) {
-  await act(() => call('PUT', '/api/opening/loggers', { none }))
+  await perform(() => call('PUT', '/api/opening/loggers', { none }))
   await Promise.all([choices.load(), reload()])
 }
 

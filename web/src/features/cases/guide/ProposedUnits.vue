@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 
 /** The team and the branches that a bureau usually has. Those that are ticked are registered below it, under the names that stand here. */
 const props = defineProps<{ bureau: string, proposals: readonly Schemas['ProposeOrganisationsProposal'][] }>()
@@ -15,7 +15,7 @@ const wanted = computed(() => rows.value.filter(one => one.wanted))
 const busy = ref(false)
 async function save() {
   busy.value = true
-  await act(async () => {
+  await perform(async () => {
     for (const { name, shortName, kind, division } of wanted.value) {
       await call('POST', '/api/organisations', {
         name, shortName, kind, division, parentId: props.bureau, documentPrefix: null, address: null, phone: null, creditCode: null, closed: false, version: 0,

@@ -5,7 +5,7 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText } from '@/ui/words'
+import { minuteText } from '@/ui/format'
 import SampleSheet from './SampleSheet.vue'
 import StageBar from './StageBar.vue'
 

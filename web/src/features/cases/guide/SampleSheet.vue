@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { paperDate } from '@/ui/words'
+import { paperDate } from '@/ui/format'
 import { piecesOf, type Sample } from './guide'
 
 /** The sample decision. What the agency lacks is marked, and opens its field. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { reactive } from 'vue'
 import { words } from '@/api/words'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { whoOf, type Step } from './guide'
 import { useOwnWork } from './useOwnWork'
 

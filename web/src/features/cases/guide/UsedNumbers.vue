@@ -2,10 +2,10 @@
 import { computed, ref, watch } from 'vue'
 import { call, get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** How far each series of an agency had come this year before it was numbered here. */
 const props = defineProps<{ id: string, editable: boolean }>()
@@ -30,7 +30,7 @@ async function save() {
     const { lead, used } = typed.value[kind]!
     return { kind, lead, used: used === brought && !entered ? 0 : used }
   })
-  if (await act(() => call('PUT', path, { series }).then(() => true), '已登记今年已用的文号')) {
+  if (await perform(() => call('PUT', path, { series }).then(() => true), '已登记今年已用的文号')) {
     await load.reload()
     emit('saved')
   }

@@ -7,7 +7,7 @@ import BankPicker from '@/features/matters/inspections/BankPicker.vue'
 import NowPicker from '@/features/matters/inspections/NowPicker.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import { useUnloadWarning } from '@/ui/useUnloadWarning'
 
@@ -60,7 +60,7 @@ useUnloadWarning(() => unsaved.value)
 onDeactivated(saveQuietly)
 onBeforeUnmount(saveQuietly)
 
-const finish = () => act(async () => {
+const finish = () => perform(async () => {
   await save()
   await take(`/api/interviews/${props.id}`, 'finish', version)
   emit('saved')

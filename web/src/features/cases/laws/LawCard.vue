@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { CaseFileView } from '../ordinary/case'
 import { titled } from '../ordinary/violations'
 import { verdictOf } from './laws'

@@ -4,10 +4,10 @@ import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { usePage } from '@/frame/usePage'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLiveFor } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { paperDate, plainText } from '@/ui/words'
+import { paperDate, plainText } from '@/ui/format'
 import AssessDrawer from '../discretion/AssessDrawer.vue'
 import BasisDrawer from '../ordinary/BasisDrawer.vue'
 import BasisWords from '../ordinary/BasisWords.vue'
@@ -43,7 +43,7 @@ const adjustments: Record<string, Schemas['AdjustmentKind']> = { 从重: 'heavie
 async function change() {
   const [{ one: { assessment: was }, law, comparison }, { basis, fine }] = [shown.value!, right.value!]
   busy.value = true
-  await act(async () => {
+  await perform(async () => {
     const { version } = await call('POST', `/api/cases/${id}/basis`, {
       key: basis.key, reason: comparison.said, compared: law.chosen.key, counted: law.counted, condition: law.condition,
       found: [...law.found, ...law.chosen.tier?.if ? [law.chosen.tier.if] : []], violation: violation.value, version: load.data.value!.case.version,

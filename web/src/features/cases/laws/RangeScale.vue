@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 import { rangeText } from '../ordinary/range'
 import { scaleOf, shortYuan, type Side } from './laws'
 

@@ -1,5 +1,5 @@
 import type { Schemas } from '@/api/served'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 import type { Candidate } from '../ordinary/basis'
 import type { Violation } from '../ordinary/violations'
 

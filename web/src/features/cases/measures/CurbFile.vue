@@ -2,11 +2,11 @@
 import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
-import type { Fit } from '@/ui/asked'
+import type { FieldOverrides } from '@/ui/formOptions'
 import FileLinks from '@/ui/FileLinks.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, plainText, today } from '@/ui/words'
+import { dateText, plainText, today } from '@/ui/format'
 import TrackParts from '../ordinary/TrackParts.vue'
 import { spansOfCurb } from './days'
 import DayStrip from './DayStrip.vue'
@@ -15,7 +15,7 @@ import { groundsFor } from './grounds'
 
 const id = String(useRoute().params.id)
 const rules = useLoad(() => get('/api/measures/rules'))
-const fit = (act: string): Fit =>
+const fit = (act: string): FieldOverrides =>
   (act === 'refer' ? { groundId: { kind: 'choice', choices: groundsFor(rules.data.value, 'closing') } } : filingFit(act, false))
 </script>
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 import { daysOf, type Span } from './days'
 
 /** A stretch of time day by day, each day coloured by what it counts as, with the sums below. */

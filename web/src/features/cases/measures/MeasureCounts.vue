@@ -11,7 +11,7 @@ import { usualDays } from '@/ui/periods'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 
 type Line = Schemas['CountMeasuresLine']
 

@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { isoText, minuteText } from '@/ui/words'
+import { isoText, minuteText } from '@/ui/format'
 import TrackParts from '../ordinary/TrackParts.vue'
 import ThingsTable from './ThingsTable.vue'
 

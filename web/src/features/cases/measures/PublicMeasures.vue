@@ -3,7 +3,7 @@ import { ref, watch } from 'vue'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** Seizures and orders on production, each with its extension and its end. */
 const kinds = { seizures: '查封扣押', curbs: '限产停产' }

@@ -1,18 +1,18 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { call } from '@/api/client'
-import type { LifeFile, Schemas } from '@/api/served'
+import type { EntityDetails, Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import PaperPreview from '@/ui/PaperPreview.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { Seizure } from './seizure'
 
 interface Line { freed: boolean, amount?: number | null }
 
 /** 部分解除: which lines of the list are set free, whole or by an amount, with the decision beside them. */
-const props = defineProps<{ file: LifeFile<Seizure> }>()
+const props = defineProps<{ file: EntityDetails<Seizure> }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
 const grounds = ['unrelated', 'corrected', 'decided', 'other'] as const

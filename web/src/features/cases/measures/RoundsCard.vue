@@ -2,7 +2,7 @@
 import { computed, watch } from 'vue'
 import { get } from '@/api/client'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { caseStates, yuan, type CaseFileView } from '../ordinary/case'
 import { spansOfRounds } from './days'
 import DayStrip from './DayStrip.vue'

@@ -2,13 +2,13 @@
 import { ref, shallowRef } from 'vue'
 import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
-import type { LifeFile, Schemas } from '@/api/served'
+import type { EntityDetails, Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import RequestForm from '@/ui/RequestForm.vue'
 import FileLinks from '@/ui/FileLinks.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, today } from '@/ui/words'
+import { minuteText, today } from '@/ui/format'
 import TrackParts from '../ordinary/TrackParts.vue'
 import DayStrip from './DayStrip.vue'
 import ReleasePart from './ReleasePart.vue'
@@ -20,9 +20,9 @@ const page = ref<{ reload: () => Promise<void> }>()
 const rules = useLoad(() => get('/api/measures/rules'))
 const open = ref(false)
 const releasing = ref(false)
-const shown = shallowRef<LifeFile<Seizure>>()
+const shown = shallowRef<EntityDetails<Seizure>>()
 
-function ask(act: string, file: LifeFile<Seizure>) {
+function ask(act: string, file: EntityDetails<Seizure>) {
   shown.value = file
   if (act === 'releasePart') releasing.value = true
   else open.value = true

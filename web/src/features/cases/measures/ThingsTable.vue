@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { Thing } from './things'
 
 defineProps<{ things: readonly Thing[], sealed?: boolean, caption?: string }>()

@@ -1,5 +1,5 @@
 import type { Schemas } from '@/api/served'
-import { DAY, dateText, toMillis } from '@/ui/words'
+import { DAY, dateText, toMillis } from '@/ui/format'
 
 export type Look = 'counted' | 'more' | 'free' | 'bad' | 'event'
 

@@ -1,6 +1,6 @@
 import type { Schemas } from '@/api/served'
-import { ownField, type Asking, type Fit } from '@/ui/asked'
-import { dateText, isoText, today } from '@/ui/words'
+import { ownField, type FormOptions, type FieldOverrides } from '@/ui/formOptions'
+import { dateText, isoText, today } from '@/ui/format'
 import { tick } from '../ordinary/fits'
 import { later, type Span } from './days'
 import { groundsFor } from './grounds'
@@ -23,7 +23,7 @@ export function spansOf({ inEffectAt, endsOn, endedOn, warnOn, tests }: Seizure)
 }
 
 /** The form asks for the seal of each item on the list. */
-export function seizeAsking({ id, things, approvedAt }: Seizure): Asking {
+export function seizeAsking({ id, things, approvedAt }: Seizure): FormOptions {
   const adds = things.map((thing, at) => ownField(`seal${at}`, `封条编号：${thing.name}${thing.quantity}`, 'text'))
   return {
     path: `/api/seizures/${id}/seize`, given: { at: isoText(), until: isoText(), presence: 'signed' }, next: '制作决定书、清单和现场笔录，期限开始计算。',
@@ -34,7 +34,7 @@ export function seizeAsking({ id, things, approvedAt }: Seizure): Asking {
 }
 
 /** The grounds on which a seizure is left out are those of the law. */
-export const refusalFit = (rules: Schemas['MeasureRules'] | undefined): Fit =>
+export const refusalFit = (rules: Schemas['MeasureRules'] | undefined): FieldOverrides =>
   ({ exemptionId: { kind: 'choice', choices: groundsFor(rules, 'exemption'), hint: '应当实施的情形须选一项，或者确认所报情形不成立' } })
 
 /** What is held today, and what a release of a part has set free. */

@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { minuteText } from '@/ui/words'
+import { minuteText } from '@/ui/format'
 
 /** A receipt that was signed on a phone, and what to do where it does not fit its paper. */
 const id = String(useRoute().params.id)

@@ -4,7 +4,7 @@ import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import FileLinks from '@/ui/FileLinks.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { dateText, minuteText, today } from '@/ui/words'
+import { dateText, minuteText, today } from '@/ui/format'
 import SourceOffer from '../ordinary/SourceOffer.vue'
 
 /** An order to rectify that was made and served on a visit. */

@@ -1,5 +1,5 @@
 import type { FeatureRoutes } from '@/frame/routes'
-import { generatedRoutes } from '@/ui/plain/generatedRoutes'
+import { generatedRoutes } from '@/ui/generated/generatedRoutes'
 
 const orders = { title: '现场责令改正', duty: 'readCases' } as const
 const services = { title: '手机送达', duty: 'readCases' } as const

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { originOf, roleWords, type CaseFileView } from './case'
 import { kindOf, partyWords } from './party'
 import { several, titled } from './violations'

@@ -5,15 +5,15 @@ import { get, post } from '@/api/client'
 import UnfitInRecords from '@/features/matters/inspections/UnfitInRecords.vue'
 import ImportedNote from '@/features/matters/past/ImportedNote.vue'
 import { usePage } from '@/frame/usePage'
-import type { Asking } from '@/ui/asked'
+import type { FormOptions } from '@/ui/formOptions'
 import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import HistoryList from '@/ui/HistoryList.vue'
 import ReturnedNotes from '@/ui/ReturnedNotes.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive, useLiveFor } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, shortText } from '@/ui/words'
+import { plainText, shortText } from '@/ui/format'
 import BasisDrawer from './BasisDrawer.vue'
 import CaseFacts from './CaseFacts.vue'
 import CaseHead from './CaseHead.vue'
@@ -50,7 +50,7 @@ useLive('stamp-requests', () => { if (load.data.value?.papers.some(paper => pape
 
 const open = ref(false)
 const title = ref('')
-const asking = shallowRef<Asking>()
+const asking = shallowRef<FormOptions>()
 /** The form of a neighbouring feature. */
 const own = shallowRef<Component>()
 const ownOpen = ref(false)
@@ -111,7 +111,7 @@ let sending = false
 async function send(path: string, body: Record<string, unknown>) {
   if (sending) return
   sending = true
-  await (await act(() => post(path, body).then(() => true)) ? finish() : reload())
+  await (await perform(() => post(path, body).then(() => true)) ? finish() : reload())
   sending = false
 }
 

@@ -6,7 +6,7 @@ import { call } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { queryOf } from './rule'
 
 type Row = RowOf<'/api/case-labels'>
@@ -18,7 +18,7 @@ async function remove(row: Row, reload: () => Promise<void>) {
     confirmButtonText: '删除', cancelButtonText: '取消', type: 'warning',
   }).then(() => true, () => false)
   if (!sure) return
-  await act(() => call('DELETE', `/api/case-labels/${row.id}`), '已删除')
+  await perform(() => call('DELETE', `/api/case-labels/${row.id}`), '已删除')
   await reload()
 }
 </script>

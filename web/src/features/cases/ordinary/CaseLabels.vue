@@ -3,9 +3,9 @@ import { ref } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** The labels of a case: those of conditions as they are, those set by hand to be changed. */
 const props = defineProps<{ id: string, labels: readonly Schemas['ReadCaseLabelView'][] }>()
@@ -19,7 +19,7 @@ function edit() {
   void known.reload()
 }
 async function save() {
-  await act(async () => {
+  await perform(async () => {
     await call('PUT', `/api/cases/${props.id}/labels`, { labels: chosen.value ?? [] })
     chosen.value = undefined
     emit('done')

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, inject } from 'vue'
-import { dayText, plainText } from '@/ui/words'
+import { dayText, plainText } from '@/ui/format'
 import DossierButton from '../binding/DossierButton.vue'
 import { showPart } from './beside'
 import { decidedElsewhere, type CaseFileView } from './case'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { penaltyText, yuan, type CaseFileView } from './case'
 import FactCurve from './FactCurve.vue'
 import { offersOf, type Offer } from './next'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import FileLinks from '@/ui/FileLinks.vue'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 import { answerWord } from './answers'
 import { findingWords, penaltyText, type CaseFileView } from './case'
 import { titled } from './violations'

@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dayText } from '@/ui/words'
+import { dayText } from '@/ui/format'
 
 /** The four weeks ahead: how many clocks end on each day. A day opens its rows. */
 const props = defineProps<{ side?: string, limit?: string, mine: boolean, chosen?: string }>()

@@ -2,7 +2,7 @@
 import { ref, shallowRef } from 'vue'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import { daysLate } from '@/ui/clock'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 import { lapsed, pauseOf, whyOf, type Clock } from './case'
 import WhatIf from './WhatIf.vue'
 

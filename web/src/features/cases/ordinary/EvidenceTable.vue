@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
-import type { NextAct } from '@/ui/next'
-import { plainText } from '@/ui/words'
+import type { NextAction } from '@/ui/nextActions'
+import { plainText } from '@/ui/format'
 import type { Evidence } from './case'
 
 defineProps<{ evidence: readonly Evidence[], samplings?: readonly Schemas['Sampling'][] }>()
-defineEmits<{ act: [next: NextAct, id: string] }>()
+defineEmits<{ act: [next: NextAction, id: string] }>()
 </script>
 
 <template>

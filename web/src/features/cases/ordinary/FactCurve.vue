@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useWidth } from '@/ui/list/useWidth'
 import { useLoad } from '@/ui/useLoad'
-import { DAY, dayText, isoText, numberText, shortText, toMillis, unitText } from '@/ui/words'
+import { DAY, dayText, isoText, numberText, shortText, toMillis, unitText } from '@/ui/format'
 
 /** The values behind the facts: what was measured, with the limit and what lay above it. */
 const props = defineProps<{ curve: Schemas['ReadCaseFactCurve'] }>()

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import FileLinks from '@/ui/FileLinks.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** Beside the proposal: what the file will lack, which step that stops, and what it has. */
 const props = defineProps<{ outlook: Schemas['PreviewFilingOutlook'] }>()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** What the steps up to the decision will demand, and whether the law or the bureau demands it. */
 defineProps<{ steps: readonly Schemas['LaterStep'][] }>()

@@ -2,15 +2,15 @@
 import { computed, ref, shallowRef, watch } from 'vue'
 import { call, get } from '@/api/client'
 import { usePage } from '@/frame/usePage'
-import type { Asking } from '@/ui/asked'
+import type { FormOptions } from '@/ui/formOptions'
 import RequestForm from '@/ui/RequestForm.vue'
 import DetailPage from '@/ui/DetailPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import type { FileAct } from '@/ui/next'
-import { act } from '@/ui/say'
+import type { PageAction } from '@/ui/nextActions'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dayText, minuteText, plainText } from '@/ui/words'
+import { dayText, minuteText, plainText } from '@/ui/format'
 import PartyAccount from '../collection/PartyAccount.vue'
 import ClockTable from './ClockTable.vue'
 import PaperTable from './PaperTable.vue'
@@ -26,9 +26,9 @@ const load = useLoad(() => get(base))
 watch(load.data, () => { tabTitle.value = load.data.value?.title })
 useLive('cases', () => void load.reload())
 const open = ref(false)
-const asking = shallowRef<Asking & { title: string }>()
+const asking = shallowRef<FormOptions & { title: string }>()
 const waives = (right: string) => ({ ...tick, label: `已收到并知悉告知书的内容，自愿放弃${right}的权利` })
-const forms: Record<string, () => Asking & { title: string }> = {
+const forms: Record<string, () => FormOptions & { title: string }> = {
   state: () => ({
     title: '提交陈述申辩', path: `${base}/statement`, fit: { fileIds: { label: '证据材料' }, on: null }, next: '办案机关将逐条复核并说明是否采纳；不会因陈述申辩加重处罚。',
   }),
@@ -58,7 +58,7 @@ const forms: Record<string, () => Asking & { title: string }> = {
     title: '申请听证', path: `${base}/hearing-request`, fit: { on: null, fileId: null }, next: `办案机关将在听证${load.data.value?.hearingNotice}前通知时间、地点。`,
   }),
 }
-const acts = computed<FileAct[]>(() => [
+const acts = computed<PageAction[]>(() => [
   ...(load.data.value?.mayState ? [{ key: 'state', word: load.data.value.defence?.statement ? '补充陈述申辩' : '陈述申辩', primary: true }] : []),
   ...(load.data.value?.mayAskHearing ? [{ key: 'ask', word: '申请听证' }] : []),
   ...(load.data.value?.mayWaive ? [onlyHearingLeft(load.data.value.defence) ? { key: 'waiveHearing', word: '放弃听证' } : { key: 'waive', word: '放弃陈述申辩' }] : []),
@@ -70,7 +70,7 @@ const window_ = computed(() => load.data.value?.clocks.filter(clock => clock.key
 const demand = computed(() => (load.data.value?.debt?.total ? load.data.value.clocks.find(clock => clock.key === 'demand' && !clock.doneOn) : undefined))
 const toneOf = (word: string) => Object.values(caseStates).find(state => state.word === word)?.tone ?? 'accent'
 async function acknowledge(paper: string, version: number) {
-  await act(() => call('POST', `${base}/papers/${paper}/acknowledge`, { version }), '已确认收到')
+  await perform(() => call('POST', `${base}/papers/${paper}/acknowledge`, { version }), '已确认收到')
   await load.reload()
 }
 function start(key: string) {

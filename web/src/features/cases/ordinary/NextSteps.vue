@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { dayText, plainText } from '@/ui/words'
+import { dayText, plainText } from '@/ui/format'
 import { stepLines } from './beside'
 import type { CaseFileView, Choices } from './case'
 import LaterSteps from './LaterSteps.vue'

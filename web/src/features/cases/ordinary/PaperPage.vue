@@ -4,7 +4,7 @@ import { download, get } from '@/api/client'
 import { usePage } from '@/frame/usePage'
 import LoadState from '@/ui/LoadState.vue'
 import PaperSheet from '@/ui/PaperSheet.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import StampState from '@/ui/StampState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { useStamps } from '@/ui/useStamps'
@@ -36,14 +36,14 @@ const print = () => window.print()
         </span>
         <StampState :stamp="stamps.of(paper.id)" @asked="stamps.reload()" />
         <a v-if="paper.checkAddress" :href="checkPath(paper.checkAddress)" target="_blank" rel="noopener">公开核验页</a>
-        <el-button @click="act(() => download(`${base}/docx`))">下载 Word 文档</el-button>
+        <el-button @click="perform(() => download(`${base}/docx`))">下载 Word 文档</el-button>
         <template v-if="paper.stampedWith">
-          <el-button type="primary" @click="act(() => download(`${base}/pdf`))">下载盖章的 PDF</el-button>
-          <el-button @click="act(() => download(`${base}/ofd`))">下载盖章的 OFD</el-button>
+          <el-button type="primary" @click="perform(() => download(`${base}/pdf`))">下载盖章的 PDF</el-button>
+          <el-button @click="perform(() => download(`${base}/ofd`))">下载盖章的 OFD</el-button>
         </template>
-        <el-button v-else @click="act(() => download(`${base}/pdf`))">下载 PDF</el-button>
-        <el-button v-if="!owner && plain.data.value?.sheet" @click="act(() => download(`/api/papers/${paper.id}/plain/docx`))">下载说明页</el-button>
-        <el-button v-if="receipt.data.value" @click="act(() => download(`/api/papers/${paper.id}/receipt/docx`))">下载空白送达回证</el-button>
+        <el-button v-else @click="perform(() => download(`${base}/pdf`))">下载 PDF</el-button>
+        <el-button v-if="!owner && plain.data.value?.sheet" @click="perform(() => download(`/api/papers/${paper.id}/plain/docx`))">下载说明页</el-button>
+        <el-button v-if="receipt.data.value" @click="perform(() => download(`/api/papers/${paper.id}/receipt/docx`))">下载空白送达回证</el-button>
         <el-button :type="paper.stampedWith ? 'default' : 'primary'" @click="print()">打印</el-button>
       </div>
       <p v-if="paper.cancelledReason" class="gone">本文书已作废：{{ paper.cancelledReason }}</p>

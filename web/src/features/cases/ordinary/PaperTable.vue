@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { download } from '@/api/client'
-import type { NextAct } from '@/ui/next'
-import { act } from '@/ui/say'
+import type { NextAction } from '@/ui/nextActions'
+import { perform } from '@/ui/feedback'
 import StampState from '@/ui/StampState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useStamps } from '@/ui/useStamps'
@@ -18,14 +18,14 @@ const props = withDefaults(defineProps<{
 }>(), {
   base: '/api/papers', page: '/papers', seals: undefined,
 })
-defineEmits<{ act: [next: NextAct, paper: PaperRow] }>()
+defineEmits<{ act: [next: NextAction, paper: PaperRow] }>()
 const busy = ref('')
 const stamps = useStamps(() => (props.base === '/api/papers' ? props.papers.filter(paper => !paper.cancelledReason).map(paper => paper.id) : []))
 const stamped = (paper: PaperRow) => Boolean(props.seals?.[paper.id]) || stamps.stamped(paper.id)
 
 async function pdf(paper: PaperRow) {
   busy.value = paper.id
-  await act(() => download(`${props.base}/${paper.id}/pdf`))
+  await perform(() => download(`${props.base}/${paper.id}/pdf`))
   busy.value = ''
 }
 const waits = (paper: PaperRow) => paper.forParty && !paper.served && !paper.cancelledReason
@@ -68,11 +68,11 @@ const numberOf = (id?: string | null) => props.papers.find(paper => paper.id ===
               其他方式送达
             </button>
             <slot :paper="paper" />
-            <button v-if="stamped(paper)" type="button" class="as-link" @click="act(() => download(`${base}/${paper.id}/ofd`))">OFD</button>
-            <button v-else type="button" class="as-link" @click="act(() => download(`${base}/${paper.id}/docx`))">Word</button>
+            <button v-if="stamped(paper)" type="button" class="as-link" @click="perform(() => download(`${base}/${paper.id}/ofd`))">OFD</button>
+            <button v-else type="button" class="as-link" @click="perform(() => download(`${base}/${paper.id}/docx`))">Word</button>
             <button type="button" class="as-link" :disabled="busy === paper.id" @click="pdf(paper)">{{ busy === paper.id ? '生成中…' : 'PDF' }}</button>
             <template v-if="base === '/api/papers'">
-              <button v-if="waits(paper) || paper.unproved" type="button" class="as-link" @click="act(() => download(`/api/papers/${paper.id}/receipt/pdf`))">
+              <button v-if="waits(paper) || paper.unproved" type="button" class="as-link" @click="perform(() => download(`/api/papers/${paper.id}/receipt/pdf`))">
                 空白回证
               </button>
               <a v-if="paper.service?.proofFileId" :href="`/api/files/${paper.service.proofFileId}`" target="_blank" rel="noopener">送达凭证</a>

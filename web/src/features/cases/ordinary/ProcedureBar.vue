@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
-import { DAY, dayText, plainText, toMillis } from '@/ui/words'
+import { DAY, dayText, plainText, toMillis } from '@/ui/format'
 import type { CaseFileView } from './case'
 
 /** The stages of a case from the visit on, each with its people and its day. Days ahead are those that the bureau usually takes. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Check, Close } from '@element-plus/icons-vue'
 import type { Schemas } from '@/api/served'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** Each element of the violation with the evidence that proves it. */
 defineProps<{ elements: readonly Schemas['ElementProof'][] }>()

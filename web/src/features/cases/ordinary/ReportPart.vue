@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { CaseFileView } from './case'
 import { redraft, reportPart, writePart, type ReportPart } from './reportDraft'
 

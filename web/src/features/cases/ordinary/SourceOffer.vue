@@ -5,9 +5,9 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import { act, sayDone } from '@/ui/say'
+import { perform, showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** 建立污染源档案 for the party of the case or order with this id. It shows nothing where the server offers nothing. */
 const { id } = defineProps<{ id: string }>()
@@ -20,12 +20,12 @@ watch(offer, now => { if (now && !open.value) model.value = { kind: 'plant', nam
 
 const save = (knownId: string | null = null) => call('POST', `/api/source-offers/${id}`, { ...model.value, knownId })
 async function done() {
-  sayDone('已归入污染源档案')
+  showSuccess('已归入污染源档案')
   emit('done')
   await load.reload()
 }
 async function join(knownId: string) {
-  if (await act(() => save(knownId))) await done()
+  if (await perform(() => save(knownId))) await done()
 }
 </script>
 

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { NextAct } from '@/ui/next'
-import { dayText } from '@/ui/words'
+import type { NextAction } from '@/ui/nextActions'
+import { dayText } from '@/ui/format'
 import { beginning } from './beside'
 import type { CaseFileView } from './case'
 
 /** What runs beside the case, and what may begin beside it. */
 const props = defineProps<{ file: CaseFileView }>()
-const emit = defineEmits<{ take: [next: NextAct] }>()
+const emit = defineEmits<{ take: [next: NextAction] }>()
 const offers = computed(() => props.file.next.filter(next => beginning.has(next.act)))
 </script>
 

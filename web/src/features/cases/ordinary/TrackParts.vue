@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { ref, shallowRef, watch } from 'vue'
 import { get } from '@/api/client'
-import type { Asking } from '@/ui/asked'
+import type { FormOptions } from '@/ui/formOptions'
 import RequestForm from '@/ui/RequestForm.vue'
-import type { NextAct } from '@/ui/next'
+import type { NextAction } from '@/ui/nextActions'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { PaperRow } from './case'
 import ClockTable from './ClockTable.vue'
 import EvidenceTable from './EvidenceTable.vue'
@@ -21,8 +21,8 @@ watch(() => props.track.version, () => void load.reload())
 useLive('cases', () => void load.reload())
 
 const open = ref(false)
-const asking = shallowRef<Asking & { title: string }>()
-function take(next: NextAct, paper: PaperRow) {
+const asking = shallowRef<FormOptions & { title: string }>()
+function take(next: NextAction, paper: PaperRow) {
   asking.value = { title: next.word, ...paperAsking(next, `/api/cases/${props.track.caseId}`, paper, load.data.value?.papers ?? []) }
   open.value = true
 }

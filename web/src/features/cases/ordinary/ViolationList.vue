@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import StateTag from '@/ui/StateTag.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { yuan, type CaseFileView } from './case'
 import type { Offer } from './next'
 import { rangeText } from './range'

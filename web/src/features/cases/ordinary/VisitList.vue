@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { words } from '@/api/words'
 import StateTag from '@/ui/StateTag.vue'
-import { dayText, plainText } from '@/ui/words'
+import { dayText, plainText } from '@/ui/format'
 import type { CaseFileView } from './case'
 
 /** The further visits of a case, and what came back from each. */

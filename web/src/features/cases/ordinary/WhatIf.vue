@@ -3,7 +3,7 @@ import { computed, reactive, shallowRef, watch } from 'vue'
 import { get } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 
 /** 假如某日送达: the last days that would follow, each with its working. Nothing is kept. */
 const props = defineProps<{ limit?: string, on?: string }>()

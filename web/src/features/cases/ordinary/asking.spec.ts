@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { blank, bodyOf, faultsOf, fieldsIn, type Asking, type Filled } from '@/ui/asked'
-import type { NextAct } from '@/ui/next'
+import { blank, bodyOf, validateFields, fieldsIn, type FormOptions, type FormValues } from '@/ui/formOptions'
+import type { NextAction } from '@/ui/nextActions'
 import { askingOf } from './asking'
 import type { CaseFileView, Choices, PaperRow } from './case'
 import { paperAsking } from './paperAsking'
@@ -11,9 +11,9 @@ const view = {
   ordered: [{ step: '没收违法所得', kinds: ['没收违法所得'] }], elements: [{ element: { id: 'subject', name: '违法主体' }, evidenceIds: [] }],
   staff: { names: {}, voters: [], chairs: [{ personId: 'p7', name: '方正' }] },
 } as unknown as CaseFileView
-const next = (act: string) => ({ act, word: act, asks: 'form' }) as NextAct
+const next = (act: string) => ({ act, word: act, asks: 'form' }) as NextAction
 const formOf = (act: string) => askingOf(next(act), view, { limits: {}, penaltyKinds: [] } as unknown as Choices)!
-const filled = (asking: Asking, entered: Filled) => ({ ...blank(fieldsIn(asking), asking.given), ...entered })
+const filled = (asking: FormOptions, entered: FormValues) => ({ ...blank(fieldsIn(asking), asking.given), ...entered })
 
 it('sends the reasons of a report as lists, and an empty list of other kinds', () => {
   const report = formOf('submitReport')
@@ -25,7 +25,7 @@ it('sends the reasons of a report as lists, and an empty list of other kinds', (
 it('asks a fine for each violation that has one, and a reason once one is changed', () => {
   const decide = formOf('decide')
   expect(bodyOf(decide, filled(decide, {}))).toEqual({ fines: [null, 500] })
-  expect(Object.keys(faultsOf(fieldsIn(decide), filled(decide, { fine1: 400 })))).toEqual(['reason'])
+  expect(Object.keys(validateFields(fieldsIn(decide), filled(decide, { fine1: 400 })))).toEqual(['reason'])
 })
 
 it('names the way of a service even where it is empty, and its proof by the id', () => {

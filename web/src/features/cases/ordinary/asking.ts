@@ -1,8 +1,8 @@
 import { pathOf } from '@/api/client'
 import type { paths } from '@/api/schema'
-import { fieldsOf, reasonFor, type Asking, type Fit } from '@/ui/asked'
-import type { NextAct } from '@/ui/next'
-import { today } from '@/ui/words'
+import { fieldsOf, reasonFor, type FormOptions, type FieldOverrides } from '@/ui/formOptions'
+import type { NextAction } from '@/ui/nextActions'
+import { today } from '@/ui/format'
 import { causeBody, pickedOf, TYPED, type Picked } from '../choosing/pick'
 import { ownAsks, ownForms, type Known } from './beside'
 import { harms, onlyHearingLeft, type CaseFileView, type Choices } from './case'
@@ -25,10 +25,10 @@ const routesIn = (state: CaseFileView['case']['state']): Partial<Record<string, 
 })
 
 /** An action on the case, with the violation or the piece of evidence that it is taken for. */
-type Act = NextAct & { violation?: number, evidenceId?: string }
+type Act = NextAction & { violation?: number, evidenceId?: string }
 
 /** The form of an action on a case; none where the action has a page part of its own. */
-export function askingOf(next: Act, view: CaseFileView, offered: Choices): Asking | undefined {
+export function askingOf(next: Act, view: CaseFileView, offered: Choices): FormOptions | undefined {
   const { act, asks, word, previewPath } = next
   const path = pathOf(`/api/cases/${view.case.id}`, routesIn(view.case.state)[act] ?? act)
   if (ownForms.has(act) || (asks === 'form' && !fieldsOf(path))) return undefined
@@ -42,9 +42,9 @@ export function askingOf(next: Act, view: CaseFileView, offered: Choices): Askin
 
 const factKeys = ['facts', 'place', 'actFrom', 'actTo', 'causeCode', 'harm']
 const meetingKeys = ['on', 'place', 'votes', 'recorderName', 'conclusion']
-const each = (keys: readonly string[], fit: Fit[string]): Fit => Object.fromEntries(keys.map(key => [key, fit]))
+const each = (keys: readonly string[], fit: FieldOverrides[string]): FieldOverrides => Object.fromEntries(keys.map(key => [key, fit]))
 
-function factsOf(one: Partial<Violation>, given = {}, fit: Fit = {}, violation?: number): Known {
+function factsOf(one: Partial<Violation>, given = {}, fit: FieldOverrides = {}, violation?: number): Known {
   return {
     given: { facts: one.facts, place: one.place, actFrom: one.actFrom, actTo: one.actTo, causeCode: pickedOf(one), harm: one.harm, ...given },
     fit: { ...fit, causeCode: { required: true, control: cause }, harm: { ...oneOf(Object.entries(harms)), required: true } },

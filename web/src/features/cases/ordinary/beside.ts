@@ -1,9 +1,9 @@
 import type { Component, InjectionKey } from 'vue'
-import type { Asking } from '@/ui/asked'
+import type { FormOptions } from '@/ui/formOptions'
 import type { CaseFileView } from './case'
 
 /** What the page knows of the form of an action, beyond what the server describes. */
-export type Known = Partial<Asking>
+export type Known = Partial<FormOptions>
 
 /** What a neighbouring feature adds to the page of a case, as the default export of its `onCase.ts`. */
 export interface OnCase {

@@ -1,7 +1,7 @@
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import type { Why } from '@/ui/why'
-import { moneyText, today } from '@/ui/words'
+import { moneyText, today } from '@/ui/format'
 
 export const caseStates = words.CaseState
 

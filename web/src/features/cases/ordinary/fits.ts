@@ -1,10 +1,10 @@
 import { defineAsyncComponent } from 'vue'
 import type { Schemas } from '@/api/served'
-import type { FittedField } from '@/ui/asked'
-import { today } from '@/ui/words'
+import type { ShownField } from '@/ui/formOptions'
+import { today } from '@/ui/format'
 import { pickFault, type Picked } from '../choosing/pick'
 
-type Fitted = Partial<FittedField>
+type Fitted = Partial<ShownField>
 
 export const tick: Fitted = { kind: 'tick' }
 /** One of these, each by the word that is sent. */

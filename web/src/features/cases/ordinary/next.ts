@@ -1,5 +1,5 @@
-import type { NextAct } from '@/ui/next'
-import { dayText } from '@/ui/words'
+import type { NextAction } from '@/ui/nextActions'
+import { dayText } from '@/ui/format'
 import { askingOf } from './asking'
 import { beginning, prompted, rare } from './beside'
 import { onlyHearingLeft, type CaseFileView, type Choices, type PaperRow } from './case'
@@ -7,7 +7,7 @@ import { namesOf } from './people'
 import { ofOneViolation, several, titled } from './violations'
 
 /** An action that the server offers on the case, one of its papers or a piece of its evidence. */
-export interface Offer extends NextAct { key: string, paper?: PaperRow, evidenceId?: string, /** Number of the one it is done for. */ violation?: number }
+export interface Offer extends NextAction { key: string, paper?: PaperRow, evidenceId?: string, /** Number of the one it is done for. */ violation?: number }
 
 /** Actions that are rarely taken, or only answer somebody else's action: shown as links below. */
 const aside = new Set([
@@ -16,7 +16,7 @@ const aside = new Set([
   'forgoPenalty', ...rare,
 ])
 
-const isStep = (next: NextAct, file: CaseFileView) =>
+const isStep = (next: NextAction, file: CaseFileView) =>
   !beginning.has(next.act) || (prompted.has(next.act) && !next.blocked) || !!file.goal?.lacks.some(lack => lack.act === next.act)
 
 /** What is reviewed or discussed before the party is heard to the end has to be done again. */
@@ -32,7 +32,7 @@ const unneeded = (act: string, file: CaseFileView) =>
 const forOthers = (act: string, file: CaseFileView) => !!file.goal?.lacks.some(lack => lack.act === act && lack.forOthers)
 
 /** Of several violations only the next that still needs the action is offered here; the others have their buttons in the list of violations. */
-function offered(next: NextAct, file: CaseFileView): Offer[] {
+function offered(next: NextAction, file: CaseFileView): Offer[] {
   if (next.act === 'waiveStatement' && onlyHearingLeft(file.case.defence)) return [{ ...next, key: next.act, word: '放弃听证' }]
   if (!ofOneViolation.has(next.act) || !several(file)) return [{ ...next, key: next.act }]
   const violation = file.goal?.lacks.find(lack => lack.act === next.act)?.violation

@@ -1,8 +1,8 @@
 import { post } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { ownField, reasonFor, type Asking } from '@/ui/asked'
-import type { NextAct } from '@/ui/next'
-import { today } from '@/ui/words'
+import { ownField, reasonFor, type FormOptions } from '@/ui/formOptions'
+import type { NextAction } from '@/ui/nextActions'
+import { today } from '@/ui/format'
 import type { CaseFileView, PaperRow } from './case'
 
 type Party = CaseFileView['case']['party']
@@ -14,7 +14,7 @@ const methods: Record<Schemas['ServiceMethod'], string> = {
 const nameOf = (paper: PaperRow) => `${paper.title} ${paper.number ?? ''}`
 
 /** The form of an action on a paper; `owner` is the address of its case, or of its penalty on the spot. */
-export function paperAsking({ act }: NextAct, owner: string, paper: PaperRow, papers: readonly PaperRow[], party?: Party): Asking {
+export function paperAsking({ act }: NextAction, owner: string, paper: PaperRow, papers: readonly PaperRow[], party?: Party): FormOptions {
   const at = `${owner}/papers/${paper.id}`
   if (act === 'proveService') {
     const hint = paper.unproved ? `请上传${paper.unproved}。` : '新的凭证取代原来的，原来的仍留在案卷中。'
@@ -42,7 +42,7 @@ function inPerson({ kind, form, name, legalRepresentative, address }: Party) {
   return { receiver: legalRepresentative ?? undefined, receiverRelation: legalRepresentative ? head : undefined, place: address }
 }
 
-function service(owner: string, paper: PaperRow, papers: readonly PaperRow[], party?: Party): Asking {
+function service(owner: string, paper: PaperRow, papers: readonly PaperRow[], party?: Party): FormOptions {
   // Who took the last paper takes this one too, and the party itself takes the first, until somebody says otherwise.
   const last = papers.filter(one => one.service && !one.service.refusalReason).sort((a, b) => b.issuedAt.localeCompare(a.issuedAt))[0]?.service
     ?? (party && inPerson(party))

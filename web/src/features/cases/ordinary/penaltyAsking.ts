@@ -1,5 +1,5 @@
-import { ownField, type Filled, type FittedField } from '@/ui/asked'
-import { numberText } from '@/ui/words'
+import { ownField, type FormValues, type ShownField } from '@/ui/formOptions'
+import { numberText } from '@/ui/format'
 import type { Known } from './beside'
 import { penaltyText, type CaseFileView, type Choices } from './case'
 import { among, findings, firstFinding, tick } from './fits'
@@ -11,9 +11,9 @@ import { ordinalOf, weighedSum } from './violations'
 const confiscation = '没收违法所得'
 
 /** The kinds of penalty that are ticked. */
-const kindsOf = ({ warning, withFine, other }: Filled) => [...warning ? ['警告'] : [], ...withFine ? ['罚款'] : [], ...other as string[]]
-const proposes = (is: (kind: string) => boolean) => ({ when: (filled: Filled) => kindsOf(filled).some(is) })
-const excuses = (fields: readonly FittedField[], entered: Filled) =>
+const kindsOf = ({ warning, withFine, other }: FormValues) => [...warning ? ['警告'] : [], ...withFine ? ['罚款'] : [], ...other as string[]]
+const proposes = (is: (kind: string) => boolean) => ({ when: (filled: FormValues) => kindsOf(filled).some(is) })
+const excuses = (fields: readonly ShownField[], entered: FormValues) =>
   fields.filter(({ key }) => entered[key]).map(({ key }) => ({ of: key.slice(key.indexOf(' ') + 1), reason: entered[key] }))
 
 /** 提交调查报告. What an article orders and is not proposed, and an element without evidence, each ask for their reason. */

@@ -1,5 +1,5 @@
 import type { Schemas } from '@/api/served'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 
 type Fine = Partial<Pick<Schemas['StatutoryFine'], 'of' | 'least' | 'most' | 'order'>>
 type Figures = Pick<Schemas['LawCandidate'], 'fineMin' | 'fineMax' | 'fineBasis'> & { fineBaseFloor?: number | null, tier?: { fine?: Fine | null } | null }

@@ -1,4 +1,4 @@
-import type { Filled } from '@/ui/asked'
+import type { FormValues } from '@/ui/formOptions'
 import type { Known } from './beside'
 import type { CaseFileView, Choices } from './case'
 import { oneOf, tick } from './fits'
@@ -9,7 +9,7 @@ export function sampling({ evidence, samplings }: CaseFileView, offered: Choices
   const reports = evidence.filter(one => !one.excluded && one.evidence.monitoringReport).map(one => one.evidence)
   const report = reports.find(one => !samplings.some(each => each.reportId === one.id)) ?? reports.at(-1)
   const was = samplings.find(each => each.reportId === report?.id)
-  const own = { required: true, when: ({ method }: Filled) => methods.some(one => one.id === method && !one.samples) }
+  const own = { required: true, when: ({ method }: FormValues) => methods.some(one => one.id === method && !one.samples) }
   return {
     given: { laboratory: report?.provider, ...was, evidenceId: report?.id },
     fit: {

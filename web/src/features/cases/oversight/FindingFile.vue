@@ -6,7 +6,7 @@ import { words } from '@/api/words'
 import FileLinks from '@/ui/FileLinks.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, plainText, today } from '@/ui/words'
+import { dateText, plainText, today } from '@/ui/format'
 import { useChoices } from './choices'
 
 type Finding = RowOf<'/api/oversight-findings'>

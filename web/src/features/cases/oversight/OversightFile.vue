@@ -3,8 +3,8 @@ import { useRoute } from 'vue-router'
 import { download } from '@/api/client'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { act } from '@/ui/say'
-import { plainText, today } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { plainText, today } from '@/ui/format'
 import { useChoices } from './choices'
 import OversightWork from './OversightWork.vue'
 
@@ -26,7 +26,7 @@ const { member } = useChoices()
     <p v-if="thing.draw" class="hint draw">
       名单的校验码 <span class="code">{{ thing.draw.poolDigest }}</span><br>随机种子的校验码 <span class="code">{{ thing.draw.secretDigest }}</span>
       <template v-if="thing.draw.value">
-        <br><button type="button" class="as-link" @click="act(() => download(`/api/oversights/${id}/file`), '已下载')">下载抽取记录</button>
+        <br><button type="button" class="as-link" @click="perform(() => download(`/api/oversights/${id}/file`), '已下载')">下载抽取记录</button>
         ，用 <span class="code">qj-verify</span> 可以重新抽取并比对。
       </template>
     </p>

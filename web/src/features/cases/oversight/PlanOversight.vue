@@ -4,8 +4,8 @@ import { useRouter } from 'vue-router'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import RequestForm from '@/ui/RequestForm.vue'
-import type { Fit } from '@/ui/asked'
-import { thisYear, today } from '@/ui/words'
+import type { FieldOverrides } from '@/ui/formOptions'
+import { thisYear, today } from '@/ui/format'
 import { useChoices } from './choices'
 
 type Kind = Schemas['OversightKind']
@@ -16,7 +16,7 @@ const { agency, member } = useChoices()
 const kind = ref<Kind>('full')
 const open = ref(false)
 const needed = { required: true }
-const fit = computed<Fit>(() => ({
+const fit = computed<FieldOverrides>(() => ({
   organisationId: agency.value,
   memberId: member.value,
   keyword: kind.value === 'special' ? needed : null,

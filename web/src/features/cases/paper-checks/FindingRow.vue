@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { monthAndDay, plainText } from '@/ui/words'
+import { monthAndDay, plainText } from '@/ui/format'
 import { daysOf, stands, type Numbered } from './check'
 import FindingNumber from './FindingNumber.vue'
 

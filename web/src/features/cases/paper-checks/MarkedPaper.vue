@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { paragraphsOf, stands, type Numbered } from './check'
 import FindingNumber from './FindingNumber.vue'
 

@@ -6,9 +6,9 @@ import { usePage } from '@/frame/usePage'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { dayText, plainText } from '@/ui/words'
+import { dayText, plainText } from '@/ui/format'
 import { numbered, stands, type Numbered } from './check'
 import FindingRow from './FindingRow.vue'
 import MarkedPaper from './MarkedPaper.vue'
@@ -40,7 +40,7 @@ async function send(said: { finding: number, confirmed: boolean | null, note?: s
 
 async function review(one: Numbered, confirmed: boolean | null) {
   busy.value = true
-  if (!await act(() => send({ finding: one.number, confirmed }).then(() => true))) await load.reload()
+  if (!await perform(() => send({ finding: one.number, confirmed }).then(() => true))) await load.reload()
   busy.value = false
 }
 
@@ -50,8 +50,8 @@ function explain({ number, review }: Numbered) {
 }
 
 async function remove() {
-  if (!await confirmAct(`删除“${load.data.value!.name}”的文字和核查结果？删除后不能恢复。`, '删除')) return
-  await act(() => call('DELETE', `/api/paper-checks/${id}`).then(() => page.close()), '已删除')
+  if (!await confirmAction(`删除“${load.data.value!.name}”的文字和核查结果？删除后不能恢复。`, '删除')) return
+  await perform(() => call('DELETE', `/api/paper-checks/${id}`).then(() => page.close()), '已删除')
 }
 </script>
 
@@ -111,8 +111,8 @@ async function remove() {
               </details>
             </div>
             <div class="bar foot no-print">
-              <el-button type="primary" :disabled="waiting > 0" @click="act(() => download(`/api/paper-checks/${id}/opinion`))">生成评查意见</el-button>
-              <el-button @click="act(() => download(`/api/paper-checks/${id}/commented`))">下载带批注的 Word</el-button>
+              <el-button type="primary" :disabled="waiting > 0" @click="perform(() => download(`/api/paper-checks/${id}/opinion`))">生成评查意见</el-button>
+              <el-button @click="perform(() => download(`/api/paper-checks/${id}/commented`))">下载带批注的 Word</el-button>
               <span class="hint" role="status">
                 {{ waiting ? `还有 ${waiting} 处等您确认或者排除` : '评查意见由您署名' }}；另有 {{ data.report.unchecked.length }} 项没能核对
               </span>

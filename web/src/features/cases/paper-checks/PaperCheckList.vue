@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { call } from '@/api/client'
 import ListPage from '@/ui/ListPage.vue'
-import { act, confirmAct } from '@/ui/say'
-import { plainText } from '@/ui/words'
+import { perform, confirmAction } from '@/ui/feedback'
+import { plainText } from '@/ui/format'
 import PaperUpload from './PaperUpload.vue'
 
 async function remove(filter: { batch?: string }) {
   const batch = filter.batch ?? ''
-  if (!await confirmAct(`删除“${batch}”这一批文书的文字和核查结果？删除后不能恢复。`, '删除')) return
-  await act(async () => {
+  if (!await confirmAction(`删除“${batch}”这一批文书的文字和核查结果？删除后不能恢复。`, '删除')) return
+  await perform(async () => {
     await call('POST', '/api/paper-checks/remove-batch', { batch })
     filter.batch = ''
   }, '已删除')

@@ -4,9 +4,9 @@ import { useRouter } from 'vue-router'
 import { call } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import RequestForm from '@/ui/RequestForm.vue'
-import { tellUploads } from '@/ui/uploads'
+import { reportUploads } from '@/ui/uploads'
 import { useUnloadWarning } from '@/ui/useUnloadWarning'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 
 /** One paper opens with its findings. Several become a batch, whose table has a row for each file. */
 const emit = defineEmits<{ batch: [name: string] }>()
@@ -17,7 +17,7 @@ const pasting = ref(false)
 const progress = ref<{ done: number, total: number }>()
 const failed = shallowRef<{ file?: File, batch?: string, why: string }[]>([])
 const unsent = computed(() => failed.value.filter(one => one.batch))
-tellUploads(computed(() => ({ going: progress.value ? 1 : 0, failed: 0 })))
+reportUploads(computed(() => ({ going: progress.value ? 1 : 0, failed: 0 })))
 useUnloadWarning(() => progress.value !== undefined)
 
 function chosen(input?: HTMLInputElement) {

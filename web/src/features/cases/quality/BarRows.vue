@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import FigureLink from '@/ui/FigureLink.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 export interface Bar {
   name: string

@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import PaperSheet from '@/ui/PaperSheet.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** What the file has for one item of the score sheet, to be read while it is scored. */
 const props = defineProps<{ held: Schemas['ItemOnFile'] }>()

@@ -9,7 +9,7 @@ import RequestButton from '@/ui/RequestButton.vue'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { usualDays } from '@/ui/periods'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useAddress } from '@/ui/useAddress'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -35,7 +35,7 @@ const signed = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : ''}${pe
     <header>
       <PageTitle />
       <DayRange v-model:from="chosen.from" v-model:to="chosen.to" />
-      <el-button @click="act(() => download('/api/case-quality/export', asked), '已导出')">导出</el-button>
+      <el-button @click="perform(() => download('/api/case-quality/export', asked), '已导出')">导出</el-button>
       <RequestButton path="/api/review-rounds" word="发起评查" duty="scoreFiles" v-bind="newRound"
         @done="answer => router.push(`/review-rounds/${(answer as Schemas['SealRoundSealed']).id}`)" />
     </header>

@@ -7,7 +7,7 @@ import FormDrawer from '@/ui/FormDrawer.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 import ScoreForm from './ScoreForm.vue'
 import ScoringTable from './ScoringTable.vue'
 

@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import { download } from '@/api/client'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import ScoreChart from './ScoreChart.vue'
 
 const id = String(useRoute().params.id)
@@ -19,7 +19,7 @@ const id = String(useRoute().params.id)
     <p class="digests hint">名单的校验码 <span class="code">{{ thing.poolDigest }}</span><br>随机种子的校验码 <span class="code">{{ thing.secretDigest }}</span></p>
     <template v-if="thing.state === 'drawn'">
       <p class="hint">
-        <button type="button" class="as-link" @click="act(() => download(`/api/review-rounds/${id}/file`), '已下载')">下载抽取记录</button>
+        <button type="button" class="as-link" @click="perform(() => download(`/api/review-rounds/${id}/file`), '已下载')">下载抽取记录</button>
         ：内有名单、随机种子和公开随机数，用 <span class="code">qj-verify</span> 可以重新抽取并比对。
       </p>
       <h3>各县区结果 <RouterLink :to="`/file-reviews?round=${id}`">抽中的案卷 ›</RouterLink></h3>

@@ -4,7 +4,7 @@ import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import ItemMaterials from './ItemMaterials.vue'
 
 /** 评分: item by item, with the material of the item in hand beside it. Nothing is given by itself. */

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** A scoring as it was given. */
 const props = defineProps<{ scoring: Schemas['FileScoring'], sheet: Schemas['ReadScoreSheetView'] }>()

@@ -1,4 +1,4 @@
-import { thisYear, today } from '@/ui/words'
+import { thisYear, today } from '@/ui/format'
 
 /** What the form of a new round says and holds at first. */
 export const newRound = {

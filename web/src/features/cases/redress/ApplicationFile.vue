@@ -4,7 +4,7 @@ import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import FileLinks from '@/ui/FileLinks.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 import TrackParts from '../ordinary/TrackParts.vue'
 
 /** An application for review that was handed in at the bureau. */

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { words } from '@/api/words'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { penaltyText, type CaseFileView } from '../ordinary/case'
 
 /** The decisions of a case that no longer stand as they were made. */

@@ -5,7 +5,7 @@ import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 import TrackParts from '../ordinary/TrackParts.vue'
 import TeamAct from './TeamAct.vue'
 

@@ -4,8 +4,8 @@ import { get, pathOf, post } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import { act } from '@/ui/say'
-import { plainText, today } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { plainText, today } from '@/ui/format'
 
 /** The actions of a team that name a person. */
 const props = defineProps<{ special: RowOf<'/api/special-cases'>, name: string }>()
@@ -20,7 +20,7 @@ watch(open, async now => {
   if (!now) return
   model.value = { personId: '', text: '', dueOn: today(7) }
   people.value = props.name === 'addMember' ? [] : props.special.members.map(({ personId, name, part }) => ({ personId, name, post: part }))
-  if (props.name === 'addMember') await act(async () => { people.value = await get(`/api/special-cases/${props.special.id}/candidates`) })
+  if (props.name === 'addMember') await perform(async () => { people.value = await get(`/api/special-cases/${props.special.id}/candidates`) })
 }, { immediate: true })
 const save = () => post(pathOf(`/api/special-cases/${props.special.id}`, props.name), {
   version: props.special.version, personId: model.value.personId, [form.value.field]: model.value.text,

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
-import type { Asking } from '@/ui/asked'
+import type { FormOptions } from '@/ui/formOptions'
 import RequestForm from '@/ui/RequestForm.vue'
-import type { NextAct } from '@/ui/next'
+import type { NextAction } from '@/ui/nextActions'
 import type { PaperRow } from '../ordinary/case'
 import { paperAsking } from '../ordinary/paperAsking'
 import PaperTable from '../ordinary/PaperTable.vue'
@@ -11,8 +11,8 @@ import PaperTable from '../ordinary/PaperTable.vue'
 const props = defineProps<{ id: string, papers: readonly PaperRow[], version: number }>()
 const emit = defineEmits<{ done: [] }>()
 const open = ref(false)
-const asking = shallowRef<Asking & { title: string }>()
-function serve(next: NextAct, paper: PaperRow) {
+const asking = shallowRef<FormOptions & { title: string }>()
+function serve(next: NextAction, paper: PaperRow) {
   asking.value = { title: next.word, ...paperAsking(next, `/api/spot-penalties/${props.id}`, paper, props.papers.filter(one => one.service)) }
   open.value = true
 }

@@ -8,10 +8,10 @@ import PageTitle from '@/frame/PageTitle.vue'
 import FileChoice from '@/ui/FileChoice.vue'
 import LoadState from '@/ui/LoadState.vue'
 import PaperSheet from '@/ui/PaperSheet.vue'
-import { act, confirmAct, sayDone } from '@/ui/say'
+import { perform, confirmAction, showSuccess } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 
 type Kind = Schemas['ReadTemplatesKind']
 type Edition = Schemas['ReadTemplatesEdition']
@@ -42,7 +42,7 @@ async function upload(file: File) {
   faults.value = []
   try {
     read.value = (await call('POST', `/api/paper-templates/kinds/${code.value}`, form)).id
-    sayDone('模板没有问题。请核对样张，再启用。')
+    showSuccess('模板没有问题。请核对样张，再启用。')
     await load.reload()
   }
   catch (thrown) {
@@ -54,8 +54,8 @@ async function upload(file: File) {
 
 async function put(edition: Edition) {
   const verb = edition.inForce ? '停用' : '启用'
-  if (!await confirmAct(`${verb}第${edition.number}版只影响此后制作的文书，已经制作的文书不变。`, verb)) return
-  await act(() => edition.inForce ? call('POST', `/api/paper-templates/${edition.id}/retire`) : call('POST', `/api/paper-templates/${edition.id}/enact`),
+  if (!await confirmAction(`${verb}第${edition.number}版只影响此后制作的文书，已经制作的文书不变。`, verb)) return
+  await perform(() => edition.inForce ? call('POST', `/api/paper-templates/${edition.id}/retire`) : call('POST', `/api/paper-templates/${edition.id}/enact`),
     `已${verb}`)
   await load.reload()
 }
@@ -79,7 +79,7 @@ async function put(edition: Edition) {
         <section class="card">
           <h2>{{ kind.name }}</h2>
           <ol>
-            <li><el-button size="small" @click="act(() => download(`/api/paper-templates/kinds/${code}/docx`))">下载现行模板</el-button></li>
+            <li><el-button size="small" @click="perform(() => download(`/api/paper-templates/kinds/${code}/docx`))">下载现行模板</el-button></li>
             <li>
               用 Word 或者 WPS 修改版头、字体、页边距、页眉页脚和固定文字，另存为 .docx。每页左上角留给核验码。
               <p>单独成段、不能删去：<code v-for="name in kind.sections" :key="name">{{ written(name) }}</code></p>
@@ -103,8 +103,8 @@ async function put(edition: Edition) {
                   <StateTag v-else :word="edition.putAt ? '已停用' : '未启用'" :tone="edition.putAt ? 'paused' : 'near'" />
                 </td>
                 <td class="ways">
-                  <button type="button" class="as-link" @click="act(() => download(`/api/paper-templates/${edition.id}/sample/pdf`))">样张 PDF</button>
-                  <button type="button" class="as-link" @click="act(() => download(`/api/paper-templates/${edition.id}/docx`))">模板</button>
+                  <button type="button" class="as-link" @click="perform(() => download(`/api/paper-templates/${edition.id}/sample/pdf`))">样张 PDF</button>
+                  <button type="button" class="as-link" @click="perform(() => download(`/api/paper-templates/${edition.id}/docx`))">模板</button>
                   <el-button size="small" :type="edition.inForce ? 'default' : 'primary'" @click="put(edition)">{{ edition.inForce ? '停用' : '启用' }}</el-button>
                 </td>
               </tr>

@@ -1,20 +1,20 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import { get } from '@/api/client'
-import type { Filled } from '@/ui/asked'
+import type { FormValues } from '@/ui/formOptions'
 import RequestForm from '@/ui/RequestForm.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import type { CaseFileView } from '../ordinary/case'
 
 /** The figures behind the crime hints, beginning with those that were entered before. */
 const props = defineProps<{ file: CaseFileView }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
-const given = ref<Filled>()
+const given = ref<FormValues>()
 watch(open, async now => {
   given.value = undefined
   if (!now) return
-  await act(async () => { given.value = { ...(await get(`/api/cases/${props.file.case.id}/crime-hints`)).figures } })
+  await perform(async () => { given.value = { ...(await get(`/api/cases/${props.file.case.id}/crime-hints`)).figures } })
   if (!given.value) open.value = false
 }, { immediate: true })
 </script>

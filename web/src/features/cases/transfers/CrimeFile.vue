@@ -5,7 +5,7 @@ import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText } from '@/ui/words'
+import { minuteText } from '@/ui/format'
 import { answerFit, looksOf } from './looks'
 import TransferParts from './TransferParts.vue'
 

@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import { words } from '@/api/words'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { CaseFileView } from '../ordinary/case'
 
 /** What in the case points to a crime, with the working. Report, decision and every end of the case wait while a hint is open. */

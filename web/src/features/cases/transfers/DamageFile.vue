@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 import { yuan } from '../ordinary/case'
 import TrackParts from '../ordinary/TrackParts.vue'
 import { looksOf } from './looks'

@@ -3,10 +3,10 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import type { Fit } from '@/ui/asked'
+import type { FieldOverrides } from '@/ui/formOptions'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText } from '@/ui/words'
+import { minuteText } from '@/ui/format'
 import { answerFit, looksOf } from './looks'
 import TransferParts from './TransferParts.vue'
 
@@ -16,8 +16,8 @@ const known = useLoad(() => get(`${path}/addressees`), session.may('readCases'))
 const answers = { receive: '公安受理', detain: '拘留决定', askSupplement: '补证通知', return: '公安退回' }
 const due = ['check', 'resubmit', 'approve', 'deliver', 'receive', 'detain', 'supplement']
 const required = { required: true }
-const needed: Record<string, Fit> = { check: { result: required }, detain: { detainees: required, days: required, fileIds: required } }
-const fit = (act: string): Fit => ({ ...(act in answers ? answerFit(session.may('readCases')) : {}), ...needed[act] })
+const needed: Record<string, FieldOverrides> = { check: { result: required }, detain: { detainees: required, days: required, fileIds: required } }
+const fit = (act: string): FieldOverrides => ({ ...(act in answers ? answerFit(session.may('readCases')) : {}), ...needed[act] })
 </script>
 
 <template>

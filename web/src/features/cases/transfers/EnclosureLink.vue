@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** One enclosure of a transfer, opened through the transfer. */
 defineProps<{ path: string, item: Schemas['Enclosure'] }>()

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import EnclosureLink from './EnclosureLink.vue'
 
 /** What the bureau and another authority wrote to each other. */

@@ -5,14 +5,14 @@ import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
-import type { Fit } from '@/ui/asked'
+import type { FieldOverrides } from '@/ui/formOptions'
 import { copyText } from '@/ui/copyText'
 import LoadState from '@/ui/LoadState.vue'
 import PaperLinks from '@/ui/PaperLinks.vue'
 import { recall, remember } from '@/ui/remembered'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 type Cell = Schemas['ReadCopySheetCell']
 
@@ -51,7 +51,7 @@ watch(load.data, data => {
 })
 
 async function copy(cell: Cell, place: number) {
-  const text = cell.personal ? (await act(() => call('POST', `${at}/personal`, { heading: cell.heading })))?.text : cell.text
+  const text = cell.personal ? (await perform(() => call('POST', `${at}/personal`, { heading: cell.heading })))?.text : cell.text
   if (text === undefined || (text && !await copyText(text, ''))) return
   ;[copied.value, last.value] = [{ ...copied.value, [cell.heading]: cell.text }, place]
   remember('copy-sheet', { id: props.entry.id, digest: load.data.value?.digest, headings: Object.keys(copied.value), last: place })
@@ -59,9 +59,9 @@ async function copy(cell: Cell, place: number) {
 
 const number = ref(props.entry.outsideNumber ?? '')
 async function enter() {
-  if (!number.value && last.value < 0 && !await confirmAct('还没有复制任何一项，也没有填编号。确实已经录入对方系统了吗？', '已经录入')) return
+  if (!number.value && last.value < 0 && !await confirmAction('还没有复制任何一项，也没有填编号。确实已经录入对方系统了吗？', '已经录入')) return
   const body = { version: (await get(at)).version, outsideNumber: number.value, seen: load.data.value?.digest ?? null }
-  if (await act(() => call('POST', `${at}/enter`, body).then(() => true), '已登记')) emit('entered')
+  if (await perform(() => call('POST', `${at}/enter`, body).then(() => true), '已登记')) emit('entered')
   else await load.reload().then(() => emit('stale'))
 }
 const version = ref(0)
@@ -70,7 +70,7 @@ async function attach() {
   [version.value, attaching.value] = [(await get(at)).version, true]
 }
 async function makeFile() {
-  const made = await act(() => call('POST', '/api/upward-batches', { form: props.entry.formName }))
+  const made = await perform(() => call('POST', '/api/upward-batches', { form: props.entry.formName }))
   if (made) await router.push(`/upward-batches/${made.id}`)
 }
 const beside = () => window.open(router.resolve(`/entering?small=${props.entry.id}`).href, 'outside-entry',
@@ -78,7 +78,7 @@ const beside = () => window.open(router.resolve(`/entering?small=${props.entry.i
 
 const blank = shallowRef<Cell>()
 const supplying = ref(false)
-const fit = computed<Fit>(() => {
+const fit = computed<FieldOverrides>(() => {
   const words = blank.value?.choices ?? []
   const coded = words.length ? { kind: 'choice' as const, choices: Object.fromEntries(words.map(word => [word, word])) } : {}
   return { heading: null, text: { label: blank.value?.heading ?? '', ...coded } }

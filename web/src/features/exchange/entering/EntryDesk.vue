@@ -12,7 +12,7 @@ import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { useNow } from '@/ui/useNow'
-import { dateText, monthAndDay, plainText, today, toMillis } from '@/ui/words'
+import { dateText, monthAndDay, plainText, today, toMillis } from '@/ui/format'
 import CopySheet from './CopySheet.vue'
 
 type Entry = Schemas['ListOutsideEntriesRow']

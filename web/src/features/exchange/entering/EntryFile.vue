@@ -5,7 +5,7 @@ import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import FileLinks from '@/ui/FileLinks.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 import CopySheet from './CopySheet.vue'
 
 /** One matter that has to be entered into a system from above. */

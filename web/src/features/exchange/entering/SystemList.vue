@@ -5,11 +5,11 @@ import type { Schemas } from '@/api/served'
 import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
-import type { Fit } from '@/ui/asked'
+import type { FieldOverrides } from '@/ui/formOptions'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 
 /** The systems from above into which the bureau enters its matters, and the forms that it could use for further ones. */
 const sets = useSession().may('reportUpward')
@@ -17,7 +17,7 @@ const load = useLoad(() => get('/api/outside-systems'))
 const unused = computed(() => load.data.value?.forms.filter(({ form }) => !load.data.value?.systems.some(one => one.set.form === form)) ?? [])
 const chosen = shallowRef<{ form: string, days: readonly string[], set?: Schemas['SetOutsideSystemRequest'] }>()
 const asking = ref(false)
-const fit = computed<Fit>(() => ({
+const fit = computed<FieldOverrides>(() => ({
   form: null,
   dayField: { kind: 'choice', choices: Object.fromEntries(chosen.value?.days.map(day => [day, day]) ?? []) },
   ...chosen.value?.set ? {} : { stopped: null },

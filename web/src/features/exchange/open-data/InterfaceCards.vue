@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 
 defineProps<{ hasViews: boolean }>()
 

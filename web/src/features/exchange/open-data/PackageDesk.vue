@@ -7,8 +7,8 @@ import { words } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
 import DayRange from '@/ui/DayRange.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { act } from '@/ui/say'
-import { today } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { today } from '@/ui/format'
 
 /** The catalogue at the left; beside it the slice to take and the schema. The area is the one chosen above for every page. */
 const props = defineProps<{ tables: readonly Schemas['PackageHead'][] }>()
@@ -22,7 +22,7 @@ const saving = ref(false)
 async function save() {
   saving.value = true
   const slice = { ...divisions.scope, from: from.value, to: to.value, place: place.value, factor: factor.value }
-  await act(() => download(`/api/packages/${table.value.key}/file`, slice), '数据包已导出')
+  await perform(() => download(`/api/packages/${table.value.key}/file`, slice), '数据包已导出')
   saving.value = false
 }
 </script>

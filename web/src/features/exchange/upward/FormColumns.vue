@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import TableColumn from '@/ui/TableColumn.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** The columns of a form: where each comes from, and what the platform demands of it. */
 const props = defineProps<{ form: Pick<Schemas['UpwardForm'], 'columns' | 'knownBy'> }>()

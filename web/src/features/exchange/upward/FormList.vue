@@ -4,12 +4,12 @@ import { download, get } from '@/api/client'
 import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
-import type { Fit } from '@/ui/asked'
+import type { FieldOverrides } from '@/ui/formOptions'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import FormColumns from './FormColumns.vue'
 import FormPreview from './FormPreview.vue'
 
@@ -17,7 +17,7 @@ import FormPreview from './FormPreview.vue'
 const session = useSession()
 const load = useLoad(() => get('/api/upward-forms'))
 const adding = ref(false)
-const fit = computed<Fit>(() => ({
+const fit = computed<FieldOverrides>(() => ({
   subject: { kind: 'choice', choices: Object.fromEntries(load.data.value?.subjects.map(one => [one, one]) ?? []) },
   dateFormat: { kind: 'choice', choices: { 'yyyy-MM-dd': '2026-01-31', 'yyyy/MM/dd': '2026/01/31', 'yyyyMMdd': '20260131' } },
 }))
@@ -42,7 +42,7 @@ const fit = computed<Fit>(() => ({
           </summary>
           <p>
             依据：{{ plainText(form.source) }}
-            <el-button size="small" @click="act(() => download('/api/upward-forms/sheet', { name: form.name }))">下载这张报表</el-button>
+            <el-button size="small" @click="perform(() => download('/api/upward-forms/sheet', { name: form.name }))">下载这张报表</el-button>
           </p>
           <FormColumns :form="form" />
         </details>

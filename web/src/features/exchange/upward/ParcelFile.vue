@@ -9,10 +9,10 @@ import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 import RowShares from './RowShares.vue'
 
 /** One parcel that came: what it holds, the import of its sources, and its receipt. */
@@ -28,7 +28,7 @@ if (handles) useLive(['imports', 'clues'], () => void contents.reload())
 const table = shallowRef<File>()
 async function preview() {
   table.value = undefined
-  table.value = await act(() => fetchFile(`/api/parcels/${id}/table`))
+  table.value = await perform(() => fetchFile(`/api/parcels/${id}/table`))
 }
 const waiting = computed(() => contents.data.value?.rows.counts?.waiting ?? 0)
 const confirm = computed(() => (waiting.value ? `还有 ${waiting.value} 条没有导入。办结后不能再导入，发送方也不会自动再报。仍要办结吗？` : '回执已经交给发送方了吗？'))
@@ -44,8 +44,8 @@ const confirm = computed(() => (waiting.value ? `还有 ${waiting.value} 条没�
         <p v-if="data.ofPartner" class="ways hint">{{ waiting ? `正在登记，还有 ${waiting} 条，可以先离开本页。` : '线索已列入线索核查，对方的签收和结果已记在各线索上。' }}本局的签收随下一个交换包发回。</p>
         <p v-else class="ways no-print">
           <el-button v-if="waiting && session.may('editSources')" type="primary" @click="preview">预览并导入</el-button>
-          <el-button @click="act(() => download(`/api/parcels/${id}/receipt`))">下载回执</el-button>
-          <el-button v-if="!data.imports || waiting" @click="act(() => download(`/api/parcels/${id}/table`))">
+          <el-button @click="perform(() => download(`/api/parcels/${id}/receipt`))">下载回执</el-button>
+          <el-button v-if="!data.imports || waiting" @click="perform(() => download(`/api/parcels/${id}/table`))">
             {{ data.imports ? '下载待导入的行' : '下载表格' }}
           </el-button>
           <span v-if="!data.imports" class="hint">这类内容只留存和查看，不写入本系统的档案。</span>

@@ -4,10 +4,10 @@ import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
 import RequestButton from '@/ui/RequestButton.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, plainText } from '@/ui/words'
+import { dateText, plainText } from '@/ui/format'
 import PartnerBatch from './PartnerBatch.vue'
 
 /** Whose parcels this bureau takes, and what others have to know to take its own. */
@@ -17,8 +17,8 @@ useLive(['upward-batches', 'clues'], () => void reload())
 const lower = computed(() => data.value?.senders.filter(one => !one.form) ?? [])
 const partners = computed(() => data.value?.senders.filter(one => one.form) ?? [])
 async function forget(sender: Schemas['KnowSenderSender']) {
-  if (!await confirmAct(`移除${sender.name}后，不再接收它的交换包；已经收到的保留。`, '移除')) return
-  await act(() => call('DELETE', `/api/parcel-senders/${sender.id}`), '已移除')
+  if (!await confirmAction(`移除${sender.name}后，不再接收它的交换包；已经收到的保留。`, '移除')) return
+  await perform(() => call('DELETE', `/api/parcel-senders/${sender.id}`), '已移除')
   await reload()
 }
 </script>

@@ -3,14 +3,14 @@ import { useRouter } from 'vue-router'
 import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 
 /** What waits for a partner, and the way to its next parcel. */
 const props = defineProps<{ partner: Schemas['KnowSenderSender'] }>()
 const router = useRouter()
 const sends = useSession().may('reportUpward')
 async function send() {
-  const id = props.partner.batchId ?? (await act(() => call('POST', '/api/upward-batches', { form: props.partner.form! })))?.id
+  const id = props.partner.batchId ?? (await perform(() => call('POST', '/api/upward-batches', { form: props.partner.form! })))?.id
   if (id) await router.push(`/upward-batches/${id}`)
 }
 </script>

@@ -3,7 +3,7 @@ import { computed, watch } from 'vue'
 import { get } from '@/api/client'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import PartnerBatch from './PartnerBatch.vue'
 
 /** On a clue that went to another unit or came from one: the parcel that waits, where that unit is a partner. */

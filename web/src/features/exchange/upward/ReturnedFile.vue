@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { fullText } from '@/ui/words'
+import { fullText } from '@/ui/format'
 import RowCells from './RowCells.vue'
 
 const id = String(useRoute().params.id)

@@ -3,17 +3,17 @@ import { computed, ref, shallowRef } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import RequestForm from '@/ui/RequestForm.vue'
-import type { Fit } from '@/ui/asked'
+import type { FieldOverrides } from '@/ui/formOptions'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** One row as the platform gets it. Values that this program lacks can be entered here. */
 const props = defineProps<{ id: string }>()
 const load = useLoad(() => get(`/api/upward-rows/${props.id}`))
 const chosen = shallowRef<Schemas['ReadUpwardRowsCell']>()
 const asking = ref(false)
-const fit = computed<Fit>(() => {
+const fit = computed<FieldOverrides>(() => {
   const words = chosen.value?.choices ?? []
   const coded = words.length ? { kind: 'choice' as const, choices: Object.fromEntries(words.map(word => [word, word])) } : {}
   return { heading: null, text: { label: chosen.value?.heading ?? '', required: !chosen.value?.supplied, ...coded } }

@@ -8,10 +8,10 @@ import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 import RowCells from './RowCells.vue'
 import RowShares from './RowShares.vue'
 
@@ -25,7 +25,7 @@ const rows = useLoad(() => get(`/api/upward-batches/${id}/rows`, { state: state.
 watch(state, () => { page.value = 1 })
 watch([state, page], () => void rows.reload())
 useLive('upward-batches', () => void rows.reload())
-const save = (format: string) => act(() => download(`/api/upward-batches/${id}/file`, { format }))
+const save = (format: string) => perform(() => download(`/api/upward-batches/${id}/file`, { format }))
 const looks = {
   seal: { primary: true, confirm: '定稿后，这一批的内容不再变动；有缺项的行留到下一批。' },
   send: { primary: true, confirm: '文件已经交给平台了吗？登记后，这些事项没有变更就不再列入批次。' },
@@ -42,7 +42,7 @@ const looks = {
     <template #default="{ thing }">
       <p v-if="thing.state === 'draft' && thing.held" class="hint ways">有缺项的 {{ thing.held }} 条不会报出。点名称到事项里更正，或者展开补填，然后重新核对。</p>
       <p v-else-if="['sealed', 'sent'].includes(thing.state) && session.may('reportUpward')" class="ways no-print">
-        <el-button v-if="thing.parcelNumber" type="primary" @click="act(() => download(`/api/upward-batches/${id}/parcel`))">下载交换包</el-button>
+        <el-button v-if="thing.parcelNumber" type="primary" @click="perform(() => download(`/api/upward-batches/${id}/parcel`))">下载交换包</el-button>
         <span v-if="thing.partner" class="hint">
           {{ thing.parcelNumber ? '交换包没有加密，请用政务网或者专人送给' : '点“制成交换包”，再下载后送给' }}{{ plainText(thing.partner) }}。
         </span>

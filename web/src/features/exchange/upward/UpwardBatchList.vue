@@ -5,7 +5,7 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
-import type { Fit } from '@/ui/asked'
+import type { FieldOverrides } from '@/ui/formOptions'
 import ListPage from '@/ui/ListPage.vue'
 import { useLoad } from '@/ui/useLoad'
 
@@ -13,7 +13,7 @@ const router = useRouter()
 const session = useSession()
 
 const forms = useLoad(() => get('/api/upward-forms'), false)
-const fit = computed<Fit>(() => ({ form: { kind: 'choice', choices: Object.fromEntries(forms.data.value?.forms.map(one => [one.name, one.name]) ?? []) } }))
+const fit = computed<FieldOverrides>(() => ({ form: { kind: 'choice', choices: Object.fromEntries(forms.data.value?.forms.map(one => [one.name, one.name]) ?? []) } }))
 const making = ref(false)
 async function make() {
   await forms.reload()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import CellLink from '@/features/insight/counting/CellLink.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { Analysed } from './question'
 
 /** One dimension down, one across; the greater a number, the darker its ground. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import CellLink from '@/features/insight/counting/CellLink.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { changeText, type Analysed } from './question'
 
 /** Each group with all its numbers, and the total below. */

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 
 /** 导出, as a document or as a workbook. */
 const props = defineProps<{ save: (format: 'docx' | 'xlsx') => Promise<void> }>()
 const busy = ref(false)
 async function take(format: 'docx' | 'xlsx') {
   busy.value = true
-  await act(() => props.save(format))
+  await perform(() => props.save(format))
   busy.value = false
 }
 </script>

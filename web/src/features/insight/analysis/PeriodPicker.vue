@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { words } from '@/api/words'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 import type { Days } from './question'
 
 /** A period that moves with the calendar, or certain days. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useRouter, type RouteLocationRaw } from 'vue-router'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 
 /** Hands out the address of a view. A browser keeps its clipboard from a page without TLS: there the address is shown to be copied. */
 const props = defineProps<{ to: RouteLocationRaw }>()
@@ -11,7 +11,7 @@ const address = () => location.origin + router.resolve(props.to).href
 async function copy() {
   try {
     await navigator.clipboard.writeText(address())
-    sayDone('已复制。打开的人只看到自己辖区和岗位内的数字')
+    showSuccess('已复制。打开的人只看到自己辖区和岗位内的数字')
   }
   catch { shown.value = true }
 }

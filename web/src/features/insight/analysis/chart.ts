@@ -1,5 +1,5 @@
 import type { EChartsCoreOption } from 'echarts/core'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 import type { Analysed } from './question'
 
 // Those of the tokens and of the files; a canvas knows no style sheet.

@@ -2,7 +2,7 @@ import type { LocationQuery } from 'vue-router'
 import type { Answer, Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { usualPeriod } from '@/ui/periods'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 
 export type Question = Schemas['AnalysisQuestion']
 export type Analysed = Schemas['AnalysisAnswer']

@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText } from '@/ui/words'
+import { minuteText } from '@/ui/format'
 import PublicityLines from '../publication/PublicityLines.vue'
 
 /** On the page of a case: what is public of it, and the notices that it could post now. */

@@ -3,8 +3,8 @@ import { ArrowLeft, ArrowRight, Close, Edit } from '@element-plus/icons-vue'
 import { computed, nextTick, ref } from 'vue'
 import { words } from '@/api/words'
 import EmptyState from '@/ui/EmptyState.vue'
-import { act } from '@/ui/say'
-import { tellUploads } from '@/ui/uploads'
+import { perform } from '@/ui/feedback'
+import { reportUploads } from '@/ui/uploads'
 import BoardPiece from './BoardPiece.vue'
 import PieceDialog from './PieceDialog.vue'
 import { blocks, useBoards, type Board, type Piece } from './board'
@@ -18,7 +18,7 @@ const [title, period] = [ref(seen.title), ref(seen.period)]
 const placed = ref(seen.pieces.map((piece, key) => ({ key, piece: { ...piece } })))
 let keys = seen.pieces.length
 const wished = computed(() => ({ ...seen, title: title.value, period: period.value, pieces: placed.value.map(one => one.piece) }))
-tellUploads(computed(() => ({ going: 0, failed: 0, typed: Number(JSON.stringify(wished.value) !== JSON.stringify(seen)) })))
+reportUploads(computed(() => ({ going: 0, failed: 0, typed: Number(JSON.stringify(wished.value) !== JSON.stringify(seen)) })))
 
 const widths = { 3: '1/4宽', 4: '1/3宽', 5: '5/12宽', 6: '半宽', 7: '7/12宽', 8: '2/3宽', 12: '整行' }
 const heights = { 1: '矮', 2: '中', 3: '高', 4: '很高' }
@@ -52,7 +52,7 @@ const asking = ref<number>()
 const busy = ref(false)
 async function save() {
   busy.value = true
-  if (await act(() => boards.keep(wished.value), '已保存')) emit('done')
+  if (await perform(() => boards.keep(wished.value), '已保存')) emit('done')
   busy.value = false
 }
 </script>

@@ -9,7 +9,7 @@ import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { periodOf, useBoards } from './board'
 
 /** One's own boards and the templates, each with a sketch of its layout. */

@@ -9,9 +9,9 @@ import { addressOf, asked, daysOf, type Days } from '@/features/insight/analysis
 import { useDivisions } from '@/frame/divisions'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import ArrangeBoard from './ArrangeBoard.vue'
 import BoardPiece from './BoardPiece.vue'
 import ScheduleDialog from './ScheduleDialog.vue'
@@ -35,13 +35,13 @@ const counts = computed(() => load.data.value?.pieces.some(piece => piece.questi
 const isHome = computed(() => (boards.home || 'overview') === props.id)
 
 async function copy({ title, period, pieces }: Board) {
-  const made = await act(() => boards.keep({ title: `我的${title}`.slice(0, 40), period, pieces }), '已复制为我的看板')
+  const made = await perform(() => boards.keep({ title: `我的${title}`.slice(0, 40), period, pieces }), '已复制为我的看板')
   if (made) await router.push(`/boards/${made.id}`)
 }
 async function remove(board: Board) {
-  if (!await confirmAct(`删除看板“${board.title}”？别人拿到的网址随之失效，定时报告不再生成；已经生成的报告保留。`, '删除')) return
+  if (!await confirmAction(`删除看板“${board.title}”？别人拿到的网址随之失效，定时报告不再生成；已经生成的报告保留。`, '删除')) return
   removing.value = true
-  await act(async () => {
+  await perform(async () => {
     await boards.remove(board.id)
     emit('removed')
   }, '已删除')
@@ -58,8 +58,8 @@ async function remove(board: Board) {
           <h1>{{ plainText(data.title) }}</h1>
           <PeriodPicker v-if="counts" v-model="days" />
           <span class="hint end">{{ divisions.chosenName }} · {{ data.mine ? '我的看板' : data.ownerName ? `${plainText(data.ownerName)}的看板` : '内置模板' }}</span>
-          <el-button v-if="!isHome" @click="act(() => boards.chooseHome(id === 'overview' ? '' : id), '今日总览改为这个看板')">设为我的总览</el-button>
-          <el-button v-else-if="boards.home" @click="act(() => boards.chooseHome(''), '已恢复默认总览')">恢复默认总览</el-button>
+          <el-button v-if="!isHome" @click="perform(() => boards.chooseHome(id === 'overview' ? '' : id), '今日总览改为这个看板')">设为我的总览</el-button>
+          <el-button v-else-if="boards.home" @click="perform(() => boards.chooseHome(''), '已恢复默认总览')">恢复默认总览</el-button>
           <ShareButton :to="{ path: `/boards/${id}`, query: route.query }" />
           <template v-if="counts">
             <FileButton :save="format => download(`/api/boards/${id}/file`, { ...asked(days), ...divisions.scope, format })" />
@@ -77,7 +77,7 @@ async function remove(board: Board) {
       </template>
       <ScheduleDialog v-if="scheduling" v-model:open="scheduling" :board="data" />
     </template>
-    <template #way><el-button v-if="boards.home === id" @click="act(() => boards.chooseHome(''))">恢复默认总览</el-button></template>
+    <template #way><el-button v-if="boards.home === id" @click="perform(() => boards.chooseHome(''))">恢复默认总览</el-button></template>
   </LoadState>
 </template>
 

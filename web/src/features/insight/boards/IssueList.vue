@@ -4,10 +4,10 @@ import { call, download, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import ListPage from '@/ui/ListPage.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { useBoards } from './board'
 
 /** What a person has scheduled, and the reports that were made for him. */
@@ -18,8 +18,8 @@ watch(() => boards.changes, reload)
 const formats = [['docx', 'Word'], ['xlsx', 'Excel']] as const
 
 async function end(one: Schemas['KeepSchedulesView']) {
-  if (!await confirmAct(`不再${words.Rhythm[one.rhythm].word}生成“${one.title}”？已经生成的报告保留。`, '停止')) return
-  await act(() => call('DELETE', `/api/board-schedules/${one.id}`), '已停止')
+  if (!await confirmAction(`不再${words.Rhythm[one.rhythm].word}生成“${one.title}”？已经生成的报告保留。`, '停止')) return
+  await perform(() => call('DELETE', `/api/board-schedules/${one.id}`), '已停止')
   await reload()
 }
 </script>
@@ -40,7 +40,7 @@ async function end(one: Schemas['KeepSchedulesView']) {
     </template>
     <template #row-actions="{ row }">
       <el-button v-for="[format, word] in formats" :key="format" link type="primary" :aria-label="`下载 ${word} 文件`"
-        @click.stop="act(() => download(`/api/board-issues/${row.id}/file`, { format }))">{{ word }}</el-button>
+        @click.stop="perform(() => download(`/api/board-issues/${row.id}/file`, { format }))">{{ word }}</el-button>
     </template>
   </ListPage>
 </template>

@@ -3,15 +3,15 @@ import { useRoute } from 'vue-router'
 import { download, get } from '@/api/client'
 import { usePage } from '@/frame/usePage'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 
 /** Where the mail leads: the words of a report as it was made, and its files. */
 const id = String(useRoute().params.id)
 const load = useLoad(() => get(`/api/board-issues/${id}`))
 usePage(() => load.data.value?.title)
-const save = (format: 'docx' | 'xlsx') => act(() => download(`/api/board-issues/${id}/file`, { format }))
+const save = (format: 'docx' | 'xlsx') => perform(() => download(`/api/board-issues/${id}/file`, { format }))
 </script>
 
 <template>

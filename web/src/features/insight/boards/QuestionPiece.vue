@@ -4,7 +4,7 @@ import AnswerView from '@/features/insight/analysis/AnswerView.vue'
 import { addressOf, type Question } from '@/features/insight/analysis/question'
 import { useAnswer } from '@/features/insight/analysis/useAnswer'
 import { useDivisions } from '@/frame/divisions'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** The answer to a question with its words. Its title leads to the same question in 自助分析, where each number of a chart is a link. */
 const props = defineProps<{ title: string, question: Question }>()

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 
 /** A counted number that opens its rows. */
 defineProps<{ cell: Schemas['CountedCell'] }>()

@@ -5,17 +5,17 @@ import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 
 /** One batch for a credit platform: its decisions, what they lack, and its file. */
 const id = String(useRoute().params.id)
 const session = useSession()
 const entries = useLoad(() => get(`/api/credit-batches/${id}/entries`))
 useLive('credit-batches', () => void entries.reload())
-const save = (format: string) => act(() => download(`/api/credit-batches/${id}/file`, { format }))
+const save = (format: string) => perform(() => download(`/api/credit-batches/${id}/file`, { format }))
 </script>
 
 <template>

@@ -6,11 +6,11 @@ import { usePage } from '@/frame/usePage'
 import RequestForm from '@/ui/RequestForm.vue'
 import DetailPage from '@/ui/DetailPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import type { FileAct } from '@/ui/next'
+import type { PageAction } from '@/ui/nextActions'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, plainText } from '@/ui/words'
+import { dateText, plainText } from '@/ui/format'
 import RepairConditions from './RepairConditions.vue'
 import { shownStates } from './shown'
 
@@ -20,7 +20,7 @@ const id: string = page.param('id')
 const load = useLoad(() => get(`/api/my/penalties/${id}`))
 useLive('credit-repairs', () => void load.reload())
 const asking = ref(false)
-const acts = computed<FileAct[]>(() =>
+const acts = computed<PageAction[]>(() =>
   load.data.value?.conditions.length ? [{ key: 'repair', word: '申请信用修复', primary: true, refused: load.data.value.blocked ?? undefined }] : [])
 </script>
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
-import { numberText, plainText } from '@/ui/words'
+import { numberText, plainText } from '@/ui/format'
 import { countText } from './canvass'
 
 /** One answer. A number that the program counted opens its rows; a correction shows that number beside its own. */

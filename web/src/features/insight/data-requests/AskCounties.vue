@@ -8,7 +8,7 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import DayRange from '@/ui/DayRange.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 
 /** 下发调度表: its columns, days and addressees. */
 const open = defineModel<boolean>('open', { required: true })

@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { dateText } from '@/ui/words'
+import { dateText } from '@/ui/format'
 import MergedTable from './MergedTable.vue'
 
 const id = String(useRoute().params.id)

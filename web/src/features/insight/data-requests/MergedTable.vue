@@ -3,8 +3,8 @@ import { downloadList } from '@/api/client'
 import { words } from '@/api/words'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { act } from '@/ui/say'
-import { numberText, plainText, shortText } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { numberText, plainText, shortText } from '@/ui/format'
 import AnswerCell from './AnswerCell.vue'
 import { countText, headOf, useTable } from './canvass'
 
@@ -22,7 +22,7 @@ const unconfirmed = (row: { counts: boolean, prefilled: readonly unknown[] }) =>
         <span class="hint end">
           {{ data.rows.length }} 个地区中 {{ data.rows.filter(row => row.counts).length }} 个已填报{{ data.rows.some(unconfirmed) ? '；括号里是待确认的系统数，不计入合计' : '' }}
         </span>
-        <el-button @click="act(() => downloadList(`/api/canvasses/${id}/table`, { format: 'xlsx' }))">导出 Excel</el-button>
+        <el-button @click="perform(() => downloadList(`/api/canvasses/${id}/table`, { format: 'xlsx' }))">导出 Excel</el-button>
       </header>
       <div class="figures-table" tabindex="0" role="group" aria-label="汇总表">
         <table>

@@ -4,7 +4,7 @@ import { call } from '@/api/client'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { halfWidth, plainText } from '@/ui/words'
+import { halfWidth, plainText } from '@/ui/format'
 import AnswerCell from './AnswerCell.vue'
 import { countText, headOf, useTable } from './canvass'
 

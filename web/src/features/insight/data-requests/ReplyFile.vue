@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { dateText } from '@/ui/words'
+import { dateText } from '@/ui/format'
 import ReplyCells from './ReplyCells.vue'
 
 const id = String(useRoute().params.id)

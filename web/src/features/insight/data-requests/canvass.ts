@@ -2,7 +2,7 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { numberText, plainText } from '@/ui/words'
+import { numberText, plainText } from '@/ui/format'
 
 export const headOf = ({ title, unit }: Schemas['CanvassColumn']) => plainText(unit ? `${title}（${unit}）` : title)
 

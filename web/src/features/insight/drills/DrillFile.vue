@@ -2,7 +2,7 @@
 import { computed, ref, shallowRef } from 'vue'
 import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
-import type { LifeFile, Schemas } from '@/api/served'
+import type { EntityDetails, Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
@@ -32,7 +32,7 @@ const given = (_: unknown, act: string) =>
 const unit = ref('')
 const amending = ref(false)
 const amended = shallowRef<{ id: string, version: number, plan: Plan }>()
-function amend({ thing: { title, fromDay, toDay, items }, version }: LifeFile<Schemas['ReadDrillsRow']>) {
+function amend({ thing: { title, fromDay, toDay, items }, version }: EntityDetails<Schemas['ReadDrillsRow']>) {
   amended.value = { id, version, plan: { title, fromDay, toDay, items, personIds: people.value.map(one => one.id) } }
   amending.value = true
 }

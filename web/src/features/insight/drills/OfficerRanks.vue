@@ -3,8 +3,8 @@ import { computed, ref, watch } from 'vue'
 import { download } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
-import { act } from '@/ui/say'
-import { minuteText, numberText, plainText } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { minuteText, numberText, plainText } from '@/ui/format'
 
 /** Officers by their points; each value that comes from work opens its rows. */
 const props = defineProps<{ drill: Schemas['ReadDrillsRow'], ranks: Schemas['DrillRanks'] }>()
@@ -24,7 +24,7 @@ const imports = computed(() => session.may('runTraining') && props.drill.state =
     <el-tag v-if="unit" closable @close="unit = ''">{{ ranks.units.find(one => one.id === unit)?.name }}</el-tag>
     <el-input v-model="sought" size="small" clearable placeholder="查找姓名" aria-label="查找姓名" />
     <el-button v-if="imports" size="small" @click="$router.push('/drills/import')">导入成绩</el-button>
-    <el-button size="small" @click="act(() => download(`/api/drills/${drill.id}/ranks/export`), '已导出')">导出</el-button>
+    <el-button size="small" @click="perform(() => download(`/api/drills/${drill.id}/ranks/export`), '已导出')">导出</el-button>
   </header>
   <div class="scrolls" tabindex="0">
     <table aria-label="个人名次">

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 
 /** Organisations by the mean of their people's points; a click on these shows the people. */
 const props = defineProps<{ units: readonly Schemas['UnitRank'][] }>()

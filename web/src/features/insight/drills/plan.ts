@@ -1,4 +1,4 @@
-import { thisYear, today } from '@/ui/words'
+import { thisYear, today } from '@/ui/format'
 
 /** A line of a scoring rule as it is edited; without a measure its score is entered. */
 export interface PlanItem { title: string, points: number | null, measure?: string | null, most?: number | null }

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import type { Schemas } from '@/api/served'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import CellLink from '../counting/CellLink.vue'
 
 /** Bars that read as a table too. A click on a heading draws that measure and sorts by it. */

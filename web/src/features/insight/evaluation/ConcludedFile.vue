@@ -5,11 +5,11 @@ import { download, get } from '@/api/client'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, minuteText, plainText } from '@/ui/words'
+import { dateText, minuteText, plainText } from '@/ui/format'
 import { useOwnerField, valueText } from './figures'
 import SheetParts from './SheetParts.vue'
 
@@ -42,8 +42,8 @@ const rules = computed(() => sheet.data.value?.rules.map(rule => `${rule.title}�
           <StateTag v-bind="words.ImprovementState[item.state]" />
         </p>
         <p class="files no-print">
-          <el-button @click="act(() => download(`/api/evaluations/${id}/paper`), '已下载')">下载评估报告</el-button>
-          <el-button @click="act(() => download(`/api/evaluations/${id}/export`), '已导出')">导出数据</el-button>
+          <el-button @click="perform(() => download(`/api/evaluations/${id}/paper`), '已下载')">下载评估报告</el-button>
+          <el-button @click="perform(() => download(`/api/evaluations/${id}/export`), '已导出')">导出数据</el-button>
         </p>
       </template>
     </WorkflowPage>

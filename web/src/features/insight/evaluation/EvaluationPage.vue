@@ -10,9 +10,9 @@ import RequestForm from '@/ui/RequestForm.vue'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { periodNamed, usualDays, usualPeriod } from '@/ui/periods'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 import { daysText } from './figures'
 import IntegrityHints from './IntegrityHints.vue'
 import SheetParts from './SheetParts.vue'
@@ -42,7 +42,7 @@ const concluding = ref(false)
     <header>
       <PageTitle />
       <DayRange v-model:from="from" v-model:to="to" v-model:period="period" />
-      <el-button @click="act(() => download('/api/evaluation/export', asked), '已导出')">导出</el-button>
+      <el-button @click="perform(() => download('/api/evaluation/export', asked), '已导出')">导出</el-button>
       <el-button v-if="session.may('approveReports') && !divisions.segment" type="primary" :disabled="!load.data.value || load.loading.value"
         @click="concluding = true">
         作出评估结论

@@ -7,7 +7,7 @@ import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText } from '@/ui/words'
+import { dateText } from '@/ui/format'
 import { daysText, useOwnerField, valueText } from './figures'
 
 /** One improvement item, with its figure then and now. */

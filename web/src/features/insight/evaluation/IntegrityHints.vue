@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import type { QueryOf } from '@/api/served'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 const props = defineProps<{ asked: QueryOf<'/api/evaluation/hints'> }>()
 const load = useLoad(() => get('/api/evaluation/hints', props.asked))

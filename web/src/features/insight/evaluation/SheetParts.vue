@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
-import { minuteText } from '@/ui/words'
+import { minuteText } from '@/ui/format'
 import BreakdownChart from './BreakdownChart.vue'
 import { daysText } from './figures'
 import GaugeTable from './GaugeTable.vue'

@@ -3,7 +3,7 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
 import { useLoad } from '@/ui/useLoad'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 
 export const daysText = ({ from, to }: Schemas['Extent']) => `${from} 至 ${to}`
 

@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import { call, get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** What the links of the mails open: one confirms, the other ends; opening it is all there is to do. */
 const route = useRoute()

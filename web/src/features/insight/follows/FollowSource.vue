@@ -4,7 +4,7 @@ import { useRoute } from 'vue-router'
 import { call, get, Problem } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** 关注: how to be told of changes, by mail or with a feed reader. */
 const id = String(useRoute().params.id)

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import StateTag from '@/ui/StateTag.vue'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 import CellLink from '../counting/CellLink.vue'
 
 /** One indicator: its value against the mark of its target, and the counties behind it. */

@@ -5,11 +5,11 @@ import { download, get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, thisYear } from '@/ui/words'
+import { minuteText, thisYear } from '@/ui/format'
 import IndicatorCard from './IndicatorCard.vue'
 
 /** 规划指标: the indicators of the plan in force and of the one before, each against its target. */
@@ -34,7 +34,7 @@ const isMet = ({ standing }: { standing: string }) => standing === 'met' || stan
         <el-option v-for="one in years" :key="one" :value="one" :label="`${one}年`" />
       </el-select>
       <span v-if="load.data.value" class="hint">统计于 {{ minuteText(load.data.value.asOf) }}</span>
-      <el-button class="no-print" @click="act(() => download('/api/indicators/export', asked), '已导出')">导出</el-button>
+      <el-button class="no-print" @click="perform(() => download('/api/indicators/export', asked), '已导出')">导出</el-button>
     </header>
     <LoadState :load="load">
       <template #default="{ data }">

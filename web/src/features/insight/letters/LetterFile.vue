@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 
 const id = String(useRoute().params.id)
 </script>

@@ -9,7 +9,7 @@ import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLoad } from '@/ui/useLoad'
-import { monthDays, numberText } from '@/ui/words'
+import { monthDays, numberText } from '@/ui/format'
 import { firstDay } from './tried'
 
 /** 误报预算: how many groundless clues the bureau accepts, the threshold that follows, and how many its officers met. */

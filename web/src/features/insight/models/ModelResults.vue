@@ -13,7 +13,7 @@ import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useAddress } from '@/ui/useAddress'
 import { useLoad } from '@/ui/useLoad'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 import CellLink from '../counting/CellLink.vue'
 
 /** 模型成效: what the clues of each model came to, beside what routine checks find. */

@@ -7,7 +7,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, plainText } from '@/ui/words'
+import { dateText, plainText } from '@/ui/format'
 import { pairsText, sum, type Pairs } from './tried'
 
 /** The thresholds inside one model. It runs again over past data, which takes a while, so nothing is tried before the button is pressed. */

@@ -1,5 +1,5 @@
 import type { Schemas } from '@/api/served'
-import { DAY, dateText, toMillis } from '@/ui/words'
+import { DAY, dateText, toMillis } from '@/ui/format'
 
 /** Settings that are tried, by their keys. The address has them as `P02:0.3,P04:0`. */
 export type Pairs = Record<string, number>

@@ -2,7 +2,7 @@
 import type { RouteLocationRaw } from 'vue-router'
 import type { Schemas } from '@/api/served'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import PeerRadar from './PeerRadar.vue'
 import { isCompared } from './portrait'
 

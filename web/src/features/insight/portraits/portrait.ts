@@ -1,4 +1,4 @@
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 
 export const kinds: Record<string, { word: string, none: string }> = {
   enterprise: { word: '企业', none: '登记了行业的企业都有画像。' },

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** Rows of text under their headings; on a phone each row is a block with its headings beside it. */
 defineProps<{ heads: readonly string[], rows: readonly (readonly (string | number | null | undefined)[])[] }>()

@@ -6,7 +6,7 @@ import type { Answer } from '@/api/served'
 import RequestButton from '@/ui/RequestButton.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 import PublicityLines from './PublicityLines.vue'
 
 /** What followed from a publication, and how more begins. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { Piece } from './publication'
 
 /** What the program is not sure of, with the reason: a person hides it or lets it stay. */

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { MaskHit } from './publication'
 
 /** A text with what is hidden or doubtful marked: the words before, what stands there after. */

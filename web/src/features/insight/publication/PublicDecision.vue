@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, fullText, plainText } from '@/ui/words'
+import { dateText, fullText, plainText } from '@/ui/format'
 
 /** One decision as published. After a withdrawal or the end of its term only its number, days and the reason stay. */
 const route = useRoute()

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { get } from '@/api/client'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
 </script>
 

@@ -8,14 +8,14 @@ import RequestForm from '@/ui/RequestForm.vue'
 import DetailPage from '@/ui/DetailPage.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { buttons } from '@/ui/next'
-import { act, sayDone } from '@/ui/say'
+import { actionButtons } from '@/ui/nextActions'
+import { perform, showSuccess } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import ReturnedNotes from '@/ui/ReturnedNotes.vue'
-import { linesOf } from '@/ui/timeLine'
+import { historyOf } from '@/ui/history'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 import AfterPublication from './AfterPublication.vue'
 import DoubtTable from './DoubtTable.vue'
 import MarkedText from './MarkedText.vue'
@@ -32,7 +32,7 @@ const mayEdit = computed(() => load.data.value?.next.some(one => one.act === 'ed
 // These two stand beside the words they are about.
 const inText = ['edit', 'decide']
 const looks = { publish: { primary: true }, withdraw: { danger: true }, withhold: { primary: true, confirm: '批准后，这份决定不公开，也不报送信用平台。' } }
-const acts = computed(() => buttons(load.data.value?.next.filter(one => !inText.includes(one.act)), looks))
+const acts = computed(() => actionButtons(load.data.value?.next.filter(one => !inText.includes(one.act)), looks))
 const editable = ['party', 'legalRepresentative', 'cause', 'facts', 'place', 'basis']
 const editing = ref('')
 const text = ref('')
@@ -66,17 +66,17 @@ const dialog = computed(() => dialogs[asked.value])
 async function press(key: string) {
   const { version, fallReason } = load.data.value!
   if (key === 'proposeWithholding') proposing.value = true
-  else if (key === 'withhold') await act(() => call('POST', `${base}/withhold`, { version }), '已批准').then(load.reload)
+  else if (key === 'withhold') await perform(() => call('POST', `${base}/withhold`, { version }), '已批准').then(load.reload)
   else [model.value, asked.value] = [{ compared: false, reason: fallReason ?? '' }, key]
 }
 async function edit(key: string) {
-  if (!await act(() => call('POST', `${base}/edit`, { key, text: text.value, version: load.data.value!.version }), '已修改')) return
+  if (!await perform(() => call('POST', `${base}/edit`, { key, text: text.value, version: load.data.value!.version }), '已修改')) return
   editing.value = ''
   await load.reload()
 }
 async function decide(piece: Piece, toHide: boolean) {
   const body = { words: piece.words, hidden: toHide, version: load.data.value!.version }
-  await act(() => call('POST', `${base}/decide`, body), toHide ? '已隐去' : '已照登')
+  await perform(() => call('POST', `${base}/decide`, body), toHide ? '已隐去' : '已照登')
   await load.reload()
 }
 async function save() {
@@ -84,7 +84,7 @@ async function save() {
   if (asked.value === 'publish') await call('POST', `${base}/publish`, { compared: model.value.compared, version })
   else if (asked.value === 'release') await call('POST', `${base}/release`, { reason: model.value.reason, version })
   else await call('POST', `${base}/withdraw`, { reason: model.value.reason, version })
-  sayDone(asked.value === 'publish' ? '已公开' : asked.value === 'release' ? '已决定公开' : '已撤回')
+  showSuccess(asked.value === 'publish' ? '已公开' : asked.value === 'release' ? '已决定公开' : '已撤回')
 }
 </script>
 
@@ -92,7 +92,7 @@ async function save() {
   <LoadState :load="load">
     <template #default="{ data }">
       <DetailPage :title="data.head.number" :subtitle="data.head.title" :state="publicationStates[data.head.state]" v-bind="dueOf(data.head)"
-        :provisional="data.head.provisional" :due-why="why" :acts="acts" :time-line="linesOf(data.steps)"
+        :provisional="data.head.provisional" :due-why="why" :acts="acts" :time-line="historyOf(data.steps)"
         :sections="[{ key: 'text', title: '公开文本' }, { key: 'after', title: '报送、惩戒与修复' }]" @act="press">
         <template #acts>
           <RouterLink v-if="data.onTheSpot" :to="`/spot-penalties/${data.head.caseId}`">当场处罚</RouterLink>

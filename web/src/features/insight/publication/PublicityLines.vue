@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** What was published or sent out of a case, each with its state. */
 defineProps<{ lines: readonly Schemas['PublicityOfCaseLine'][] }>()

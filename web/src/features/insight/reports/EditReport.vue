@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { call } from '@/api/client'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import type { ReportView } from './report'
 
 /** The words of a draft, section by section. */
@@ -14,7 +14,7 @@ const model = ref({ sections: props.report.sections.map(one => ({ ...one })) })
 
 async function save() {
   await call('PUT', `/api/reports/${props.report.head.id}`, { version: props.report.version, sections: model.value.sections })
-  sayDone('已保存')
+  showSuccess('已保存')
 }
 </script>
 

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import FigureLink from '@/ui/FigureLink.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { rateText, type ReportView } from './report'
 
 /** The figures a report was written from, as they were then; each opens its rows as they are now. */

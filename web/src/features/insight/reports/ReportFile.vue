@@ -6,11 +6,11 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import DetailPage from '@/ui/DetailPage.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { buttons } from '@/ui/next'
-import { act, sayDone } from '@/ui/say'
+import { actionButtons } from '@/ui/nextActions'
+import { perform, showSuccess } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import EditReport from './EditReport.vue'
 import ReportFigures from './ReportFigures.vue'
 import { reportStates } from './report'
@@ -20,7 +20,7 @@ const id = page.param('id')
 const load = useLoad(() => get(`/api/reports/${id}`))
 useLive('reports', () => void load.reload())
 
-const acts = computed(() => buttons(load.data.value?.next, {
+const acts = computed(() => actionButtons(load.data.value?.next, {
   recount: { confirm: '重新统计会用最新数据重写文字，已做的修改将丢失。确定吗？' },
   submit: { primary: true },
   approve: { primary: true },
@@ -48,13 +48,13 @@ const sends: Record<string, (said: { version: number, reason: string }) => Promi
 async function run(key: string, reason = '') {
   const { word } = acts.value.find(one => one.key === key)!
   await sends[key]!({ version: load.data.value!.version, reason })
-  sayDone(`已${word}`)
+  showSuccess(`已${word}`)
   await load.reload()
 }
 function press(key: string) {
   if (key === 'edit') editing.value = true
   else if (key === 'approve' || key === 'sendBack') { model.value = { reason: '' }; asked.value = key }
-  else void act(() => run(key))
+  else void perform(() => run(key))
 }
 const save = () => run(asked.value, model.value.reason)
 </script>
@@ -65,7 +65,7 @@ const save = () => run(asked.value, model.value.reason)
       <DetailPage :title="data.head.title" :subtitle="`${data.head.number} · ${data.agency} · ${data.head.fromDay} 至 ${data.head.toDay}`"
         :state="reportStates[data.head.state]" :acts="acts" :time-line="lines" @act="press"
         :sections="[...data.sections.map((one, index) => ({ key: `s${index}`, title: one.heading })), { key: 'figures', title: '数据' }]">
-        <template #acts><el-button @click="act(() => download(`/api/reports/${id}/docx`))">下载 Word 文档</el-button></template>
+        <template #acts><el-button @click="perform(() => download(`/api/reports/${id}/docx`))">下载 Word 文档</el-button></template>
         <template v-for="(one, index) in data.sections" :key="index" #[`section-s${index}`]>
           <p v-for="(line, row) in one.text.split('\n')" :key="row" class="text">{{ plainText(line) }}</p>
         </template>

@@ -8,8 +8,8 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import DayRange from '@/ui/DayRange.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { sayDone } from '@/ui/say'
-import { today } from '@/ui/words'
+import { showSuccess } from '@/ui/feedback'
+import { today } from '@/ui/format'
 import { kindWords, type ReportRow } from './report'
 
 const session = useSession()
@@ -23,7 +23,7 @@ let made = ''
 
 async function save() {
   made = (await call('POST', '/api/reports', { ...model.value, division: model.value.division || null })).id
-  sayDone('已编制草稿')
+  showSuccess('已编制草稿')
 }
 </script>
 

@@ -3,7 +3,7 @@ import { computed, inject } from 'vue'
 import { words } from '@/api/words'
 import { gradesText, indexText, issuedText, type OfficialArea } from '@/features/ambient/forecasts/forecast'
 import { paint } from '@/features/ambient/quality/quality'
-import { dateText, plainText } from '@/ui/words'
+import { dateText, plainText } from '@/ui/format'
 import { viewKey } from './screen'
 
 /** The next three days of the official forecast, with the oldest issue among them. */

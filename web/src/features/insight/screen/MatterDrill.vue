@@ -3,7 +3,7 @@ import { inject } from 'vue'
 import PairOffers from '@/features/matters/command/PairOffers.vue'
 import { shortName } from '@/features/monitoring/latest/latest'
 import { useSession } from '@/frame/session'
-import { plainText, shortNumber, unitText } from '@/ui/words'
+import { plainText, shortNumber, unitText } from '@/ui/format'
 import ScreenCurve from './ScreenCurve.vue'
 import { attentionText, viewKey, type Matter, type Outlets } from './screen'
 

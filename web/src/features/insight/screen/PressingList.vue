@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { inject } from 'vue'
 import { shortName } from '@/features/monitoring/latest/latest'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import ScreenCurve from './ScreenCurve.vue'
 import { attentionText, viewKey, type Numbered, type Outlets } from './screen'
 

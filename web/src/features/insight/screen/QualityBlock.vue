@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, inject } from 'vue'
 import { airWord, figure, paint, shortClass } from '@/features/ambient/quality/quality'
-import { dayName } from '@/ui/words'
+import { dayName } from '@/ui/format'
 import DischargeBlock from './DischargeBlock.vue'
 import { ageText, isOld, liesIn, sumIn, viewKey, type Outlets, type Quality } from './screen'
 import ScreenBlock from './ScreenBlock.vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts" generic="T">
 import { computed, inject } from 'vue'
-import { DAY, dayText, toMillis } from '@/ui/words'
+import { DAY, dayText, toMillis } from '@/ui/format'
 import { clockText, isOld, viewKey } from './screen'
 import { isStale, type Feed } from './useFeed'
 

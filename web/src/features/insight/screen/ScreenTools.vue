@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { call } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import { useSession } from '@/frame/session'
-import { dayText } from '@/ui/words'
+import { dayText } from '@/ui/format'
 
 /** What whoever stands before the screen can set. */
 defineProps<{ hungUntil?: string | null, canTour: boolean }>()

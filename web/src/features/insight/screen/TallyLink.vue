@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, inject } from 'vue'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 import { rowsIn, sumIn, viewKey, type Tally } from './screen'
 
 /** A number that opens its rows, in another tab: the screen goes on. With `says` it is a sentence, which is left out at nought. */

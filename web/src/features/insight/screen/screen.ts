@@ -1,6 +1,6 @@
 import type { InjectionKey, Ref } from 'vue'
 import type { Answer, Schemas } from '@/api/served'
-import { DAY, dateText, minuteText, spanText, toMillis, type Instant } from '@/ui/words'
+import { DAY, dateText, minuteText, spanText, toMillis, type Instant } from '@/ui/format'
 
 export type Tally = Schemas['Tally']
 export type Outlets = Schemas['ShowOutletsAnswer']

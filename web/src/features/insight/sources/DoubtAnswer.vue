@@ -3,7 +3,7 @@ import { ref, shallowRef } from 'vue'
 import { get, Problem } from '@/api/client'
 import type { Answer } from '@/api/served'
 import { words } from '@/api/words'
-import { dayText, fullText, plainText } from '@/ui/words'
+import { dayText, fullText, plainText } from '@/ui/format'
 
 /** The answer to a question about a figure, by the number that its sender got. */
 const code = ref('')

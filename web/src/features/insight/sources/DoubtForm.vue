@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, shallowRef, watch } from 'vue'
 import { call, Problem } from '@/api/client'
-import { dayText } from '@/ui/words'
+import { dayText } from '@/ui/format'
 
 /** 这个数据有误: without a name; whoever asks gets a number that shows the answer. */
 const props = defineProps<{ enterprise: string, figure: string }>()

@@ -6,7 +6,7 @@ import PublicLinks from '@/features/ambient/quality/PublicLinks.vue'
 import { useAsked } from '@/features/ambient/quality/useAsked'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dayName, plainText } from '@/ui/words'
+import { dayName, plainText } from '@/ui/format'
 
 /** The enterprises that were over a limit in a month, and what followed. */
 const month = useAsked().asked('month')

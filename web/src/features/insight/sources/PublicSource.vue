@@ -4,7 +4,7 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, dayName, minuteText, plainText, shortNumber, unitText } from '@/ui/words'
+import { dateText, dayName, minuteText, plainText, shortNumber, unitText } from '@/ui/format'
 import DoubtForm from './DoubtForm.vue'
 import ThirtyDays from './ThirtyDays.vue'
 

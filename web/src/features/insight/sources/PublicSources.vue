@@ -2,7 +2,7 @@
 import { get } from '@/api/client'
 import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** 查企业: enterprises with automatic monitoring; those above a limit stand first. */
 const read = (query: PublicQuery) => get('/api/public/sources', query)

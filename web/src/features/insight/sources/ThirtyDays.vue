@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
-import { dayName } from '@/ui/words'
+import { dayName } from '@/ui/format'
 
 /** One block a day. What has no figure says why: stopped, or nothing that counts. */
 const props = defineProps<{ days: readonly Schemas['PublicDay'][] }>()

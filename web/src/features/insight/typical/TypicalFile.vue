@@ -4,7 +4,7 @@ import { call, get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import DoubtTable from '../publication/DoubtTable.vue'
 import MaskedFields from '../publication/MaskedFields.vue'
 import { hiddenIn, piecesOf, type Piece } from '../publication/publication'
@@ -17,7 +17,7 @@ const looks = { submit: { primary: true }, approve: { primary: true, confirm: '�
 
 // A decision names its words, so it holds on whatever version stands now.
 const decide = (piece: Piece, hidden: boolean) =>
-  act(async () => call('POST', `${base}/decide`, { words: piece.words, hidden, version: (await get(base)).version }), hidden ? '已隐去' : '已照登')
+  perform(async () => call('POST', `${base}/decide`, { words: piece.words, hidden, version: (await get(base)).version }), hidden ? '已隐去' : '已照登')
 </script>
 
 <template>

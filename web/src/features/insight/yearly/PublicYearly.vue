@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { get } from '@/api/client'
 import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import YearlyTable from './YearlyTable.vue'
 </script>
 

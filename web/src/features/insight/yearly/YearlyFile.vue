@@ -6,10 +6,10 @@ import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText, today } from '@/ui/words'
+import { minuteText, plainText, today } from '@/ui/format'
 import YearlyFigures from './YearlyFigures.vue'
 import YearlyTable from './YearlyTable.vue'
 
@@ -51,7 +51,7 @@ const given = (one: Report) => ({ ...one, sentTo: one.sentTo ?? '', sentOn: one.
           本系统从 {{ thing.knownFrom }} 起才有记录。此前的处罚和检查只算导入的，请核对是否导全；标着“待填”的，请填写启用以前没有导入的数。
         </p>
         <p class="ways">
-          <el-button class="no-print" @click="act(() => download(`${at}/paper`), '已下载')">下载年报</el-button>
+          <el-button class="no-print" @click="perform(() => download(`${at}/paper`), '已下载')">下载年报</el-button>
           <b v-if="changed">统计以后有 {{ changed }} 个数字变了。{{ thing.state === 'draft' ? '请重新统计。' : '要更正的，请先退回或者撤下。' }}</b>
           <span v-else class="hint">点数字看明细。保密的专案没有计入。</span>
         </p>

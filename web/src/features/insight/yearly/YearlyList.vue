@@ -3,7 +3,7 @@ import { useRouter } from 'vue-router'
 import type { Schemas } from '@/api/served'
 import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 
 const router = useRouter()
 const open = (made: unknown) => router.push(`/yearly-reports/${(made as Schemas['MakeYearlyMade']).id}`)

@@ -10,7 +10,7 @@ import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, thisYear } from '@/ui/words'
+import { plainText, thisYear } from '@/ui/format'
 import LoadYear from './LoadYear.vue'
 import YearGrid from './YearGrid.vue'
 

@@ -6,8 +6,8 @@ import type { Schemas } from '@/api/served'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FileChoice from '@/ui/FileChoice.vue'
 import FormField from '@/ui/FormField.vue'
-import { sayDone } from '@/ui/say'
-import { monthAndDay, plainText } from '@/ui/words'
+import { showSuccess } from '@/ui/feedback'
+import { monthAndDay, plainText } from '@/ui/format'
 import { base64Of } from '@/ui/base64'
 import { changedDays, type LoadedYear } from './calendar'
 
@@ -50,7 +50,7 @@ async function save() {
   answer = await call('POST', '/api/calendar', { text: null, file: model.value.file, provisional: model.value.provisional, document: model.value.document })
 }
 function done() {
-  sayDone(`已载入${answer!.year}年工作日历，重算期限 ${answer!.moved.length} 项。`)
+  showSuccess(`已载入${answer!.year}年工作日历，重算期限 ${answer!.moved.length} 项。`)
   model.value = empty()
   read.value = undefined
   emit('loaded', answer!)

@@ -1,5 +1,5 @@
 import type { Schemas } from '@/api/served'
-import { weekdayOf } from '@/ui/words'
+import { weekdayOf } from '@/ui/format'
 
 export type CalendarFile = Schemas['ReadCalendarYearFile']
 export type CalendarDay = Schemas['ReadCalendarDayView']

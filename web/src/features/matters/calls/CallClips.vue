@@ -6,7 +6,7 @@ import FormField from '@/ui/FormField.vue'
 import MediaPlayer from '@/ui/MediaPlayer.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText, shortText } from '@/ui/words'
+import { fullText, plainText, shortText } from '@/ui/format'
 import { type Mark, markText } from './marks'
 
 /** The video calls of a task and the clips that were kept of them. It shows nothing where there was no call. */

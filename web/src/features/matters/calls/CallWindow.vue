@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { onBeforeUnmount, ref, shallowRef, watchEffect } from 'vue'
 import { call } from '@/api/client'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { type Connection, publish, type Signal } from '@/ui/video/connection'
 import { deviceTrouble, microphone, release } from '@/ui/video/devices'
 import LivePlayer from '@/ui/video/LivePlayer.vue'
@@ -41,11 +41,11 @@ onBeforeUnmount(() => {
 })
 
 const signal: Signal = offer => call('POST', `/api/tasks/${props.taskId}/video-calls/${props.id}/receive`, offer)
-const mark = () => act(() => call('POST', `/api/tasks/${props.taskId}/video-calls/${props.id}/marks`), '已标记：前 30 秒和后 15 秒将存入任务的“现场动态”')
+const mark = () => perform(() => call('POST', `/api/tasks/${props.taskId}/video-calls/${props.id}/marks`), '已标记：前 30 秒和后 15 秒将存入任务的“现场动态”')
 
 // The microphone goes off also when the server cannot be told.
 function hangUp() {
-  void act(() => call('POST', `/api/tasks/${props.taskId}/video-calls/${props.id}/end`), '已挂断')
+  void perform(() => call('POST', `/api/tasks/${props.taskId}/video-calls/${props.id}/end`), '已挂断')
   emit('left')
 }
 </script>

@@ -6,10 +6,10 @@ import type { Schemas } from '@/api/served'
 import { metresText } from '@/features/matters/tracks/outing'
 import { makeBell } from '@/features/monitoring/duty/sound'
 import { useRemembered } from '@/ui/remembered'
-import { act, confirmAct, sayDone } from '@/ui/say'
+import { perform, confirmAction, showSuccess } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, shortText } from '@/ui/words'
+import { plainText, shortText } from '@/ui/format'
 
 /** Above every page of those who may answer a crew: calls that ring, run or were missed. */
 type Row = Schemas['ListIncomingCallsRow']
@@ -49,13 +49,13 @@ watch(calls, (now) => {
   const own = now.find(one => one.id === answered.value)
   if (!answered.value || own?.mine) return
   answered.value = undefined
-  sayDone(own?.answererName ? `连线已由${plainText(own.answererName)}接替` : '视频连线已结束')
+  showSuccess(own?.answererName ? `连线已由${plainText(own.answererName)}接替` : '视频连线已结束')
 })
 
 async function answer(one: Row) {
   const takeOver = !!one.answererName && !one.mine
-  if (takeOver && !await confirmAct(`${plainText(one.answererName!)}正在接听。接替后，改由您和现场通话。`, '接替')) return
-  await act(async () => {
+  if (takeOver && !await confirmAction(`${plainText(one.answererName!)}正在接听。接替后，改由您和现场通话。`, '接替')) return
+  await perform(async () => {
     await call('POST', `/api/tasks/${one.taskId}/video-calls/${one.id}/answer`, { takeOver })
     answered.value = one.id
   })

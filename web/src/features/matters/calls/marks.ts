@@ -1,5 +1,5 @@
 import type { Schemas } from '@/api/served'
-import { plainText, toMillis } from '@/ui/words'
+import { plainText, toMillis } from '@/ui/format'
 
 export type Mark = Schemas['ReadCallsMark']
 

@@ -4,21 +4,21 @@ import { useRoute } from 'vue-router'
 import { get, pathOf, take } from '@/api/client'
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
-import { reasonFor, type Filled, type Fit } from '@/ui/asked'
+import { reasonFor, type FormValues, type FieldOverrides } from '@/ui/formOptions'
 import RequestForm from '@/ui/RequestForm.vue'
 import CorrectionBar from '@/ui/correct/CorrectionBar.vue'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import LoadState from '@/ui/LoadState.vue'
-import type { NextAct } from '@/ui/next'
+import type { NextAction } from '@/ui/nextActions'
 import PaperLinks from '@/ui/PaperLinks.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
-import { linesOf } from '@/ui/timeLine'
+import { historyOf } from '@/ui/history'
 import HistoryList from '@/ui/HistoryList.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { useNow } from '@/ui/useNow'
-import { dateText, minuteText, monthAndDay, plainText, today, toMillis } from '@/ui/words'
+import { dateText, minuteText, monthAndDay, plainText, today, toMillis } from '@/ui/format'
 import { openOf, tally, type Narrowing } from './board'
 import CampaignMap from './CampaignMap.vue'
 import CampaignPlan from './CampaignPlan.vue'
@@ -66,16 +66,16 @@ const others = computed(() => {
   const beside = ['start', 'endGuest', ...needsApproval || approval ? ['approve', 'file', 'publish'] : []]
   return load.data.value?.file.next.filter(one => !beside.includes(one.act)) ?? []
 })
-const asked = shallowRef<{ next: NextAct, given: Filled }>()
+const asked = shallowRef<{ next: NextAction, given: FormValues }>()
 const asking = ref(false)
-const fit = computed((): Fit => {
+const fit = computed((): FieldOverrides => {
   const choice = { kind: 'choice' as const, choices: Object.fromEntries(campaign.value?.groups.map(({ name }) => [name, name]) ?? []) }
   if (asked.value?.next.act === 'share') return { to: choice, from: choice }
   const people = asked.value?.next.act === 'invite' ? load.data.value?.plan.offered : load.data.value?.plan.guests
   const choices = Object.fromEntries(people?.map(one => [one.personId, `${one.name}（${one.unit}）`]) ?? [])
   return { group: campaign.value?.groups.length ? choice : null, personId: { kind: 'choice', choices } }
 })
-async function press(key: string, given: Filled = {}) {
+async function press(key: string, given: FormValues = {}) {
   const next = offered(key)
   if (!next) return
   if (next.asks !== 'nothing') {
@@ -84,7 +84,7 @@ async function press(key: string, given: Filled = {}) {
     ;[asked.value, asking.value] = [{ next, given: { ...key === 'sites' && { beginsAt, endsAt, quietHours, radius }, ...given } }, true]
     return
   }
-  await act(() => take(at, key, load.data.value!.file.version), `已${next.word}`)
+  await perform(() => take(at, key, load.data.value!.file.version), `已${next.word}`)
   await load.reload()
 }
 function group(name?: string) {
@@ -178,7 +178,7 @@ function pick(lon: number, lat: number) {
           </table>
           <PaperLinks :papers="file.papers" />
         </section>
-        <section class="card"><h2>办理记录</h2><HistoryList :entries="linesOf(file.steps)" /></section>
+        <section class="card"><h2>办理记录</h2><HistoryList :entries="historyOf(file.steps)" /></section>
       </div>
       <RequestForm v-if="asked" v-model:open="asking" :path="pathOf(at, asked.next.act)" :title="asked.next.word" :verb="asked.next.word" :given="asked.given"
         :own="asked.next.asks === 'reason' ? reasonFor(asked.next.word) : undefined"

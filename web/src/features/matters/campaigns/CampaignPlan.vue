@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
-import type { Filled } from '@/ui/asked'
-import type { NextAct } from '@/ui/next'
-import { plainText, today } from '@/ui/words'
+import type { FormValues } from '@/ui/formOptions'
+import type { NextAction } from '@/ui/nextActions'
+import { plainText, today } from '@/ui/format'
 
 /** The approval of a campaign, its filing and publication, and who joins it from elsewhere. */
-const props = defineProps<{ plan: Schemas['ReadCampaignPlanPlan'], next: readonly NextAct[], from: string, until: string }>()
-defineEmits<{ act: [key: string, given: Filled] }>()
+const props = defineProps<{ plan: Schemas['ReadCampaignPlanPlan'], next: readonly NextAction[], from: string, until: string }>()
+defineEmits<{ act: [key: string, given: FormValues] }>()
 const offered = (key: string) => props.next.some(one => one.act === key)
 const steps = computed(() => {
   const { needsApproval, approval, filing, notice } = props.plan

@@ -2,8 +2,8 @@
 import { computed } from 'vue'
 import { call } from '@/api/client'
 import { useSession } from '@/frame/session'
-import { act } from '@/ui/say'
-import { plainText, today } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { plainText, today } from '@/ui/format'
 import { lastDays, tally, type Board, type Campaign, type Narrowing } from './board'
 
 /** How many points each group looked at on each day. A bar or a cell lists its points. */
@@ -34,7 +34,7 @@ const help = computed(() => {
 })
 async function share() {
   const { from, to, count } = help.value!
-  await act(() => call('POST', `/api/campaigns/${props.campaign.id}/share`, { version: props.version, from, to, count }), `已分给${to}`)
+  await perform(() => call('POST', `/api/campaigns/${props.campaign.id}/share`, { version: props.version, from, to, count }), `已分给${to}`)
   emit('done')
 }
 </script>

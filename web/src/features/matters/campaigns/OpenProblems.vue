@@ -6,8 +6,8 @@ import { words } from '@/api/words'
 import ProblemStep from '@/features/matters/rectification/ProblemStep.vue'
 import { useSession } from '@/frame/session'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
-import { act, confirmAct } from '@/ui/say'
-import { dayText, plainText } from '@/ui/words'
+import { perform, confirmAction } from '@/ui/feedback'
+import { dayText, plainText } from '@/ui/format'
 import { openOf, type Board, type Finding } from './board'
 
 /** The problems of a campaign that are not closed, numbered as their diamonds on the map. */
@@ -34,8 +34,8 @@ function recheckText({ found, state, crew, visitOn }: NonNullable<Finding['reche
   return visitOn && (state === 'dispatched' || state === 'accepted') ? `${crew.join('、')} ${dayText(visitOn)}复查` : `复查：${words.TaskState[state].word}`
 }
 async function recheck(problem: Finding) {
-  if (!await confirmAct(`为“${plainText(problem.target)}”发起复查任务，随后指定人员和日期。不占用年度检查次数。`, '派人复查')) return
-  const task = await act(() => call('POST', `/api/campaigns/${props.id}/rechecks`, { problemId: problem.id }))
+  if (!await confirmAction(`为“${plainText(problem.target)}”发起复查任务，随后指定人员和日期。不占用年度检查次数。`, '派人复查')) return
+  const task = await perform(() => call('POST', `/api/campaigns/${props.id}/rechecks`, { problemId: problem.id }))
   emit('done')
   if (task) await router.push(`/tasks/${task.id}?act=dispatch`)
 }

@@ -7,8 +7,8 @@ import { useSession } from '@/frame/session'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import RequestForm from '@/ui/RequestForm.vue'
 import FormField from '@/ui/FormField.vue'
-import { act, confirmAct } from '@/ui/say'
-import { plainText } from '@/ui/words'
+import { perform, confirmAction } from '@/ui/feedback'
+import { plainText } from '@/ui/format'
 
 /** What can be done at a point of a campaign, or where its result stands. */
 const props = defineProps<{ point: RowOf<'/api/campaign-points'>, running: boolean, ended: boolean, survey: boolean }>()
@@ -31,21 +31,21 @@ async function discover() {
   ;[version.value, place.value, finding.value] = [file.version, { longitude, latitude }, true]
 }
 async function inspect() {
-  if (!await confirmAct(`为“${plainText(props.point.name)}”派发现场检查，占用它本年度的检查次数。`, '派发检查')) return
+  if (!await confirmAction(`为“${plainText(props.point.name)}”派发现场检查，占用它本年度的检查次数。`, '派发检查')) return
   const { version } = await get(at())
-  await act(() => call('POST', `${at()}/inspect`, { version }), '已派发，在任务中指定检查人员')
+  await perform(() => call('POST', `${at()}/inspect`, { version }), '已派发，在任务中指定检查人员')
   emit('done')
 }
 async function remove() {
-  if (!await confirmAct(`把“${plainText(props.point.name)}”移出这次行动。`, '移除')) return
+  if (!await confirmAction(`把“${plainText(props.point.name)}”移出这次行动。`, '移除')) return
   const { version } = await get(at())
-  await act(() => call('POST', `${at()}/remove`, { version, reason: '不属于这次行动' }), '已移除')
+  await perform(() => call('POST', `${at()}/remove`, { version, reason: '不属于这次行动' }), '已移除')
   emit('done')
 }
 const reopen = async () => take(at(), 'reopen', (await get(at())).version, why.value.reason)
 async function restore() {
   const { version } = await get(at())
-  await act(() => call('POST', `${at()}/restore`, { version }), '已重新列入')
+  await perform(() => call('POST', `${at()}/restore`, { version }), '已重新列入')
   emit('done')
 }
 </script>

@@ -3,12 +3,12 @@ import { computed, ref, watch } from 'vue'
 import { downloadList } from '@/api/client'
 import { words } from '@/api/words'
 import RequestButton from '@/ui/RequestButton.vue'
-import BulkBar from '@/ui/many/BulkBar.vue'
-import { useBulkAction } from '@/ui/many/useBulkAction'
-import { act } from '@/ui/say'
+import BulkBar from '@/ui/bulk/BulkBar.vue'
+import { useBulkAction } from '@/ui/bulk/useBulkAction'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { marks, narrowed, type Board, type Campaign, type Mark, type Narrowing, type Spot } from './board'
 import PointActs from './PointActs.vue'
 
@@ -44,7 +44,7 @@ const whereabouts = ({ point, siteId, metres, pledgedOn }: Spot) =>
         <el-radio-button v-for="(one, key) in marks" :key="key" :value="key">{{ one.word }}</el-radio-button>
       </el-radio-group>
       <el-input v-model="typed" size="small" clearable placeholder="点位名称" aria-label="点位名称" class="find more" />
-      <el-button size="small" @click="act(() => downloadList('/api/campaign-points', { campaignId: campaign.id, format: 'xlsx' }))">导出全部</el-button>
+      <el-button size="small" @click="perform(() => downloadList('/api/campaign-points', { campaignId: campaign.id, format: 'xlsx' }))">导出全部</el-button>
       <RequestButton v-if="!stage.ended" :path="`/api/campaigns/${campaign.id}/points`" word="添加点位" duty="dispatchTasks" size="small"
         :given="() => (campaign.groups.length === 1 ? { group: campaign.groups[0]!.name } : {})" @done="emit('done')" />
     </header>

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { words } from '@/api/words'
 import StateTag from '@/ui/StateTag.vue'
-import { hoursText, minuteText, plainText, toMillis } from '@/ui/words'
+import { hoursText, minuteText, plainText, toMillis } from '@/ui/format'
 import type { Board } from './board'
 
 /** The complaints within the rings, or within the chosen one, and how soon officers were there. */

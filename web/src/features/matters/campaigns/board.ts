@@ -1,11 +1,11 @@
-import type { Answer, ThingOf } from '@/api/served'
+import type { Answer, EntityOf } from '@/api/served'
 import type { MapPoint } from '@/ui/map/points'
-import { dateText, DAY, toMillis } from '@/ui/words'
+import { dateText, DAY, toMillis } from '@/ui/format'
 
 export type Board = Answer<'/api/campaigns/{id}/board'>
 export type Spot = Board['spots'][number]
 export type Finding = Board['problems'][number]
-export type Campaign = ThingOf<'/api/campaigns/{id}'>
+export type Campaign = EntityOf<'/api/campaigns/{id}'>
 
 /** Which points are listed. The group '' is that of points without one. */
 export interface Narrowing { site?: string, group?: string, day?: string, mark?: Mark }

@@ -1,5 +1,5 @@
 import type { FeatureRoutes } from '@/frame/routes'
-import { generatedRoutes } from '@/ui/plain/generatedRoutes'
+import { generatedRoutes } from '@/ui/generated/generatedRoutes'
 
 export default [
   { path: '/campaigns', component: () => import('./CampaignList.vue'), meta: { duty: 'readCases' } },

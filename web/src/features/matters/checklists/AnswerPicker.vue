@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { choicesOf, isTime, type FormQuestion } from '@/ui/answers'
 import TimeAnswer from '@/ui/TimeAnswer.vue'
-import { halfWidth } from '@/ui/words'
+import { halfWidth } from '@/ui/format'
 
 /** One answer that a question may have: for a condition, or as its usual answer. */
 defineProps<{ question: FormQuestion, label: string }>()

@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { call } from '@/api/client'
 import { useSession } from '@/frame/session'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 
 /** Begins a draft and opens it in the editor: an empty one, the next edition of a checklist, or a copy that stands beside it. */
 const props = defineProps<{ copyOf?: string, revisable?: boolean }>()
@@ -11,7 +11,7 @@ const [session, router, busy] = [useSession(), useRouter(), ref(false)]
 
 async function begin(revises: boolean) {
   busy.value = true
-  const begun = await act(() => call('POST', '/api/checklists/drafts', { copyOf: props.copyOf ?? null, revises }))
+  const begun = await perform(() => call('POST', '/api/checklists/drafts', { copyOf: props.copyOf ?? null, revises }))
   busy.value = false
   if (begun) await router.push(`/checklists/${begun.id}/edit`)
 }

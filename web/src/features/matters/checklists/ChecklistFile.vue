@@ -4,10 +4,10 @@ import { download, get } from '@/api/client'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText, today } from '@/ui/words'
+import { fullText, plainText, today } from '@/ui/format'
 import BeginButtons from './BeginButtons.vue'
 import ChecklistQuestions from './ChecklistQuestions.vue'
 
@@ -15,7 +15,7 @@ import ChecklistQuestions from './ChecklistQuestions.vue'
 const id = String(useRoute().params.id)
 const content = useLoad(() => get(`/api/checklists/${id}/questions`))
 useLive('checklists', () => void content.reload())
-const save = () => act(() => download(`/api/checklists/${id}/xlsform`), '已下载')
+const save = () => perform(() => download(`/api/checklists/${id}/xlsform`), '已下载')
 </script>
 
 <template>

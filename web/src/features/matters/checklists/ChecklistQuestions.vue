@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { Answer } from '@/api/served'
 import { answerText, conditionOf, rangeText, type FormQuestion } from '@/ui/answers'
 import { cleanAnswer, factsOffered } from '@/ui/findings'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { conditionText, kinds } from './wording'
 
 /** Every question of a checklist: when it is asked, how it is answered, and what the answer writes into the record. */

@@ -7,9 +7,9 @@ import { loadIndustries, useChoices, type IndustryChoice } from '@/features/regi
 import { usePage } from '@/frame/usePage'
 import FormField from '@/ui/FormField.vue'
 import { recall, remember } from '@/ui/remembered'
-import { act, confirmAct, sayDone } from '@/ui/say'
+import { perform, confirmAction, showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { copyOf, dependents, draftOf, formOf, itemsOf, move, reworded, type Draft } from './draft'
 import DraftOutline from './DraftOutline.vue'
 import PhonePreview from './PhonePreview.vue'
@@ -42,7 +42,7 @@ const [busy, tried] = [ref(false), ref(false)]
 
 const causes = useLoad(() => get('/api/checklists/causes'))
 const factors = useLoad(() => get('/api/factors'))
-void act(loadIndustries)
+void perform(loadIndustries)
 const below = (some: IndustryChoice[]): IndustryChoice[] => some.flatMap(one => [one, ...below(one.children ?? [])])
 const industries = computed(() => below(useChoices().industries.value).filter(one => /^\d+$/.test(one.value)))
 
@@ -53,7 +53,7 @@ function restore() {
 }
 
 async function discard() {
-  if (await confirmAct('放弃上次保存以后的全部修改？', '放弃')) restore()
+  if (await confirmAction('放弃上次保存以后的全部修改？', '放弃')) restore()
 }
 
 async function store() {
@@ -67,12 +67,12 @@ async function store() {
 
 async function run(submit: boolean) {
   busy.value = true
-  await act(async () => {
+  await perform(async () => {
     await store()
     tried.value = true
-    if (!submit || flaws.value.length) return sayDone(flaws.value.length ? `草稿已保存，还有 ${flaws.value.length} 处需要修改` : '草稿已保存')
+    if (!submit || flaws.value.length) return showSuccess(flaws.value.length ? `草稿已保存，还有 ${flaws.value.length} 处需要修改` : '草稿已保存')
     await take(`/api/checklists/${props.id}`, 'submit', base.value)
-    sayDone('已报请启用')
+    showSuccess('已报请启用')
     await router.push(`/checklists/${props.id}`)
     await page.close()
   })
@@ -88,7 +88,7 @@ function duplicate() {
 async function remove() {
   const [{ items }, gone] = [section.value!, question.value!]
   const others = dependents(draft.value, gone.id).length
-  if (gone.question && !await confirmAct(`删除“${gone.question}”？${others ? `另有 ${others} 道题的条件看它的答案，删除后须重新设置。` : ''}`, '删除')) return
+  if (gone.question && !await confirmAction(`删除“${gone.question}”？${others ? `另有 ${others} 道题的条件看它的答案，删除后须重新设置。` : ''}`, '删除')) return
   const at = items.indexOf(gone)
   items.splice(at, 1)
   open.value = (items[at] ?? items.at(-1))?.id

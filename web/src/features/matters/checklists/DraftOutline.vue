@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import { confirmAct } from '@/ui/say'
+import { confirmAction } from '@/ui/feedback'
 import { itemsOf, newQuestion, repeatOf, shift, type Draft, type Section } from './draft'
 
 /** The groups and questions of a draft in their order; one question is open. */
@@ -24,7 +24,7 @@ function repeat(section: Section) {
 }
 
 async function remove(section: Section) {
-  if (section.items.length && !await confirmAct(`删除分组“${section.title || '未分组'}”和其中的 ${section.items.length} 道题？`, '删除')) return
+  if (section.items.length && !await confirmAction(`删除分组“${section.title || '未分组'}”和其中的 ${section.items.length} 道题？`, '删除')) return
   draft.value.sections = draft.value.sections.filter(one => one !== section)
 }
 

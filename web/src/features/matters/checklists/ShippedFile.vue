@@ -5,7 +5,7 @@ import { download, get } from '@/api/client'
 import { usePage } from '@/frame/usePage'
 import DetailPage from '@/ui/DetailPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import BeginButtons from './BeginButtons.vue'
 import ChecklistQuestions from './ChecklistQuestions.vue'
@@ -16,7 +16,7 @@ const all = useLoad(() => get('/api/shipped-checklists'))
 const head = computed(() => all.data.value?.find(one => one.id === id))
 const content = useLoad(() => get(`/api/shipped-checklists/${id}/questions`))
 usePage(() => content.data.value?.form.title)
-const save = () => act(() => download(`/api/shipped-checklists/${id}/xlsform`), '已下载')
+const save = () => perform(() => download(`/api/shipped-checklists/${id}/xlsform`), '已下载')
 </script>
 
 <template>

@@ -3,11 +3,11 @@ import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { call, pathOf } from '@/api/client'
 import ActionDialog from '@/ui/ActionDialog.vue'
-import type { Filled } from '@/ui/asked'
+import type { FormValues } from '@/ui/formOptions'
 import RequestForm from '@/ui/RequestForm.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import FormField from '@/ui/FormField.vue'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 import type { ClueFileView } from './clue'
 
 /** The dialogs of the actions on a clue. */
@@ -39,7 +39,7 @@ const describedOpen = computed({ get: () => act.value in described, set: on => {
 const form = computed<{ word: string, next?: string } | undefined>(() => described[act.value as keyof typeof described])
 const given = computed(() => {
   const it = props.clue.transfer
-  const drafts: Record<string, Filled> = {
+  const drafts: Record<string, FormValues> = {
     receipt: { on: today() },
     amendTransfer: { receivedOn: it?.receivedOn, outcome: it?.outcome ?? '' },
     logLetter: { from: it?.unit ?? '', number: it?.letter ?? '', receivedOn: it?.receivedOn ?? today(), answerBy: it?.dueOn ?? null },
@@ -55,7 +55,7 @@ const extend = () => call('POST', `${at()}/extend-filing`, { reason: why.value.r
 
 async function verify() {
   const made = await call('POST', `${at()}/verify`, { ...opinion.value, joinTaskId: opinion.value.joinTaskId || null, version: version() })
-  sayDone(`已${opinion.value.joinTaskId ? '并入' : '发起'}任务 ${made.taskNumber}`)
+  showSuccess(`已${opinion.value.joinTaskId ? '并入' : '发起'}任务 ${made.taskNumber}`)
   await router.push(`/tasks/${made.taskId}`)
 }
 </script>

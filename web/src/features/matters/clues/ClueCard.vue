@@ -6,9 +6,9 @@ import { daysLate } from '@/ui/clock'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import HistoryList from '@/ui/HistoryList.vue'
-import { linesOf } from '@/ui/timeLine'
+import { historyOf } from '@/ui/history'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { clueStates } from './clue'
 
 /** The short form of a clue, in the drawer of the list. */
@@ -44,7 +44,7 @@ const load = useLoad(() => get(`/api/clues/${props.id}`))
         </dd>
       </dl>
       <h3>办理记录</h3>
-      <HistoryList :entries="linesOf(data.steps)" />
+      <HistoryList :entries="historyOf(data.steps)" />
     </template>
   </LoadState>
 </template>

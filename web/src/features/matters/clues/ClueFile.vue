@@ -16,13 +16,13 @@ import DateTimeText from '@/ui/DateTimeText.vue'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import DetailPage from '@/ui/DetailPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { buttons } from '@/ui/next'
+import { actionButtons } from '@/ui/nextActions'
 import PaperLinks from '@/ui/PaperLinks.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { linesOf } from '@/ui/timeLine'
+import { historyOf } from '@/ui/history'
 import { useLiveFor } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, sizeText, today } from '@/ui/words'
+import { plainText, sizeText, today } from '@/ui/format'
 import ClueActs from './ClueActs.vue'
 import LookAtInformant from './LookAtInformant.vue'
 import { clueStates } from './clue'
@@ -38,7 +38,7 @@ const acting = ref('')
 const session = useSession()
 const official = session.may('readClues')
 const assisting = ref(false)
-const acts = computed(() => buttons(load.data.value?.next, { verify: { primary: true }, openCase: { primary: true } }))
+const acts = computed(() => actionButtons(load.data.value?.next, { verify: { primary: true }, openCase: { primary: true } }))
 
 function press(key: string) {
   if (key === 'openCase') void router.push(`/clues/${id}/case`)
@@ -51,7 +51,7 @@ function press(key: string) {
     <template #default="{ data }">
       <DetailPage :title="`线索 ${data.number}`" :subtitle="`${data.target} · ${data.divisionName}`" :state="clueStates[data.state]"
         :due="data.filingDue ?? null" :since="data.filingFrom" :done="!data.running"
-        :provisional="data.filingProvisional" :due-why="() => get(`/api/clues/${id}/filing-clock`)" :acts="acts" :time-line="linesOf(data.steps)" @act="press"
+        :provisional="data.filingProvisional" :due-why="() => get(`/api/clues/${id}/filing-clock`)" :acts="acts" :time-line="historyOf(data.steps)" @act="press"
         :sections="[
           { key: 'facts', title: '线索登记' },
           { key: 'review', title: '初核与答复' },

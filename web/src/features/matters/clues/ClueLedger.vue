@@ -7,7 +7,7 @@ import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { usualDays } from '@/ui/periods'
 import { useLoad } from '@/ui/useLoad'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 
 /** What each source of clues is worth: found, nothing, open, and the visits it cost. */
 const divisions = useDivisions()

@@ -3,7 +3,7 @@ import { ref, shallowRef } from 'vue'
 import { call, get } from '@/api/client'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** 查看举报人 of a complaint or clue: asks for the purpose, then shows who he is and the texts as they came. */
 const props = defineProps<{ id: string, of: 'complaints' | 'clues', files?: { id: string, name: string }[] }>()

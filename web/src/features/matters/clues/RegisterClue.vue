@@ -9,11 +9,11 @@ import { usePage } from '@/frame/usePage'
 import FileUpload from '@/ui/FileUpload.vue'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
-import { mostOf } from '@/ui/limits'
+import { maxLengthOf } from '@/ui/limits'
 import MomentPicker from '@/ui/MomentPicker.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { isoText } from '@/ui/words'
+import { isoText } from '@/ui/format'
 
 const router = useRouter()
 const page = usePage()
@@ -56,7 +56,7 @@ async function save() {
   if (label) {
     const { sourceCode, sourceSubcode, foundAt, element, content } = body
     const { made } = await call('POST', '/api/clues/for-label', { label, sourceCode, sourceSubcode: sourceSubcode || null, foundAt, element, content })
-    sayDone(`已登记 ${made} 条线索，每家企业一条`)
+    showSuccess(`已登记 ${made} 条线索，每家企业一条`)
     await router.push('/clues')
     await page.close()
     return
@@ -65,7 +65,7 @@ async function save() {
     ...body, sourceSubcode: body.sourceSubcode || null, enterpriseId: body.enterpriseId || null, outletId: body.outletId || null, target: body.target || null,
     division: body.division || null, place: body.place || null, fileIds: files.map(file => file.id),
   })
-  sayDone(`已登记线索 ${made.number}`)
+  showSuccess(`已登记线索 ${made.number}`)
   await router.push(`/clues/${made.id}`)
   await page.close()
 }
@@ -121,7 +121,7 @@ async function save() {
         </el-select>
       </FormField>
       <FormField v-slot="{ id }" field="content" label="事项" required hint="何时、何地、什么情况。">
-        <el-input :id="id" v-model="model.content" type="textarea" :rows="5" :maxlength="mostOf('/api/clues', 'content')" show-word-limit />
+        <el-input :id="id" v-model="model.content" type="textarea" :rows="5" :maxlength="maxLengthOf('/api/clues', 'content')" show-word-limit />
       </FormField>
       <FormField v-if="!model.label" v-slot="{ id }" field="fileIds" label="附件"><FileUpload :id="id" v-model="model.files" /></FormField>
     </FormPage>

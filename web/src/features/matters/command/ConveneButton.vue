@@ -7,7 +7,7 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import FirmPicker from '@/ui/FirmPicker.vue'
 import FormField from '@/ui/FormField.vue'
 import MomentPicker from '@/ui/MomentPicker.vue'
-import { isoText } from '@/ui/words'
+import { isoText } from '@/ui/format'
 import AttendeeFields from './AttendeeFields.vue'
 
 /** Begins a joint session and opens its record. Beside a task or an emergency it is about that. */

@@ -3,7 +3,7 @@ import { ref, watch } from 'vue'
 import { get } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { sendPair, type Errand, type Pair } from './send'
 
 /** Free pairs that could go today. Sending issues papers, so the button asks once more. Sizes follow the text around it. */

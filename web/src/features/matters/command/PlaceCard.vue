@@ -8,7 +8,7 @@ import PaperLinks from '@/ui/PaperLinks.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dayText, plainText, shortNumber, unitText } from '@/ui/words'
+import { dayText, plainText, shortNumber, unitText } from '@/ui/format'
 import ConveneButton from './ConveneButton.vue'
 
 /** What the office has of the place of a task: its values now, the task's papers, the last visits. */

@@ -2,21 +2,21 @@
 import { ref } from 'vue'
 import { useRoute } from 'vue-router'
 import { call, get } from '@/api/client'
-import type { LifeFile, ThingOf } from '@/api/served'
+import type { EntityDetails, EntityOf } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dayName, minuteText, plainText } from '@/ui/words'
+import { dayName, minuteText, plainText } from '@/ui/format'
 import AttendeeFields from './AttendeeFields.vue'
 import { usePeople } from './people'
 
-type Session = ThingOf<`/api/joint-sessions/${string}`>
+type Session = EntityOf<`/api/joint-sessions/${string}`>
 
 /** One joint session: who said what, what was decided, and how each decision stands now. */
 const id = String(useRoute().params.id)
@@ -31,14 +31,14 @@ const writes = (it: Session) => it.state === 'open' && session.may('triageClues'
 
 const seating = ref(false)
 const seats = ref({ version: 0, people: [] as string[], others: '' })
-function seat(_: string, { thing, version }: LifeFile<Session>) {
+function seat(_: string, { thing, version }: EntityDetails<Session>) {
   seats.value = { version, people: thing.attendees.map(one => one.personId), others: thing.others ?? '' }
   seating.value = true
 }
 
 async function strike(line: { id: string, text: string }) {
-  if (!await confirmAct(`删去“${plainText(line.text.slice(0, 40))}”？原话记入办理记录。`, '删去')) return
-  await act(async () => call('POST', `/api/joint-sessions/${id}/strike`, { version: (await get(`/api/joint-sessions/${id}`)).version, lineId: line.id }))
+  if (!await confirmAction(`删去“${plainText(line.text.slice(0, 40))}”？原话记入办理记录。`, '删去')) return
+  await perform(async () => call('POST', `/api/joint-sessions/${id}/strike`, { version: (await get(`/api/joint-sessions/${id}`)).version, lineId: line.id }))
   await page.value?.reload()
 }
 </script>

@@ -3,10 +3,10 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import type { Load } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import PairOffers from './PairOffers.vue'
 import PlaceCard from './PlaceCard.vue'
 
@@ -17,7 +17,7 @@ const emit = defineEmits<{ moved: [] }>()
 const session = useSession()
 
 function tried(sent: boolean) {
-  if (sent) sayDone('已派发')
+  if (sent) showSuccess('已派发')
   emit('moved')
 }
 </script>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Answer } from '@/api/served'
 import { words } from '@/api/words'
-import { dayText, plainText } from '@/ui/words'
+import { dayText, plainText } from '@/ui/format'
 
 /** 复查 and 复核 of a reply, the same for the office and for whoever complained. */
 defineProps<{ appeals: Answer<'/api/public/complaints/{code}'>['appeals'] }>()

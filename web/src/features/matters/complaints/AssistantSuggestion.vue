@@ -4,7 +4,7 @@ import type { Answer, BodyOf } from '@/api/served'
 import AssistantProgress from '@/ui/assistant/AssistantProgress.vue'
 import { useAssistant } from '@/ui/assistant/useAssistant'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** The assistant's choice of type, county and source. Nothing reaches the form until a person takes it over. */
 type Field = 'kind' | 'county' | 'source'

@@ -8,9 +8,9 @@ import { useSession } from '@/frame/session'
 import { useAssistantOn } from '@/ui/assistant/useAssistant'
 import { borderOf, type Place } from '@/ui/map/reach'
 import RegionMap from '@/ui/RegionMap.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, dayText, plainText, shortText } from '@/ui/words'
+import { dateText, dayText, plainText, shortText } from '@/ui/format'
 import { channelWord, codesGiven, type Beside, type Complaint, type Progress, type Proposal } from './complaint'
 import StepCard from './StepCard.vue'
 
@@ -42,8 +42,8 @@ const alike = computed(() => props.beside.like.filter(other => !props.progress.e
 const sealed = computed(() => props.one.named || props.beside.sealed)
 const assistant = useAssistantOn()
 async function noteSecrecy() {
-  if (!await confirmAct(`举报人要求保密或者奖励的，记下后${props.one.number}不再发给智能助手，不能撤销。`, '记下')) return
-  await act(() => call('POST', `/api/complaints/${props.one.id}/secrecy`), '已记下，这件举报不再发给智能助手')
+  if (!await confirmAction(`举报人要求保密或者奖励的，记下后${props.one.number}不再发给智能助手，不能撤销。`, '记下')) return
+  await perform(() => call('POST', `/api/complaints/${props.one.id}/secrecy`), '已记下，这件举报不再发给智能助手')
 }
 </script>
 

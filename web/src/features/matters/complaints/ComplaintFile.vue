@@ -12,13 +12,13 @@ import CorrectionBar from '@/ui/correct/CorrectionBar.vue'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { buttons, type NextAct } from '@/ui/next'
+import { actionButtons, type NextAction } from '@/ui/nextActions'
 import StateTag from '@/ui/StateTag.vue'
-import { linesOf } from '@/ui/timeLine'
+import { historyOf } from '@/ui/history'
 import HistoryList from '@/ui/HistoryList.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import CameIn from './CameIn.vue'
 import { channelWord, dueWord, lastText, type Proposal } from './complaint'
 import DispatchCard from './DispatchCard.vue'
@@ -44,13 +44,13 @@ const may = (act: string) => next.value.some(one => one.act === act && !one.bloc
 const due = computed(() => (may('accept') || may('dispatch') ? 'dispatch' : may('reply') && load.data.value?.progress.draft ? 'reply' : undefined))
 // The other ways out of a step stand beside its button, all else in the head.
 const beside = computed(() => (may('accept') ? ['forward', 'return'] : due.value === 'reply' ? ['extendOuter'] : []))
-const inCard = computed(() => buttons(next.value.filter(one => beside.value.includes(one.act) && !one.blocked)))
+const inCard = computed(() => actionButtons(next.value.filter(one => beside.value.includes(one.act) && !one.blocked)))
 // Once officers are sent for this complaint alone, it is answered here.
 const kept = computed(() => Boolean(load.data.value?.progress.task) && !load.data.value?.progress.together.length)
-const inHead = computed(() => buttons(next.value.filter(({ act }) =>
+const inHead = computed(() => actionButtons(next.value.filter(({ act }) =>
   !['accept', 'acceptDispatch', 'dispatch', 'reply', ...kept.value ? ['forward'] : []].includes(act) && !inCard.value.some(one => one.key === act))))
 
-const asked = shallowRef<NextAct>()
+const asked = shallowRef<NextAction>()
 const [filling, reasoning, showsSteps] = [ref(false), ref(false), ref(false)]
 const why = ref({ reason: '' })
 function press(key: string) {
@@ -113,7 +113,7 @@ const acceptedBy = computed(() => load.data.value?.steps.find(step => step.kind.
           </div>
         </div>
       </article>
-      <el-drawer v-model="showsSteps" title="办理记录" size="380px" append-to-body><HistoryList :entries="linesOf(data.steps)" /></el-drawer>
+      <el-drawer v-model="showsSteps" title="办理记录" size="380px" append-to-body><HistoryList :entries="historyOf(data.steps)" /></el-drawer>
       <RequestForm v-model:open="filling" :path="pathOf(at, asked?.act ?? '')" :title="asked?.word ?? ''" :verb="asked?.word ?? ''" :given="given"
         :along="{ version: data.version }" @done="load.reload()" @stale="load.reload()" />
       <ActionDialog v-model="why" v-model:open="reasoning" :title="asked?.word ?? ''" :verb="asked?.word ?? ''" :save="save" @done="load.reload()">

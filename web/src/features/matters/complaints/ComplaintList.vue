@@ -3,13 +3,13 @@ import { ref, watch } from 'vue'
 import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
-import { fieldsOf, fitted } from '@/ui/asked'
+import { fieldsOf, overrideFields } from '@/ui/formOptions'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { daysOfPeriod } from '@/ui/periods'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import RegisterComplaint from './RegisterComplaint.vue'
 
 /** What people complain of: first what is open, by its last day. Above it the rates of the last year and the places it clusters at. */
@@ -22,7 +22,7 @@ const forms = {
   async accept() {
     const joinable = (await get('/api/complaints', { state: 'accepted', size: 200 })).items.filter(one => one.clueId)
     const choices = Object.fromEntries(joinable.map(one => [one.number, plainText(`${one.number} ${one.enterpriseName ?? one.place}：${one.gist}`)]))
-    return fitted(fieldsOf('/api/complaints/{}/accept') ?? [], { joinNumber: { kind: 'choice', choices, hint: '已有人反映同一件事的，选那一件，一起办理' } })
+    return overrideFields(fieldsOf('/api/complaints/{}/accept') ?? [], { joinNumber: { kind: 'choice', choices, hint: '已有人反映同一件事的，选那一件，一起办理' } })
   },
 }
 const entering = ref(false)

@@ -6,11 +6,11 @@ import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useAddress } from '@/ui/useAddress'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dayName, monthDays, today } from '@/ui/words'
+import { dayName, monthDays, today } from '@/ui/format'
 
 type Line = Answer<'/api/complaints/monthly'>['lines'][number]
 
@@ -49,7 +49,7 @@ const monthName = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7
       <PageTitle />
       <el-date-picker v-model="month" type="month" format="YYYY年M月" value-format="YYYY-MM-DD" placeholder="选择月份" aria-label="月份" class="pick" />
       <DayRange v-model:from="from" v-model:to="to" />
-      <el-button @click="act(() => download('/api/complaints/monthly/export', query))">导出</el-button>
+      <el-button @click="perform(() => download('/api/complaints/monthly/export', query))">导出</el-button>
     </header>
     <LoadState :load="load">
       <template #default="{ data }">

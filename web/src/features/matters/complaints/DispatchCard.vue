@@ -7,17 +7,17 @@ import { useAssistantOn } from '@/ui/assistant/useAssistant'
 import FirmPicker from '@/ui/FirmPicker.vue'
 import { formTie } from '@/ui/form'
 import FormField from '@/ui/FormField.vue'
-import { mostOf } from '@/ui/limits'
+import { maxLengthOf } from '@/ui/limits'
 import MomentPicker from '@/ui/MomentPicker.vue'
-import type { FileAct } from '@/ui/next'
-import { sayDone } from '@/ui/say'
-import { plainText } from '@/ui/words'
+import type { PageAction } from '@/ui/nextActions'
+import { showSuccess } from '@/ui/feedback'
+import { plainText } from '@/ui/format'
 import AssistantSuggestion from './AssistantSuggestion.vue'
 import { sourcesChosen, wholeDay, type Beside, type Complaint, type Proposal } from './complaint'
 import StepCard from './StepCard.vue'
 
 /** 受理并派发, filled in from what is known. Whoever may not dispatch only accepts; a complaint that was accepted before is only dispatched. */
-const props = defineProps<{ one: Complaint, version: number, dispatches: boolean, like: Beside['like'], others: FileAct[], returned?: string | null }>()
+const props = defineProps<{ one: Complaint, version: number, dispatches: boolean, like: Beside['like'], others: PageAction[], returned?: string | null }>()
 const emit = defineEmits<{ done: [], act: [key: string], proposed: [proposal: Proposal] }>()
 const NONE = 'none'
 const fresh = props.one.state === 'received'
@@ -85,7 +85,7 @@ async function send() {
     if (!sends.value) await call('POST', `${at}/accept`, { ...accepted, joinNumber: model.joins })
     else if (fresh) await call('POST', `${at}/accept-dispatch`, sent)
     else await call('POST', `${at}/dispatch`, sent)
-    sayDone(`已${verb.value}`)
+    showSuccess(`已${verb.value}`)
   }
   catch (thrown) { problem.value = asProblem(thrown) }
   busy.value = false
@@ -115,7 +115,7 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
         <AssistantSuggestion v-if="assistant" :of="one.id" :chosen="{ kind: one.kind, county: one.division.slice(0, 6), source: model.firm }"
           @take="(_, firm) => choose(firm)" />
         <FormField v-if="!model.firm && !model.joins" v-slot="{ id }" field="place" label="检查地点" class="noted">
-          <span class="note">没选企业时填；不写举报人的住处</span><el-input :id="id" v-model="model.place" :maxlength="mostOf('/api/complaints/{}/accept', 'place')" />
+          <span class="note">没选企业时填；不写举报人的住处</span><el-input :id="id" v-model="model.place" :maxlength="maxLengthOf('/api/complaints/{}/accept', 'place')" />
         </FormField>
         <el-checkbox v-for="other in joinable" :key="other.number" :model-value="model.joins === other.number" class="joins"
           @update:model-value="on => { model.joins = on ? other.number : null }">
@@ -125,7 +125,7 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
         <FormField v-slot="{ id }" field="matter" label="核查事项" class="noted">
           <span class="note">写进任务和审批表，不要能认出举报人</span>
           <el-input :id="id" v-model="model.matter" type="textarea" :autosize="{ minRows: 1, maxRows: 4 }"
-            :maxlength="mostOf('/api/complaints/{}/accept', 'matter')" />
+            :maxlength="maxLengthOf('/api/complaints/{}/accept', 'matter')" />
         </FormField>
       </template>
       <template v-if="sends">

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { words } from '@/api/words'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { dayName, dayText, plainText, shortText } from '@/ui/words'
+import { dayName, dayText, plainText, shortText } from '@/ui/format'
 import type { Beside, Progress } from './complaint'
 import StepCard from './StepCard.vue'
 

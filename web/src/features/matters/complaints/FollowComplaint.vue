@@ -4,7 +4,7 @@ import { useRoute } from 'vue-router'
 import { call, get, Problem } from '@/api/client'
 import type { Answer } from '@/api/served'
 import { words } from '@/api/words'
-import { dayText, plainText } from '@/ui/words'
+import { dayText, plainText } from '@/ui/format'
 import AppealList from './AppealList.vue'
 import { sendFiles } from './sendFiles'
 

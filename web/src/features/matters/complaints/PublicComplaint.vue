@@ -6,7 +6,7 @@ import type { Answer } from '@/api/served'
 import { attachments, words } from '@/api/words'
 import { newId } from '@/ui/newId'
 import { useLoad } from '@/ui/useLoad'
-import { dayText, plainText, sizeText } from '@/ui/words'
+import { dayText, plainText, sizeText } from '@/ui/format'
 import { sendFiles } from './sendFiles'
 
 /** 投诉举报 in three steps, without a name: what and where, what happened, where it goes. Pictures follow once the complaint has its code. */

@@ -10,10 +10,10 @@ import { useAssistantOn } from '@/ui/assistant/useAssistant'
 import CountyPicker from '@/ui/CountyPicker.vue'
 import FileUpload from '@/ui/FileUpload.vue'
 import FormField from '@/ui/FormField.vue'
-import { mostOf } from '@/ui/limits'
+import { maxLengthOf } from '@/ui/limits'
 import MomentPicker from '@/ui/MomentPicker.vue'
-import { act } from '@/ui/say'
-import { isoText, plainText, toMillis } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { isoText, plainText, toMillis } from '@/ui/format'
 import AssistantSuggestion from './AssistantSuggestion.vue'
 import { codesGiven, sourcesChosen, wholeDay } from './complaint'
 
@@ -40,7 +40,7 @@ watch(pasted, text => {
   if (text.trim()) timer = setTimeout(() => void read(text), 200)
 })
 async function read(text: string) {
-  const order = await act(() => call('POST', '/api/complaints/read-order', { text }))
+  const order = await perform(() => call('POST', '/api/complaints/read-order', { text }))
   if (!order || text !== pasted.value) return
   const { notes, secret, unsure, ...fields } = order
   const found = Object.entries(fields).filter(([, value]) => value !== null)
@@ -111,12 +111,12 @@ async function save() {
         </el-select>
       </FormField>
       <FormField v-slot="{ id }" field="outerNumber" label="工单号">
-        <el-input :id="id" v-model="model.outerNumber" :maxlength="mostOf('/api/complaints', 'outerNumber')" />
+        <el-input :id="id" v-model="model.outerNumber" :maxlength="maxLengthOf('/api/complaints', 'outerNumber')" />
       </FormField>
       <FormField v-slot="{ id }" field="receivedAt" label="收到时间（期限从这时起算）"><MomentPicker :id="id" v-model="model.receivedAt" /></FormField>
       <FormField v-slot="{ id }" field="division" label="区县" required><CountyPicker :id="id" v-model="model.division" /></FormField>
       <FormField v-slot="{ id }" field="place" label="事发地点" required>
-        <el-input :id="id" v-model="model.place" :maxlength="mostOf('/api/complaints', 'place')" />
+        <el-input :id="id" v-model="model.place" :maxlength="maxLengthOf('/api/complaints', 'place')" />
       </FormField>
       <FormField v-slot="{ id }" field="outerDueAt" :label="late ? '热线期限（已过，按逾期登记）' : '热线期限'" :class="{ late }">
         <MomentPicker :id="id" :model-value="model.outerDueAt" @update:model-value="at => { model.outerDueAt = wholeDay(at) }" />
@@ -128,10 +128,10 @@ async function save() {
         </el-radio-group>
       </FormField>
       <FormField v-slot="{ id }" field="text" label="反映内容" required class="whole">
-        <el-input :id="id" v-model="model.text" type="textarea" :rows="2" :maxlength="mostOf('/api/complaints', 'text')" />
+        <el-input :id="id" v-model="model.text" type="textarea" :rows="2" :maxlength="maxLengthOf('/api/complaints', 'text')" />
       </FormField>
       <FormField v-slot="{ id }" field="name" label="举报人姓名">
-        <el-input :id="id" v-model="model.name" :maxlength="mostOf('/api/complaints', 'name')" />
+        <el-input :id="id" v-model="model.name" :maxlength="maxLengthOf('/api/complaints', 'name')" />
       </FormField>
       <FormField v-slot="{ id }" field="phone" label="举报人电话"><el-input :id="id" v-model="model.phone" /></FormField>
       <FormField v-slot="{ id }" field="fileIds" label="材料" class="files"><FileUpload :id="id" v-model="model.files" /></FormField>

@@ -6,16 +6,16 @@ import ActionButtons from '@/ui/ActionButtons.vue'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import DraftButton from '@/ui/assistant/DraftButton.vue'
 import FormField from '@/ui/FormField.vue'
-import { mostOf } from '@/ui/limits'
-import type { FileAct } from '@/ui/next'
-import { sayDone } from '@/ui/say'
+import { maxLengthOf } from '@/ui/limits'
+import type { PageAction } from '@/ui/nextActions'
+import { showSuccess } from '@/ui/feedback'
 import { useUnloadWarning } from '@/ui/useUnloadWarning'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { Complaint, Progress } from './complaint'
 import StepCard from './StepCard.vue'
 
 /** 答复 as it follows from the record. Whoever sends it says whether the complaint was true, and thereby passes the officers' findings. */
-const props = defineProps<{ one: Complaint, version: number, progress: Progress, draft: NonNullable<Progress['draft']>, others: FileAct[] }>()
+const props = defineProps<{ one: Complaint, version: number, progress: Progress, draft: NonNullable<Progress['draft']>, others: PageAction[] }>()
 const emit = defineEmits<{ done: [], act: [key: string] }>()
 const task = computed(() => props.progress.task)
 const chosen = ref<boolean>()
@@ -47,7 +47,7 @@ async function send() {
       version: props.version, reply: typed.value ?? drafted.value, all: several.value, proved: proved.value ?? null,
       taskVersion: task.value?.mayReview ? task.value.version : null,
     })
-    sayDone('已答复')
+    showSuccess('已答复')
   }
   catch (thrown) { fault.value = asProblem(thrown).title }
   busy.value = false
@@ -65,7 +65,7 @@ const sendBack = () => call('POST', `/api/tasks/${task.value!.id}/send-back`, { 
       <button type="button" class="as-link" @click="typed = typed === undefined ? drafted : undefined">{{ typed === undefined ? '修改' : '恢复拟稿' }}</button>
     </template>
     <el-input v-if="typed !== undefined" v-model="typed" type="textarea" :autosize="{ minRows: 10 }"
-      :maxlength="mostOf('/api/complaints/{}/reply', 'reply')" aria-label="答复"
+      :maxlength="maxLengthOf('/api/complaints/{}/reply', 'reply')" aria-label="答复"
       placeholder="查了什么、结果怎样、怎么处理" />
     <div v-else class="draft">
       <p>{{ opening }}</p>

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import { copyText } from '@/ui/copyText'
-import { dayName, dayText, plainText, shortText } from '@/ui/words'
+import { dayName, dayText, plainText, shortText } from '@/ui/format'
 import { channelWord, lastText, type Beside, type Complaint, type Progress } from './complaint'
 import StepCard from './StepCard.vue'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useNow } from '@/ui/useNow'
-import { DAY, dateText, dayName, shortText, spanText, toMillis, weekdayOf } from '@/ui/words'
+import { DAY, dateText, dayName, shortText, spanText, toMillis, weekdayOf } from '@/ui/format'
 import { dueWord, lastText, type Complaint, type Progress } from './complaint'
 
 /** The steps of a complaint over the days up to its last one: when each was done, or by when it is to be. */

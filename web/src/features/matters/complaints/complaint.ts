@@ -1,9 +1,9 @@
 import { shallowReactive } from 'vue'
-import type { Answer, ThingOf } from '@/api/served'
+import type { Answer, EntityOf } from '@/api/served'
 import { words } from '@/api/words'
-import { dayText, fullText, shortText, type Instant } from '@/ui/words'
+import { dayText, fullText, shortText, type Instant } from '@/ui/format'
 
-export type Complaint = ThingOf<`/api/complaints/${string}`>
+export type Complaint = EntityOf<`/api/complaints/${string}`>
 export type Beside = Answer<`/api/complaints/${string}/beside`>
 export type Progress = Answer<`/api/complaints/${string}/progress`>
 export type Proposal = Answer<`/api/complaints/${string}/proposal`>

@@ -1,6 +1,6 @@
 import { call, Problem } from '@/api/client'
 import { attachments } from '@/api/words'
-import { sizeText } from '@/ui/words'
+import { sizeText } from '@/ui/format'
 
 /** Sends files to a complaint, one after the other. Gives those that were not taken, and a text that names each of them with its reason. */
 export async function sendFiles(code: string, files: readonly File[], begins?: (at: number) => void) {

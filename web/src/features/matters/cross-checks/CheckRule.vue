@@ -5,8 +5,8 @@ import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import { act } from '@/ui/say'
-import { plainText } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { plainText } from '@/ui/format'
 import { ownOf } from './own'
 import OwnCheckFields from './OwnCheckFields.vue'
 
@@ -26,7 +26,7 @@ const trying = ref(false)
 watch(model, () => { tried.value = undefined }, { deep: true })
 async function tryOut() {
   trying.value = true
-  tried.value = await act(() => call('POST', '/api/cross-checks/try', body()))
+  tried.value = await perform(() => call('POST', '/api/cross-checks/try', body()))
   trying.value = false
 }
 </script>

@@ -10,7 +10,7 @@ import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { DAY, plainText, shortText, today, toMillis } from '@/ui/words'
+import { DAY, plainText, shortText, today, toMillis } from '@/ui/format'
 import CheckRule from './CheckRule.vue'
 import HitDetail from './HitDetail.vue'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
-import { shortNumber } from '@/ui/words'
+import { shortNumber } from '@/ui/format'
 
 /** The sums of a hit by month. Months without rows are left out, so each bar bears its own. */
 const props = defineProps<{ names: readonly string[], bars: readonly Schemas['CrossBar'][] }>()

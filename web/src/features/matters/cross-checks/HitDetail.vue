@@ -6,15 +6,15 @@ import { words } from '@/api/words'
 import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import type { MapPoint } from '@/ui/map/points'
-import type { NextAct } from '@/ui/next'
+import type { NextAction } from '@/ui/nextActions'
 import RegionMap from '@/ui/RegionMap.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
-import { linesOf } from '@/ui/timeLine'
+import { historyOf } from '@/ui/history'
 import HistoryList from '@/ui/HistoryList.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import HitBars from './HitBars.vue'
 
 /** One hit: its sentence, the rows that give it, what may explain it, and what can be done. */
@@ -48,14 +48,14 @@ const sheets = computed(() => (load.data.value?.sheets ?? []).map(sheet => {
 }))
 const yuan = (amount: number) => (amount < 10_000 ? `${amount} 元` : `${amount / 10_000} 万元`)
 
-const asked = shallowRef<NextAct>()
+const asked = shallowRef<NextAction>()
 const asking = ref(false)
 const follows: Record<string, string> = {
   raise: '这些行写成比对表附在线索上，以后不再变动。立案期限从今天起算。',
   settle: '以后导入的表格不再重复列出；逐条比对的项目有了新的记录，才重新列出。',
   identify: '随后重新比对。',
 }
-function ask(next: NextAct) {
+function ask(next: NextAction) {
   [asked.value, asking.value] = [next, true]
 }
 async function done() {
@@ -117,12 +117,12 @@ async function done() {
           <p v-if="data.nextStep"><b>怎样核查：</b>{{ plainText(data.nextStep) }}</p>
         </div>
       </div>
-      <details><summary>办理记录</summary><HistoryList :entries="linesOf(data.steps)" /></details>
+      <details><summary>办理记录</summary><HistoryList :entries="historyOf(data.steps)" /></details>
     </div>
     <footer class="no-print">
       <el-button v-for="one in data.next" :key="one.act" :type="one.act === 'raise' ? 'primary' : 'default'" :disabled="Boolean(one.blocked)"
         :title="one.blocked ?? undefined" @click="ask(one)">{{ one.word }}</el-button>
-      <button type="button" class="as-link" @click="act(() => download(`/api/cross-hits/${thing.id}/sheet`))">导出比对表</button>
+      <button type="button" class="as-link" @click="perform(() => download(`/api/cross-hits/${thing.id}/sheet`))">导出比对表</button>
     </footer>
     <RequestForm v-if="asked" v-model:open="asking" :path="pathOf(`/api/cross-hits/${thing.id}`, asked.act)" :title="`${asked.word}：${plainText(thing.party)}`"
       :verb="asked.word" :next="follows[asked.act]" :along="{ version: data.version }" tells @done="done" @stale="load.reload()" />

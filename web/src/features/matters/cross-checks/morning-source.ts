@@ -2,7 +2,7 @@ import { defineAsyncComponent } from 'vue'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import type { MorningSource } from '@/features/monitoring/morning/sources'
-import { dateText, today } from '@/ui/words'
+import { dateText, today } from '@/ui/format'
 
 /** The part of 今日核实 that tables give: of each check, the most valuable first, the hit with most rows, then the second of each. */
 export default {

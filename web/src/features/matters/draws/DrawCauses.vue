@@ -4,9 +4,9 @@ import { computed, ref, watch } from 'vue'
 import { post } from '@/api/client'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import BulkButton from '@/ui/many/BulkButton.vue'
-import { act, confirmAct, sayDone } from '@/ui/say'
-import { DAY, dayText, plainText, toMillis } from '@/ui/words'
+import BulkButton from '@/ui/bulk/BulkButton.vue'
+import { perform, confirmAction, showSuccess } from '@/ui/feedback'
+import { DAY, dayText, plainText, toMillis } from '@/ui/format'
 import { picked, seemsShut, useSending, type OpenVisit, type Progress, type Shown } from './progress'
 
 /** What holds the visits of a draw up: one row and one action for each cause. */
@@ -42,7 +42,7 @@ const busy = ref('')
 async function sendAll(visitOn: string, perDay?: number) {
   const sent = await send(visitOn, perDay)
   const remote = sent.remote ? `，${sent.remote} 家在正面清单内，改为非现场检查` : ''
-  if (sent.count || sent.remote) sayDone(`已派发 ${sent.count} 家${remote}`)
+  if (sent.count || sent.remote) showSuccess(`已派发 ${sent.count} 家${remote}`)
   const reasons = [...new Set(sent.left.map(one => one.reason))].slice(0, 3).join('')
   if (sent.left.length) ElMessage({ type: 'warning', message: `${sent.left.length} 家没有派发：${plainText(reasons)}`, duration: 8000 })
 }
@@ -51,9 +51,9 @@ async function press(cause: Cause) {
   const { word, detail } = remedies[cause.remedy]
   if (cause.remedy === 'byHand') { emit('show', { title: cause.words, visits: visitsOf(cause) }); return }
   if (cause.remedy === 'send') { [model.value, sending.value] = [{ visitOn: props.progress.nextWorkday }, true]; return }
-  if (!await confirmAct(`${plainText(cause.words)}，涉及 ${cause.taskIds.length} 家。${detail}。`, word)) return
+  if (!await confirmAction(`${plainText(cause.words)}，涉及 ${cause.taskIds.length} 家。${detail}。`, word)) return
   busy.value = cause.key
-  await act(async () => {
+  await perform(async () => {
     await post(`/api/draws/${props.id}/substitute`, { version: props.version, cause: cause.key })
     if (props.progress.all.toDispatch < props.progress.all.total) await sendAll(props.progress.nextWorkday)
   })

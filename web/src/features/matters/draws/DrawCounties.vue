@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import BulkButton from '@/ui/many/BulkButton.vue'
+import BulkButton from '@/ui/bulk/BulkButton.vue'
 import { picked, stages, tasksOf, type Progress } from './progress'
 
 /** The stages of each county's visits, the one furthest behind first. Each part of a bar opens its tasks. */

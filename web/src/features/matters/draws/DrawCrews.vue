@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { dayText, plainText } from '@/ui/words'
+import { dayText, plainText } from '@/ui/format'
 import type { OpenVisit, Progress, Shown } from './progress'
 
 /** What each pair still has to visit, on the next working days. Each cell opens its tasks. */

@@ -4,7 +4,7 @@ import { call, get } from '@/api/client'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 import JointPartners from './JointPartners.vue'
 
 /** 准备抽查: among whom, which share of each class, what is checked, and the number to wait for. Everything else is in the registry. */

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { dayText } from '@/ui/words'
+import { dayText } from '@/ui/format'
 import type { Progress } from './progress'
 
 /** Visits done and closed over the working days, against the plan and what can still be reached. */

@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
 import { get, take } from '@/api/client'
-import type { ThingOf } from '@/api/served'
+import type { EntityOf } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
 import CorrectionBar from '@/ui/correct/CorrectionBar.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { DAY, dayText, numberText, plainText, toMillis } from '@/ui/words'
+import { DAY, dayText, numberText, plainText, toMillis } from '@/ui/format'
 import DrawCauses from './DrawCauses.vue'
 import DrawCounties from './DrawCounties.vue'
 import DrawCrews from './DrawCrews.vue'
@@ -19,7 +19,7 @@ import DrawPace from './DrawPace.vue'
 import { tasksOf, type Progress, type Shown } from './progress'
 
 /** Will the draw be finished and published in time, and what holds it up? */
-const props = defineProps<{ draw: ThingOf<`/api/draws/${string}`>, version: number }>()
+const props = defineProps<{ draw: EntityOf<`/api/draws/${string}`>, version: number }>()
 const emit = defineEmits<{ changed: [], proof: [] }>()
 const id = props.draw.id
 const session = useSession()
@@ -62,8 +62,8 @@ function steps({ all, calledOff }: Progress) {
 }
 
 async function publishFinished(count: number) {
-  if (!await confirmAct(`已办结的 ${count} 家当即公开，其余的办结一家、公开一家。`, '先公开已办结的')) return
-  await act(() => take(`/api/draws/${id}`, 'publishFinished', props.version), '已公开')
+  if (!await confirmAction(`已办结的 ${count} 家当即公开，其余的办结一家、公开一家。`, '先公开已办结的')) return
+  await perform(() => take(`/api/draws/${id}`, 'publishFinished', props.version), '已公开')
   changed()
 }
 </script>

@@ -5,7 +5,7 @@ import { useSession } from '@/frame/session'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dayText, fullText, plainText, shortText } from '@/ui/words'
+import { dayText, fullText, plainText, shortText } from '@/ui/format'
 
 /** 抽取凭证: what was fixed when the lists were sealed, what was drawn, and the history. */
 const props = defineProps<{ id: string }>()

@@ -4,7 +4,7 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dayText, plainText, shortText } from '@/ui/words'
+import { dayText, plainText, shortText } from '@/ui/format'
 import { compare, readDraw, type Compared, type DrawText } from './draw'
 
 /** One draw: was it fair? Drawn again in this browser, with any number the visitor likes to try. */

@@ -2,18 +2,18 @@
 import { computed, ref } from 'vue'
 import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
-import type { ThingOf } from '@/api/served'
+import type { EntityOf } from '@/api/served'
 import { words } from '@/api/words'
 import ConveneButton from '@/features/matters/command/ConveneButton.vue'
-import type { Filled, Fit } from '@/ui/asked'
+import type { FormValues, FieldOverrides } from '@/ui/formOptions'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import RegionMap from '@/ui/RegionMap.vue'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, isoText, minuteText, plainText } from '@/ui/words'
+import { fullText, isoText, minuteText, plainText } from '@/ui/format'
 import WatchPlan from './WatchPlan.vue'
 
-type Event = ThingOf<`/api/emergencies/${string}`>
+type Event = EntityOf<`/api/emergencies/${string}`>
 
 /** One event: what has to be done by when, where samples are taken and what each round found, who and what is at hand. */
 const id = String(useRoute().params.id)
@@ -29,7 +29,7 @@ const places = (it: Event) => [
 /** A line for each factor of the plan, to be filled in. */
 const blankRound = (it: Event) => it.points.filter(point => !point.stopped || it.state !== 'responding')
   .flatMap(point => point.factors.split(/[\s、;；]+|[,，](?!\d)/).filter(Boolean).map(factor => `${point.name} ${factor} `)).join('\n')
-function given(it: Event, act: string): Filled {
+function given(it: Event, act: string): FormValues {
   const last = it.points.at(-1)
   if (act === 'values') return { at: isoText(), lines: blankRound(it) }
   if (act === 'point' && last) return { factors: last.factors, standard: last.standard, everyHours: last.everyHours, who: last.who, lake: last.lake }
@@ -43,7 +43,7 @@ const atHand = computed(() => near.data.value)
   <WorkflowPage :path="`/api/emergencies/${id}`" topic="emergencies" :title="it => `${it.drill ? '【演练】' : ''}${it.title}`" :subtitle="it => it.place"
     :state="it => words.EmergencyState[it.state]"
       :due="it => it.state === 'responding' ? it.steps.find(step => !step.doneAt)?.dueAt : null"
-    :given="given" :fit="(act): Fit => (act === 'point' ? { standard: { required: true } } : {})" :beside="['adjust', 'strike']"
+    :given="given" :fit="(act): FieldOverrides => (act === 'point' ? { standard: { required: true } } : {})" :beside="['adjust', 'strike']"
     :looks="{ plan: { primary: true }, values: { primary: true } }"
     :facts="it => [
       ['级别', words.EmergencyLevel[it.level].word], ['发生时间', fullText(it.happenedAt)], ['接报', `${it.reportedBy}，${fullText(it.reportedAt)}`],

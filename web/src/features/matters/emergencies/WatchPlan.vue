@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
 import { get } from '@/api/client'
-import type { Schemas, ThingOf } from '@/api/served'
+import type { Schemas, EntityOf } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
@@ -9,12 +9,12 @@ import DeadlineTag from '@/ui/DeadlineTag.vue'
 import SeriesChart from '@/ui/SeriesChart.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { numberText, plainText, shortText, toMillis } from '@/ui/words'
+import { numberText, plainText, shortText, toMillis } from '@/ui/format'
 
 type Value = Schemas['WatchValue']
 
 /** 应急监测方案: for each point and factor its limit, what was found last, what is due and missed; the curves; every round. */
-const props = defineProps<{ event: ThingOf<`/api/emergencies/${string}`> }>()
+const props = defineProps<{ event: EntityOf<`/api/emergencies/${string}`> }>()
 const emit = defineEmits<{ changed: [] }>()
 const session = useSession()
 const at = `/api/emergencies/${props.event.id}` as const

@@ -11,7 +11,7 @@ import FileUpload from '@/ui/FileUpload.vue'
 import FormField from '@/ui/FormField.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { dateText, fullText, plainText } from '@/ui/words'
+import { dateText, fullText, plainText } from '@/ui/format'
 
 /** One self-check: its problems first, then all answers. */
 type Audit = RowOf<'/api/self-audits'>

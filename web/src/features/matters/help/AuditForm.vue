@@ -8,9 +8,9 @@ import FormField from '@/ui/FormField.vue'
 import FormFields from '@/ui/FormFields.vue'
 import FormPage from '@/ui/FormPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 
 /** A list of questions that the enterprise answers about itself; each 否 becomes a problem to be mended. */
 const page = usePage()
@@ -24,7 +24,7 @@ watch(() => model.value.formId, (_, before) => { if (before) model.value.answers
 
 async function save() {
   await call('POST', '/api/self-audits/own', { ...model.value, mendBy: problems.value ? model.value.mendBy : null, enterpriseId: null })
-  sayDone(problems.value ? `已提交，${problems.value} 个问题等待整改` : '已提交，没有发现问题')
+  showSuccess(problems.value ? `已提交，${problems.value} 个问题等待整改` : '已提交，没有发现问题')
   await router.push('/self-audits')
   await page.close()
 }

@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
 import FileLinks from '@/ui/FileLinks.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 
 /** One lesson of one enterprise: what is to be read, and who has. */
 const id = String(useRoute().params.id)

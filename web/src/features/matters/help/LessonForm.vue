@@ -6,9 +6,9 @@ import { loadIndustries, useChoices } from '@/features/registry/sources/useChoic
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FileUpload from '@/ui/FileUpload.vue'
 import FormField from '@/ui/FormField.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 
 /** 发布培训: what is to be read, by whom and by when. */
 const open = defineModel<boolean>('open', { required: true })
@@ -28,7 +28,7 @@ watch(open, now => {
 async function save() {
   const { files, label, ...rest } = model.value
   const made = await call('POST', '/api/lessons', { ...rest, label: label || null, fileIds: files.map(file => file.id) })
-  sayDone(`已发给 ${made.enterprises} 家企业`)
+  showSuccess(`已发给 ${made.enterprises} 家企业`)
 }
 </script>
 

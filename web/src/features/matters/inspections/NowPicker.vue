@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import MomentPicker from '@/ui/MomentPicker.vue'
-import { isoText } from '@/ui/words'
+import { isoText } from '@/ui/format'
 /** A time of today's visit: one touch for now, or picked. */
 defineProps<{ id?: string, verb?: string }>()
 const value = defineModel<string | null | undefined>({ required: true })

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { partyWords, type PartyForm } from '@/features/cases/ordinary/party'
 import FormField from '@/ui/FormField.vue'
-import { halfWidth, plainText } from '@/ui/words'
+import { halfWidth, plainText } from '@/ui/format'
 import NowPicker from './NowPicker.vue'
 import type { RecordContent, RecordFileView } from './record'
 import { rightsText } from './rights'

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { asked, isFinding } from '@/ui/answers'
 import { statement } from '@/ui/findings'
 import FormField from '@/ui/FormField.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import RecordSamples from '../samples/RecordSamples.vue'
 import type { RecordContent, RecordFileView } from './record'
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import FormField from '@/ui/FormField.vue'
-import { halfWidth, isoText } from '@/ui/words'
+import { halfWidth, isoText } from '@/ui/format'
 import BankPicker from './BankPicker.vue'
 import NowPicker from './NowPicker.vue'
 import type { RecordContent, RecordFileView } from './record'

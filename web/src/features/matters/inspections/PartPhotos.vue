@@ -8,9 +8,9 @@ import RecordingPanel from '@/features/matters/recordings/RecordingPanel.vue'
 import { whereAmI, type Whereabouts } from '@/features/matters/tasks/task'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import FormField from '@/ui/FormField.vue'
-import { act, confirmAct } from '@/ui/say'
-import { tellUploads } from '@/ui/uploads'
-import { isoText, plainText } from '@/ui/words'
+import { perform, confirmAction } from '@/ui/feedback'
+import { reportUploads } from '@/ui/uploads'
+import { isoText, plainText } from '@/ui/format'
 import { tooOld } from './photo'
 import PhotoOrFilm from './PhotoOrFilm.vue'
 import type { RecordContent, RecordFileView } from './record'
@@ -25,7 +25,7 @@ const fault = ref<string>()
 const going = ref(0)
 const words = ref({ subject: '', proves: '', place: '', itemId: '' })
 const busy = ref(false)
-tellUploads(computed(() => ({ going: going.value ? 1 : 0, failed: 0, unused: taken.value ? 1 : 0 })))
+reportUploads(computed(() => ({ going: going.value ? 1 : 0, failed: 0, unused: taken.value ? 1 : 0 })))
 
 async function take(event: Event) {
   const input = event.target as HTMLInputElement
@@ -37,7 +37,7 @@ async function take(event: Event) {
   fault.value = tooOld(at, props.file.startedAt)
   if (fault.value) return
   going.value = 0.01
-  const [stored, place] = await Promise.all([act(() => upload(picked, picked.name, part => { going.value = part })), whereAmI()])
+  const [stored, place] = await Promise.all([perform(() => upload(picked, picked.name, part => { going.value = part })), whereAmI()])
   going.value = 0
   if (!stored) return
   taken.value = { stored, at, place }
@@ -47,7 +47,7 @@ async function take(event: Event) {
 async function add() {
   const now = taken.value!
   busy.value = true
-  await props.change(() => act(async () => {
+  await props.change(() => perform(async () => {
     await call('POST', `/api/inspections/${props.file.id}/photos`, {
       ...now.place, fileId: now.stored.id, subject: words.value.subject, proves: words.value.proves, place: words.value.place || null,
       takenAt: now.at, itemId: words.value.itemId || null,
@@ -58,8 +58,8 @@ async function add() {
 }
 
 async function remove(photo: RecordFileView['photos'][number]) {
-  if (!await confirmAct(`从笔录移出照片“${photo.subject}”？原件和存证记录保留。`, '移出')) return
-  await props.change(() => act(() => call('DELETE', `/api/inspections/${props.file.id}/photos/${photo.id}`)))
+  if (!await confirmAction(`从笔录移出照片“${photo.subject}”？原件和存证记录保留。`, '移出')) return
+  await props.change(() => perform(() => call('DELETE', `/api/inspections/${props.file.id}/photos/${photo.id}`)))
 }
 
 const measure = () => content.value.measurements.push({ point: '', item: '', value: '', unit: '', method: '', at: isoText() })

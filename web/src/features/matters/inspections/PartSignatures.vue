@@ -5,9 +5,9 @@ import type { Schemas } from '@/api/served'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import FormField from '@/ui/FormField.vue'
 import PaperSheet from '@/ui/PaperSheet.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import SignaturePad from '@/ui/SignaturePad.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import NowPicker from './NowPicker.vue'
 import { othersAsked } from './othersAsked'
 import { contentOf, partOf, parts, type RecordFileView } from './record'
@@ -42,7 +42,7 @@ const opening = ref(false)
 async function read() {
   opening.value = true
   await props.record.settle()
-  sheet.value = await act(() => get(`/api/inspections/${props.file.id}/text`))
+  sheet.value = await perform(() => get(`/api/inspections/${props.file.id}/text`))
   opening.value = false
   reading.value = sheet.value !== undefined
 }
@@ -64,7 +64,7 @@ async function send(who: string, body: Signed) {
   busy.value = true
   let done: unknown
   await props.record.change(async () => {
-    done = await act(
+    done = await perform(
       () => call('POST', `/api/inspections/${props.file.id}/signatures`, { ...nobody, ...body, version: props.record.version.value }),
       '已记录签名',
     )
@@ -75,10 +75,10 @@ async function send(who: string, body: Signed) {
 }
 
 async function seal() {
-  if (!await confirmAct(`封存笔录 ${props.file.number}？封存后内容固定，只能另作补正；结果同时反馈给任务和线索。`, '封存')) return
+  if (!await confirmAction(`封存笔录 ${props.file.number}？封存后内容固定，只能另作补正；结果同时反馈给任务和线索。`, '封存')) return
   busy.value = true
   await props.record.settle()
-  await act(() => call('POST', `/api/inspections/${props.file.id}/seal`, { version: props.record.version.value }),
+  await perform(() => call('POST', `/api/inspections/${props.file.id}/seal`, { version: props.record.version.value }),
     '笔录已封存，结果已反馈')
   busy.value = false
   await props.record.again()

@@ -4,10 +4,10 @@ import { call } from '@/api/client'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import CodeLink from '@/ui/CodeLink.vue'
 import FormField from '@/ui/FormField.vue'
-import { buttons } from '@/ui/next'
+import { actionButtons } from '@/ui/nextActions'
 import StateTag from '@/ui/StateTag.vue'
 import { gatherUploads, heldBack } from '@/ui/uploads'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import PartArrival from './PartArrival.vue'
 import PartChecklist from './PartChecklist.vue'
 import PartFacts from './PartFacts.vue'
@@ -29,7 +29,7 @@ const times = props.record.times
 const top = ref<HTMLElement>()
 // A photo goes on its way while another part is written; the record is not sealed without it.
 const uploads = gatherUploads()
-const discard = computed(() => buttons(props.file.next).find(act => act.key === 'discard'))
+const discard = computed(() => actionButtons(props.file.next).find(act => act.key === 'discard'))
 const discarding = ref(false)
 const why = ref({ reason: '' })
 

@@ -13,14 +13,14 @@ import { saidText } from '@/ui/findings'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import DetailPage from '@/ui/DetailPage.vue'
 import FormField from '@/ui/FormField.vue'
-import { buttons } from '@/ui/next'
-import { act } from '@/ui/say'
+import { actionButtons } from '@/ui/nextActions'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import ReturnedNotes from '@/ui/ReturnedNotes.vue'
-import { linesOf } from '@/ui/timeLine'
+import { historyOf } from '@/ui/history'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 import FromPhones from '../notebooks/FromPhones.vue'
 import RecordSheets from '../samples/RecordSheets.vue'
 import PhotoOrFilm from './PhotoOrFilm.vue'
@@ -40,10 +40,10 @@ const session = useSession()
 /** The clue that sent the officers there: a record that found something leads to its case. */
 const clue = useLoad(async () => (props.file.state === 'sealed' && props.file.clueId ? get(`/api/clues/${props.file.clueId}`) : undefined))
 const acts = computed(() => [
-  ...buttons(clue.data.value?.next.filter(next => next.act === 'openCase' && !next.blocked && c.value.found), { openCase: { primary: true } }),
+  ...actionButtons(clue.data.value?.next.filter(next => next.act === 'openCase' && !next.blocked && c.value.found), { openCase: { primary: true } }),
   ...(c.value.found && clue.data.value?.next.some(next => next.act === 'openCase' && !next.blocked) ? [{ key: 'spot', word: '当场处罚' }] : []),
   ...(clue.data.value?.caseId ? [{ key: 'case', word: '打开案件', primary: true }] : []),
-  ...buttons(props.file.next.filter(next => next.act === 'amend')),
+  ...actionButtons(props.file.next.filter(next => next.act === 'amend')),
   ...(props.file.state === 'sealed' ? [{ key: 'docx', word: '下载文书' }, { key: 'pdf', word: '下载 PDF' }] : []),
   ...(props.file.state === 'sealed' && session.may('readEvidence') ? [{ key: 'bundle', word: '下载证据包' }] : []),
 ])
@@ -56,16 +56,16 @@ function press(key: string) {
   if (key === 'openCase') void router.push(`/clues/${props.file.clueId}/case`)
   else if (key === 'spot') void router.push(`/clues/${props.file.clueId}/spot-penalty`)
   else if (key === 'case') void router.push(`/cases/${clue.data.value!.caseId}`)
-  else if (key === 'docx') void act(() => download(`/api/inspections/${props.file.id}/docx`))
-  else if (key === 'pdf') void act(() => download(`/api/inspections/${props.file.id}/pdf`))
-  else if (key === 'bundle') void act(() => downloadBundle('inspection', props.file.id))
+  else if (key === 'docx') void perform(() => download(`/api/inspections/${props.file.id}/docx`))
+  else if (key === 'pdf') void perform(() => download(`/api/inspections/${props.file.id}/pdf`))
+  else if (key === 'bundle') void perform(() => downloadBundle('inspection', props.file.id))
   else { model.value = { reason: '', text: '' }; amending.value = true }
 }
 </script>
 
 <template>
   <DetailPage :title="`现场检查（勘察）笔录 ${file.number}`" :subtitle="`${file.target} · ${file.divisionName}`" :state="recordStates[file.state]" :acts="acts"
-    :time-line="linesOf(file.steps)" @act="press"
+    :time-line="historyOf(file.steps)" @act="press"
     :sections="[
       { key: 'head', title: '检查与告知' },
       ...file.onPhone ? [{ key: 'phones', title: '手机传来的' }] : [],

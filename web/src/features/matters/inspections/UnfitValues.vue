@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 
 /** Values whose instrument was not calibrated when they were measured. */
 defineProps<{ values: readonly Schemas['UnfitValue'][], /** Each names its record. */ named?: boolean }>()

@@ -1,4 +1,4 @@
-import { toMillis, shortText, type Instant } from '@/ui/words'
+import { toMillis, shortText, type Instant } from '@/ui/format'
 
 /** Why a photo cannot be part of the visit that began at `startedAt`; undefined when it can. */
 export function tooOld(taken: Instant, startedAt: Instant): string | undefined {

@@ -7,7 +7,7 @@ import WorkflowPage from '@/ui/WorkflowPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 
 const id = String(useRoute().params.id)
 const tasks = useLoad(() => get(`/api/alert-modes/${id}/tasks`))

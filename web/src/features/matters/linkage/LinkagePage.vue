@@ -7,7 +7,7 @@ import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { usualDays } from '@/ui/periods'
 import { useLoad } from '@/ui/useLoad'
-import { hoursText, today } from '@/ui/words'
+import { hoursText, today } from '@/ui/format'
 
 /** 三监联动 of a period: how long each step takes against its limit, how fast an alarm brings somebody, what came of it. */
 const divisions = useDivisions()

@@ -7,7 +7,7 @@ import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, numberText, plainText, shortText, sizeText, unitText } from '@/ui/words'
+import { fullText, numberText, plainText, shortText, sizeText, unitText } from '@/ui/format'
 
 /** What the phones on a task have sent: how far they are, each exhibit with its three clocks, and where the two officers differ. */
 const props = defineProps<{ taskId: string }>()

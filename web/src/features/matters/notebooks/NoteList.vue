@@ -6,7 +6,7 @@ import { yesNoNa } from '@/ui/answers'
 import LoadState from '@/ui/LoadState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 
 /** The text that was signed on a phone, and every note that led to it, also those that were later written over. */
 const props = defineProps<{ id: string }>()

@@ -1,5 +1,5 @@
 import type { FeatureRoutes } from '@/frame/routes'
-import { generatedRoutes } from '@/ui/plain/generatedRoutes'
+import { generatedRoutes } from '@/ui/generated/generatedRoutes'
 
 export default [
   { path: '/notebooks', component: () => import('./NotebookList.vue'), meta: { title: '现场记录', duty: 'readClues' } },

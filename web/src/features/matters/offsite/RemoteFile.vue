@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
 import RequestButton from '@/ui/RequestButton.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 
 /** One check without a visit: where to look, what was asked for, and what was frozen with the result. */
 const id = String(useRoute().params.id)

@@ -4,8 +4,8 @@ import { get } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import RequestForm from '@/ui/RequestForm.vue'
 import FormField from '@/ui/FormField.vue'
-import { act } from '@/ui/say'
-import { plainText } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { plainText } from '@/ui/format'
 
 /** 登记普法 on a task, or the correction of what was entered: what was explained, to how many, with which materials of the stock. */
 const props = defineProps<{ task: string, version: number, corrects?: boolean }>()
@@ -17,7 +17,7 @@ const [ready, chosen, copies] = [ref(false), ref<string[]>([]), ref<Record<strin
 watch(open, async now => {
   ready.value = false
   if (!now) return
-  const found = await act(() => Promise.all([get('/api/outreach-materials', { size: 200 }), get('/api/outreach', { taskId: props.task })]))
+  const found = await perform(() => Promise.all([get('/api/outreach-materials', { size: 200 }), get('/api/outreach', { taskId: props.task })]))
   if (!found) return void (open.value = false)
   before.value = found[1].items[0]
   const used = before.value?.materials ?? []

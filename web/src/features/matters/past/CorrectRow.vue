@@ -4,7 +4,7 @@ import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 
 /** The cells of an imported row as a form. The server checks them as it checks a row of a table, and names faults by the headings. */
 const props = defineProps<{ id: string }>()
@@ -13,7 +13,7 @@ const emit = defineEmits<{ done: [] }>()
 const past = shallowRef<Schemas['CorrectPastView']>()
 const model = ref<Record<string, string>>({})
 
-void act(() => get(`/api/past/${props.id}`)).then(found => {
+void perform(() => get(`/api/past/${props.id}`)).then(found => {
   model.value = { reason: '', ...Object.fromEntries(found?.cells.map(cell => [cell.title, cell.text]) ?? []) }
   past.value = found
   open.value = !!found

@@ -2,7 +2,7 @@
 import { get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** Imported decisions whose stored fine is not what their row said. They stay as they are until somebody corrects them. */
 defineEmits<{ correct: [id: string] }>()

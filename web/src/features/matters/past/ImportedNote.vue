@@ -6,7 +6,7 @@ import { useSession } from '@/frame/session'
 import RequestButton from '@/ui/RequestButton.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import CorrectRow from './CorrectRow.vue'
 
 /** On the page of an entity from before this program: that it was imported, what its row said, and the ways to correct an entry mistake. */

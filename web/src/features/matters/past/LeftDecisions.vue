@@ -2,7 +2,7 @@
 import { get } from '@/api/client'
 import RequestButton from '@/ui/RequestButton.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** Decisions that an earlier release imported and that did not become cases: nothing counts them until they are imported again. */
 const left = useLoad(() => get('/api/old-decisions/left'))

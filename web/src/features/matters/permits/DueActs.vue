@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { call } from '@/api/client'
 import { useSession } from '@/frame/session'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import AnswerButton from './AnswerButton.vue'
 import { sayTally, type Due } from './permit'
 
@@ -15,8 +15,8 @@ const named = computed(() => `${open.value[0]?.title ?? ''}${open.value.length >
 
 async function remind() {
   const ids = open.value.map(row => row.id)
-  if (!await confirmAct(`就${named.value}提醒企业？事项列入企业的待办，订阅了消息的另收到消息。`, '提醒')) return
-  sayTally(await act(() => call('POST', '/api/permit-dues/remind', { ids })))
+  if (!await confirmAction(`就${named.value}提醒企业？事项列入企业的待办，订阅了消息的另收到消息。`, '提醒')) return
+  sayTally(await perform(() => call('POST', '/api/permit-dues/remind', { ids })))
   emit('done')
 }
 </script>

@@ -6,7 +6,7 @@ import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { DAY, dayName, plainText, toMillis } from '@/ui/words'
+import { DAY, dayName, plainText, toMillis } from '@/ui/format'
 import DueActs from './DueActs.vue'
 import { unsettled, type Due, type Gap } from './permit'
 

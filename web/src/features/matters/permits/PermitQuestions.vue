@@ -5,10 +5,10 @@ import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dayName, plainText } from '@/ui/words'
+import { dayName, plainText } from '@/ui/format'
 import PlanCheck from '../tasks/PlanCheck.vue'
 
 /** The checklist that the permit gives, and the planned visits that can take it along. */
@@ -25,7 +25,7 @@ const planning = ref(false)
 
 async function toggle(visit: Schemas['PermitVisitsComing']) {
   const body = { taskId: visit.id, version: visit.version, included: !visit.included }
-  await act(() => call('POST', `/api/sources/${props.source}/permit/checklist`, body), `已${body.included ? '并入' : '取消'}，手机联网后更新清单`)
+  await perform(() => call('POST', `/api/sources/${props.source}/permit/checklist`, body), `已${body.included ? '并入' : '取消'}，手机联网后更新清单`)
   await load.reload()
 }
 </script>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useSession } from '@/frame/session'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 import AnswerButton from './AnswerButton.vue'
 import { unsettled, type Question } from './permit'
 

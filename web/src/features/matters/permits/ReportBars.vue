@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
-import { shortNumber } from '@/ui/words'
+import { shortNumber } from '@/ui/format'
 import type { Period } from './permit'
 
 /** One line of the reports through some periods, the measured total beside the reported one. */

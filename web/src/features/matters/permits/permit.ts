@@ -1,6 +1,6 @@
 import type { RowOf, Schemas } from '@/api/served'
-import { sayDone } from '@/ui/say'
-import { numberText } from '@/ui/words'
+import { showSuccess } from '@/ui/feedback'
+import { numberText } from '@/ui/format'
 
 export type Due = RowOf<'/api/permit-dues'>
 export type Gap = RowOf<'/api/permit-gaps'>
@@ -20,5 +20,5 @@ export const unsettled = (question: Question) => question.state !== 'settled' &&
 export function sayTally(answer: unknown) {
   // What waits for the signature of an enterprise has no tally yet.
   const { done, skipped } = (answer ?? {}) as Partial<Schemas['PermitTally']>
-  if (done) sayDone(`已办 ${done} 项${skipped ? `；另有 ${skipped} 项已经办过或者不能这样办，没有改动` : ''}`)
+  if (done) showSuccess(`已办 ${done} 项${skipped ? `；另有 ${skipped} 项已经办过或者不能这样办，没有改动` : ''}`)
 }

@@ -4,13 +4,13 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import type { Filled } from '@/ui/asked'
+import type { FormValues } from '@/ui/formOptions'
 import RequestForm from '@/ui/RequestForm.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { act } from '@/ui/say'
-import { fullText } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { fullText } from '@/ui/format'
 import PlanChart from './PlanChart.vue'
 import { byQuarter, quarters, situation, sum, type Line } from './progress'
 import QuarterCells from './QuarterCells.vue'
@@ -29,10 +29,10 @@ const changeOf = (state: string) =>
   state === 'drafted' && session.may('dispatchTasks') ? { act: 'change', word: '调整' }
   : state === 'approved' && session.may('approveFiling') ? { act: 'revise', word: '更正' } : undefined
 const changing = ref(false)
-const change = ref({ act: 'change', word: '', version: 0, given: {} as Filled })
+const change = ref({ act: 'change', word: '', version: 0, given: {} as FormValues })
 async function begin(line: Line, state: string) {
   const [first, second, third, fourth] = line.quarters
-  const file = await act(() => get(`/api/year-plans/${id}`))
+  const file = await perform(() => get(`/api/year-plans/${id}`))
   if (file) [change.value, changing.value] = [{ ...changeOf(state)!, version: file.version, given: { county: line.name, first, second, third, fourth } }, true]
 }
 </script>

@@ -4,7 +4,7 @@ import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { thisYear, today } from '@/ui/words'
+import { thisYear, today } from '@/ui/format'
 import PlanChart from './PlanChart.vue'
 import { byQuarter, situation } from './progress'
 

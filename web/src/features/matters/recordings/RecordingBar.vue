@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { words } from '@/api/words'
-import { shortText, toMillis, type Instant } from '@/ui/words'
+import { shortText, toMillis, type Instant } from '@/ui/format'
 import type { Beside } from './recording'
 
 /** The visit as the record has it, below it each file, on one axis; what no file covers is hatched. */

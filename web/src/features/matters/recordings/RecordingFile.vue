@@ -7,7 +7,7 @@ import FormField from '@/ui/FormField.vue'
 import MediaPlayer from '@/ui/MediaPlayer.vue'
 import MomentPicker from '@/ui/MomentPicker.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { fullText, plainText, sizeText } from '@/ui/words'
+import { fullText, plainText, sizeText } from '@/ui/format'
 import { lengthText, type Recording } from './recording'
 
 /** One file with what is known of it, and from where. */

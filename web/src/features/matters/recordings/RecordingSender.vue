@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { words } from '@/api/words'
-import { plainText, sizeText } from '@/ui/words'
+import { plainText, sizeText } from '@/ui/format'
 import type { Recording } from './recording'
 import { giveUp, send, sendings, unfinished, type Sending } from './sending'
 

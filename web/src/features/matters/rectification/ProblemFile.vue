@@ -7,10 +7,10 @@ import ImportedNote from '@/features/matters/past/ImportedNote.vue'
 import { useSession } from '@/frame/session'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import PhotoRow from '@/ui/PhotoRow.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, fullText, plainText } from '@/ui/words'
+import { dateText, fullText, plainText } from '@/ui/format'
 import { draftOf, headOf, isOpen, proposed } from './drafts'
 
 /** One problem: before and after side by side, and how far it was pressed. */
@@ -57,7 +57,7 @@ const looks = computed(() => {
       <ImportedNote v-if="thing.importedOn" :id="id" :key="thing.state" :on="thing.importedOn" @done="reload()" />
       <p v-for="paper in own.data.value" :key="paper.id" class="ways">
         {{ paper.title }} {{ paper.number }}
-        <button type="button" class="as-link" @click="act(() => download(`/api/problems/${id}/papers/${paper.id}`))">下载</button>
+        <button type="button" class="as-link" @click="perform(() => download(`/api/problems/${id}/papers/${paper.id}`))">下载</button>
       </p>
       <h3>问题</h3>
       <p class="said">{{ plainText(thing.matter) }}</p>

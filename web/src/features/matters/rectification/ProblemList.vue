@@ -5,10 +5,10 @@ import { useSession } from '@/frame/session'
 import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { daysOfPeriod } from '@/ui/periods'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { proposed } from './drafts'
 import ProblemStep from './ProblemStep.vue'
 
@@ -36,7 +36,7 @@ function stepOf({ state, proposal }: RowOf<'/api/problems'>) {
     }"
     :empty="{ title: '清单上没有问题', detail: '检查查实的、行动中发现的自动列入；其他渠道发现的在这里登记，或者在“导入”中按表格录入。' }">
     <template #actions="{ reload }">
-      <el-button v-if="session.may('readCases')" @click="act(() => download('/api/problems/standing/export', lastMonths))">月调度表</el-button>
+      <el-button v-if="session.may('readCases')" @click="perform(() => download('/api/problems/standing/export', lastMonths))">月调度表</el-button>
       <el-button v-if="session.may('checkOrders')" @click="$router.push('/problems/import')">导入</el-button>
       <RequestButton path="/api/problems" word="列入清单" next="列入后交办责任单位整改。" duty="checkOrders" @done="reload" />
     </template>

@@ -3,23 +3,23 @@ import { ref, shallowRef } from 'vue'
 import { get, pathOf } from '@/api/client'
 import type { Answer } from '@/api/served'
 import RequestForm from '@/ui/RequestForm.vue'
-import type { NextAct } from '@/ui/next'
-import { act as attempt, confirmAct } from '@/ui/say'
-import { plainText } from '@/ui/words'
+import type { NextAction } from '@/ui/nextActions'
+import { perform as attempt, confirmAction } from '@/ui/feedback'
+import { plainText } from '@/ui/format'
 import { draftOf, headOf } from './drafts'
 
 /** One action on a problem from a list or a campaign: its form opens with the draft, and with the paper beside it. */
 const props = defineProps<{ id: string, act: string, word: string, primary?: boolean }>()
 const emit = defineEmits<{ done: [] }>()
 const file = shallowRef<Answer<'/api/problems/{id}'>>()
-const next = shallowRef<NextAct>()
+const next = shallowRef<NextAction>()
 const open = ref(false)
 
 async function press() {
   file.value = await get(`/api/problems/${props.id}`)
   next.value = file.value.next.find(one => one.act === props.act)
   if (next.value && !next.value.blocked) open.value = true
-  else if (await confirmAct(next.value?.blocked ?? `现在不能由您${props.word}，请在问题的页面查看办理记录。`, '知道了')) emit('done')
+  else if (await confirmAction(next.value?.blocked ?? `现在不能由您${props.word}，请在问题的页面查看办理记录。`, '知道了')) emit('done')
 }
 </script>
 

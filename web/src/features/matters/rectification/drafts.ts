@@ -1,8 +1,8 @@
-import type { Filled } from '@/ui/asked'
-import { today } from '@/ui/words'
+import type { FormValues } from '@/ui/formOptions'
+import { today } from '@/ui/format'
 
 /** The initial values in the form of an action. The signer reads and changes them; an addressee is never filled in for him. */
-export function draftOf(problem: { target: string, enterpriseId?: string | null, draftDemand?: string | null }, act: string): Filled {
+export function draftOf(problem: { target: string, enterpriseId?: string | null, draftDemand?: string | null }, act: string): FormValues {
   switch (act) {
     case 'assign': return { owner: problem.enterpriseId ? problem.target : '', demand: problem.draftDemand ?? '' }
     case 'urge': return { demand: '立即完成整改，并提交整改前后的照片。' }

@@ -2,7 +2,7 @@
 import type { Schemas } from '@/api/served'
 import FormField from '@/ui/FormField.vue'
 import MomentPicker from '@/ui/MomentPicker.vue'
-import { isoText } from '@/ui/words'
+import { isoText } from '@/ui/format'
 import { bottleOf, isMistyped } from './labels'
 
 type Taken = Schemas['SampleTaken']

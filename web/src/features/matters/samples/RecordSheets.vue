@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { download, get } from '@/api/client'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** The papers that are set from a sealed record: one for each interview, sample and report. */
 const props = defineProps<{ record: string }>()
@@ -13,7 +13,7 @@ const load = useLoad(() => get(`/api/inspections/${props.record}/sheets`))
   <p v-if="load.data.value?.length">
     单独成文：
     <button v-for="(name, at) in load.data.value" :key="at" type="button" class="as-link"
-      @click="act(() => download(`/api/inspections/${record}/sheets/${at}`))">
+      @click="perform(() => download(`/api/inspections/${record}/sheets/${at}`))">
       {{ plainText(name) }}
     </button>
   </p>

@@ -8,7 +8,7 @@ import WorkflowPage from '@/ui/WorkflowPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, isoText, minuteText, plainText, today } from '@/ui/words'
+import { dateText, isoText, minuteText, plainText, today } from '@/ui/format'
 import { custodyOf } from './sample'
 
 const id = String(useRoute().params.id)

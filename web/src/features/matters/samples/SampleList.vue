@@ -4,7 +4,7 @@ import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import { Problem } from '@/api/problem'
 import ListPage from '@/ui/ListPage.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { bottleOf, isMistyped } from './labels'
 
 const router = useRouter()
@@ -15,7 +15,7 @@ async function open() {
   const code = bottleOf(scanned.value)
   scanned.value = ''
   if (!code) return
-  await act(async () => {
+  await perform(async () => {
     const [latest] = await get('/api/samples/of-bottle', { code })
     if (!latest) throw new Problem(404, 'not-found', `没有瓶号为 ${code} 的样品`, isMistyped(code) ? '校验位不对，请核对瓶号。' : '笔录封存后才有样品；已经封存的，请核对瓶号。')
     await router.push(`/samples/${latest.id}`)

@@ -1,4 +1,4 @@
-import { halfWidth } from '@/ui/words'
+import { halfWidth } from '@/ui/format'
 
 /** Without 0, O, 1, I and L. Their number is prime, so the check character finds every wrong sign and every two that changed places. */
 const signs = '23456789ABCDEFGHJKMNPQRSTUVWXYZ'

@@ -8,7 +8,7 @@ import LoadState from '@/ui/LoadState.vue'
 import PhotoRow from '@/ui/PhotoRow.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 
 type Sighting = Schemas['ListSightingsDetails']
 const id = String(useRoute().params.id)

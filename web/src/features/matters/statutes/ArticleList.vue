@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import type { Schemas } from '@/api/served'
-import { halfWidth, plainText } from '@/ui/words'
+import { halfWidth, plainText } from '@/ui/format'
 import ArticleWords from './ArticleWords.vue'
 
 /** The articles of a law under their headings. A number or a heading leads to its place. */

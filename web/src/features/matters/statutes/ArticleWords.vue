@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { marked } from '@/ui/marked'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** The paragraphs of one article, numbered as a citation counts them, with what was looked for marked. */
 const { paragraphs, words = [] } = defineProps<{ paragraphs: readonly string[], words?: readonly string[] }>()

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** Where causes say something that the texts do not bear out. */
 defineProps<{ differences: readonly Schemas['CatalogueCheckDifference'][] }>()

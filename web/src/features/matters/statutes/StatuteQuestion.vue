@@ -6,7 +6,7 @@ import AssistantProgress from '@/ui/assistant/AssistantProgress.vue'
 import CheckedDraft from '@/ui/assistant/CheckedDraft.vue'
 import { useAssistant } from '@/ui/assistant/useAssistant'
 import { copyText } from '@/ui/copyText'
-import { paperDate, plainText } from '@/ui/words'
+import { paperDate, plainText } from '@/ui/format'
 import ArticleWords from './ArticleWords.vue'
 import { readPath } from './versions'
 

@@ -5,7 +5,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 import ArticleList from './ArticleList.vue'
 import { daysText } from './versions'
 

@@ -5,7 +5,7 @@ import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import ArticleWords from './ArticleWords.vue'
 import { daysText, readPath } from './versions'
 

@@ -2,7 +2,7 @@
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { paperDate } from '@/ui/words'
+import { paperDate } from '@/ui/format'
 import StatutePreview from './StatutePreview.vue'
 
 /** A text that was brought in: what it is, what is wrong with it, what it changes, and its articles as they were split. */

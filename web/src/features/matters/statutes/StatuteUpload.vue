@@ -6,8 +6,8 @@ import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
 import RequestForm from '@/ui/RequestForm.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { tellUploads } from '@/ui/uploads'
-import { plainText, sizeText } from '@/ui/words'
+import { reportUploads } from '@/ui/uploads'
+import { plainText, sizeText } from '@/ui/format'
 
 type Brought = Schemas['BringStatuteBrought']
 
@@ -18,7 +18,7 @@ const input = ref<HTMLInputElement>()
 const pasting = ref(false)
 const sent = ref<{ name: string, brought?: Brought, fault?: string }[]>([])
 const going = computed(() => sent.value.filter(one => !one.brought && !one.fault).length)
-tellUploads(computed(() => ({ going: going.value, failed: 0 })))
+reportUploads(computed(() => ({ going: going.value, failed: 0 })))
 
 async function send(list?: FileList | null) {
   const [files, first] = [Array.from(list ?? []), sent.value.length]

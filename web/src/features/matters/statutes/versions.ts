@@ -1,4 +1,4 @@
-import { paperDate } from '@/ui/words'
+import { paperDate } from '@/ui/format'
 
 interface Days { inForceFrom: string, inForceUntil: string | null }
 

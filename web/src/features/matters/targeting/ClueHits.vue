@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { get } from '@/api/client'
 import ClueCurves from '@/features/monitoring/morning/ClueCurves.vue'
 import { useLoad } from '@/ui/useLoad'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 
 /** The models behind a clue, each with its gravest hit. */
 const props = defineProps<{ id: string }>()

@@ -4,12 +4,12 @@ import { download, get } from '@/api/client'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 import ChanceBand from './ChanceBand.vue'
 import ReasonList from './ReasonList.vue'
 
@@ -45,7 +45,7 @@ useLive(['target-lists', 'tasks'], () => void picked.reload())
           <p class="hint">
             随机部分从当时可以检查的 {{ data.pool }} 家中抽取，种子 <code>{{ thing.seed }}</code>。
             <b>{{ data.drawnAlike ? '刚才按种子重新抽取，结果相同。' : '刚才按种子重新抽取，结果不同，请报告审计管理员。' }}</b>
-            <button type="button" class="as-link" @click="act(() => download(`/api/target-lists/${id}/pool`))">下载抽取范围</button>：SHA-256 最小的几行就是抽中的企业。
+            <button type="button" class="as-link" @click="perform(() => download(`/api/target-lists/${id}/pool`))">下载抽取范围</button>：SHA-256 最小的几行就是抽中的企业。
           </p>
         </template>
       </LoadState>

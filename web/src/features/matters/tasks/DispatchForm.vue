@@ -4,8 +4,8 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import FormField from '@/ui/FormField.vue'
 import NamePicker from '@/ui/NamePicker.vue'
-import { sayProblem } from '@/ui/say'
-import { plainText, today } from '@/ui/words'
+import { showProblem } from '@/ui/feedback'
+import { plainText, today } from '@/ui/format'
 import { sortDevices } from './devices'
 import type { TaskFileView } from './task'
 
@@ -56,7 +56,7 @@ watch([() => model.value.visitOn, () => model.value.devices.join() || 'none'], a
     // Those that a draw chose go, unless somebody else is picked.
     for (const part of parts) model.value[part] ||= now.drawn.find(person => free(person) && !parts.some(each => model.value[each] === person)) ?? ''
   }
-  catch (thrown) { sayProblem(thrown) }
+  catch (thrown) { showProblem(thrown) }
 }, { immediate: true })
 </script>
 

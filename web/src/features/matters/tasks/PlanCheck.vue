@@ -5,7 +5,7 @@ import { call, get } from '@/api/client'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FirmPicker from '@/ui/FirmPicker.vue'
 import FormField from '@/ui/FormField.vue'
-import { mostOf } from '@/ui/limits'
+import { maxLengthOf } from '@/ui/limits'
 import { useLoad } from '@/ui/useLoad'
 
 /** 派发检查 of a source: what to look at, then the officers on the page of the task. */
@@ -64,7 +64,7 @@ async function save() {
       </el-radio-group>
     </FormField>
     <FormField v-slot="{ id }" field="matter" label="检查事项" :required="!model.matters.length">
-      <el-input :id="id" v-model="model.matter" type="textarea" :rows="3" :maxlength="mostOf('/api/tasks', 'matter')" placeholder="例如：治污设施运行、危险废物台账" />
+      <el-input :id="id" v-model="model.matter" type="textarea" :rows="3" :maxlength="maxLengthOf('/api/tasks', 'matter')" placeholder="例如：治污设施运行、危险废物台账" />
     </FormField>
   </ActionDialog>
 </template>

@@ -5,7 +5,7 @@ import { call, get, Problem } from '@/api/client'
 import { words } from '@/api/words'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dayText, plainText } from '@/ui/words'
+import { dayText, plainText } from '@/ui/format'
 
 /** What the enterprise sees that scans the code at its door: who comes, why, and that it was approved; afterwards it says how the visit was. */
 const code = String(useRoute().params.code)

@@ -2,7 +2,7 @@
 import { get } from '@/api/client'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** What does not add up in the data of a source, for whoever plans or makes a visit. */
 const props = defineProps<{ enterpriseId: string }>()

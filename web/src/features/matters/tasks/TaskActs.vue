@@ -8,7 +8,7 @@ import FormFields from '@/ui/FormFields.vue'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import MomentPicker from '@/ui/MomentPicker.vue'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 import DispatchForm from './DispatchForm.vue'
 import { priorities, type TaskFileView } from './task'
 

@@ -4,9 +4,9 @@ import DeadlineTag from '@/ui/DeadlineTag.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import HistoryList from '@/ui/HistoryList.vue'
-import { linesOf } from '@/ui/timeLine'
+import { historyOf } from '@/ui/history'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { taskStates } from './task'
 
 /** The short form of a task, in the drawer of the list. */
@@ -49,7 +49,7 @@ const load = useLoad(() => get(`/api/tasks/${props.id}`))
         </dd>
       </dl>
       <h3>办理记录</h3>
-      <HistoryList :entries="linesOf(data.steps)" />
+      <HistoryList :entries="historyOf(data.steps)" />
     </template>
   </LoadState>
 </template>

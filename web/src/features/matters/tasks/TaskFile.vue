@@ -11,16 +11,16 @@ import { usePage } from '@/frame/usePage'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import DetailPage from '@/ui/DetailPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { buttons } from '@/ui/next'
+import { actionButtons } from '@/ui/nextActions'
 import PaperLinks from '@/ui/PaperLinks.vue'
-import { act as doing } from '@/ui/say'
+import { perform as doing } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { linesOf } from '@/ui/timeLine'
+import { historyOf } from '@/ui/history'
 import { useLiveFor } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { words } from '@/api/words'
-import { dueText, hoursText, plainText } from '@/ui/words'
+import { dueText, hoursText, plainText } from '@/ui/format'
 import RequestForm from '@/ui/RequestForm.vue'
 import OutreachForm from '../outreach/OutreachForm.vue'
 import SourceDoubts from './SourceDoubts.vue'
@@ -40,7 +40,7 @@ const load = useLoad(() => get(`/api/tasks/${id}`))
 useLiveFor(load, 'tasks', () => void load.reload())
 
 const acting = ref('')
-const acts = computed(() => buttons(load.data.value?.next, {
+const acts = computed(() => actionButtons(load.data.value?.next, {
   triage: { primary: true },
   dispatch: { primary: true },
   accept: { primary: true },
@@ -98,7 +98,7 @@ async function press(key: string) {
   <LoadState :load="load">
     <template #default="{ data }">
       <DetailPage :title="data.title" :subtitle="`${data.number} · ${data.divisionName}`" :state="taskStates[data.state]" :due="data.stepDue ?? null"
-        :since="data.stepSince" :done="!data.stepDue" :due-why="() => get(`/api/tasks/${id}/step-clock`)" :acts="acts" :time-line="linesOf(data.steps)"
+        :since="data.stepSince" :done="!data.stepDue" :due-why="() => get(`/api/tasks/${id}/step-clock`)" :acts="acts" :time-line="historyOf(data.steps)"
         @act="press"
         :sections="[
           { key: 'work', title: '任务' },

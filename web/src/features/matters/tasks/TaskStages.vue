@@ -4,7 +4,7 @@ import { get, type Query } from '@/api/client'
 import type { QueryOf, Schemas } from '@/api/served'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { DAY, dayText, toMillis } from '@/ui/words'
+import { DAY, dayText, toMillis } from '@/ui/format'
 import { taskStates } from './task'
 
 type Stage = Schemas['TaskStagesStage']

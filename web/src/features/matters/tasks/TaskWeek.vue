@@ -8,11 +8,11 @@ import { useSession } from '@/frame/session'
 import CountyPicker from '@/ui/CountyPicker.vue'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { sayProblem } from '@/ui/say'
+import { showProblem } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, DAY, plainText, today, toMillis } from '@/ui/words'
+import { dateText, DAY, plainText, today, toMillis } from '@/ui/format'
 import TaskActs from './TaskActs.vue'
 import { priorities, taskStates, type TaskFileView } from './task'
 
@@ -52,7 +52,7 @@ async function put(person: Person, day: string) {
   const { id } = held.value!
   held.value = undefined
   try { task.value = await get(`/api/tasks/${id}`) }
-  catch (thrown) { return sayProblem(thrown) }
+  catch (thrown) { return showProblem(thrown) }
   chosen.value = { lead: person.personId, visitOn: day }
   await nextTick()
   acting.value = task.value.next.some(one => one.act === 'reassign') ? 'reassign' : 'dispatch'

@@ -6,7 +6,7 @@ import FileLinks from '@/ui/FileLinks.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText } from '@/ui/words'
+import { minuteText } from '@/ui/format'
 
 const id = String(useRoute().params.id)
 const { data: fate, reload } = useLoad(async () => (await get('/api/third-party-findings', { findingId: id })).items[0])

@@ -2,7 +2,7 @@
 import { useSession } from '@/frame/session'
 import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { isoText } from '@/ui/words'
+import { isoText } from '@/ui/format'
 
 /** What third parties found, and what became of it. One of them sees its own. */
 const own = useSession().may('reportFindings')

@@ -6,9 +6,9 @@ import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import { newId } from '@/ui/newId'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { lateText, streamText, type OutingView } from './outing'
 
 /** Stream, calls and messages of one task. */
@@ -28,18 +28,18 @@ watch(() => props.outing.messages.length, () => nextTick(() => list.value?.scrol
 
 async function send() {
   if (!text.value.trim()) return
-  await act(async () => {
+  await perform(async () => {
     await call('POST', `/api/tasks/${props.taskId}/messages`, { id, text: text.value })
     text.value = ''
     emit('done')
   })
 }
 async function dial(personId: string) {
-  const answer = await act(() => call('POST', `/api/tasks/${props.taskId}/calls`, { id: newId(), personId }))
+  const answer = await perform(() => call('POST', `/api/tasks/${props.taskId}/calls`, { id: newId(), personId }))
   if (answer) handed.value = { href: `tel:${answer.phone}`, word: `拨打 ${answer.phone}` }
 }
 async function watchStream() {
-  const answer = await act(() => call('POST', `/api/tasks/${props.taskId}/stream/open`))
+  const answer = await perform(() => call('POST', `/api/tasks/${props.taskId}/stream/open`))
   if (answer) handed.value = { href: answer.address, word: '在视频平台打开' }
 }
 </script>

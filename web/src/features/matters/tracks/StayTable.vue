@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import DateTimeText from '@/ui/DateTimeText.vue'
-import { plainText, stretchText, toMillis } from '@/ui/words'
+import { plainText, stretchText, toMillis } from '@/ui/format'
 import { fenceText, metresText, type Fence, type OutingView, type PersonTrack } from './outing'
 
 /** Arrival, leaving and stay: what people wrote down, beside what the tracks say. */

@@ -1,6 +1,6 @@
 import { words } from '@/api/words'
 import type { MapLine, MapPoint } from '@/ui/map/points'
-import { shortText } from '@/ui/words'
+import { shortText } from '@/ui/format'
 import type { Fence, PersonTrack } from './outing'
 
 /** One line for each run of points, so that no line crosses a gap. The first officer's are strong. */

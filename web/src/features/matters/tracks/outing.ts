@@ -1,6 +1,6 @@
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import { shortText, spanText, toMillis, type Instant } from '@/ui/words'
+import { shortText, spanText, toMillis, type Instant } from '@/ui/format'
 
 export type Outing = Schemas['ListOutingsRow']
 export type OutingView = Schemas['ReadOutingView']

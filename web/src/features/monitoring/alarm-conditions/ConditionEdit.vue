@@ -8,7 +8,7 @@ import DivisionSelect from '@/ui/DivisionSelect.vue'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dayOfCell, paperDate, today } from '@/ui/words'
+import { dayOfCell, paperDate, today } from '@/ui/format'
 import TermEditor from './TermEditor.vue'
 import TrialResult from './TrialResult.vue'
 import {

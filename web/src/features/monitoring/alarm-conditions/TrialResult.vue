@@ -2,7 +2,7 @@
 import DateTimeText from '@/ui/DateTimeText.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { levelWord, stepKinds, type Trial } from './condition'
 
 /** When a condition would have been raised. */

@@ -5,7 +5,7 @@ import { use } from 'echarts/core'
 import { CanvasRenderer } from 'echarts/renderers'
 import { ref, watch } from 'vue'
 import { useChart } from '@/ui/chart/useChart'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 import type { Bar } from './amount'
 
 use([BarChart, GridComponent, LegendComponent, TooltipComponent, CanvasRenderer])

@@ -4,9 +4,9 @@ import { RouterLink } from 'vue-router'
 import { download, get } from '@/api/client'
 import { percent } from '@/features/monitoring/rates/rate'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { numberText, thisYear } from '@/ui/words'
+import { numberText, thisYear } from '@/ui/format'
 import AmountBars from './AmountBars.vue'
 import AmountHours from './AmountHours.vue'
 import FlowBasis from './FlowBasis.vue'
@@ -23,7 +23,7 @@ const narrowed = computed(() => ({
 }))
 const load = useLoad(() => get('/api/amounts/series', narrowed.value))
 watch(byMonth, () => void load.reload())
-const save = () => act(() => download('/api/amounts/series/export', { ...narrowed.value, format: 'xlsx' }))
+const save = () => perform(() => download('/api/amounts/series/export', { ...narrowed.value, format: 'xlsx' }))
 const open = (day: string) => { if (!byMonth.value && props.row.outletId) chosen.value = day }
 </script>
 

@@ -3,7 +3,7 @@ import { get } from '@/api/client'
 import { trustWord } from '@/features/registry/sources/source'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, numberText } from '@/ui/words'
+import { fullText, numberText } from '@/ui/format'
 import { stateWords } from './amount'
 
 /** The hours of one day of an outlet: measured, or what stands for it and why. */

@@ -5,7 +5,7 @@ import ListPage from '@/ui/ListPage.vue'
 import type { Look } from '@/ui/list/declared'
 import StateTag from '@/ui/StateTag.vue'
 import type { Filter } from '@/ui/list/useList'
-import { plainText, thisYear } from '@/ui/words'
+import { plainText, thisYear } from '@/ui/format'
 import AmountCard from './AmountCard.vue'
 import { isUnknown, leftText, usedUpText, weight, type AmountRow } from './amount'
 

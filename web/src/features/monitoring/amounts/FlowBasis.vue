@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import { useLoad } from '@/ui/useLoad'
-import { fullText } from '@/ui/words'
+import { fullText } from '@/ui/format'
 import FlowBasisDialog from './FlowBasisDialog.vue'
 
 /** 流量基准 of a gas outlet: in what state its flow is sent, from a day on. */

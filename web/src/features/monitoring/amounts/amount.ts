@@ -1,5 +1,5 @@
 import type { Schemas } from '@/api/served'
-import { dayName, numberText } from '@/ui/words'
+import { dayName, numberText } from '@/ui/format'
 
 export type AmountRow = Schemas['AmountRow']
 export type Bar = Schemas['AmountSeriesBar']

@@ -7,12 +7,12 @@ import DateTimeText from '@/ui/DateTimeText.vue'
 import DetailPage from '@/ui/DetailPage.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { buttons } from '@/ui/next'
+import { actionButtons } from '@/ui/nextActions'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { cardStates, colours, percent } from './card'
 
 const page = usePage(() => load.data.value?.card.enterpriseName)
@@ -28,7 +28,7 @@ const kinds: Record<string, { path: 'approve' | 'drop' | 'order-correction' | 'p
   publish: { path: 'publish', brings: '公布后任何人可以在公开网站上看到单位名称和计算依据。' },
   verify: { path: 'verify', brings: '认定已改正，从名单上解除。' },
 }
-const acts = computed(() => buttons(load.data.value?.next, { approve: { primary: true }, publish: { primary: true } }))
+const acts = computed(() => actionButtons(load.data.value?.next, { approve: { primary: true }, publish: { primary: true } }))
 const act = ref('')
 const verb = computed(() => acts.value.find(one => one.key === act.value)?.word ?? '')
 const open = ref(false)

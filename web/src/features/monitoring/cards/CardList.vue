@@ -8,7 +8,7 @@ import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { thisYear, today } from '@/ui/words'
+import { thisYear, today } from '@/ui/format'
 import { percent } from './card'
 
 const session = useSession()

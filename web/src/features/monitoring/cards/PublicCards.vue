@@ -3,7 +3,7 @@ import { get } from '@/api/client'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** The public list of yellow and red cards, with the computation of each. */
 const read = (query: PublicQuery) => get('/api/public/cards', query)

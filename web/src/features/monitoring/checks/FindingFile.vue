@@ -10,11 +10,11 @@ import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import SeriesChart from '@/ui/SeriesChart.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import type { ChartBand, ChartSeries, LimitLine } from '@/ui/chart/series'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { DAY, isoText, minuteText, plainText, shortText, toMillis } from '@/ui/words'
+import { DAY, isoText, minuteText, plainText, shortText, toMillis } from '@/ui/format'
 import FindingWeighed from './FindingWeighed.vue'
 import { severities, short, standing } from './check'
 
@@ -99,7 +99,7 @@ const check = (now: { reason: string }) => ({ reason: now.reason.trim() ? undefi
 
 async function save() {
   await call('POST', `/api/findings/${id}/${aside.value ? 'take-up' : 'set-aside'}`, { version: load.data.value!.version, reason: model.value.reason })
-  sayDone(aside.value ? '已恢复，重新计入综合得分' : '已搁置，不再计入综合得分；发现本身保留')
+  showSuccess(aside.value ? '已恢复，重新计入综合得分' : '已搁置，不再计入综合得分；发现本身保留')
 }
 
 async function saved() {

@@ -3,8 +3,8 @@ import { computed, ref, shallowRef } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import DateTimeText from '@/ui/DateTimeText.vue'
-import { act } from '@/ui/say'
-import { plainText, spanText, toMillis } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { plainText, spanText, toMillis } from '@/ui/format'
 
 /** What an officer weighs before going out: how sure, since when, what else it may be, and whether it comes out the same again. */
 const props = defineProps<{ finding: Schemas['ReadFindingFindingFile'] }>()
@@ -15,7 +15,7 @@ const busy = ref(false)
 
 async function replay() {
   busy.value = true
-  replayed.value = await act(() => get(`/api/findings/${props.finding.id}/replay`))
+  replayed.value = await perform(() => get(`/api/findings/${props.finding.id}/replay`))
   busy.value = false
 }
 </script>

@@ -6,8 +6,8 @@ import { useSession } from '@/frame/session'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { act } from '@/ui/say'
-import { plainText, unitText } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { plainText, unitText } from '@/ui/format'
 import { short } from './check'
 
 type Row = Schemas['ListRemindersRow']
@@ -16,7 +16,7 @@ const session = useSession()
 
 // The first look of the enterprise is the receipt.
 async function see(row: Row, reload: () => Promise<void>) {
-  await act(() => call('POST', `/api/reminders/${row.id}/seen`), '已记入查看时间')
+  await perform(() => call('POST', `/api/reminders/${row.id}/seen`), '已记入查看时间')
   await reload()
 }
 const mayAnswer = () => session.may('answerOrders')

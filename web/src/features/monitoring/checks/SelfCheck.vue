@@ -5,8 +5,8 @@ import { asProblem, type Problem } from '@/api/problem'
 import { usePage } from '@/frame/usePage'
 import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { act } from '@/ui/say'
-import { plainText, shortText, today } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { plainText, shortText, today } from '@/ui/format'
 import type { SourceChoice } from '@/features/monitoring/readings/series'
 import PageTitle from '@/frame/PageTitle.vue'
 import { severities, short, type SelfAnswer } from './check'
@@ -21,7 +21,7 @@ const problem = shallowRef<Problem>()
 const busy = ref(false)
 
 async function look(q: string) {
-  choices.value = (await act(() => get('/api/readings/sources', { q }))) ?? []
+  choices.value = (await perform(() => get('/api/readings/sources', { q }))) ?? []
   outlet.value ??= choices.value.find(choice => choice.outletId)?.outletId ?? undefined
 }
 void look('')

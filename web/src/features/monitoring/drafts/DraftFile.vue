@@ -7,13 +7,13 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { buttons } from '@/ui/next'
+import { actionButtons } from '@/ui/nextActions'
 import StateTag from '@/ui/StateTag.vue'
 import HistoryList from '@/ui/HistoryList.vue'
-import { linesOf } from '@/ui/timeLine'
+import { historyOf } from '@/ui/history'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 import RuleContent from '../verdicts/RuleContent.vue'
 import TrialTable from './TrialTable.vue'
 import { draftStates } from './draft'
@@ -30,7 +30,7 @@ const reason = ref({ reason: '' })
 const period = ref<{ from: string, to: string }>({ from: today(-30), to: today(-1) })
 const verb = computed(() => (acting.value === 'enact' ? '施行' : '撤回'))
 const uploaded = computed(() => load.data.value?.uploaded === true)
-const acts = computed(() => buttons(load.data.value?.next, { [uploaded.value ? 'enact' : 'try']: { primary: true }, withdraw: { danger: true } }))
+const acts = computed(() => actionButtons(load.data.value?.next, { [uploaded.value ? 'enact' : 'try']: { primary: true }, withdraw: { danger: true } }))
 const head = computed(() => JSON.parse(load.data.value?.text ?? '{}') as { issuer?: string, corrects?: string | null, in_force_until?: string | null })
 const checking = computed(() => uploaded.value && acting.value === 'enact')
 const follows = computed(() => {
@@ -82,7 +82,7 @@ const tryIt = () => call('POST', `/api/rule-drafts/${id}/trials`, period.value)
         <TrialTable v-if="!uploaded || data.trials.length" :draft-id="id" :trials="data.trials" :of-clues="data.draft.kind === 'patterns'"
           @look-again="load.reload()" />
         <section class="card"><RuleContent :text="data.text" /></section>
-        <section class="card"><h2>办理记录</h2><HistoryList :entries="linesOf(data.steps)" /></section>
+        <section class="card"><h2>办理记录</h2><HistoryList :entries="historyOf(data.steps)" /></section>
       </div>
       <ActionDialog v-model="period" v-model:open="trying" title="在历史数据上试算" verb="开始试算" next="按草案和现行规则各判一遍，只列出不同的结果，不写入任何判定。" :save="tryIt" @done="load.reload()">
         <FormField v-slot="{ id: field }" field="from" label="起始日" required>

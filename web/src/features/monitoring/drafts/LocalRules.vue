@@ -8,7 +8,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** 本地规则: what the bureau uploaded of each kind, what waits for its second person, and what holds without it. */
 const kinds = [

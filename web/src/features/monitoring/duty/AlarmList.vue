@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 import AlarmPictures from './AlarmPictures.vue'
 </script>
 

@@ -2,7 +2,7 @@
 import { get } from '@/api/client'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 
 /** What the cameras at the outlet saw when the alarm arose. */
 const props = defineProps<{ alarm: string }>()

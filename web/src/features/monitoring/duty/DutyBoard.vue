@@ -12,10 +12,10 @@ import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText, spanText, toMillis } from '@/ui/words'
+import { fullText, plainText, spanText, toMillis } from '@/ui/format'
 import { useNow } from '@/ui/useNow'
 import AlarmPictures from './AlarmPictures.vue'
 import DutyDesk from './DutyDesk.vue'
@@ -63,11 +63,11 @@ async function save() {
   const [only, ...more] = answered.value
   if (more.length === 0) {
     await call('POST', `/api/duty/alarms/${only!.id}/acknowledge`, { note: model.value.note })
-    sayDone('已记录处置')
+    showSuccess('已记录处置')
     return
   }
   const came = await call('POST', '/api/duty/alarms/acknowledge', { ids: answered.value.map(one => one.id), note: model.value.note })
-  if (came.answered) sayDone(`已处置 ${came.answered} 条警情`)
+  if (came.answered) showSuccess(`已处置 ${came.answered} 条警情`)
   if (came.refused.length) ElMessage({ type: 'warning', message: came.refused.join('；'), duration: 8000, showClose: true })
 }
 function done() {

@@ -4,9 +4,9 @@ import { call } from '@/api/client'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import type { Load } from '@/ui/useLoad'
-import { plainText, shortText } from '@/ui/words'
+import { plainText, shortText } from '@/ui/format'
 import { peopleOf, type Now } from './duty'
 
 /** Who is on duty now, and the handover from one shift to the next. */
@@ -20,13 +20,13 @@ const taken = ref({ note: '' })
 async function give() {
   await call('POST', '/api/duty/handovers', { shiftId: props.load.data.value!.mine!.id, note: given.value.note })
   given.value = { note: '' }
-  sayDone('已交班，等待接班人签收')
+  showSuccess('已交班，等待接班人签收')
 }
 async function take() {
   const waiting = props.load.data.value!.waiting!
   await call('POST', `/api/duty/handovers/${waiting.id}/take`, { version: waiting.version, note: taken.value.note })
   taken.value = { note: '' }
-  sayDone('已接班')
+  showSuccess('已接班')
 }
 </script>
 

@@ -4,9 +4,9 @@ import { call, get } from '@/api/client'
 import DayRange from '@/ui/DayRange.vue'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 import { readPeople } from './people'
 
 const emit = defineEmits<{ saved: [], cancel: [] }>()
@@ -35,7 +35,7 @@ const model = ref({ organisationId: '', from: today(), to: today(29), pattern: '
 async function save() {
   const { pattern, ...rest } = model.value
   const answer = await call('POST', '/api/duty/shifts', { ...rest, turns: patterns[pattern]!.turns })
-  sayDone(`已排 ${answer.shifts} 班`)
+  showSuccess(`已排 ${answer.shifts} 班`)
 }
 </script>
 

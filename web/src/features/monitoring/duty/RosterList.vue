@@ -7,9 +7,9 @@ import DayRange from '@/ui/DayRange.vue'
 import FormDrawer from '@/ui/FormDrawer.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 import MakeRoster from './MakeRoster.vue'
 import type { Shift } from './duty'
 import { readPeople } from './people'
@@ -29,7 +29,7 @@ function change(shift: Shift) {
 }
 async function save() {
   await call('PUT', `/api/duty/shifts/${changed.value!.id}`, { version: changed.value!.version, ...model.value })
-  sayDone('已换班')
+  showSuccess('已换班')
 }
 </script>
 

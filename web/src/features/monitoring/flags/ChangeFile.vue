@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { unitText } from '@/ui/words'
+import { unitText } from '@/ui/format'
 import OrderMatters from './OrderMatters.vue'
 
 const id = String(useRoute().params.id)

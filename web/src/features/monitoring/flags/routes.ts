@@ -1,5 +1,5 @@
 import type { FeatureRoutes } from '@/frame/routes'
-import { generatedRoutes } from '@/ui/plain/generatedRoutes'
+import { generatedRoutes } from '@/ui/generated/generatedRoutes'
 
 const changes = { title: '判定变更', duty: 'checkOrders' } as const
 

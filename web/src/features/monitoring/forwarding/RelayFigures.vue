@@ -4,7 +4,7 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import SeriesChart from '@/ui/SeriesChart.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { numberText, shortText, toMillis } from '@/ui/words'
+import { numberText, shortText, toMillis } from '@/ui/format'
 
 /** How the queue of one platform stands, with the curve of its last day. */
 const props = defineProps<{ figures: Schemas['ReadRelaysFigures'], running: boolean }>()

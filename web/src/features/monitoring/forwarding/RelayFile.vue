@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
 import { get } from '@/api/client'
-import type { LifeFile, Schemas } from '@/api/served'
+import type { EntityDetails, Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
@@ -9,14 +9,14 @@ import LoadState from '@/ui/LoadState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, shortText, stretchText } from '@/ui/words'
+import { plainText, shortText, stretchText } from '@/ui/format'
 import RelayFigures from './RelayFigures.vue'
 import RelayForm from './RelayForm.vue'
 
 const id = usePage().param('id')
 const queue = useLoad(() => get(`/api/relays/${id}/queue`))
 useLive('relays', () => void queue.reload(), 2000)
-const changed = shallowRef<LifeFile<Schemas['ReadRelaysRow']>>()
+const changed = shallowRef<EntityDetails<Schemas['ReadRelaysRow']>>()
 const changing = ref(false)
 const counted = (mns: readonly string[]) => (mns.length > 3 ? `${mns.slice(0, 3).join('、')} 等${mns.length}个` : mns.join('、'))
 </script>

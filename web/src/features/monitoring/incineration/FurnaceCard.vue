@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import StateTag from '@/ui/StateTag.vue'
-import { numberText, plainText, shortText, unitText } from '@/ui/words'
+import { numberText, plainText, shortText, unitText } from '@/ui/format'
 import { markStates } from '@/features/monitoring/marks/mark'
 import SlotStrip from './SlotStrip.vue'
 import { hoursText, levelTone, lowStates, type FurnaceView } from './plant'

@@ -3,7 +3,7 @@ import { get } from '@/api/client'
 import RequestButton from '@/ui/RequestButton.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 
 /** 云端帮扶: what officers advised a plant from afar, by day. */
 const props = defineProps<{ enterpriseId: string }>()

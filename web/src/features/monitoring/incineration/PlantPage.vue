@@ -7,10 +7,10 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, shortText, today } from '@/ui/words'
+import { plainText, shortText, today } from '@/ui/format'
 import FurnaceCard from './FurnaceCard.vue'
 import GuidanceLog from './GuidanceLog.vue'
 import type { FurnaceView } from './plant'
@@ -39,7 +39,7 @@ function set(furnace: FurnaceView) {
 }
 async function save() {
   await call('PUT', `/api/incineration/furnaces/${setting.value!.outletId}`, { ...model.value, version: setting.value!.version })
-  sayDone('已保存焚烧炉设置')
+  showSuccess('已保存焚烧炉设置')
 }
 </script>
 

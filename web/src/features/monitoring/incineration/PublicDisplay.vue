@@ -4,7 +4,7 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, numberText, plainText, shortText, unitText } from '@/ui/words'
+import { minuteText, numberText, plainText, shortText, unitText } from '@/ui/format'
 
 /** The public display of one plant; others may show it within their own pages. */
 const route = useRoute()

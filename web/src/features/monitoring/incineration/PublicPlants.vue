@@ -2,7 +2,7 @@
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** The plants that show their emissions, for anybody. */
 const load = useLoad(() => get('/api/public/incineration'))

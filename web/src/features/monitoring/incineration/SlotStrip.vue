@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 import { slotTime, slotWords } from './plant'
 
 /** The 288 five-minute means of a day, two hours to a row of 24: shade and shape tell the states apart, the title the value. */

@@ -6,7 +6,7 @@ import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import type { StateTab } from '@/ui/list/columns'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 const tabs: StateTab[] = [{ key: 'high', word: '高风险' }, { key: 'medium', word: '中风险' }, { key: 'low', word: '低风险' }]
 </script>

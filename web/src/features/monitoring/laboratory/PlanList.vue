@@ -2,7 +2,7 @@
 import ListPage from '@/ui/ListPage.vue'
 import { usualYear } from '@/ui/periods'
 import StateTag from '@/ui/StateTag.vue'
-import { thisYear } from '@/ui/words'
+import { thisYear } from '@/ui/format'
 
 /** 自行监测: what the plan wants against what was sampled, by factor and frequency. */
 const years = Array.from({ length: 4 }, (_, back) => String(thisYear() - back))

@@ -7,9 +7,9 @@ import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { usualYear } from '@/ui/periods'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText, thisYear, today } from '@/ui/words'
+import { plainText, thisYear, today } from '@/ui/format'
 
 type Row = RowOf<'/api/self-monitoring/units'>
 
@@ -19,7 +19,7 @@ const years = Array.from({ length: 4 }, (_, back) => String(thisYear() - back))
 const checking = ref(false)
 const asked = shallowRef<{ row: Row, sheet: Schemas['ListPublishedSheet'], lines: string }>()
 async function check(row: Row, from: 'lines' | 'measured') {
-  const sheet = await act(() => get(`/api/self-monitoring/units/${row.id}/published`, { year: row.year }))
+  const sheet = await perform(() => get(`/api/self-monitoring/units/${row.id}/published`, { year: row.year }))
   if (sheet) [asked.value, checking.value] = [{ row, sheet, lines: sheet[from] }, true]
 }
 </script>

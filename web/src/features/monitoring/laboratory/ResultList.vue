@@ -4,7 +4,7 @@ import type { RowOf } from '@/api/served'
 import { useSession } from '@/frame/session'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { dateText, fullText, unitText } from '@/ui/words'
+import { dateText, fullText, unitText } from '@/ui/format'
 
 /** 手工监测: what laboratories found in samples that people took. */
 const session = useSession()

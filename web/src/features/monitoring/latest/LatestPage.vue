@@ -9,11 +9,11 @@ import PageTitle from '@/frame/PageTitle.vue'
 import { usePage } from '@/frame/usePage'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { useNow } from '@/ui/useNow'
-import { minuteText, spanText } from '@/ui/words'
+import { minuteText, spanText } from '@/ui/format'
 import CitySquares from './CitySquares.vue'
 import LatestTable from './LatestTable.vue'
 import StateSquare from './StateSquare.vue'
@@ -107,7 +107,7 @@ function leave() {
   clearTimeout(timer)
   timer = setTimeout(() => { looked.value = undefined }, 220)
 }
-const save = () => act(() => download('/api/readings/latest/export', {
+const save = () => perform(() => download('/api/readings/latest/export', {
   kind: kind.value, medium: medium.value || undefined, state: state.value || undefined, q: q.value || undefined, ...divisions.scope,
 }))
 </script>

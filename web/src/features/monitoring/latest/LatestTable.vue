@@ -4,7 +4,7 @@ import { words } from '@/api/words'
 import SparkLine from '@/ui/chart/SparkLine.vue'
 import { useRows } from '@/ui/list/useRows'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText, shortNumber } from '@/ui/words'
+import { plainText, shortNumber } from '@/ui/format'
 import { besideOf, columnsOf, shortName, toneOf, whenText, type LatestRow, type LatestValue, type Medium } from './latest'
 
 /** One line for each outlet: values as glasses that fill up to their limit, and the curve of the fullest. */

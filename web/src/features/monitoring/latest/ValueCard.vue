@@ -5,7 +5,7 @@ import { useSession } from '@/frame/session'
 import SparkLine from '@/ui/chart/SparkLine.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { isoText, minuteText, numberText, plainText, toMillis, unitText } from '@/ui/words'
+import { isoText, minuteText, numberText, plainText, toMillis, unitText } from '@/ui/format'
 import type { LatestRow } from './latest'
 
 /** What stands behind one value: its curve, since when it lies above, by which limit, and the ways on. */

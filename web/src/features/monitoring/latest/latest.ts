@@ -1,5 +1,5 @@
 import type { Schemas } from '@/api/served'
-import { dateText, minuteText, monthAndDay, today } from '@/ui/words'
+import { dateText, minuteText, monthAndDay, today } from '@/ui/format'
 
 export type LatestRow = Schemas['LatestRow']
 export type LatestValue = Schemas['LatestValue']

@@ -2,7 +2,7 @@
 import { useSession } from '@/frame/session'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import DayHistory from './DayHistory.vue'
 import OutletInlet from './OutletInlet.vue'
 

@@ -3,7 +3,7 @@ import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 import { stateOf } from './ledger'
 
 /** What was entered and corrected for an outlet's day, and what each balance came to; newest first. */

@@ -4,7 +4,7 @@ import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import { dayOfCell, today } from '@/ui/words'
+import { dayOfCell, today } from '@/ui/format'
 import type { LedgerRow } from './ledger'
 
 /** 填报台账, or 更正 of a row: the figures of one outlet and day. */

@@ -5,7 +5,7 @@ import { useSession } from '@/frame/session'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 
 /** 进水口 of a water outlet: which logger measures what flows in, from a day on. */
 const props = defineProps<{ outlet: string }>()

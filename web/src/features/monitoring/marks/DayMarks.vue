@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import StateTag from '@/ui/StateTag.vue'
-import { plainText, stretchText } from '@/ui/words'
+import { plainText, stretchText } from '@/ui/format'
 import { effectWord, lengthText, levelWords, markStates, type MarkView } from './mark'
 
 /** The marks of the day, those that ended too. */

@@ -7,10 +7,10 @@ import { usePage } from '@/frame/usePage'
 import LoadState from '@/ui/LoadState.vue'
 import SeriesChart from '@/ui/SeriesChart.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, DAY, fullText, isoText, today, toMillis, unitText } from '@/ui/words'
+import { dateText, DAY, fullText, isoText, today, toMillis, unitText } from '@/ui/format'
 import type { ChartBand, ChartSeries, LimitLine } from '@/ui/chart/series'
 import { flagNote, type FactorSeries } from '@/features/monitoring/readings/series'
 import PageTitle from '@/frame/PageTitle.vue'
@@ -47,7 +47,7 @@ useLive('submissions', () => void unsigned.reload())
 const sent = ref(0)
 
 async function look(q: string) {
-  choices.value = (await act(() => get('/api/marks/outlets', { q }))) ?? []
+  choices.value = (await perform(() => get('/api/marks/outlets', { q }))) ?? []
   outlet.value ??= choices.value[0]?.outletId
 }
 async function reload() {

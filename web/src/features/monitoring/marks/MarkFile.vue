@@ -9,13 +9,13 @@ import DateTimeText from '@/ui/DateTimeText.vue'
 import DetailPage from '@/ui/DetailPage.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { buttons } from '@/ui/next'
+import { actionButtons } from '@/ui/nextActions'
 import StateTag from '@/ui/StateTag.vue'
-import { sayDone } from '@/ui/say'
-import { linesOf } from '@/ui/timeLine'
+import { showSuccess } from '@/ui/feedback'
+import { historyOf } from '@/ui/history'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, minuteText, plainText, sizeText } from '@/ui/words'
+import { dateText, minuteText, plainText, sizeText } from '@/ui/format'
 import { effectWord, lengthText, levelWords, markStates } from './mark'
 
 /** One mark: what it says, what speaks against it, what became of it. */
@@ -28,7 +28,7 @@ useLive('marks', () => void load.reload())
 const acting = ref<keyof typeof kinds>()
 const model = ref({ reason: '' })
 const mark = computed(() => load.data.value?.mark)
-const acts = computed(() => buttons(mark.value?.next, { accept: { primary: true }, refuse: { danger: true } }))
+const acts = computed(() => actionButtons(mark.value?.next, { accept: { primary: true }, refuse: { danger: true } }))
 const kinds = {
   accept: { title: '采纳标记', verb: '采纳', next: '标记生效，所涉小时和当日重新判定，原判定保留备查。', hint: '例如：校准记录与时段一致。' },
   refuse: { title: '不予采纳', verb: '不予采纳', next: '标记不生效或者失效，所涉小时和当日照常判定；企业在退回箱看到理由。', hint: '例如：标记期间烟气流量和炉温表明设施在运行。' },
@@ -45,7 +45,7 @@ function press(key: string) {
 
 async function save() {
   await call('POST', `/api/marks/${id}/${acting.value!}`, { version: mark.value!.version, reason: model.value.reason })
-  sayDone(`已${kind.value!.verb}`)
+  showSuccess(`已${kind.value!.verb}`)
 }
 </script>
 
@@ -54,7 +54,7 @@ async function save() {
     <template #default="{ data }">
       <DetailPage :title="`${data.mark.name}（${levelWords[data.mark.level]}标记）`"
         :subtitle="`${plainText(data.mark.enterpriseName)} · ${plainText(data.mark.outletName)}`" :state="markStates[data.mark.state]" :acts="acts"
-        :time-line="linesOf(data.steps)"
+        :time-line="historyOf(data.steps)"
         :sections="[
           { key: 'facts', title: '标记' },
           { key: 'doubts', title: '疑点', count: data.mark.doubts.length },

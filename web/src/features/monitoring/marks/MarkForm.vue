@@ -5,9 +5,9 @@ import type { StoredFile } from '@/api/served'
 import FileUpload from '@/ui/FileUpload.vue'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import { useClosing } from '@/ui/uploads'
-import { minuteText, toMillis } from '@/ui/words'
+import { minuteText, toMillis } from '@/ui/format'
 import { effectWord, lengthText, levelWords, type Desk, type MarkView } from './mark'
 
 /** The mark of the drawn stretch, or the change of one that is there. */
@@ -68,7 +68,7 @@ async function save() {
   const made = props.changing
     ? await call('POST', `/api/marks/${props.changing.id}/change`, { ...body, version: props.changing.version })
     : await call('POST', '/api/marks', { ...body, outletId: props.desk.outletId, mn: null, key: null })
-  sayDone(made.sentence)
+  showSuccess(made.sentence)
 }
 </script>
 

@@ -5,7 +5,7 @@ import { get } from '@/api/client'
 import ListPage from '@/ui/ListPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { stretchText } from '@/ui/words'
+import { stretchText } from '@/ui/format'
 import { lengthText, levelWords } from './mark'
 
 const router = useRouter()

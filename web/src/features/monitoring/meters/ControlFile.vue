@@ -11,10 +11,10 @@ import SeriesChart from '@/ui/SeriesChart.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import type { ChartBand, ChartSeries, LimitLine } from '@/ui/chart/series'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, toMillis } from '@/ui/words'
+import { plainText, toMillis } from '@/ui/format'
 import { controlKinds, controlLevels, measureText, phases, results } from './meter'
 
 const session = useSession()
@@ -79,7 +79,7 @@ async function receive() {
           <div>
             <el-button v-if="data.order.awaitsReceipt && session.may('answerOrders')" type="primary" @click="receive">签收</el-button>
             <el-button v-if="data.order.own && data.order.phase !== 'over' && session.may('checkOrders')" @click="lifting = true">提前解除</el-button>
-            <el-button @click="act(() => download(`/api/control-orders/${id}/export`))">导出逐日核查</el-button>
+            <el-button @click="perform(() => download(`/api/control-orders/${id}/export`))">导出逐日核查</el-button>
           </div>
         </header>
         <section class="card">

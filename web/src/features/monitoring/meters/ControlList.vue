@@ -6,7 +6,7 @@ import { useSession } from '@/frame/session'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { isoText } from '@/ui/words'
+import { isoText } from '@/ui/format'
 import { controlKinds, controlLevels, phases, phaseTabs, type ControlRow } from './meter'
 
 const session = useSession()

@@ -10,7 +10,7 @@ import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { kwText, meterKinds, type MeterRow } from './meter'
 
 const session = useSession()

@@ -13,7 +13,7 @@ import StateTag from '@/ui/StateTag.vue'
 import type { ChartBand, ChartSeries } from '@/ui/chart/series'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, toMillis } from '@/ui/words'
+import { plainText, toMillis } from '@/ui/format'
 import { faults, kwText, meterKinds, meterStates, type MeterRow } from './meter'
 
 const session = useSession()

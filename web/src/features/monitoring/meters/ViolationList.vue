@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import ListPage from '@/ui/ListPage.vue'
-import { dateText } from '@/ui/words'
+import { dateText } from '@/ui/format'
 import { faults, faultTabs } from './meter'
 </script>
 

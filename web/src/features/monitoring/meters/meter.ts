@@ -2,7 +2,7 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { tabsOf } from '@/ui/list/columns'
 import type { StateWord } from '@/ui/tone'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 
 export type MeterRow = Schemas['ListMetersRow']
 

@@ -3,7 +3,7 @@ import { computed, reactive, ref, watch } from 'vue'
 import { call, get } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
-import { sayProblem } from '@/ui/say'
+import { showProblem } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import ConversationView from './ConversationView.vue'
@@ -61,7 +61,7 @@ async function send() {
   catch (thrown) {
     const problem = asProblem(thrown)
     faults.value = problem.errors
-    sayProblem(thrown)
+    showProblem(thrown)
   }
   finally {
     sending.value = false

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import StateTag from '@/ui/StateTag.vue'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 import { conversationWords, type ConversationRow } from './conversation'
 
 /** What was said between us and a logger, step by step. */

@@ -2,7 +2,7 @@
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { fullText } from '@/ui/words'
+import { fullText } from '@/ui/format'
 import PacketAnatomy from '../packets/PacketAnatomy.vue'
 
 /** One held packet: why, what to do, and its bytes taken apart. */

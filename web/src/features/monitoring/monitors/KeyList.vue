@@ -3,7 +3,7 @@ import { shallowRef } from 'vue'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { askKeys, stateSharing } from './keys'
 import { dismissHeld, releaseHeld } from './quarantine'
 

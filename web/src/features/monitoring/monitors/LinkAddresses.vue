@@ -4,8 +4,8 @@ import { call } from '@/api/client'
 import { useSession } from '@/frame/session'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { act } from '@/ui/say'
-import { fullText, plainText } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { fullText, plainText } from '@/ui/format'
 import type { LinkFileView } from './link'
 
 /** Where the packets come from: MN and password travel in clear, so an engineer says which addresses are the logger's own. */
@@ -23,7 +23,7 @@ async function say(address: string, withdraw: boolean) {
     () => undefined,
   )
   if (asked === undefined) return
-  await act(() => call('POST', `/api/links/${props.monitor}/addresses${withdraw ? '/withdraw' : ''}`, { address, note: asked }), withdraw ? '已撤销' : '已核实')
+  await perform(() => call('POST', `/api/links/${props.monitor}/addresses${withdraw ? '/withdraw' : ''}`, { address, note: asked }), withdraw ? '已撤销' : '已核实')
   emit('changed')
 }
 </script>

@@ -6,7 +6,7 @@ import { useSession } from '@/frame/session'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText } from '@/ui/words'
+import { dateText } from '@/ui/format'
 import { askKeys, stateSharing } from './keys'
 
 /** Where the key of one logger stands, with the buttons that change it. */

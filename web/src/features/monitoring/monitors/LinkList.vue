@@ -6,7 +6,7 @@ import StateTag from '@/ui/StateTag.vue'
 import type { Column } from '@/ui/list/columns'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { numberText, shortText, sizeText } from '@/ui/words'
+import { numberText, shortText, sizeText } from '@/ui/format'
 import { clockText, linkWords, monitorWords, type LinkRow } from './link'
 
 const gateway = useLoad(() => get('/api/gateway'))

@@ -2,7 +2,7 @@
 import RequestButton from '@/ui/RequestButton.vue'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { minuteText, spanText, toMillis } from '@/ui/words'
+import { minuteText, spanText, toMillis } from '@/ui/format'
 </script>
 
 <template>

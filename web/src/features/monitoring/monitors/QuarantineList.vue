@@ -4,10 +4,10 @@ import type { Schemas } from '@/api/served'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { numberText, plainText, shortText } from '@/ui/words'
+import { numberText, plainText, shortText } from '@/ui/format'
 import HeldPacket from './HeldPacket.vue'
 import { dismissHeld, reasonFor, releaseHeld, sayReplayed } from './quarantine'
 
@@ -30,7 +30,7 @@ async function dismiss(rows: HeldRow[], reload: () => Promise<void>) {
 async function allow(suffix: string, reload: () => Promise<void>) {
   const note = await reasonFor(`放行后缀 ${suffix}`)
   if (!note) return
-  const result = await act(() => call('POST', '/api/quarantine/suffixes', { suffix, note }))
+  const result = await perform(() => call('POST', '/api/quarantine/suffixes', { suffix, note }))
   if (result) sayReplayed(result)
   await reload()
 }

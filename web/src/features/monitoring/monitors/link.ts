@@ -1,6 +1,6 @@
 import type { Schemas } from '@/api/served'
 import type { StateWord } from '@/ui/tone'
-import { spanText } from '@/ui/words'
+import { spanText } from '@/ui/format'
 
 export type LinkRow = Schemas['ListLinksLinkRow']
 

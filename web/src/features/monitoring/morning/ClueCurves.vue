@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { get } from '@/api/client'
 import FileLinks from '@/ui/FileLinks.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, shortText } from '@/ui/words'
+import { plainText, shortText } from '@/ui/format'
 import MatterCharts from './MatterCharts.vue'
 
 /** On a clue: the curves of its findings, the gravest of which comes first, and what the enterprise has answered about them. */

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { ChartBand, ChartSeries } from '@/ui/chart/series'
 import SeriesChart from '@/ui/SeriesChart.vue'
 import { useLoad } from '@/ui/useLoad'
-import { numberText, toMillis, unitText } from '@/ui/words'
+import { numberText, toMillis, unitText } from '@/ui/format'
 import { curvesOf, drawnHits, meansOf, type Drawn } from './morning'
 
 /** The factor that hit and the flow, with the stretches of the hits tinted. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
 import { useLoad } from '@/ui/useLoad'
-import { toMillis } from '@/ui/words'
+import { toMillis } from '@/ui/format'
 import { curvesOf, drawnHits, type Matter } from './morning'
 
 /** The small curve of a row, with the stretches that hit tinted. */

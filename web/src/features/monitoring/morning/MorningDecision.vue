@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import RequestForm from '@/ui/RequestForm.vue'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 import { sayEach } from '../checks/sayEach'
 import { decisionWords, followsOf, type Decision, type Matter, type MorningList } from './morning'
 

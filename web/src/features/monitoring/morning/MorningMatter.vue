@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import FileLinks from '@/ui/FileLinks.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, dayText, plainText, shortText, today, toMillis } from '@/ui/words'
+import { dateText, dayText, plainText, shortText, today, toMillis } from '@/ui/format'
 import MatterCharts from './MatterCharts.vue'
 import { decisionsOf, decisionWords, followsOf, needsDecision, type Decision, type Matter, type MorningList } from './morning'
 

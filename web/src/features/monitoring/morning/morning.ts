@@ -1,6 +1,6 @@
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { DAY, isoText, spanText, toMillis } from '@/ui/words'
+import { DAY, isoText, spanText, toMillis } from '@/ui/format'
 
 export type Matter = Schemas['MorningMatter']
 export type MorningList = Schemas['ShowMorningAnswer']

@@ -1,5 +1,5 @@
 import type { FeatureRoutes } from '@/frame/routes'
-import { generatedRoutes } from '@/ui/plain/generatedRoutes'
+import { generatedRoutes } from '@/ui/generated/generatedRoutes'
 
 export default [
   { path: '/morning', component: () => import('./MorningList.vue'), meta: { duty: 'readClues' } },

@@ -10,9 +10,9 @@ import FileUpload from '@/ui/FileUpload.vue'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 import { isWaiting } from './order'
 
 /** The enterprise's answer: cause, what happened, what was done, marked stretches of time, attachments. */
@@ -71,7 +71,7 @@ async function save() {
     const { version } = await get(`/api/orders/${other}`)
     await call('POST', `/api/orders/${other}/answer`, { version, ...rest, fileIds, marks: [] })
   }
-  sayDone(also.length ? `已提交 ${also.length + 1} 张督办单的反馈，等待核查` : '已提交反馈，等待核查')
+  showSuccess(also.length ? `已提交 ${also.length + 1} 张督办单的反馈，等待核查` : '已提交反馈，等待核查')
   await router.push(`/orders/${id}`)
   await page.close()
 }

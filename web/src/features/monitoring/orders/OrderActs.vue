@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { call } from '@/api/client'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import type { OrderFileView } from './order'
 
 /** The officer's decisions on an order: each with its reason. */
@@ -45,7 +45,7 @@ const open = computed({ get: () => kind.value !== undefined, set: on => { if (!o
 async function save() {
   const chosen = kind.value!
   await chosen.send()
-  sayDone(chosen.done)
+  showSuccess(chosen.done)
 }
 </script>
 

@@ -2,7 +2,7 @@
 import DateTimeText from '@/ui/DateTimeText.vue'
 import StateTag from '@/ui/StateTag.vue'
 import type { StateWord } from '@/ui/tone'
-import { plainText, shortText, sizeText } from '@/ui/words'
+import { plainText, shortText, sizeText } from '@/ui/format'
 import type { OrderAnswerView } from './order'
 
 /** What the enterprise answered, newest first, with what became of it. */

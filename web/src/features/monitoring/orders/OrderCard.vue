@@ -7,9 +7,9 @@ import DeadlineTag from '@/ui/DeadlineTag.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import HistoryList from '@/ui/HistoryList.vue'
-import { linesOf } from '@/ui/timeLine'
+import { historyOf } from '@/ui/history'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { isWaiting, orderStates } from './order'
 
 /** An order at a glance, in the drawer of the list. */
@@ -39,7 +39,7 @@ function open() {
         <p v-else-if="data.answeredAt">反馈时间：<DateTimeText :value="data.answeredAt" /></p>
         <el-button type="primary" @click="open">打开督办单</el-button>
         <h3>办理记录</h3>
-        <HistoryList :entries="linesOf(data.steps)" />
+        <HistoryList :entries="historyOf(data.steps)" />
       </div>
     </template>
   </LoadState>

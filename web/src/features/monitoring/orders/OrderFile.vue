@@ -11,12 +11,12 @@ import DateTimeText from '@/ui/DateTimeText.vue'
 import FileLinks from '@/ui/FileLinks.vue'
 import DetailPage from '@/ui/DetailPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { buttons } from '@/ui/next'
+import { actionButtons } from '@/ui/nextActions'
 import StateTag from '@/ui/StateTag.vue'
-import { linesOf } from '@/ui/timeLine'
+import { historyOf } from '@/ui/history'
 import { useLive, useLiveFor } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText, toMillis, unitText } from '@/ui/words'
+import { fullText, plainText, toMillis, unitText } from '@/ui/format'
 import OrderActs from './OrderActs.vue'
 import OrderAnswers from './OrderAnswers.vue'
 import { isWaiting, orderStates } from './order'
@@ -46,7 +46,7 @@ const unsigned = useLoad(async () => session.may('answerOrders')
 useLive('submissions', () => void unsigned.reload())
 
 const acting = ref('')
-const acts = computed(() => buttons(load.data.value?.next, { answer: { primary: true }, accept: { primary: true }, uphold: { danger: true } })
+const acts = computed(() => actionButtons(load.data.value?.next, { answer: { primary: true }, accept: { primary: true }, uphold: { danger: true } })
   .filter(one => one.key !== 'uphold' || load.data.value?.ofVerdicts))
 const places: Record<string, string> = { enterprise: '企业', county: '县（区）', city: '市', province: '省', ministry: '部' }
 
@@ -61,7 +61,7 @@ function press(key: string) {
     <template #default="{ data }">
       <DetailPage :title="data.title" :subtitle="`${data.number} · ${data.enterpriseName} · ${data.divisionName}`" :state="orderStates[data.state]"
         :due="isWaiting(data.state) ? data.dueAt : data.state === 'answered' ? data.checkDueAt ?? undefined : undefined" :since="data.issuedAt"
-        :provisional="data.state === 'answered' && data.dueProvisional" :acts="acts" :time-line="linesOf(data.steps)" @act="press"
+        :provisional="data.state === 'answered' && data.dueProvisional" :acts="acts" :time-line="historyOf(data.steps)" @act="press"
         :sections="[
           { key: 'facts', title: '督办事项' },
           { key: 'events', title: '判定', count: data.occurrences.length },

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { colours, figure, listedValue } from '@/features/monitoring/verdicts/verdict'
-import { dayName, unitText } from '@/ui/words'
+import { dayName, unitText } from '@/ui/format'
 import DayRange from '@/ui/DayRange.vue'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import ListPage from '@/ui/ListPage.vue'

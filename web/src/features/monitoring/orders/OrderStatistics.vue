@@ -9,10 +9,10 @@ import DayRange from '@/ui/DayRange.vue'
 import FigureLink from '@/ui/FigureLink.vue'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 
 type Table = Schemas['OrderStatisticsTable']
 
@@ -35,7 +35,7 @@ const rates: { key: 'answeredRate' | 'onTimeRate' | 'closedRate', word: string, 
 ]
 
 const rateText = (value?: number | null) => (value === null || value === undefined ? '无' : `${value}%`)
-const save = () => act(() => download('/api/orders/statistics/export', query.value))
+const save = () => perform(() => download('/api/orders/statistics/export', query.value))
 </script>
 
 <template>

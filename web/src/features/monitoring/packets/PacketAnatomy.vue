@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { editionWords, severityWords, type InspectionReport } from './packet'
 
 /** A packet taken apart field by field, faults beside their field. */

@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import PageTitle from '@/frame/PageTitle.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import PacketAnatomy from './PacketAnatomy.vue'
 import PacketTable from './PacketTable.vue'
 import type { InspectedPacket } from './packet'
@@ -25,11 +25,11 @@ const sample = [
 
 async function inspect() {
   busy.value = true
-  found.value = await act(() => call('POST', '/api/packets/inspect', { text: text.value }))
+  found.value = await perform(() => call('POST', '/api/packets/inspect', { text: text.value }))
   busy.value = false
 }
 async function look(q: string) {
-  choices.value = (await act(() => get('/api/readings/sources', { q }))) ?? []
+  choices.value = (await perform(() => get('/api/readings/sources', { q }))) ?? []
 }
 void look('')
 </script>

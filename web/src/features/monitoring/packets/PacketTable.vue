@@ -3,11 +3,11 @@ import { computed, ref, watch } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 import PacketAnatomy from './PacketAnatomy.vue'
 import type { InspectedPacket, PacketRow } from './packet'
 
@@ -34,7 +34,7 @@ async function more() {
   before.value = next.before
 }
 async function open(row: PacketRow) {
-  opened.value = await act(() => get(`/api/packets/${row.id}`))
+  opened.value = await perform(() => get(`/api/packets/${row.id}`))
   drawer.value = !!opened.value
 }
 const kinds = [

@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import type { QualityRow } from './quality'
 import FileLinks from '@/ui/FileLinks.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { fullText } from '@/ui/words'
+import { fullText } from '@/ui/format'
 import { results, states } from './quality'
 
 /** One 质控记录 with its figures and how it was decided. */

@@ -6,8 +6,8 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import FileUpload from '@/ui/FileUpload.vue'
 import FormField from '@/ui/FormField.vue'
 import MomentPicker from '@/ui/MomentPicker.vue'
-import { act } from '@/ui/say'
-import { DAY, isoText } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { DAY, isoText } from '@/ui/format'
 import type { OutletQuality } from './quality'
 
 /** 登记质控记录: outlet, factor and kind decide which figures are asked for. */
@@ -31,8 +31,8 @@ watch(open, now => { if (now) { model.value = blank(); void find('') } })
 watch(() => model.value.outletId, async outletId => {
   rule.value = undefined
   if (!outletId) return
-  rule.value = await act(() => get(`/api/quality-checks/outlets/${outletId}`))
-  const series = await act(() => get('/api/readings/series', { outlet: outletId, kind: 'day', from: isoText(Date.now() - DAY), to: isoText() }))
+  rule.value = await perform(() => get(`/api/quality-checks/outlets/${outletId}`))
+  const series = await perform(() => get('/api/readings/series', { outlet: outletId, kind: 'day', from: isoText(Date.now() - DAY), to: isoText() }))
   const known = new Set(rule.value?.figures.map(one => one.factor))
   factors.value = (series?.factors ?? []).filter(one => known.has(one.code)).map(one => ({ code: one.code, name: one.name }))
 })

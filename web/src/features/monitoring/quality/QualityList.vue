@@ -8,10 +8,10 @@ import FileLinks from '@/ui/FileLinks.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { buttons } from '@/ui/next'
+import { actionButtons } from '@/ui/nextActions'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, shortText } from '@/ui/words'
+import { fullText, shortText } from '@/ui/format'
 import QualityForm from './QualityForm.vue'
 import { results, stateTabs, states, type QualityRow } from './quality'
 
@@ -72,7 +72,7 @@ async function again() { await Promise.all([list.value?.reload(), control.reload
           </li>
           <li v-if="row.reviewedBy">{{ row.reviewedBy }}审核：{{ row.reviewReason }}</li>
         </ul>
-        <ActionButtons :acts="buttons(row.next, { accept: { primary: true } })" @act="key => review(row, key === 'accept')" />
+        <ActionButtons :acts="actionButtons(row.next, { accept: { primary: true } })" @act="key => review(row, key === 'accept')" />
         <h3>该排放口的失控时段</h3>
         <LoadState :load="control">
           <template #default="{ data }">

@@ -3,7 +3,7 @@ import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { shortText } from '@/ui/words'
+import { shortText } from '@/ui/format'
 
 /** The last requests for missing data to one logger, on its own page. */
 const props = defineProps<{ monitor: string }>()

@@ -7,7 +7,7 @@ import PageTitle from '@/frame/PageTitle.vue'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { numberText, plainText } from '@/ui/words'
+import { numberText, plainText } from '@/ui/format'
 import RatePeriod from './RatePeriod.vue'
 import { percent } from './rate'
 

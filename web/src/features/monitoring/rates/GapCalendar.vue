@@ -7,7 +7,7 @@ import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 import GapHour from './GapHour.vue'
 import { dueWords, gravity, monthOf, percent, type Calendar, type DueState } from './rate'
 

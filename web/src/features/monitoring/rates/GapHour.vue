@@ -2,9 +2,9 @@
 import { RouterLink } from 'vue-router'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, numberText, shortText } from '@/ui/words'
+import { fullText, numberText, shortText } from '@/ui/format'
 import { ref } from 'vue'
 import PacketAnatomy from '../packets/PacketAnatomy.vue'
 import type { InspectedPacket } from '../packets/packet'
@@ -17,7 +17,7 @@ const counts = useLoad(() => get('/api/transmission/counts', { outletId: props.o
 const packet = ref<InspectedPacket>()
 
 async function open(id: string) {
-  packet.value = (await act(() => get(`/api/packets/${id}`))) ?? undefined
+  packet.value = (await perform(() => get(`/api/packets/${id}`))) ?? undefined
 }
 </script>
 

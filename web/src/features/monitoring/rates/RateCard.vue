@@ -6,7 +6,7 @@ import type { ChartSeries } from '@/ui/chart/series'
 import LoadState from '@/ui/LoadState.vue'
 import SeriesChart from '@/ui/SeriesChart.vue'
 import { useLoad } from '@/ui/useLoad'
-import { numberText, plainText, shortText, toMillis } from '@/ui/words'
+import { numberText, plainText, shortText, toMillis } from '@/ui/format'
 import { percent, percentThen, type RateRow } from './rate'
 
 /** One row of the rates: how it was worked out, day by day, and what is missing. */

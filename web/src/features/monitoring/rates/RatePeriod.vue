@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { monthDays } from '@/ui/words'
+import { monthDays } from '@/ui/format'
 
 /** A day or a month, kept as its first and last day. Empty: the month of the last closed day. */
 const from = defineModel<string>('from')

@@ -9,10 +9,10 @@ import { colourOf } from '@/ui/chart/plots'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import { copyText } from '@/ui/copyText'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, isoText, plainText, stretchText, toMillis } from '@/ui/words'
+import { fullText, isoText, plainText, stretchText, toMillis } from '@/ui/format'
 import MeanNotes from './MeanNotes.vue'
 import MonthWindow from './MonthWindow.vue'
 import ReadingRows from './ReadingRows.vue'
@@ -43,7 +43,7 @@ useLive('readings', () => { if (view.value.hours) void load.reload() }, 5_000)
 // Who comes without an outlet begins with the one that needs a look most.
 async function begin() {
   if (view.value.outlets.length === 0 && !view.value.monitor) {
-    const worst = (await act(() => get('/api/readings/latest', { size: 1 })))?.items[0]
+    const worst = (await perform(() => get('/api/readings/latest', { size: 1 })))?.items[0]
     if (worst) { await go({ outlets: [worst.id] }); return }
   }
   await load.reload()
@@ -88,7 +88,7 @@ const madeOf = (code: string) => {
 }
 
 const choices = ref<SourceChoice[]>([])
-const look = async (q: string) => { choices.value = (await act(() => get('/api/readings/sources', { q }))) ?? [] }
+const look = async (q: string) => { choices.value = (await perform(() => get('/api/readings/sources', { q }))) ?? [] }
 function add(id: string) {
   if (!view.value.outlets.includes(id)) void go({ outlets: [...view.value.outlets, id], monitor: '' })
 }
@@ -108,7 +108,7 @@ const question = computed(() => {
     from: isoText(load.data.value.from), to: isoText(load.data.value.until),
   }
 })
-const save = (format: 'xlsx' | 'csv') => act(async () => { if (question.value) await download('/api/readings/export', { ...question.value, format }) })
+const save = (format: 'xlsx' | 'csv') => perform(async () => { if (question.value) await download('/api/readings/export', { ...question.value, format }) })
 const copied = () => copyText(location.href, '已复制此视图的网址')
 </script>
 

@@ -3,7 +3,7 @@ import { computed, watch } from 'vue'
 import { get } from '@/api/client'
 import PlotStack from '@/ui/chart/PlotStack.vue'
 import { useLoad } from '@/ui/useLoad'
-import { DAY, isoText, minuteText } from '@/ui/words'
+import { DAY, isoText, minuteText } from '@/ui/format'
 import { lanesOf, plotsOf } from './draw'
 import type { OutletSeries } from './series'
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { numberText, shortText } from '@/ui/words'
+import { numberText, shortText } from '@/ui/format'
 import type { MeanPoint } from './series'
 
 /** 计算值: what the program calculates from values of shorter periods, where the logger sent nothing or something else. */

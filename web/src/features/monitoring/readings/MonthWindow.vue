@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { get } from '@/api/client'
 import { useWidth } from '@/ui/list/useWidth'
 import { useLoad } from '@/ui/useLoad'
-import { DAY, isoText, toMillis } from '@/ui/words'
+import { DAY, isoText, toMillis } from '@/ui/format'
 
 /** The last 30 days of the main line; the window on them is what the plots above show, and can be dragged. */
 const props = defineProps<{ outlet: string, factor: string, name: string, from: number, until: number }>()

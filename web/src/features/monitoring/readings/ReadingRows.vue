@@ -3,9 +3,9 @@ import { ref, watch } from 'vue'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, numberText, unitText } from '@/ui/words'
+import { fullText, numberText, unitText } from '@/ui/format'
 import PacketAnatomy from '../packets/PacketAnatomy.vue'
 import type { InspectedPacket } from '../packets/packet'
 import type { CellView, Question, RowView } from './series'
@@ -24,7 +24,7 @@ const cellOf = (row: RowView, code: string): CellView | undefined => row.cells.f
 /** A mean; an amount that came alone is no concentration. */
 const figure = (cell: CellView) => cell.value ?? cell.converted
 async function open(cell: CellView) {
-  packet.value = await act(() => get(`/api/packets/${cell.rawId}`))
+  packet.value = await perform(() => get(`/api/packets/${cell.rawId}`))
   drawer.value = !!packet.value
 }
 </script>

@@ -5,7 +5,7 @@ import { get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import type { Plot } from '@/ui/chart/plots'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, DAY, dayText, numberText, shortText, spanText, stretchText, toMillis } from '@/ui/words'
+import { dateText, DAY, dayText, numberText, shortText, spanText, stretchText, toMillis } from '@/ui/format'
 import { sumOf } from './draw'
 import { kinds, type Kind, type OutletSeries } from './series'
 

@@ -1,5 +1,5 @@
 import { colourOf, type Lane, type LaneMark, type Plot, type PlotLine } from '@/ui/chart/plots'
-import { plainText, spanText, toMillis, unitText } from '@/ui/words'
+import { plainText, spanText, toMillis, unitText } from '@/ui/format'
 import { flagNote, type FactorSeries, type Kind, type OutletSeries } from './series'
 
 /** Short enough to stand at the end of a line. Of one firm the outlets are told apart. */

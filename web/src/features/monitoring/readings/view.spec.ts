@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { toMillis } from '@/ui/words'
+import { toMillis } from '@/ui/format'
 import { readView, spanOf, writeView } from './view'
 
 it('a view comes back from its address as it was sent', () => {

@@ -1,4 +1,4 @@
-import { minuteText, toMillis } from '@/ui/words'
+import { minuteText, toMillis } from '@/ui/format'
 import type { Kind, SeriesValue } from './series'
 
 /** What a chart shows. All of it stands in the address, so that a view can be sent to a colleague. */

@@ -12,12 +12,12 @@ import FileUpload from '@/ui/FileUpload.vue'
 import FormField from '@/ui/FormField.vue'
 import NamePicker from '@/ui/NamePicker.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { buttons } from '@/ui/next'
+import { actionButtons } from '@/ui/nextActions'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, unitText } from '@/ui/words'
+import { plainText, unitText } from '@/ui/format'
 import { sampleStates, taskStates, type SampleView } from './sampler'
 
 const session = useSession()
@@ -89,7 +89,7 @@ const word = computed(() => chosen.value?.next.find(one => one.act === step.valu
                 号瓶<template v-if="sample.factorName">，{{ sample.factorName }}<template v-if="sample.value !== null && sample.value !== undefined"> 自动监测
                     {{ figure(sample.value) }} {{ unitText(sample.unit) }}</template></template>
               </span>
-              <ActionButtons :acts="buttons(sample.next)" size="small" @act="key => begin(sample, key)" />
+              <ActionButtons :acts="actionButtons(sample.next)" size="small" @act="key => begin(sample, key)" />
             </div>
             <p class="hint">
               <DateTimeText :value="sample.sampledAt" /> 采，保存至 <DateTimeText :value="sample.keepsUntil" />

@@ -4,7 +4,7 @@ import DateTimeText from '@/ui/DateTimeText.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { sampleStates } from './sampler'
 
 /** Water retained because of a verdict, with where it is now and the laboratory's result. Says nothing when there is none. */

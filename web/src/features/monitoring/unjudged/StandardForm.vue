@@ -5,8 +5,8 @@ import type { RowOf, Schemas } from '@/api/served'
 import { unitsWord } from '@/features/registry/sources/source'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import { act, sayDone } from '@/ui/say'
-import { today } from '@/ui/words'
+import { perform, showSuccess } from '@/ui/feedback'
+import { today } from '@/ui/format'
 
 /** 指定标准: one standard for several outlets, from the day of their first values unless another is chosen. */
 const props = defineProps<{ rows: RowOf<'/api/unjudged'>[] }>()
@@ -19,7 +19,7 @@ const model = ref(blank())
 watch(open, async now => {
   if (!now) return
   model.value = blank()
-  standards.value = await act(() => get('/api/standards')) ?? []
+  standards.value = await perform(() => get('/api/standards')) ?? []
 })
 const categoriesOf = (standard?: Schemas['KnownStandard']) => standard?.categories.filter(one => one.medium === props.rows[0]?.medium) ?? []
 const fitting = computed(() => standards.value.filter(one => categoriesOf(one).length))
@@ -36,7 +36,7 @@ const check = (form: { standardNo: string, category: string, from: string }) => 
 })
 async function save() {
   const done = await call('POST', '/api/outlets/standards', { ...model.value, outletIds: props.rows.map(row => row.id) })
-  sayDone(`已为 ${done.outlets} 个排放口指定标准，已经收到的小时值随即补判`)
+  showSuccess(`已为 ${done.outlets} 个排放口指定标准，已经收到的小时值随即补判`)
 }
 </script>
 

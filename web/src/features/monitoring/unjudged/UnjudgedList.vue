@@ -6,7 +6,7 @@ import { useSession } from '@/frame/session'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { act, sayDone } from '@/ui/say'
+import { perform, showSuccess } from '@/ui/feedback'
 import StandardForm from './StandardForm.vue'
 
 /** 未判定的数据: each outlet with the reason and the button that mends it. */
@@ -30,16 +30,16 @@ const reload = () => list.value?.reload()
 function name(rows: Row[]) { [chosen.value, naming.value] = [rows, true] }
 function waive(rows: Row[]) { [chosen.value, waiver.value, waiving.value] = [rows, { reason: '' }, true] }
 async function register(rows: Row[]) {
-  await act(() => call('POST', '/api/unjudged/factors', { ids: idsOf(rows) }), '已登记因子，已经收到的小时值随即补判')
+  await perform(() => call('POST', '/api/unjudged/factors', { ids: idsOf(rows) }), '已登记因子，已经收到的小时值随即补判')
   await reload()
 }
 async function resume(rows: Row[]) {
-  await act(() => call('POST', '/api/unjudged/resume', { ids: idsOf(rows) }), '已恢复为待处理')
+  await perform(() => call('POST', '/api/unjudged/resume', { ids: idsOf(rows) }), '已恢复为待处理')
   await reload()
 }
 async function saveWaiver() {
   await call('POST', '/api/unjudged/waive', { ids: idsOf(chosen.value), reason: waiver.value.reason })
-  sayDone('已记为不需判定')
+  showSuccess('已记为不需判定')
 }
 </script>
 

@@ -10,7 +10,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { openWhy } from '@/ui/why'
-import { dateText, shortText, today } from '@/ui/words'
+import { dateText, shortText, today } from '@/ui/format'
 import { outcomes, type Period } from './verdict'
 
 /** Every verdict of an outlet, compliant and unjudged ones included: hours or days by factor; each opens its working. */

@@ -10,8 +10,8 @@ import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { sayDone } from '@/ui/say'
-import { plainText, unitText } from '@/ui/words'
+import { showSuccess } from '@/ui/feedback'
+import { plainText, unitText } from '@/ui/format'
 import { figure, outcomes, type ReviewSheet } from './verdict'
 
 /** A person decides whether the values of hours count: sees what bears on each, says why. The hours and their day are judged anew. */
@@ -43,7 +43,7 @@ async function save() {
   sheet.value = await call('POST', '/api/verdicts/review', {
     ...rest, outletId: props.outletId, factor: props.factor, day: props.day, valid: valid === true, fileIds: files.map(file => file.id),
   })
-  sayDone('已记入审核决定，相应小时和当日正在重新判定')
+  showSuccess('已记入审核决定，相应小时和当日正在重新判定')
 }
 
 function saved() {

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { get } from '@/api/client'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import RuleValue from './RuleValue.vue'
 import { contentOf } from './ruleContent'
 

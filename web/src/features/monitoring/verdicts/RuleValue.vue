@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { Content } from './ruleContent'
 
 /** A part of a law file as people read it: similar items in a table, different ones below each other. */

@@ -5,7 +5,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import ExplanationSteps from '@/ui/ExplanationSteps.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, toMillis } from '@/ui/words'
+import { plainText, toMillis } from '@/ui/format'
 import { lengthOf, outcomeOf } from './verdict'
 
 /** A verdict at a glance, with its working. */

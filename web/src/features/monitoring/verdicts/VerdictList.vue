@@ -2,7 +2,7 @@
 import { useSession } from '@/frame/session'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { shortText, dateText, unitText } from '@/ui/words'
+import { shortText, dateText, unitText } from '@/ui/format'
 import UnjudgedNote from '../unjudged/UnjudgedNote.vue'
 import RaiseClues from './RaiseClues.vue'
 import VerdictCard from './VerdictCard.vue'

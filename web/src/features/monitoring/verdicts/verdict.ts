@@ -2,7 +2,7 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import type { StateTab } from '@/ui/list/columns'
 import type { StateWord } from '@/ui/tone'
-import { unitText } from '@/ui/words'
+import { unitText } from '@/ui/format'
 
 export type Outcome = Schemas['VerdictOutcome']
 export type Period = Schemas['JudgementLimitPeriod']

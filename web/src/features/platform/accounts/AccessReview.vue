@@ -4,9 +4,9 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import RequestForm from '@/ui/RequestForm.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 type Finding = Schemas['AccessFinding']
 
@@ -31,7 +31,7 @@ function ask(rows: Finding[]) {
 function done(answer: unknown) {
   const result = answer as Schemas['AccessReviewWithdrawn']
   kept.value = result.kept
-  if (result.done) sayDone(`已收回 ${result.done} 项`)
+  if (result.done) showSuccess(`已收回 ${result.done} 项`)
   void list.value?.reload()
 }
 </script>

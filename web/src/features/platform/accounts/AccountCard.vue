@@ -8,9 +8,9 @@ import { roleWords } from '@/frame/roles'
 import RequestButton from '@/ui/RequestButton.vue'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 import { emptyPost, findPeople, outsideRoles, personLabel, postFaults, postRequest, type Account, type AccountPost } from './account'
 import NamePicker from './NamePicker.vue'
 import PostFields from './PostFields.vue'
@@ -37,8 +37,8 @@ const join = () => call('POST', `/api/accounts/${props.account.id}/person`, { pe
 async function part() {
   const name = plainText(props.account.name)
   const stays = `关联期间办的事、上报的线索和申报的回避仍记在 ${name} 名下，其间起草的草稿不能再改。请提醒使用人核对，并重新申报回避。`
-  if (!await confirmAct(`账号 ${props.account.userName} 不再关联 ${name} 的档案，随后可以关联另一人。${stays}`, '撤销关联')) return
-  await act(() => call('POST', `/api/accounts/${props.account.id}/person`, { personId: null }).then(() => emit('changed')), '已撤销关联')
+  if (!await confirmAction(`账号 ${props.account.userName} 不再关联 ${name} 的档案，随后可以关联另一人。${stays}`, '撤销关联')) return
+  await perform(() => call('POST', `/api/accounts/${props.account.id}/person`, { personId: null }).then(() => emit('changed')), '已撤销关联')
 }
 
 function given() {
@@ -47,8 +47,8 @@ function given() {
 }
 
 async function endPost(one: AccountPost) {
-  if (!await confirmAct(`结束 ${plainText(props.account.name)} 的岗位“${plainText(one.title)}”，其以此岗位登录的会话立即失效。`, '结束岗位')) return
-  await act(() => call('POST', `/api/accounts/${props.account.id}/posts/${one.id}/end`), '岗位已结束')
+  if (!await confirmAction(`结束 ${plainText(props.account.name)} 的岗位“${plainText(one.title)}”，其以此岗位登录的会话立即失效。`, '结束岗位')) return
+  await perform(() => call('POST', `/api/accounts/${props.account.id}/posts/${one.id}/end`), '岗位已结束')
   emit('changed')
 }
 
@@ -70,13 +70,13 @@ async function toggle() {
   const verb = disabled ? '停用' : '启用'
   const reason = await line(`${verb}账号`, `${verb} ${plainText(props.account.name)}（${props.account.userName}）的理由：`, value => (value.trim() ? true : '请填写理由'))
   if (reason === undefined) return
-  await act(() => call('POST', `/api/accounts/${props.account.id}/disabled`, { disabled, reason }), `账号已${verb}`)
+  await perform(() => call('POST', `/api/accounts/${props.account.id}/disabled`, { disabled, reason }), `账号已${verb}`)
   emit('changed')
 }
 
 async function newPassword() {
-  if (!await confirmAct(`为 ${plainText(props.account.name)} 生成新的口令条；原口令作废，其全部会话将结束。`, '重设口令')) return
-  const slips = await act(() => call('POST', '/api/accounts/first-passwords', { accountIds: [props.account.id], forgotten: true }))
+  if (!await confirmAction(`为 ${plainText(props.account.name)} 生成新的口令条；原口令作废，其全部会话将结束。`, '重设口令')) return
+  const slips = await perform(() => call('POST', '/api/accounts/first-passwords', { accountIds: [props.account.id], forgotten: true }))
   if (slips) emit('reset', [...slips])
 }
 </script>

@@ -5,9 +5,9 @@ import { roleWords } from '@/frame/roles'
 import FormDrawer from '@/ui/FormDrawer.vue'
 import ListPage from '@/ui/ListPage.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import type { StateWord } from '@/ui/tone'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 import { reissue, type Account } from './account'
 import AccountCard from './AccountCard.vue'
 import NewAccount from './NewAccount.vue'
@@ -31,7 +31,7 @@ const unused = (rows: Account[]) => rows.filter(row => row.unused && !row.disabl
 
 async function again(rows: Account[]) {
   busy.value = true
-  slips.value = [...await act(() => reissue(unused(rows))) ?? []]
+  slips.value = [...await perform(() => reissue(unused(rows))) ?? []]
   busy.value = false
 }
 

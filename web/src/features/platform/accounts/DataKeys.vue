@@ -4,9 +4,9 @@ import { call, get } from '@/api/client'
 import { words } from '@/api/words'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 import { useAgain } from '../running/again'
 
 type Suite = keyof typeof words.CipherSuite
@@ -26,8 +26,8 @@ const said = (count: Count) => count.finished ? (count.done ? `已换 ${count.do
 
 async function rotate() {
   const [after, word] = [newest.value!.number, words.CipherSuite[suite.value].word]
-  if (!await confirmAct(`生成第 ${after + 1} 把数据密钥（${word}）。已有的数据在后台逐项重新加密，系统照常使用。`, '更换密钥')) return
-  await act(() => call('POST', '/api/data-keys', { after, suite: suite.value }), '已换用新密钥')
+  if (!await confirmAction(`生成第 ${after + 1} 把数据密钥（${word}）。已有的数据在后台逐项重新加密，系统照常使用。`, '更换密钥')) return
+  await perform(() => call('POST', '/api/data-keys', { after, suite: suite.value }), '已换用新密钥')
   await load.reload()
 }
 </script>

@@ -6,8 +6,8 @@ import { words } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
 import ListPage from '@/ui/ListPage.vue'
 import { tabsOf } from '@/ui/list/columns'
-import { act, confirmAct, sayDone } from '@/ui/say'
-import { plainText } from '@/ui/words'
+import { perform, confirmAction, showSuccess } from '@/ui/feedback'
+import { plainText } from '@/ui/format'
 import { reissue, type Firm } from './account'
 import PasswordSlips from './PasswordSlips.vue'
 
@@ -22,7 +22,7 @@ const inState = (rows: Firm[], state: Firm['state']) => rows.filter(row => row.s
 
 async function print(work: () => Promise<readonly Schemas['PasswordSlip'][] | undefined>) {
   busy.value = true
-  const made = await act(work)
+  const made = await perform(work)
   busy.value = false
   if (!made) return
   slips.value = [...made]
@@ -33,10 +33,10 @@ const open = (rows: readonly Firm[]) => call('POST', '/api/enterprise-accounts',
 
 const inviteAll = () => print(async () => {
   const found = await get('/api/enterprise-accounts', { q: list.value?.filter.q, ...divisions.scope, state: 'none', size: MOST })
-  if (found.total === 0) return void sayDone('列出的企业都已有账号')
+  if (found.total === 0) return void showSuccess('列出的企业都已有账号')
   const rest = found.total > MOST ? `一次最多 ${MOST} 家，其余 ${found.total - MOST} 家请再点一次。` : ''
   const asked = `为${plainText(found.items[0]!.name)}${found.items.length > 1 ? `等 ${found.items.length} 家企业` : ''}开通账号，随后打印口令条。${rest}`
-  return await confirmAct(asked, '邀请') ? open(found.items) : undefined
+  return await confirmAction(asked, '邀请') ? open(found.items) : undefined
 })
 </script>
 

@@ -6,10 +6,10 @@ import { words } from '@/api/words'
 import { useMenuChoices } from '@/frame/menuChoices'
 import PageTitle from '@/frame/PageTitle.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 import IdentityServiceForm from './IdentityServiceForm.vue'
 
 const load = useLoad(() => get('/api/identity-service'))
@@ -17,19 +17,19 @@ const menu = useMenuChoices()
 const editing = ref(false)
 const { origin } = location
 
-const store = (service: Schemas['IdentityProvider'] | null, done: string) => act(async () => {
+const store = (service: Schemas['IdentityProvider'] | null, done: string) => perform(async () => {
   await call('PUT', '/api/identity-service', { version: load.data.value!.state.version, service, rebind: !service })
   await load.reload()
 }, done)
 
 async function enable(enabled: boolean) {
   const { service, trial } = load.data.value!
-  if (enabled && !trial?.subject && !await confirmAct('刚才没有试登录成功。启用后，所有人的登录页都会出现这个按钮。', '仍然启用')) return
+  if (enabled && !trial?.subject && !await confirmAction('刚才没有试登录成功。启用后，所有人的登录页都会出现这个按钮。', '仍然启用')) return
   await store({ ...service!, enabled }, enabled ? '已启用' : '已停用')
 }
 
 async function remove() {
-  if (await confirmAct('地址和密钥将被清除，大家改用账号和口令登录。', '清除')) await store(null, '已清除')
+  if (await confirmAction('地址和密钥将被清除，大家改用账号和口令登录。', '清除')) await store(null, '已清除')
 }
 </script>
 

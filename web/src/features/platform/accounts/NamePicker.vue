@@ -1,6 +1,6 @@
 <script setup lang="ts" generic="One extends { id: string }">
 import { ref, shallowRef } from 'vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 
 /** Chooses one of many by a part of its name. */
 const props = defineProps<{ id: string, find: (text: string) => Promise<readonly One[]>, label: (one: One) => string, first?: string }>()
@@ -12,7 +12,7 @@ let turn = 0
 async function look(text: string) {
   const mine = ++turn
   looking.value = true
-  const answer = await act(() => props.find(text.trim() || (props.first ?? '')))
+  const answer = await perform(() => props.find(text.trim() || (props.first ?? '')))
   if (mine !== turn) return
   found.value = answer ?? []
   looking.value = false

@@ -5,7 +5,7 @@ import type { Schemas } from '@/api/served'
 import { roleWords } from '@/frame/roles'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import { findPeople, personLabel, staffRoles, type Role } from './account'
 import NamePicker from './NamePicker.vue'
@@ -20,7 +20,7 @@ watch(whose, id => { if (id) void load.reload() }, { immediate: true })
 
 const check = (now: typeof model.value) => ({ personId: whose() ? undefined : ['请选择人员'], roles: now.roles.length ? undefined : ['请选择岗位'] })
 const save = async () => emit('opened', await call('POST', `/api/people/${whose()!}/account`, { roles: model.value.roles, userName: model.value.userName }))
-const join = (account: string) => act(async () => {
+const join = (account: string) => perform(async () => {
   await call('POST', `/api/accounts/${account}/person`, { personId: whose()! })
   emit('opened')
 }, '已关联')

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ref, watch, watchEffect } from 'vue'
 import type { Schemas } from '@/api/served'
-import { confirmAct } from '@/ui/say'
+import { confirmAction } from '@/ui/feedback'
 import { useUnloadWarning } from '@/ui/useUnloadWarning'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** First passwords, to be printed and cut apart. They live in this dialog alone: the server keeps their hashes. */
 const slips = defineModel<Schemas['PasswordSlip'][]>({ required: true })
@@ -24,7 +24,7 @@ function print() {
 }
 
 async function close() {
-  if (printed.value || await confirmAct('口令条尚未打印，关闭后不能再看到。需要时可到“账号与岗位”重发。', '关闭')) slips.value = []
+  if (printed.value || await confirmAction('口令条尚未打印，关闭后不能再看到。需要时可到“账号与岗位”重发。', '关闭')) slips.value = []
 }
 </script>
 

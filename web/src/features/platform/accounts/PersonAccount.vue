@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import FormDrawer from '@/ui/FormDrawer.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import OpenAccount from './OpenAccount.vue'
 import PasswordSlips from './PasswordSlips.vue'
 

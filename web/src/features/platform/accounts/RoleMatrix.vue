@@ -7,7 +7,7 @@ import { roleWords } from '@/frame/roles'
 import FormDrawer from '@/ui/FormDrawer.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 const load = useLoad(() => get('/api/roles'))
 const sought = ref('')

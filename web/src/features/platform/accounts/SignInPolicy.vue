@@ -8,7 +8,7 @@ import { roleWords } from '@/frame/roles'
 import { useSession } from '@/frame/session'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import { policyGroups, type Policy } from './policyGroups'
 
@@ -24,7 +24,7 @@ const short = computed(() => checks.value.filter(check => !check.met))
 const shortOf = (key: string) => short.value.find(check => check.field === key)
 const changed = computed(() => JSON.stringify(model.value) !== JSON.stringify(load.data.value?.policy))
 
-const save = (policy: Policy) => act(async () => {
+const save = (policy: Policy) => perform(async () => {
   await call('PUT', '/api/sign-in-policy', { policy, version: load.data.value!.version })
   await session.refresh()
   if (session.session?.factorDue) await router.push({ path: '/factor', query: { then: '/sign-in-policy' } })
@@ -33,7 +33,7 @@ const save = (policy: Policy) => act(async () => {
 
 async function raise() {
   const text = '不达标的各项改为等级保护三级的要求，更严的不变，立即生效。须用而还没有动态码的人（包括您），下一步操作前须先用手机设置；请先通知他们，并核对办公网。'
-  if (await confirmAct(text, '设为三级')) await save(load.data.value!.levelThree)
+  if (await confirmAction(text, '设为三级')) await save(load.data.value!.levelThree)
 }
 </script>
 

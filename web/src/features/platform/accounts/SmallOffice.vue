@@ -6,10 +6,10 @@ import { useMenuChoices } from '@/frame/menuChoices'
 import { roleWords } from '@/frame/roles'
 import RequestButton from '@/ui/RequestButton.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import PasswordSlips from './PasswordSlips.vue'
 
 /** 管理员兼任: the head allows it, approves each post, and lets in an administrator who cannot sign in. */
@@ -20,19 +20,19 @@ const slips = shallowRef<Schemas['PasswordSlip'][]>([])
 const restored = (slip: unknown) => { slips.value = [slip as Schemas['PasswordSlip']] }
 
 async function approve(id: string) {
-  await act(() => call('POST', `/api/small-office/posts/${id}/approve`), '已批准，岗位生效')
+  await perform(() => call('POST', `/api/small-office/posts/${id}/approve`), '已批准，岗位生效')
   await load.reload()
 }
 
 async function refuse(id: string) {
-  await act(() => call('POST', `/api/small-office/posts/${id}/refuse`), '没有批准')
+  await perform(() => call('POST', `/api/small-office/posts/${id}/refuse`), '没有批准')
   await load.reload()
 }
 
 async function record(small: boolean) {
   const text = small ? '管理员可以申请其他岗位，每个岗位经您批准后生效。这不符合等级保护三级的三员分立。' : '此后管理员不能再兼任其他岗位。'
-  if (!await confirmAct(text, small ? '允许兼任' : '不再允许')) return
-  await act(() => call('PUT', '/api/small-office', { small }), '已登记')
+  if (!await confirmAction(text, small ? '允许兼任' : '不再允许')) return
+  await perform(() => call('PUT', '/api/small-office', { small }), '已登记')
   await Promise.all([load.reload(), choices.load()])
 }
 </script>

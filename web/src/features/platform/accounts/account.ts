@@ -1,6 +1,6 @@
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { confirmAct } from '@/ui/say'
+import { confirmAction } from '@/ui/feedback'
 
 export type AccountPost = Schemas['AccountEndpointsPostView']
 export type Account = Schemas['AccountEndpointsAccountView']
@@ -50,6 +50,6 @@ export const personLabel = (one: Schemas['ListPeopleRow']) => `${one.name}（${o
 
 /** New first passwords for accounts whose slips were lost; undefined when the person turns back. */
 export const reissue = async (accountIds: string[]) =>
-  await confirmAct(`为 ${accountIds.length} 个账号生成新的初始口令，原来的口令条作废。`, '重发')
+  await confirmAction(`为 ${accountIds.length} 个账号生成新的初始口令，原来的口令条作废。`, '重发')
     ? call('POST', '/api/accounts/first-passwords', { accountIds, forgotten: false })
     : undefined

@@ -7,7 +7,7 @@ import DivisionSelect from '@/ui/DivisionSelect.vue'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 
 const emit = defineEmits<{ done: [] }>()
 const session = useSession()

@@ -8,7 +8,7 @@ import { useDivisions } from '@/frame/divisions'
 import RequestForm from '@/ui/RequestForm.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, numberText, toMillis } from '@/ui/words'
+import { fullText, numberText, toMillis } from '@/ui/format'
 import KeyUse from './KeyUse.vue'
 import SecretOnce from './SecretOnce.vue'
 

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { numberText, shortText } from '@/ui/words'
+import { numberText, shortText } from '@/ui/format'
 
 /** The calls of a key, day by day. */
 const props = defineProps<{ id: string, perDay: number }>()

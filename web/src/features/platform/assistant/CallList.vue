@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 import CallTexts from './CallTexts.vue'
 
 const session = useSession()

@@ -2,7 +2,7 @@
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** What one call sent and received, with its placeholders. */
 const props = defineProps<{ id: string }>()

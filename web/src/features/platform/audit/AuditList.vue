@@ -5,7 +5,7 @@ import { kinds } from '@/api/words'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
 import type { Column } from '@/ui/list/columns'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 
 type AuditRow = Schemas['AuditEndpointsView']
 

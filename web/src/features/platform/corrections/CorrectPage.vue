@@ -12,10 +12,10 @@ import ChangeTable from '@/ui/correct/ChangeTable.vue'
 import ConsequenceList from '@/ui/correct/ConsequenceList.vue'
 import FileUpload from '@/ui/FileUpload.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { sayDone, sayProblem } from '@/ui/say'
+import { showSuccess, showProblem } from '@/ui/feedback'
 import EmptyState from '@/ui/EmptyState.vue'
 import { gatherUploads, heldBack } from '@/ui/uploads'
-import { plainText, shortText } from '@/ui/words'
+import { plainText, shortText } from '@/ui/format'
 import { useCorrection, type Field } from './useCorrection'
 
 /** 更正 or 撤回 of any entity: what changes, what follows from it, why, and who approves. */
@@ -69,11 +69,11 @@ async function submit(back: string) {
   try {
     const body = { ...wish.value, cause: cause.value ?? likely.value, reason: reason.value, fileIds: files.value.map(file => file.id) }
     const made = await call('POST', '/api/corrections', body)
-    sayDone(made.state === 'waiting' ? '已提交，批准后生效' : `已${word.value}`)
+    showSuccess(made.state === 'waiting' ? '已提交，批准后生效' : `已${word.value}`)
     await leave(back)
   }
   catch (thrown) {
-    sayProblem(thrown)
+    showProblem(thrown)
     if (asProblem(thrown).changedByOther) await load.reload()
   }
   finally { busy.value = false }

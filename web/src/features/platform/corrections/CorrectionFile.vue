@@ -5,7 +5,7 @@ import ChangeTable from '@/ui/correct/ChangeTable.vue'
 import ConsequenceList from '@/ui/correct/ConsequenceList.vue'
 import FileLinks from '@/ui/FileLinks.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 
 const id = String(useRoute().params.id)
 </script>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import StateTag from '@/ui/StateTag.vue'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 import type { BundleReport } from './check'
 import { itemStates } from './words'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import BundleItems from './BundleItems.vue'
 import type { BundleReport } from './check'
 import { contentWords, faultWords, objectWord, refusalWords, typeWords, verdicts } from './words'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import BundleResult from './BundleResult.vue'
 import { checkBundle, fetchBundle, fetchKeys, type BundleReport } from './check'
 
@@ -12,7 +12,7 @@ const report = shallowRef<BundleReport>()
 
 async function check() {
   busy.value = true
-  report.value = await act(async () => checkBundle(await fetchBundle(props.objectType, props.objectId), await fetchKeys()))
+  report.value = await perform(async () => checkBundle(await fetchBundle(props.objectType, props.objectId), await fetchKeys()))
   busy.value = false
 }
 </script>

@@ -5,9 +5,9 @@ import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import type { Column } from '@/ui/list/columns'
-import { fullText, numberText, plainText } from '@/ui/words'
+import { fullText, numberText, plainText } from '@/ui/format'
 import { downloadBundle } from './download'
 import EntryCheck from './EntryCheck.vue'
 import HouseCheck from './HouseCheck.vue'
@@ -38,7 +38,7 @@ const columns: Column<Entry>[] = [
 
 async function bundle(row: Entry) {
   busy.value = true
-  await act(() => downloadBundle(row.objectType, row.objectId), '证据包已下载')
+  await perform(() => downloadBundle(row.objectType, row.objectId), '证据包已下载')
   busy.value = false
 }
 </script>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { call, get } from '@/api/client'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, numberText, plainText } from '@/ui/words'
+import { fullText, numberText, plainText } from '@/ui/format'
 import { objectWord } from './words'
 
 /** The newest check of files, rows and log against what was signed, and the button that asks for one. */
@@ -18,7 +18,7 @@ const running = computed(() => asking.value || (!!check.value && !check.value.en
 
 async function ask() {
   asking.value = true
-  await act(() => call('POST', '/api/evidence/check'))
+  await perform(() => call('POST', '/api/evidence/check'))
   await load.reload()
   asking.value = false
 }

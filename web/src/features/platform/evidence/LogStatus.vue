@@ -6,7 +6,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 
 const load = useLoad(() => get('/api/evidence/status'))
 useLive('evidence', () => void load.reload())

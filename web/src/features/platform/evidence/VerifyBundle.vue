@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import BundleResult from './BundleResult.vue'
 import { checkBundle, fetchKeys, type BundleReport } from './check'
 
@@ -22,7 +22,7 @@ async function check() {
   busy.value = true
   name.value = file.name
   const picked = file
-  report.value = await act(async () => checkBundle(picked, ours.value ? await fetchKeys() : []))
+  report.value = await perform(async () => checkBundle(picked, ours.value ? await fetchKeys() : []))
   busy.value = false
 }
 </script>

@@ -3,8 +3,8 @@ import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { act } from '@/ui/say'
-import { fullText, plainText } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { fullText, plainText } from '@/ui/format'
 
 type Fact = Schemas['WaitingFactsRow']
 
@@ -14,7 +14,7 @@ const empty = {
 }
 
 async function retry(fact: Fact, reload: () => Promise<void>) {
-  await act(() => call('POST', `/api/facts/${fact.id}/retry`), '已安排立即处理')
+  await perform(() => call('POST', `/api/facts/${fact.id}/retry`), '已安排立即处理')
   await reload()
 }
 </script>

@@ -6,7 +6,7 @@ import { useSession } from '@/frame/session'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 import { duesOf } from './dues'
 
 /** 欠缺: what nobody orders and is missing all the same. Whatever has an inbox entry of its own, such as a permit to renew, is shown in 优先办理. */

@@ -4,7 +4,7 @@ import { words } from '@/api/words'
 import OverviewPanel from '@/features/platform/overview/OverviewPanel.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** 生态环境部门掌握的情况: the file of each plant as officers read it, and what stands on record. */
 const load = useLoad(async () => {

@@ -1,5 +1,5 @@
 import type { RowOf } from '@/api/served'
-import { dateText, stretchText, toMillis } from '@/ui/words'
+import { dateText, stretchText, toMillis } from '@/ui/format'
 
 type Gap = RowOf<'/api/transmission/gaps'>
 type Mark = RowOf<'/api/marks'>

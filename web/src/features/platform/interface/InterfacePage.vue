@@ -6,7 +6,7 @@ import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 import CallDetail from './CallDetail.vue'
 import { callsOf, search, type Description } from './description'
 

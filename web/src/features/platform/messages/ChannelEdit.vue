@@ -4,7 +4,7 @@ import { ref } from 'vue'
 import { call } from '@/api/client'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import { hasTemplate, isRobot, isText, kindWords, usualUrls, type Channel, type ChannelKind } from './message'
 
 /** A channel; secrets are typed in and never shown again. */
@@ -36,7 +36,7 @@ async function save() {
   const saved = await (now ? call('PUT', `/api/messages/channels/${now.id}`, body) : call('POST', '/api/messages/channels', body))
   if (saved.keyDropped) ElMessage({ type: 'warning', message: '已保存。地址变了，原来的密钥已清除，请再次修改通道，重新填写。', duration: 0, showClose: true })
   else if (saved.tooLong) ElMessage({ type: 'warning', message: `已保存。${saved.tooLong}`, duration: 0, showClose: true })
-  else sayDone('已保存消息通道')
+  else showSuccess('已保存消息通道')
 }
 </script>
 

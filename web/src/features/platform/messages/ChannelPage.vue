@@ -8,10 +8,10 @@ import FormDrawer from '@/ui/FormDrawer.vue'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import ChannelEdit from './ChannelEdit.vue'
 import ChannelTest from './ChannelTest.vue'
 import SubscriptionTable from './SubscriptionTable.vue'
@@ -31,7 +31,7 @@ function saved() {
   void choices.reload()
 }
 async function resend(one: Channel) {
-  await act(() => call('POST', `/api/messages/channels/${one.id}/resend`), '最近一天失败的消息已排入待发')
+  await perform(() => call('POST', `/api/messages/channels/${one.id}/resend`), '最近一天失败的消息已排入待发')
   await channels.reload()
 }
 const quietText = (one: Channel) => (one.quietFrom ? `${one.quietFrom} 至 ${one.quietTo}` : '不设')

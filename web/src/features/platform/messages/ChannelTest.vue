@@ -4,7 +4,7 @@ import { call, get } from '@/api/client'
 import { Problem } from '@/api/problem'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import { addressWords, isRobot, isText, type Channel } from './message'
 
@@ -19,7 +19,7 @@ const own = computed(() => templates.data.value?.filter(one => !one.usual) ?? []
 async function save() {
   const answer = await call('POST', `/api/messages/channels/${props.channel.id}/test`, { address: model.value.address || null, kind: model.value.kind || null })
   if (!answer.sent) throw new Problem(502, 'message-test', `对方没有确认收下：${answer.fault ?? '原因不明'}`, `发的是“${answer.text.replace(/\n/g, '，')}”。`)
-  sayDone('对方已收下测试消息，请到收件人处确认')
+  showSuccess('对方已收下测试消息，请到收件人处确认')
 }
 </script>
 

@@ -2,12 +2,12 @@
 import { call } from '@/api/client'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { act } from '@/ui/say'
-import { fullText, plainText } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { fullText, plainText } from '@/ui/format'
 import type { MessageRow } from './message'
 
 async function resend(row: MessageRow, reload: () => Promise<void>) {
-  await act(() => call('POST', `/api/messages/records/${row.id}/resend`), '已排入待发')
+  await perform(() => call('POST', `/api/messages/records/${row.id}/resend`), '已排入待发')
   await reload()
 }
 </script>

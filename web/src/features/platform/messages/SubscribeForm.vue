@@ -5,8 +5,8 @@ import { useDivisions } from '@/frame/divisions'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import { sayDone } from '@/ui/say'
-import { plainText } from '@/ui/words'
+import { showSuccess } from '@/ui/feedback'
+import { plainText } from '@/ui/format'
 import { addressWords, levelWords, type Choices } from './message'
 
 /** A post chooses what it is told; an administrator lets a work group's robot watch an area. */
@@ -22,7 +22,7 @@ const chosen = computed(() => channels.value.find(one => one.id === model.value.
 async function save() {
   const { group, division, ...rest } = model.value
   await call('POST', '/api/messages/subscriptions', props.group ? { ...rest, group, division } : rest)
-  sayDone('已订阅')
+  showSuccess('已订阅')
   model.value = empty()
 }
 </script>

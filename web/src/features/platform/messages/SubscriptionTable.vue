@@ -5,9 +5,9 @@ import { useDivisions } from '@/frame/divisions'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import type { Load } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import SubscribeForm from './SubscribeForm.vue'
 import { kindsText, levelWords, type Choices, type Subscription } from './message'
 
@@ -17,8 +17,8 @@ const divisions = useDivisions()
 const adding = ref(false)
 
 async function remove(one: Subscription) {
-  if (!await confirmAct(`取消“${one.contact}”经“${one.channelName}”的订阅？`, '取消订阅')) return
-  await act(() => call('DELETE', `/api/messages/subscriptions/${one.id}`), '已取消订阅')
+  if (!await confirmAction(`取消“${one.contact}”经“${one.channelName}”的订阅？`, '取消订阅')) return
+  await perform(() => call('DELETE', `/api/messages/subscriptions/${one.id}`), '已取消订阅')
   await props.load.reload()
 }
 const areaText = (one: Subscription) => divisions.nameOf(one.area.padEnd(6, '0')) ?? (one.area === '' ? '全部' : '本岗位管辖区')

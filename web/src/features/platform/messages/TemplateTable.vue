@@ -6,9 +6,9 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { Template } from './message'
 
 const load = useLoad(() => get('/api/messages/templates'))
@@ -22,7 +22,7 @@ function edit(one: Template) {
 }
 async function save() {
   await call('PUT', `/api/messages/templates/${edited.value!.kind}`, { version: edited.value!.version, text: model.value.text })
-  sayDone('已保存模板')
+  showSuccess('已保存模板')
 }
 const menu = useMenuChoices()
 </script>

@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { minuteText } from '@/ui/words'
+import { minuteText } from '@/ui/format'
 import PaperToRead from './PaperToRead.vue'
 
 const id = String(useRoute().params.id)

@@ -5,11 +5,11 @@ import type { StoredFile } from '@/api/served'
 import PageTitle from '@/frame/PageTitle.vue'
 import FileUpload from '@/ui/FileUpload.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act, confirmAct, sayDone } from '@/ui/say'
+import { perform, confirmAction, showSuccess } from '@/ui/feedback'
 import SignaturePad from '@/ui/SignaturePad.vue'
 import { gatherUploads, heldBack } from '@/ui/uploads'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText } from '@/ui/words'
+import { minuteText } from '@/ui/format'
 
 const load = useLoad(() => get('/api/my/signature'))
 const files = ref<StoredFile[]>([])
@@ -17,17 +17,17 @@ const uploads = gatherUploads()
 
 async function save(picture: StoredFile) {
   await call('PUT', '/api/my/signature', { fileId: picture.id })
-  sayDone('已保存签名')
+  showSuccess('已保存签名')
   await load.reload()
 }
 watch(() => files.value[0], async picture => {
   if (!picture) return
-  await act(() => save(picture))
+  await perform(() => save(picture))
   files.value = []
 })
 async function remove() {
-  if (!await confirmAct('删除后，新的审批表上只印您的姓名；已经制作的文书不变。', '删除签名')) return
-  await act(() => call('DELETE', '/api/my/signature'), '已删除')
+  if (!await confirmAction('删除后，新的审批表上只印您的姓名；已经制作的文书不变。', '删除签名')) return
+  await perform(() => call('DELETE', '/api/my/signature'), '已删除')
   await load.reload()
 }
 </script>

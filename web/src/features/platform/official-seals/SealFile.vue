@@ -2,20 +2,20 @@
 import { ref, shallowRef } from 'vue'
 import { useRoute } from 'vue-router'
 import { download, get } from '@/api/client'
-import type { LifeFile, Schemas } from '@/api/served'
+import type { EntityDetails, Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, minuteText, plainText } from '@/ui/words'
+import { dateText, minuteText, plainText } from '@/ui/format'
 import SealForm from './SealForm.vue'
 
 type Seal = Schemas['ReadOfficialSealsRow']
 const path = `/api/official-seals/${String(useRoute().params.id)}` as const
 const { data: condition, reload: lookAgain } = useLoad(() => get(`${path}/condition`))
 useLive('official-seals', () => void lookAgain())
-const changed = shallowRef<LifeFile<Seal>>()
+const changed = shallowRef<EntityDetails<Seal>>()
 const open = ref(false)
 const names = (people: readonly { name: string }[]) => people.map(one => one.name).join('、')
 const looks = { enable: { primary: true, confirm: '启用后，须送达的文书自动申请用印；没有盖章的文书不能电子送达。' }, retire: { danger: true } }
@@ -51,8 +51,8 @@ function facts(seal: Seal) {
         <img :src="`data:image/png;base64,${condition.picture}`" alt="印章图样">
         <template v-if="thing.triedAt">
           <span>{{ minuteText(thing.triedAt) }} 试盖成功</span>
-          <button type="button" class="as-link" @click="act(() => download(`${path}/sample`))">下载样张 PDF</button>
-          <button type="button" class="as-link" @click="act(() => download(`${path}/sample`, { ofd: true }))">下载样张 OFD</button>
+          <button type="button" class="as-link" @click="perform(() => download(`${path}/sample`))">下载样张 PDF</button>
+          <button type="button" class="as-link" @click="perform(() => download(`${path}/sample`, { ofd: true }))">下载样张 OFD</button>
         </template>
       </div>
       <SealForm v-model:open="open" :seal="changed" :issued="!!condition?.issued" @done="reload(); lookAgain()" />

@@ -1,18 +1,18 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
 import { call, get } from '@/api/client'
-import type { LifeFile, Schemas, StoredFile } from '@/api/served'
+import type { EntityDetails, Schemas, StoredFile } from '@/api/served'
 import { words } from '@/api/words'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import { base64Of } from '@/ui/base64'
 import FileChoice from '@/ui/FileChoice.vue'
 import FileUpload from '@/ui/FileUpload.vue'
 import FormField from '@/ui/FormField.vue'
-import { act } from '@/ui/say'
-import { dateText } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { dateText } from '@/ui/format'
 
 /** Registers a seal, or changes the one that is given. */
-const props = defineProps<{ seal?: LifeFile<Schemas['ReadOfficialSealsRow']>, issued?: boolean }>()
+const props = defineProps<{ seal?: EntityDetails<Schemas['ReadOfficialSealsRow']>, issued?: boolean }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [id: string] }>()
 
@@ -53,7 +53,7 @@ function start() {
 watch(open, async now => {
   ready.value = false
   if (!now) return
-  const found = await act(() => Promise.all([get('/api/official-seals/choices'), get('/api/signing-keys')]))
+  const found = await perform(() => Promise.all([get('/api/official-seals/choices'), get('/api/signing-keys')]))
   if (!found) { open.value = false; return }
   agencies.value = found[0]
   keys.value = found[1].filter(key => !key.retired || key.id === props.seal?.thing.keyId || key.id === props.seal?.thing.pdfKeyId)

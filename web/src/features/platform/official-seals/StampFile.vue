@@ -7,8 +7,8 @@ import { words } from '@/api/words'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { act } from '@/ui/say'
-import { minuteText } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { minuteText } from '@/ui/format'
 import PaperToRead from './PaperToRead.vue'
 import ReaderSelect from './ReaderSelect.vue'
 
@@ -29,8 +29,8 @@ const facts = (it: Schemas['ReadStampRequestsRow']) => [
     <template #default="{ thing, reload }">
       <PaperToRead :id="thing.paperId">
         <template v-if="thing.state === 'stamped'">
-          <button type="button" class="as-link" @click="act(() => download(`/api/papers/${thing.paperId}/pdf`))">下载盖章的 PDF</button>
-          <button type="button" class="as-link" @click="act(() => download(`/api/papers/${thing.paperId}/ofd`))">下载盖章的 OFD</button>
+          <button type="button" class="as-link" @click="perform(() => download(`/api/papers/${thing.paperId}/pdf`))">下载盖章的 PDF</button>
+          <button type="button" class="as-link" @click="perform(() => download(`/api/papers/${thing.paperId}/ofd`))">下载盖章的 OFD</button>
         </template>
       </PaperToRead>
       <ActionDialog v-model="standIn" v-model:open="open" title="指定盖章人" verb="指定" next="只对这一份文书有效。"

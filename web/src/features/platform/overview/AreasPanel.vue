@@ -6,7 +6,7 @@ import { useDivisions } from '@/frame/divisions'
 import { shortRegion } from '@/ui/map/regions'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { numberText, plainText } from '@/ui/words'
+import { numberText, plainText } from '@/ui/format'
 import AreaShades from './AreaShades.vue'
 import OverviewPanel from './OverviewPanel.vue'
 

@@ -5,7 +5,7 @@ import type { Schemas } from '@/api/served'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { useNow } from '@/ui/useNow'
-import { plainText, shortText, toMillis } from '@/ui/words'
+import { plainText, shortText, toMillis } from '@/ui/format'
 import { aboutOf, clockOf, isLate, leadOf, single } from '../workbench/rows'
 import OverviewPanel from './OverviewPanel.vue'
 

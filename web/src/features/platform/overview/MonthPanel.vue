@@ -5,7 +5,7 @@ import { useDivisions } from '@/frame/divisions'
 import { ticksOf } from '@/ui/chart/scale'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { monthAndDay, numberText } from '@/ui/words'
+import { monthAndDay, numberText } from '@/ui/format'
 import OverviewPanel from './OverviewPanel.vue'
 
 /** 近 30 天超限小时: a column a day; today is hatched, as it is not over. */

@@ -7,7 +7,7 @@ import { useDivisions } from '@/frame/divisions'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { useHeight } from '@/ui/list/useWidth'
-import { plainText, shortNumber } from '@/ui/words'
+import { plainText, shortNumber } from '@/ui/format'
 import OverviewPanel from './OverviewPanel.vue'
 
 /** 离限值最近: dots in percent of each outlet's own limit, so that nitrogen oxides and COD compare; the bar is the last 24 hours. */

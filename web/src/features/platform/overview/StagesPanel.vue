@@ -5,7 +5,7 @@ import type { Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 import OverviewPanel from './OverviewPanel.vue'
 
 /** Heights are counts, between them the median days, below what waits now. Clues and cases have other origins too, so it is no funnel. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import type { Load } from '@/ui/useLoad'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 import DayLine from './DayLine.vue'
 import OverviewPanel from './OverviewPanel.vue'
 

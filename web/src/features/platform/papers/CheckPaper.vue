@@ -6,7 +6,7 @@ import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import FileChoice from '@/ui/FileChoice.vue'
-import { fullText } from '@/ui/words'
+import { fullText } from '@/ui/format'
 import { digestOf } from './fileDigest'
 
 /** Checks a paper by its check code or by its sealed file. No party, no person. */

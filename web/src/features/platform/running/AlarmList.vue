@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import ListPage from '@/ui/ListPage.vue'
-import { spanText, toMillis } from '@/ui/words'
+import { spanText, toMillis } from '@/ui/format'
 </script>
 
 <template>

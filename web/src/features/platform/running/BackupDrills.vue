@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import StateTag from '@/ui/StateTag.vue'
-import { minuteText, plainText, sizeText, spanText } from '@/ui/words'
+import { minuteText, plainText, sizeText, spanText } from '@/ui/format'
 
 /** Each drill as a bar: how much of its goal it took. */
 defineProps<{ drills: Schemas['BackupEndpointsDrillRow'][] }>()

@@ -8,8 +8,8 @@ import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { act, confirmAct } from '@/ui/say'
-import { dateText, minuteText, plainText, sizeText, spanText, today } from '@/ui/words'
+import { perform, confirmAction } from '@/ui/feedback'
+import { dateText, minuteText, plainText, sizeText, spanText, today } from '@/ui/format'
 import BackupDrills from './BackupDrills.vue'
 import BackupProgress from './BackupProgress.vue'
 import { useBackups } from './useBackups'
@@ -25,13 +25,13 @@ const days = computed(() => Array.from({ length: DAYS }, (_, at) => today(at + 1
 }))
 
 async function ask(work: () => Promise<unknown>, done: string) {
-  await act(work, done)
+  await perform(work, done)
   await load.reload()
 }
 
 async function confirmRestore() {
   const text = '确认后，本系统开始接收数据、发送消息、编号和备份，且不能改回只读。原系统必须已经停用，否则两套系统会重复编号、重复发送。'
-  if (await confirmAct(text, '启用')) await ask(() => call('POST', '/api/backups/confirm-restore'), '已确认为正式系统')
+  if (await confirmAction(text, '启用')) await ask(() => call('POST', '/api/backups/confirm-restore'), '已确认为正式系统')
 }
 const menu = useMenuChoices()
 </script>

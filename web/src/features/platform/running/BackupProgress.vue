@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
-import { sizeText } from '@/ui/words'
+import { sizeText } from '@/ui/format'
 
 /** How far a backup has come. Another program of a cluster may be making it: then only what is being done is known. */
 defineProps<{ doing: string, progress: Schemas['BackupProgressView'] | null }>()

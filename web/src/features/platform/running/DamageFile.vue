@@ -2,7 +2,7 @@
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { fullText, numberText } from '@/ui/words'
+import { fullText, numberText } from '@/ui/format'
 
 const id = String(useRoute().params.id)
 const effects = {

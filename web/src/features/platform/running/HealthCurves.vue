@@ -6,7 +6,7 @@ import LoadState from '@/ui/LoadState.vue'
 import SeriesChart from '@/ui/SeriesChart.vue'
 import { lineColour, type ChartSeries } from '@/ui/chart/series'
 import { useLoad } from '@/ui/useLoad'
-import { toMillis } from '@/ui/words'
+import { toMillis } from '@/ui/format'
 import { useAgain } from './again'
 
 /** What all programs measured of themselves: one chart for each measure, one line for each program that has it. */

@@ -5,9 +5,9 @@ import { words } from '@/api/words'
 import PageTitle from '@/frame/PageTitle.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, numberText, shortText, sizeText } from '@/ui/words'
+import { fullText, numberText, shortText, sizeText } from '@/ui/format'
 import { useAgain } from './again'
 import HealthCurves from './HealthCurves.vue'
 import HealthTile from './HealthTile.vue'
@@ -26,8 +26,8 @@ const todo = computed(() => {
 })
 
 async function forget(id: string, name: string) {
-  if (!await confirmAct(`不再列出 ${name}，也不再为它告警；它的曲线一并删除。它再次启动后会重新出现。`, '不再使用')) return
-  await act(() => call('POST', '/api/system-health/forget', { id }), '已不再列出')
+  if (!await confirmAction(`不再列出 ${name}，也不再为它告警；它的曲线一并删除。它再次启动后会重新出现。`, '不再使用')) return
+  await perform(() => call('POST', '/api/system-health/forget', { id }), '已不再列出')
   await load.reload()
 }
 </script>

@@ -4,8 +4,8 @@ import { call } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { useMenuChoices } from '@/frame/menuChoices'
 import ListPage from '@/ui/ListPage.vue'
-import { act } from '@/ui/say'
-import { fullText, plainText, spanText } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { fullText, plainText, spanText } from '@/ui/format'
 import { useAgain } from './again'
 
 type Job = RowOf<'/api/jobs'>
@@ -15,7 +15,7 @@ const list = ref<{ reload: () => Promise<void> }>()
 useAgain(5, () => list.value?.reload())
 
 async function run(job: Job) {
-  await act(() => call('POST', `/api/jobs/${job.key}/run`), `已开始：${job.title}`)
+  await perform(() => call('POST', `/api/jobs/${job.key}/run`), `已开始：${job.title}`)
   await list.value?.reload()
 }
 const menu = useMenuChoices()

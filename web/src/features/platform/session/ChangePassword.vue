@@ -6,7 +6,7 @@ import { asProblem } from '@/api/problem'
 import { useSession } from '@/frame/session'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
-import { act, sayDone } from '@/ui/say'
+import { perform, showSuccess } from '@/ui/feedback'
 import { newPasswordFaults } from './passwordFaults'
 
 const session = useSession()
@@ -39,12 +39,12 @@ onMounted(async () => { if (!await session.find()) await router.replace({ path: 
 
 async function saved() {
   await session.refresh()
-  sayDone('口令已修改，其他登录和个人令牌已结束')
+  showSuccess('口令已修改，其他登录和个人令牌已结束')
   await router.push(then())
 }
 
 async function cancel() {
-  if (due.value) await act(() => session.signOut())
+  if (due.value) await perform(() => session.signOut())
   await router.push(due.value || !session.session ? '/sign-in' : then())
 }
 </script>

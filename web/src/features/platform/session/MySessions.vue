@@ -9,9 +9,9 @@ import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { copyText } from '@/ui/copyText'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { browserName } from './browserName'
 
 type Mine = Schemas['SessionEndpointsTokenView']
@@ -30,8 +30,8 @@ async function save() {
 
 async function end(row: Mine) {
   const word = kinds[row.kind] ?? '会话'
-  if (!await confirmAct(`结束${word}“${nameOf(row)}”后，使用它的程序或浏览器需要重新登录。`, `结束${word}`)) return
-  await act(() => call('DELETE', `/api/tokens/${row.id}`), '已结束')
+  if (!await confirmAction(`结束${word}“${nameOf(row)}”后，使用它的程序或浏览器需要重新登录。`, `结束${word}`)) return
+  await perform(() => call('DELETE', `/api/tokens/${row.id}`), '已结束')
   await load.reload()
 }
 

@@ -9,9 +9,9 @@ import FormPage from '@/ui/FormPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { copyText } from '@/ui/copyText'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { dateText } from '@/ui/words'
+import { dateText } from '@/ui/format'
 
 const session = useSession()
 const route = useRoute()
@@ -33,13 +33,13 @@ async function setUp(ticket: string) {
 }
 
 async function renew() {
-  if (!await confirmAct('原来的恢复码全部作废。', '重新生成')) return
-  recovery.value = (await act(() => call('POST', '/api/session/factor/recovery-codes')))?.codes
+  if (!await confirmAction('原来的恢复码全部作废。', '重新生成')) return
+  recovery.value = (await perform(() => call('POST', '/api/session/factor/recovery-codes')))?.codes
 }
 
 async function remove(wanted: boolean) {
-  if (!await confirmAct(`解除后，手机上的动态码和全部恢复码作废${wanted ? '；按登录策略，须马上重新设置' : ''}。`, '解除')) return
-  await act(() => call('DELETE', '/api/session/factor'))
+  if (!await confirmAction(`解除后，手机上的动态码和全部恢复码作废${wanted ? '；按登录策略，须马上重新设置' : ''}。`, '解除')) return
+  await perform(() => call('DELETE', '/api/session/factor'))
   await load.reload()
 }
 
@@ -47,7 +47,7 @@ async function leave() {
   // The recovery codes are shown before the session is read again. Until then the factor still seems to be due.
   if (due.value && recovery.value) await session.refresh()
   if (!due.value) return router.push(typeof route.query.then === 'string' && /^\/(?!\/)/.test(route.query.then) ? route.query.then : '/')
-  await act(() => session.signOut())
+  await perform(() => session.signOut())
   return router.push('/sign-in')
 }
 

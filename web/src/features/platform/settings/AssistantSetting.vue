@@ -8,7 +8,7 @@ import AssistantProgress from '@/ui/assistant/AssistantProgress.vue'
 import { useAssistant } from '@/ui/assistant/useAssistant'
 import FormField from '@/ui/FormField.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import SettingRow from './SettingRow.vue'
 import { useSetting } from './useSetting'
 

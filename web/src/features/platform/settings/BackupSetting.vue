@@ -4,9 +4,9 @@ import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import ActionDialog from '@/ui/ActionDialog.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
-import { minuteText, plainText, spanText } from '@/ui/words'
+import { minuteText, plainText, spanText } from '@/ui/format'
 import BackupProgress from '../running/BackupProgress.vue'
 import { useBackups } from '../running/useBackups'
 import FolderField from './FolderField.vue'
@@ -44,7 +44,7 @@ async function save() {
 async function backUp() {
   key.value = { made: undefined, kept: false }
   await load.reload()
-  if (load.data.value?.folder) await act(() => call('POST', '/api/backups'))
+  if (load.data.value?.folder) await perform(() => call('POST', '/api/backups'))
   await backups.reload()
 }
 

@@ -3,7 +3,7 @@ import { call, get } from '@/api/client'
 import { words } from '@/api/words'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 import SettingRow from './SettingRow.vue'
 import { useSetting } from './useSetting'
 

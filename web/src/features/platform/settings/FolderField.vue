@@ -3,7 +3,7 @@ import { ref, watch } from 'vue'
 import { call } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import FormField from '@/ui/FormField.vue'
-import { sizeText } from '@/ui/words'
+import { sizeText } from '@/ui/format'
 
 /** A folder of the server, with a button that tries it. */
 defineProps<{ field: string, label: string, hint: string, required?: boolean }>()

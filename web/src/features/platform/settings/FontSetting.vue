@@ -3,9 +3,9 @@ import { computed, ref } from 'vue'
 import { call, download, get } from '@/api/client'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import FontUpload from './FontUpload.vue'
 import SettingRow from './SettingRow.vue'
 import { useSetting } from './useSetting'
@@ -38,7 +38,7 @@ function save() {
 
 async function sample() {
   printing.value = true
-  await act(() => download('/api/settings/fonts/sample'))
+  await perform(() => download('/api/settings/fonts/sample'))
   printing.value = false
 }
 </script>

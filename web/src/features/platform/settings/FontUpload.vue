@@ -4,14 +4,14 @@ import { call } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import FileChoice from '@/ui/FileChoice.vue'
 import FormField from '@/ui/FormField.vue'
-import { tellUploads } from '@/ui/uploads'
+import { reportUploads } from '@/ui/uploads'
 
 /** Sends one font at once; the form around it waits until `done` has ended. */
 const props = defineProps<{ done: () => Promise<void> }>()
 const going = ref(0)
 const fault = ref('')
 const sent = ref(0)
-tellUploads(computed(() => ({ going: going.value, failed: 0 })))
+reportUploads(computed(() => ({ going: going.value, failed: 0 })))
 
 async function upload(file: File) {
   const form = new FormData()

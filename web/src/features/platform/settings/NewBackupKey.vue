@@ -3,14 +3,14 @@ import { call, keep } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { copyText } from '@/ui/copyText'
 import FormField from '@/ui/FormField.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 
 /** Has the server make a key and shows it, this once. It is in force only when the form is saved. */
 const made = defineModel<Schemas['BackupSettingsMadeKey'] | undefined>({ required: true })
 const kept = defineModel<boolean>('kept', { required: true })
 
 async function make() {
-  made.value = await act(() => call('POST', '/api/settings/backup/key'))
+  made.value = await perform(() => call('POST', '/api/settings/backup/key'))
   kept.value = false
 }
 const save = () => keep(new Blob([`${made.value!.key}\n`], { type: 'application/octet-stream' }), `qingjian-backup-${made.value!.number}.key`)

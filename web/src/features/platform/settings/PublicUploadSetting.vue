@@ -3,7 +3,7 @@ import { call, get } from '@/api/client'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { sizeText } from '@/ui/words'
+import { sizeText } from '@/ui/format'
 import SettingRow from './SettingRow.vue'
 import { useSetting } from './useSetting'
 

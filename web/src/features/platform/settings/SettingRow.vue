@@ -3,7 +3,7 @@ import { useMenuChoices } from '@/frame/menuChoices'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import type { Load } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 import type { SettingState } from './useSetting'
 
 /** One setting on the page: what it is for, how it stands, who set it, and the button of its form unless the server fixes it. */

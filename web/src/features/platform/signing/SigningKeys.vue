@@ -4,9 +4,9 @@ import { call, download, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import LoadState from '@/ui/LoadState.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { dateText } from '@/ui/words'
+import { dateText } from '@/ui/format'
 import SigningKeyDialog from './SigningKeyDialog.vue'
 
 /** The keys with which seals sign, and their certificates. */
@@ -18,16 +18,16 @@ const testing = ref('')
 const reload = () => load.reload()
 async function test(key: Key) {
   testing.value = key.id
-  await act(() => call('POST', `/api/signing-keys/${key.id}/test`), '试签成功，签名与证书相符')
+  await perform(() => call('POST', `/api/signing-keys/${key.id}/test`), '试签成功，签名与证书相符')
   testing.value = ''
   await reload()
 }
 async function retire({ id, version, name }: Key, retired: boolean) {
-  if (retired && !await confirmAct(`停用“${name}”后，用它的印章不能再盖章。已经盖章的文书不受影响。`, '停用')) return
-  await act(() => call('PUT', `/api/signing-keys/${id}`, { version, name, retired }), retired ? '已停用' : '已恢复使用')
+  if (retired && !await confirmAction(`停用“${name}”后，用它的印章不能再盖章。已经盖章的文书不受影响。`, '停用')) return
+  await perform(() => call('PUT', `/api/signing-keys/${id}`, { version, name, retired }), retired ? '已停用' : '已恢复使用')
   await reload()
 }
-const request = (key: Key) => act(() => download(`/api/signing-keys/${key.id}/request`))
+const request = (key: Key) => perform(() => download(`/api/signing-keys/${key.id}/request`))
 </script>
 
 <template>

@@ -3,7 +3,7 @@ import { download, get } from '@/api/client'
 import { usePage } from '@/frame/usePage'
 import LoadState from '@/ui/LoadState.vue'
 import PaperSheet from '@/ui/PaperSheet.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 
 /** A receipt as it reads, for the screen and for printing. */
@@ -21,7 +21,7 @@ const print = () => window.print()
       <div class="tools no-print">
         <span class="hint">回执摘要 <span class="code" :title="data.contentSha256">{{ data.contentSha256.slice(0, 16) }}</span></span>
         <a v-if="data.checkAddress" :href="checkPath(data.checkAddress)" target="_blank" rel="noopener">公开核验页</a>
-        <el-button @click="act(() => download(`/api/receipts/${id}/docx`))">下载 Word 文档</el-button>
+        <el-button @click="perform(() => download(`/api/receipts/${id}/docx`))">下载 Word 文档</el-button>
         <el-button type="primary" @click="print()">打印</el-button>
       </div>
       <PaperSheet :agency="data.sheet.agency" :title="data.sheet.title" :number="data.sheet.number" :lines="data.sheet.lines" />

@@ -10,9 +10,9 @@ import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { copyText } from '@/ui/copyText'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, fullText, plainText } from '@/ui/words'
+import { dateText, fullText, plainText } from '@/ui/format'
 
 /** 接入平台: other platforms that bring entries with a key of their own. */
 const load = useLoad(() => get('/api/suppliers'))
@@ -27,8 +27,8 @@ const copy = (key: string) => copyText(key)
 type Supplier = Answer<'/api/suppliers'>[number]
 async function end({ id, name, lastAt }: Supplier) {
   const last = lastAt ? `它最近一次发送是 ${fullText(lastAt)}。` : '该平台尚未发送过。'
-  if (!await confirmAct(`“${name}”的密钥立即失效，不能恢复，要重新接入只能生成新的密钥。${last}`, '停用')) return
-  await act(() => call('POST', `/api/suppliers/${id}/end`), '已停用')
+  if (!await confirmAction(`“${name}”的密钥立即失效，不能恢复，要重新接入只能生成新的密钥。${last}`, '停用')) return
+  await perform(() => call('POST', `/api/suppliers/${id}/end`), '已停用')
   await load.reload()
 }
 </script>

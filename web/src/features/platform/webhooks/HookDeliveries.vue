@@ -4,12 +4,12 @@ import { call, get } from '@/api/client'
 import { words } from '@/api/words'
 import LoadState from '@/ui/LoadState.vue'
 import { tabsOf } from '@/ui/list/columns'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { numberText, shortText } from '@/ui/words'
+import { numberText, shortText } from '@/ui/format'
 
 /** What was sent to one system, and what came of it. */
 const props = defineProps<{ id: string, active: boolean, wordOf: (kind: string) => string }>()
@@ -20,7 +20,7 @@ watch([state, page], () => void load.reload())
 const tabs = computed(() => tabsOf(words.WebhookDeliveryState).map(tab => ({ ...tab, count: load.data.value?.counts?.[tab.key] ?? 0 })))
 
 async function resend(delivery: string) {
-  await act(() => call('POST', `/api/webhooks/${props.id}/deliveries/${delivery}/resend`), '已排入待发')
+  await perform(() => call('POST', `/api/webhooks/${props.id}/deliveries/${delivery}/resend`), '已排入待发')
   await load.reload()
 }
 </script>

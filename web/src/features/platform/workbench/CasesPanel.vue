@@ -9,7 +9,7 @@ import { readClock } from '@/ui/clock'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { useNow } from '@/ui/useNow'
-import { DAY, dayText, plainText, today, toMillis } from '@/ui/words'
+import { DAY, dayText, plainText, today, toMillis } from '@/ui/format'
 
 type Line = Schemas['ListUndecidedLine']
 

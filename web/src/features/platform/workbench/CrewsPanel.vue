@@ -7,10 +7,10 @@ import TaskActs from '@/features/matters/tasks/TaskActs.vue'
 import { shortName } from '@/features/monitoring/latest/latest'
 import OverviewPanel from '@/features/platform/overview/OverviewPanel.vue'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 import { crewsOf, type Crew } from './crews'
 import HourBars from './HourBars.vue'
 import { ticksOf } from './hours'
@@ -36,7 +36,7 @@ const acting = ref('')
 
 async function send(crew: Crew, entry: Schemas['ReadWeekEntry']) {
   picked.value = undefined
-  task.value = await act(() => get(`/api/tasks/${entry.id}`))
+  task.value = await perform(() => get(`/api/tasks/${entry.id}`))
   chosen.value = { lead: crew.people[0]!.personId, second: crew.people[1]!.personId, visitOn: day.value }
   await nextTick()
   if (task.value) acting.value = 'dispatch'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { shortName } from '@/features/monitoring/latest/latest'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { barOf, type Hours } from './hours'
 
 /** The visits that one pair has made on a day, each at the hours of its record. */

@@ -2,7 +2,7 @@
 import OverviewPanel from '@/features/platform/overview/OverviewPanel.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { readProgress } from './progress'
 
 const load = useLoad(readProgress)

@@ -12,7 +12,7 @@ import { toneColours } from '@/ui/map/points'
 import RegionMap from '@/ui/RegionMap.vue'
 import { useRemembered } from '@/ui/remembered'
 import { useLoad, type Load } from '@/ui/useLoad'
-import { dayText, plainText, today } from '@/ui/words'
+import { dayText, plainText, today } from '@/ui/format'
 
 type Trip = Schemas['ReadOwnVisitsTrip']
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { asProblem } from '@/api/problem'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { groupsOf, routineOf, type Signing } from './useSigning'
 
 /** 一次签批: what is ticked and what follows from it, the one password for all, and afterwards what was left out. */

@@ -2,9 +2,9 @@
 import { ElMessageBox } from 'element-plus'
 import 'element-plus/es/components/message-box/style/css'
 import { computed } from 'vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useNow } from '@/ui/useNow'
-import { dateText, dayText, plainText, shortText, today, toMillis } from '@/ui/words'
+import { dateText, dayText, plainText, shortText, today, toMillis } from '@/ui/format'
 import { aboutOf, clockOf, leadOf } from './rows'
 import { routineOf, type Signing, type SigningRow } from './useSigning'
 
@@ -29,7 +29,7 @@ async function sendBack() {
   const asked = await ElMessageBox.prompt(`${title.value}。理由会告诉经办人，并留在办理记录里。`, '退回的理由', {
     confirmButtonText: '退回', cancelButtonText: '取消', inputValidator: value => Boolean(value?.trim()) || '请填写理由',
   }).catch(() => undefined)
-  if (asked) await act(() => props.signing.sendBack(props.row, asked.value.trim()))
+  if (asked) await perform(() => props.signing.sendBack(props.row, asked.value.trim()))
 }
 </script>
 
@@ -56,7 +56,7 @@ async function sendBack() {
     </div>
     <span class="ends">
       <button v-if="routine?.back" type="button" class="as-link" :disabled="signing.running" @click="sendBack">退回</button>
-      <button v-if="routine" type="button" class="act" :disabled="signing.running" @click="act(() => signing.signOne(row))">{{ routine.word }}</button>
+      <button v-if="routine" type="button" class="act" :disabled="signing.running" @click="perform(() => signing.signOne(row))">{{ routine.word }}</button>
       <RouterLink v-else :to="row.item.path" class="act read">审阅</RouterLink>
     </span>
   </li>

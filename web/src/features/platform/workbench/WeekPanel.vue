@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import OverviewPanel from '@/features/platform/overview/OverviewPanel.vue'
 import type { Load } from '@/ui/useLoad'
-import { plainText, today, weekdayOf } from '@/ui/words'
+import { plainText, today, weekdayOf } from '@/ui/format'
 
 /** An officer's visits of the coming week, two a day; a third place says how many more. */
 const props = defineProps<{ load: Load<Schemas['ReadOwnVisitsTrips']> }>()

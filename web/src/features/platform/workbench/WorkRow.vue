@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import BulkButton from '@/ui/many/BulkButton.vue'
+import BulkButton from '@/ui/bulk/BulkButton.vue'
 import { useNow } from '@/ui/useNow'
-import { dayText, shortText, today } from '@/ui/words'
+import { dayText, shortText, today } from '@/ui/format'
 import { aboutOf, clockOf, leadOf, whoseOf, type Row } from './rows'
 
 /** One row: its time, what is wrong, and the action. `looks` is for matters that wait for others, `past` for those that the reader has handled. */

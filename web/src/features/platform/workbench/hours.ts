@@ -1,5 +1,5 @@
 import type { Schemas } from '@/api/served'
-import { dateText, minuteText, shortText, toMillis } from '@/ui/words'
+import { dateText, minuteText, shortText, toMillis } from '@/ui/format'
 
 export type Hours = Schemas['ReadWeekHours']
 

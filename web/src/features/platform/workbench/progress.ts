@@ -1,5 +1,5 @@
 import { get } from '@/api/client'
-import { DAY, dayText, thisYear, today, toMillis } from '@/ui/words'
+import { DAY, dayText, thisYear, today, toMillis } from '@/ui/format'
 
 /** One line of 本季度进度. Its figures are asked of the page that it opens, so the two cannot differ. */
 export interface Progress { name: string, path: string, done: number, total: number, expected?: number, say: string }

@@ -2,7 +2,7 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { shortName } from '@/features/monitoring/latest/latest'
 import { readClock } from '@/ui/clock'
-import { dateText, dayText, plainText, spanText, toMillis } from '@/ui/words'
+import { dateText, dayText, plainText, spanText, toMillis } from '@/ui/format'
 
 export type Item = Schemas['InboxItem']
 

@@ -2,7 +2,7 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { nextTick, shallowRef } from 'vue'
 import { useSigning, type SigningRow } from './useSigning'
 
-vi.mock('@/ui/say', () => ({ sayDone: () => {} }))
+vi.mock('@/ui/feedback', () => ({ sayDone: () => {} }))
 afterEach(() => vi.unstubAllGlobals())
 
 function row(id: string, type: string, more: object = {}) {

@@ -1,8 +1,8 @@
 import { computed, reactive, ref, shallowRef, watch, type Ref } from 'vue'
 import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { AT_ONCE } from '@/ui/many/useBulkAction'
-import { sayDone } from '@/ui/say'
+import { AT_ONCE } from '@/ui/bulk/useBulkAction'
+import { showSuccess } from '@/ui/feedback'
 
 export type SigningRow = Schemas['ListSigningRow']
 
@@ -65,7 +65,7 @@ export function useSigning(rows: Readonly<Ref<readonly SigningRow[]>>, reload: (
     ;[running.value, leftOut.value] = [true, []]
     try {
       const done = await work()
-      if (done) sayDone(`已${word} ${done} 件${leftOut.value.length ? `，${leftOut.value.length} 件没有签` : ''}`)
+      if (done) showSuccess(`已${word} ${done} 件${leftOut.value.length ? `，${leftOut.value.length} 件没有签` : ''}`)
     }
     finally {
       // Until then the signed rows are still shown.

@@ -7,8 +7,8 @@ import { useSession } from '@/frame/session'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import RequestForm from '@/ui/RequestForm.vue'
 import FormField from '@/ui/FormField.vue'
-import { act, confirmAct, sayDone } from '@/ui/say'
-import { plainText } from '@/ui/words'
+import { perform, confirmAction, showSuccess } from '@/ui/feedback'
+import { plainText } from '@/ui/format'
 
 /** What the monitoring centre does to one camera, or to all that are ticked. */
 const props = defineProps<{ cameras: readonly RowOf<'/api/cameras'>[] }>()
@@ -35,14 +35,14 @@ function ask() {
 
 async function save() {
   const { count } = await call('POST', '/api/cameras/account', { ...login.value, cameras: shown.value.map(({ id, stamp }) => ({ id, stamp })) })
-  sayDone(`已${login.value.account ? '设置' : '清除'} ${count} 台摄像机的账号`)
+  showSuccess(`已${login.value.account ? '设置' : '清除'} ${count} 台摄像机的账号`)
   if (count === 1) void check()
 }
 
 async function readCertificates() {
   const asked = secure.value.map(camera => camera.id)
   reading.value = true
-  const certificates = await act(async () => {
+  const certificates = await perform(async () => {
     const byHost = new Map<string, typeof trust.value.certificates[number]>()
     for (const id of asked) for (const each of await get(`/api/cameras/${id}/certificates`)) byHost.set(each.host, each)
     return [...byHost.values()]
@@ -56,28 +56,28 @@ async function readCertificates() {
 
 async function saveTrust() {
   const { count } = await call('POST', '/api/cameras/certificates', trust.value)
-  sayDone(`已信任 ${count} 台摄像机的证书`)
+  showSuccess(`已信任 ${count} 台摄像机的证书`)
   if (ids.value.length === 1) void check()
 }
 
 async function distrust() {
-  if (!await confirmAct('取消后，从这些 https 地址取不到图片，直到重新信任。', '取消信任')) return
-  if (await act(() => call('POST', '/api/cameras/certificates', { ids: ids.value, certificates: [] }), '已取消信任')) emit('done')
+  if (!await confirmAction('取消后，从这些 https 地址取不到图片，直到重新信任。', '取消信任')) return
+  if (await perform(() => call('POST', '/api/cameras/certificates', { ids: ids.value, certificates: [] }), '已取消信任')) emit('done')
 }
 
 async function check() {
   checking.value = true
-  await act(() => call('POST', `/api/cameras/${ids.value[0]!}/check`), '已检查')
+  await perform(() => call('POST', `/api/cameras/${ids.value[0]!}/check`), '已检查')
   checking.value = false
   emit('done')
 }
 
 async function turn(switches: { records?: boolean, pictureIgnored?: boolean }) {
-  if (switches.records === false && !await confirmAct('停止后，循环录像会被清除，超标时不再留存录像。已留存的录像不受影响。', '停止录像')) return
+  if (switches.records === false && !await confirmAction('停止后，循环录像会被清除，超标时不再留存录像。已留存的录像不受影响。', '停止录像')) return
   const asked = ids.value
-  const changed = await act(() => call('POST', '/api/cameras/switches', { ids: asked, ...switches }))
+  const changed = await perform(() => call('POST', '/api/cameras/switches', { ids: asked, ...switches }))
   if (!changed) return
-  sayDone(`已设置 ${changed.count} 台${changed.count < asked.length ? `，另有 ${asked.length - changed.count} 台没有 rtsp 地址，不能录像` : ''}`)
+  showSuccess(`已设置 ${changed.count} 台${changed.count < asked.length ? `，另有 ${asked.length - changed.count} 台没有 rtsp 地址，不能录像` : ''}`)
   emit('done')
 }
 </script>

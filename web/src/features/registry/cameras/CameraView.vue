@@ -6,13 +6,13 @@ import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import LivePlayer from '@/ui/video/LivePlayer.vue'
 import MediaMissing from '@/ui/video/MediaMissing.vue'
-import { fullText, type Instant, isoText, minuteText, plainText } from '@/ui/words'
+import { fullText, type Instant, isoText, minuteText, plainText } from '@/ui/format'
 import CameraActs from './CameraActs.vue'
 import ClipLines from './ClipLines.vue'
 
@@ -29,7 +29,7 @@ const clip = ref({ from: '', minutes: 2, reason: '' })
 
 async function take() {
   taking.value = true
-  still.value = await act(() => call('POST', `/api/cameras/${props.camera.id}/picture`))
+  still.value = await perform(() => call('POST', `/api/cameras/${props.camera.id}/picture`))
   taking.value = false
 }
 

@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { get, queryText } from '@/api/client'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, shortText } from '@/ui/words'
+import { plainText, shortText } from '@/ui/format'
 import ClipView from './ClipView.vue'
 
 /** The latest clips of a camera, or of an outlet in a period. A click plays one. */

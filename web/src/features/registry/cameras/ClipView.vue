@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { RowOf } from '@/api/served'
 import MediaPlayer from '@/ui/MediaPlayer.vue'
-import { fullText, plainText, sizeText } from '@/ui/words'
+import { fullText, plainText, sizeText } from '@/ui/format'
 
 defineProps<{ clip: RowOf<'/api/cameras/clips'> }>()
 </script>

@@ -5,7 +5,7 @@ import type { RowOf } from '@/api/served'
 import { useSession } from '@/frame/session'
 import FormDrawer from '@/ui/FormDrawer.vue'
 import { useLoad } from '@/ui/useLoad'
-import { type Instant, isoText, plainText } from '@/ui/words'
+import { type Instant, isoText, plainText } from '@/ui/format'
 import ClipLines from './ClipLines.vue'
 
 const CameraView = defineAsyncComponent(() => import('./CameraView.vue'))

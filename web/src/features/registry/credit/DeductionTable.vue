@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** 扣分情形: each with the matter that proves it; those that no longer count stay, with the reason. */
 const props = defineProps<{ deductions: readonly Schemas['Deduction'][], chosen?: readonly number[] }>()

@@ -2,7 +2,7 @@
 import { ref, shallowRef } from 'vue'
 import { useRoute } from 'vue-router'
 import { pathOf, post } from '@/api/client'
-import type { LifeFile, ThingOf } from '@/api/served'
+import type { EntityDetails, EntityOf } from '@/api/served'
 import { words } from '@/api/words'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FileLinks from '@/ui/FileLinks.vue'
@@ -12,7 +12,7 @@ import DeductionTable from './DeductionTable.vue'
 
 const id = String(useRoute().params.id)
 const path = `/api/credit-ratings/${id}` as const
-type File = LifeFile<ThingOf<typeof path>>
+type File = EntityDetails<EntityOf<typeof path>>
 
 const page = ref<{ reload: () => Promise<void> }>()
 const deciding = ref(false)

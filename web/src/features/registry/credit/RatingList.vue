@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 
 /** The latest that is over. */
 const lastYear = () => Number(today().slice(0, 4)) - 1

@@ -5,7 +5,7 @@ import { useSession } from '@/frame/session'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 
 /** The outside departments that forms offer. A new bureau ticks the usual ones. */
 const session = useSession()
@@ -33,7 +33,7 @@ async function add() {
     :empty="{ title: '尚未登记外部门', detail: '交办、移送和发函时从这里选单位。点“添加常见部门”，公安、住建、城管、水利和各乡镇一次加齐。' }">
     <template #actions="{ reload }">
       <template v-if="session.may('checkOrders')">
-        <el-button @click="act(offer)">添加常见部门</el-button>
+        <el-button @click="perform(offer)">添加常见部门</el-button>
         <el-button @click="$router.push('/departments/import')">导入</el-button>
       </template>
       <RequestButton path="/api/departments" word="登记部门" duty="checkOrders" @done="reload" />

@@ -5,7 +5,7 @@ import type { Answer } from '@/api/served'
 import { useSession } from '@/frame/session'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 
 /** 登记已披露的内容: by the enterprise for itself, or by the bureau for one it has seen. */
 const props = defineProps<{ year: number, source?: { id: string, name: string } }>()

@@ -6,7 +6,7 @@ import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 import DisclosureForm from './DisclosureForm.vue'
 
 /** 依法披露: which key unit has published what, with the rate of each county above. */

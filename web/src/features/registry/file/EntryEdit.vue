@@ -6,7 +6,7 @@ import { useSession } from '@/frame/session'
 import RequestInput from '@/ui/RequestInput.vue'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import type { Entry, EntryField, EntryKind, EntryTable } from './entries'
 
@@ -42,7 +42,7 @@ async function save() {
   if (!office) await (now ? call('PUT', `/api/entries/${now.id}/own`, form) : call('POST', `/api/sources/${props.source}/entries/own`, form))
   else if (now) await call('PUT', `/api/entries/${now.id}`, form)
   else await call('POST', `/api/sources/${props.source}/entries`, form)
-  sayDone('已保存')
+  showSuccess('已保存')
   emit('saved')
 }
 </script>

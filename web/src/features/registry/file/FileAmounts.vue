@@ -3,7 +3,7 @@ import { computed, watch } from 'vue'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { DAY, dateText, dayName, shortNumber, toMillis } from '@/ui/words'
+import { DAY, dateText, dayName, shortNumber, toMillis } from '@/ui/format'
 
 /** 许可排放量: what the year has used of the permit, against the place where time stands. */
 const props = defineProps<{ enterprise: string, day: string, past: boolean }>()

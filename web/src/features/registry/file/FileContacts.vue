@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { call } from '@/api/client'
 import PhoneNumber from '@/ui/PhoneNumber.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { Source } from '../sources/source'
 import type { Entry } from './entries'
 

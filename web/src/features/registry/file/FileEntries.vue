@@ -8,7 +8,7 @@ import FormDrawer from '@/ui/FormDrawer.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dayText, minuteText, plainText, today } from '@/ui/words'
+import { dayText, minuteText, plainText, today } from '@/ui/format'
 import EntryEdit from './EntryEdit.vue'
 import { answerText, entryTable, groupsOf, type Entry, type EntryKind } from './entries'
 

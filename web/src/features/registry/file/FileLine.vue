@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { Schemas } from '@/api/served'
-import { dateText, dayName, minuteText, plainText, today } from '@/ui/words'
+import { dateText, dayName, minuteText, plainText, today } from '@/ui/format'
 
 /** 办理记录: everything that is known of the source, by day, the latest first. */
 const props = defineProps<{ lines: readonly Schemas['SourceHappening'][] }>()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
-import { plainText, shortText } from '@/ui/words'
+import { plainText, shortText } from '@/ui/format'
 
 /** 未办结: what waits for somebody, due first; of a past day, what was open when it ended. */
 const props = defineProps<{ matters: readonly Schemas['OpenMatter'][], name: string, past?: string }>()

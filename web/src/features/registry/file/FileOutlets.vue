@@ -7,7 +7,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { DAY, isoText, minuteText, plainText, shortNumber, toMillis, unitText } from '@/ui/words'
+import { DAY, isoText, minuteText, plainText, shortNumber, toMillis, unitText } from '@/ui/format'
 import type { Outlet } from '../sources/source'
 
 /** The outlets with the last 24 hours of what is limited: the worst with curves, the others in one line each. */

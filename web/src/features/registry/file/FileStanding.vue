@@ -5,7 +5,7 @@ import { words } from '@/api/words'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import DeductionTable from '../credit/DeductionTable.vue'
 
 /** 信用和风险: the published level, what the record of the last twelve months would come to, and what makes the source risky. */

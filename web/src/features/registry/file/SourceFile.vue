@@ -12,10 +12,10 @@ import LoadState from '@/ui/LoadState.vue'
 import { daysOfPeriod } from '@/ui/periods'
 import StateTag from '@/ui/StateTag.vue'
 import ReturnedNotes from '@/ui/ReturnedNotes.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive, useLiveFor } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dayName, dayOfCell, plainText, today } from '@/ui/words'
+import { dayName, dayOfCell, plainText, today } from '@/ui/format'
 import MergeForm from '../merging/MergeForm.vue'
 import ListingForm from '../lists/ListingForm.vue'
 import BasicFacts from '../sources/BasicFacts.vue'
@@ -86,7 +86,7 @@ const planning = ref(false)
 const saving = ref(false)
 async function save(form: 'pdf' | 'docx') {
   saving.value = true
-  await act(() => (form === 'pdf' ? download(`/api/sources/${id}/dossier/pdf`, asOf.value) : download(`/api/sources/${id}/dossier`, asOf.value)))
+  await perform(() => (form === 'pdf' ? download(`/api/sources/${id}/dossier/pdf`, asOf.value) : download(`/api/sources/${id}/dossier`, asOf.value)))
   saving.value = false
 }
 /** What the source discharges, where that is a single element. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { Schemas } from '@/api/served'
-import { dateText, dayName, today, toMillis } from '@/ui/words'
+import { dateText, dayName, today, toMillis } from '@/ui/format'
 
 /** A year at a glance: hours above a limit by week, and what the bureau did. Pointing and pulling chooses a day. */
 const props = defineProps<{

@@ -9,7 +9,7 @@ import FormField from '@/ui/FormField.vue'
 import RegionMap from '@/ui/RegionMap.vue'
 import type { MapArea } from '@/ui/map/points'
 import type { Place } from '@/ui/map/reach'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { datumWord } from '../sources/source'
 
 /** 划定边界: drawn on the map, or taken from a map file or a table of corners. */

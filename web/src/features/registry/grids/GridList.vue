@@ -7,8 +7,8 @@ import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
 import ListPage from '@/ui/ListPage.vue'
 import PhoneNumber from '@/ui/PhoneNumber.vue'
-import { act } from '@/ui/say'
-import { isoText, plainText } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { isoText, plainText } from '@/ui/format'
 import GridBorder from './GridBorder.vue'
 import GridForm from './GridForm.vue'
 import GridWalks from './GridWalks.vue'
@@ -25,7 +25,7 @@ function border(row: Row) { [chosen.value, bordering.value] = [row, true] }
 function enter(row: Row) { [chosen.value, walking.value] = [row, true] }
 const open = (round: { id: string }) => router.push(`/grids/patrols/${round.id}`)
 async function walk(row: Row) {
-  const round = row.underWay ? { id: row.underWay } : await act(() => call('POST', `/api/grids/${row.id}/patrols/start`))
+  const round = row.underWay ? { id: row.underWay } : await perform(() => call('POST', `/api/grids/${row.id}/patrols/start`))
   if (round) await open(round)
 }
 </script>

@@ -9,10 +9,10 @@ import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import type { MapArea } from '@/ui/map/points'
 import RegionMap from '@/ui/RegionMap.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import GridBorder from './GridBorder.vue'
 import GridForm from './GridForm.vue'
 
@@ -50,7 +50,7 @@ const row = shallowRef<RowOf<'/api/grids'>>()
 const [editing, bordering, removing] = [ref(false), ref(false), ref(false)]
 const dialogs = { editing, bordering, removing }
 async function open(dialog: keyof typeof dialogs, node?: Node) {
-  row.value = node && (await act(() => get('/api/grids', { q: node.name, division: node.division, size: 200 })))?.items.find(one => one.id === node.id)
+  row.value = node && (await perform(() => get('/api/grids', { q: node.name, division: node.division, size: 200 })))?.items.find(one => one.id === node.id)
   if (row.value || !node) dialogs[dialog].value = true
 }
 </script>

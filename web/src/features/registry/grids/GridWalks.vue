@@ -2,7 +2,7 @@
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 
 /** The rounds through a grid, newest first, with their photos and what was reported on them. */
 const props = defineProps<{ id: string }>()

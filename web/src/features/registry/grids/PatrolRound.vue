@@ -10,7 +10,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { useNow } from '@/ui/useNow'
-import { fullText, plainText, toMillis } from '@/ui/words'
+import { fullText, plainText, toMillis } from '@/ui/format'
 import ProblemReport from './ProblemReport.vue'
 
 /** 一次巡查: report what is wrong on the way, and end the round. Made for a telephone. */

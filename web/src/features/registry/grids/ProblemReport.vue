@@ -7,10 +7,10 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import FileUpload from '@/ui/FileUpload.vue'
 import FirmPicker from '@/ui/FirmPicker.vue'
 import FormField from '@/ui/FormField.vue'
-import { mostOf } from '@/ui/limits'
-import { sayDone } from '@/ui/say'
+import { maxLengthOf } from '@/ui/limits'
+import { showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { isoText } from '@/ui/words'
+import { isoText } from '@/ui/format'
 
 /** 上报问题 from a round: photo, place and what it is; grid, time and source of the clue are known. */
 const props = defineProps<{ patrol: string }>()
@@ -39,7 +39,7 @@ async function save() {
     patrolId: props.patrol, sourceCode: 'routine_inspection', sourceSubcode: 'grid', foundAt: isoText(), fileIds: files.map(file => file.id),
     enterpriseId: enterpriseId || null, outletId: null, target: null, division: null,
   })
-  sayDone(`已上报，线索 ${made.number}`)
+  showSuccess(`已上报，线索 ${made.number}`)
 }
 const check = (now: ReturnType<typeof fresh>) => ({
   content: now.content.trim() ? undefined : ['请写明看到的情况。'], element: now.element ? undefined : ['请选择环境要素。'],
@@ -51,7 +51,7 @@ const check = (now: ReturnType<typeof fresh>) => ({
   <ActionDialog v-model="model" v-model:open="open" title="上报问题" verb="上报" next="登记为线索，由执法人员核实。" :save="save" :check="check" @done="emit('done')">
     <FormField v-slot="{ id }" field="fileIds" label="照片"><FileUpload :id="id" v-model="model.files" /></FormField>
     <FormField v-slot="{ id }" field="content" label="情况" required>
-      <el-input :id="id" v-model="model.content" type="textarea" :rows="3" :maxlength="mostOf('/api/clues', 'content')" placeholder="看到什么，例如：砂石露天堆放，没有覆盖" />
+      <el-input :id="id" v-model="model.content" type="textarea" :rows="3" :maxlength="maxLengthOf('/api/clues', 'content')" placeholder="看到什么，例如：砂石露天堆放，没有覆盖" />
     </FormField>
     <FormField field="element" label="环境要素" required>
       <el-radio-group v-model="model.element" aria-label="环境要素">
@@ -59,7 +59,7 @@ const check = (now: ReturnType<typeof fresh>) => ({
       </el-radio-group>
     </FormField>
     <FormField v-slot="{ id }" field="place" label="地点" :required="!model.enterpriseId" hint="已取手机定位的，可以补充路名和门牌。">
-      <el-input :id="id" v-model="model.place" :maxlength="mostOf('/api/clues', 'place')" />
+      <el-input :id="id" v-model="model.place" :maxlength="maxLengthOf('/api/clues', 'place')" />
     </FormField>
     <FormField v-slot="{ id }" field="enterpriseId" label="涉及的企业" hint="不清楚的不填。">
       <FirmPicker :id="id" :model-value="model.enterpriseId" @update:model-value="firm => { model.enterpriseId = firm ?? '' }" />

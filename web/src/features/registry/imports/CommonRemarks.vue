@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** What is remarked of many rows, said once. The column is its title, empty for the whole row. */
 defineProps<{ remarks: readonly { column: string, message: string, count: number }[] }>()

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { isIn, keyOf, outcomes, type Answer, type Batch, type Doubt, type Row, type Tab } from './batch'
 import ImportChanges from './ImportChanges.vue'
 import ImportDoubts from './ImportDoubts.vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { answerTo, keyOf, type Answer, type Batch, type Doubt } from './batch'
 
 /** The words that may mean several things. A choice holds for all rows that have the word, and can be changed again. */

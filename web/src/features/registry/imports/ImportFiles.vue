@@ -2,9 +2,9 @@
 import { computed, ref, shallowRef } from 'vue'
 import { call, callWith, fetchFile, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
-import { numberText, plainText } from '@/ui/words'
+import { numberText, plainText } from '@/ui/format'
 import JudgingProgress from './JudgingProgress.vue'
 import UndoImport from './UndoImport.vue'
 import VerdictSums from './VerdictSums.vue'
@@ -28,7 +28,7 @@ const taking = ref(false)
 const answers = ref<Record<number, string | undefined>>({})
 const batch = ref(props.id ?? '')
 const show = (now?: Schemas['ManyFilesView']) => { view.value = now ?? view.value }
-const look = async () => show(await act(() => get(`/api/imports/batches/${batch.value}/files`)))
+const look = async () => show(await perform(() => get(`/api/imports/batches/${batch.value}/files`)))
 
 async function send() {
   for (const file of props.files) {
@@ -36,7 +36,7 @@ async function send() {
     body.append('file', file, file.name)
     body.append('path', file.webkitRelativePath || file.name)
     if (batch.value) body.append('batchId', batch.value)
-    const added = await act(() => call('POST', `/api/imports/${props.kind}/files`, body))
+    const added = await perform(() => call('POST', `/api/imports/${props.kind}/files`, body))
     if (added) batch.value = added.id
     else if (unsent.value.push(file.name) > 4) break
     sent.value++
@@ -53,21 +53,21 @@ async function check() {
     answers.value[at] ? [{ title, typed, options, chosen: answers.value[at] }] : [])
   answers.value = {}
   taking.value = false
-  await act(() => call('POST', `/api/imports/batches/${batch.value}/files/check`, { answers: said }))
+  await perform(() => call('POST', `/api/imports/batches/${batch.value}/files/check`, { answers: said }))
   await look()
 }
 
 async function take() {
   taking.value = true
-  await act(() => callWith(`/api/imports/batches/${batch.value}/files/take`, { judge: judge.value }))
+  await perform(() => callWith(`/api/imports/batches/${batch.value}/files/take`, { judge: judge.value }))
   await look()
 }
 
 async function open(number: number) {
-  const file = await act(() => fetchFile(`/api/imports/batches/${batch.value}/files/${number}`))
+  const file = await perform(() => fetchFile(`/api/imports/batches/${batch.value}/files/${number}`))
   if (file) emit('open', file)
 }
-const leaveOut = async (number: number) => show(await act(() => call('POST', `/api/imports/batches/${batch.value}/files/${number}/leave`)))
+const leaveOut = async (number: number) => show(await perform(() => call('POST', `/api/imports/batches/${batch.value}/files/${number}/leave`)))
 
 void (sending.value ? send() : props.again ? check() : look())
 useLive('imports', () => { if (view.value?.working) void look() })

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { Reading, RowNote, SheetView } from './sheet'
 import SheetGrid from './SheetGrid.vue'
 

@@ -8,9 +8,9 @@ import PasswordSlips from '@/features/platform/accounts/PasswordSlips.vue'
 import { useMenuChoices } from '@/frame/menuChoices'
 import PageTitle from '@/frame/PageTitle.vue'
 import CodeLink from '@/ui/CodeLink.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 import { carriedOver, type Answer, type Batch, type Doubt } from './batch'
 import ImportCheck from './ImportCheck.vue'
 import ImportFiles from './ImportFiles.vue'
@@ -140,7 +140,7 @@ async function again() {
 async function settle(answers: Answer[], remember: boolean | null) {
   const { id, strange, left } = batch.value!
   busy.value = true
-  const now = await act(() => call('POST', `/api/imports/batches/${id}/settle`, { answers, remember }))
+  const now = await perform(() => call('POST', `/api/imports/batches/${id}/settle`, { answers, remember }))
   busy.value = false
   if (!now || batch.value?.id !== id) return
   batch.value = { ...now, strange, left }
@@ -149,13 +149,13 @@ async function settle(answers: Answer[], remember: boolean | null) {
 
 async function handBack() {
   handedBack = true
-  await act(() => download(`/api/imports/batches/${batch.value!.id}/bad`))
+  await perform(() => download(`/api/imports/batches/${batch.value!.id}/bad`))
 }
 
 async function resume(id: string) {
   sent.value = []
   columns.value = undefined
-  batch.value = await act(() => get(`/api/imports/batches/${id}`))
+  batch.value = await perform(() => get(`/api/imports/batches/${id}`))
   settled = batch.value?.doubts ?? []
 }
 
@@ -187,7 +187,7 @@ async function take(judge: boolean) {
   busy.value = true
   const now = batch.value!
   batch.value = { ...now, working: true }
-  const left = await act(() => callWith(`/api/imports/batches/${now.id}/take`, { judge }))
+  const left = await perform(() => callWith(`/api/imports/batches/${now.id}/take`, { judge }))
   slips.value = [...left?.slips ?? []]
   // A taking that failed may have brought some rows in.
   batch.value = left ?? await get(`/api/imports/batches/${now.id}`).catch(() => now)
@@ -225,7 +225,7 @@ useLive('imports', () => void follow())
             <el-option v-for="one in kinds.filter(one => one.group === group)" :key="one.key" :value="one.key" :label="one.name" />
           </el-option-group>
         </el-select>
-        <el-button @click="act(() => download(`/api/imports/${kind}/template`))">下载模板</el-button>
+        <el-button @click="perform(() => download(`/api/imports/${kind}/template`))">下载模板</el-button>
         <span class="hint">模板带下拉选项，另有一页填写说明。{{ hints[kind] }}</span>
       </li>
       <li>
@@ -236,7 +236,7 @@ useLive('imports', () => void follow())
         <template v-if="measurements">
           <input ref="folderInput" type="file" webkitdirectory class="only-read" tabindex="-1" aria-hidden="true" @change="picked">
           <el-button @click="folderInput?.click()">选择文件夹</el-button>
-          <el-button v-if="alone" @click="act(() => download(`/api/imports/${kind}/template`))">下载模板</el-button>
+          <el-button v-if="alone" @click="perform(() => download(`/api/imports/${kind}/template`))">下载模板</el-button>
           <span class="hint">可以选多个文件或者压缩包，每个文件最多 5 万行。排放口不必有数采仪。先看到判定结果，再决定是否写入。</span>
         </template>
         <span v-else-if="kind" class="hint">Excel、WPS 表格或者纯文本表格，一次最多 5 万行；表头相同的几个文件可以一起选。列名与模板不同也可以。上传只作检查，不写入。</span>

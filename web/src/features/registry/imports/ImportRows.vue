@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { answerTo, keyOf, outcomes, type Answer, type Row } from './batch'
 import { commonRemarks } from './repeatedRemarks'
 import CommonRemarks from './CommonRemarks.vue'

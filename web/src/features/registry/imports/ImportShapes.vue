@@ -5,7 +5,7 @@ import { toneColours, type MapArea, type MapLine, type MapPoint } from '@/ui/map
 import type { Place } from '@/ui/map/reach'
 import RegionMap from '@/ui/RegionMap.vue'
 import { useLoad } from '@/ui/useLoad'
-import { numberText, plainText } from '@/ui/words'
+import { numberText, plainText } from '@/ui/format'
 
 /** The areas, lines and points of the rows that wait in a batch, as they will be stored. A list without any shows nothing. */
 const props = defineProps<{

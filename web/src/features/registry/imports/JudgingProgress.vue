@@ -2,14 +2,14 @@
 import { ref, watch } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 
 /** Whether the measurements of an import are judged: a button that asks for it, how far it is, or the way to the verdicts. */
 const props = defineProps<{ id: string, known?: Schemas['ImportJudging'] }>()
 const judging = ref(props.known)
 const look = async () => { judging.value = await get(`/api/imports/batches/${props.id}/judging`) }
-const ask = async () => { judging.value = await act(() => call('POST', `/api/imports/batches/${props.id}/judge`)) ?? judging.value }
+const ask = async () => { judging.value = await perform(() => call('POST', `/api/imports/batches/${props.id}/judge`)) ?? judging.value }
 watch(() => props.known, (now) => { if (now) judging.value = now; else void look() }, { immediate: true })
 useLive('imports', () => { if (!props.known || judging.value?.daysLeft) void look() })
 </script>

@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 import JudgingProgress from './JudgingProgress.vue'
 import UndoImport from './UndoImport.vue'
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { folded, lettersOf, partOf, type RowNote, type SheetView, type ShownRow } from './sheet'
 
 /** The sheet as it came, on white; how it is read, on blue above its columns and beside its rows. */

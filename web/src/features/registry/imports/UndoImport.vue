@@ -5,7 +5,7 @@ import type { Schemas } from '@/api/served'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { sayKept } from '@/ui/say'
+import { showPending } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import UndoneRows from './UndoneRows.vue'
 
@@ -49,7 +49,7 @@ function undone() {
   telling.value = Boolean(sum.value?.keptRows.count)
   if (telling.value || !sum.value) return
   const unit = props.kind === 'people' ? '人' : props.kind === 'series' ? '份数据' : '行'
-  sayKept(`已删除 ${sum.value.removedRows.count} ${unit}，恢复 ${sum.value.restoredRows.count} ${unit}`)
+  showPending(`已删除 ${sum.value.removedRows.count} ${unit}，恢复 ${sum.value.restoredRows.count} ${unit}`)
   emit('done')
 }
 </script>

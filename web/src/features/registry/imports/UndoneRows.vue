@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { Schemas } from '@/api/served'
-import { fullText, plainText } from '@/ui/words'
+import { fullText, plainText } from '@/ui/format'
 
 /** What taking an import back will do, or has done: the rows that stay first, each with its reason. */
 const props = defineProps<{ undone: Schemas['UndoImportUndone'], ofPeople: boolean, done?: boolean }>()

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { call, get } from '@/api/client'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/words'
+import { minuteText, plainText } from '@/ui/format'
 
 /** What waits from earlier batches of files, what earlier versions may have stored wrongly, and the folder whose files are imported unattended. */
 const props = defineProps<{ kind: string }>()
@@ -12,7 +12,7 @@ const folder = useLoad(() => get(`/api/imports/${props.kind}/folder`))
 const suspects = useLoad(() => get(`/api/imports/${props.kind}/suspects`))
 useLive('imports', () => void folder.reload())
 async function set(watched: boolean, judges: boolean) {
-  folder.data.value = await act(() => call('POST', `/api/imports/${props.kind}/folder`, { watched, judges })) ?? folder.data.value
+  folder.data.value = await perform(() => call('POST', `/api/imports/${props.kind}/folder`, { watched, judges })) ?? folder.data.value
 }
 </script>
 

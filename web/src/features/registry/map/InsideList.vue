@@ -3,7 +3,7 @@ import { computed, watch } from 'vue'
 import { downloadList, get } from '@/api/client'
 import type { QueryOf } from '@/api/served'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import SpotList from './SpotList.vue'
 
@@ -20,7 +20,7 @@ const spots = computed(() => (load.data.value?.items ?? []).map(row => {
     row.upstream && `沿${row.upstream.water || '河'} ${distance(row.upstream.metres)}，${row.upstream.outlet}`].filter(Boolean).join(' · ') }
 }))
 const columns = ['name', 'distance', 'direction', 'condition', 'divisionName', 'industryName', 'address', 'longitude', 'latitude']
-const save = (format: string) => act(() => downloadList('/api/sources/within', {
+const save = (format: string) => perform(() => downloadList('/api/sources/within', {
   ...props.query, format,
   columns: [...columns, ...props.query.wind ? ['upwindHours'] : [], ...props.query.river ? ['river', 'upstreamOutlet', 'upstream'] : []].join(','),
 }))

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import StateTag from '@/ui/StateTag.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { MarkItem } from './marks'
 
 /** What lies at one place, each with the way to its page. */

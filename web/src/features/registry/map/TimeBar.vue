@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useIntervalFn } from '@vueuse/core'
 import { computed, onDeactivated, watch } from 'vue'
-import { dayOfCell, today } from '@/ui/words'
+import { dayOfCell, today } from '@/ui/format'
 
 /** The hours of one day: pulled by hand, or one after the other. */
 const props = defineProps<{

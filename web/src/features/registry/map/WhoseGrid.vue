@@ -4,7 +4,7 @@ import { call, get } from '@/api/client'
 import type { Place } from '@/ui/map/reach'
 import PhoneNumber from '@/ui/PhoneNumber.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** Says in whose grid a place lies, the smallest grid first. */
 const props = defineProps<{ place: Place }>()

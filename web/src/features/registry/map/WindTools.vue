@@ -3,8 +3,8 @@ import { ref } from 'vue'
 import { get } from '@/api/client'
 import type { Answer } from '@/api/served'
 import MomentPicker from '@/ui/MomentPicker.vue'
-import { act } from '@/ui/say'
-import { isoText, plainText } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { isoText, plainText } from '@/ui/format'
 import { compass, directionsIn } from './wind'
 
 /** 上风向: where the wind came from, chosen by hand or taken from a logger that reports it. */
@@ -15,7 +15,7 @@ const asking = ref(false)
 const stations = ref<Answer<'/api/readings/winds'>>()
 
 async function ask() {
-  if (from.value && until.value) stations.value = await act(() => get('/api/readings/winds', { from: from.value!, until: until.value! }))
+  if (from.value && until.value) stations.value = await perform(() => get('/api/readings/winds', { from: from.value!, until: until.value! }))
 }
 function take(hours: readonly { degrees: number }[]) {
   wind.value = hours.map(hour => hour.degrees).join(',')

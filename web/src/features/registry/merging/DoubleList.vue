@@ -5,7 +5,7 @@ import { useDivisions } from '@/frame/divisions'
 import LoadState from '@/ui/LoadState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import MergeForm from './MergeForm.vue'
 
 /** 疑似重复: files that may be of one enterprise, side by side. */

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { call } from '@/api/client'
-import { faultsOf, fieldsIn } from '@/ui/asked'
+import { validateFields, fieldsIn } from '@/ui/formOptions'
 import AskFields from '@/ui/AskFields.vue'
 import FormPage from '@/ui/FormPage.vue'
-import { sayDone } from '@/ui/say'
-import { today } from '@/ui/words'
+import { showSuccess } from '@/ui/feedback'
+import { today } from '@/ui/format'
 
 const props = defineProps<{ person: string }>()
 const emit = defineEmits<{ saved: [], cancel: [] }>()
@@ -14,12 +14,12 @@ const fields = fieldsIn({ path: '/api/people/{}/absences' })
 
 async function save() {
   await call('POST', `/api/people/${props.person}/absences`, model.value)
-  sayDone('已登记')
+  showSuccess('已登记')
 }
 </script>
 
 <template>
-  <FormPage v-model="model" name="" :save="save" :check="now => faultsOf(fields, now)" verb="登记"
+  <FormPage v-model="model" name="" :save="save" :check="now => validateFields(fields, now)" verb="登记"
     next="这些天派任务时不会列出此人。其间到期的事项列入负责人待办的“交接”。" @saved="emit('saved')" @cancel="emit('cancel')">
     <AskFields v-model="model" :fields="fields" />
   </FormPage>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { call } from '@/api/client'
-import { faultsOf, fieldsIn } from '@/ui/asked'
+import { validateFields, fieldsIn } from '@/ui/formOptions'
 import AskFields from '@/ui/AskFields.vue'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
 import FormPage from '@/ui/FormPage.vue'
-import { sayDone } from '@/ui/say'
-import { today } from '@/ui/words'
+import { showSuccess } from '@/ui/feedback'
+import { today } from '@/ui/format'
 import type { Certificate } from './person'
 
 const props = defineProps<{ person: string, division: string, certificate?: Certificate }>()
@@ -22,12 +22,12 @@ const fields = fieldsIn({ path: '/api/people/{}/certificates', fit: { suspendedF
 async function save() {
   if (props.certificate) await call('PUT', `/api/people/${props.person}/certificates/${props.certificate.id}`, model.value)
   else await call('POST', `/api/people/${props.person}/certificates`, model.value)
-  sayDone('已保存执法证')
+  showSuccess('已保存执法证')
 }
 </script>
 
 <template>
-  <FormPage v-model="model" name="" :save="save" :check="form => faultsOf(fields, form)" next="证件到期、暂扣或吊销期间，不能承办任务和案件。"
+  <FormPage v-model="model" name="" :save="save" :check="form => validateFields(fields, form)" next="证件到期、暂扣或吊销期间，不能承办任务和案件。"
     @saved="emit('saved')" @cancel="emit('cancel')">
     <AskFields v-model="model" :fields="fields">
       <template #area="{ id }"><DivisionSelect :id="id" v-model="model.area" above /></template>

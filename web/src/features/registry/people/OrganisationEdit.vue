@@ -3,13 +3,13 @@ import { ref } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
-import { fieldsIn } from '@/ui/asked'
+import { fieldsIn } from '@/ui/formOptions'
 import AskFields from '@/ui/AskFields.vue'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
 import FormPage from '@/ui/FormPage.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { kindWord, type Organisation } from './person'
 
 const props = defineProps<{
@@ -43,7 +43,7 @@ const fields = fieldsIn({
 async function save() {
   if (props.organisation) await call('PUT', `/api/organisations/${props.organisation.id}`, model.value)
   else await call('POST', '/api/organisations', model.value)
-  sayDone('已保存机构')
+  showSuccess('已保存机构')
 }
 </script>
 

@@ -4,7 +4,7 @@ import { useRouter } from 'vue-router'
 import { useSession } from '@/frame/session'
 import FormDrawer from '@/ui/FormDrawer.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { dayOfCell, today } from '@/ui/words'
+import { dayOfCell, today } from '@/ui/format'
 import PersonEdit from './PersonEdit.vue'
 import { certificateStates } from './person'
 

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { call, get } from '@/api/client'
-import { fieldsIn } from '@/ui/asked'
+import { fieldsIn } from '@/ui/formOptions'
 import AskFields from '@/ui/AskFields.vue'
 import FormPage from '@/ui/FormPage.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import type { Person } from './person'
 
 const props = defineProps<{ person?: Person }>()
@@ -33,7 +33,7 @@ async function save() {
   const saved = props.person
     ? await call('PUT', `/api/people/${props.person.id}`, form)
     : await call('POST', '/api/people', form)
-  sayDone('已保存人员')
+  showSuccess('已保存人员')
   emit('saved', saved.id)
 }
 </script>

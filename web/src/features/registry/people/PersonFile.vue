@@ -11,10 +11,10 @@ import FormDrawer from '@/ui/FormDrawer.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import AbsenceEdit from './AbsenceEdit.vue'
 import { besidePerson } from './beside'
 import CertificateEdit from './CertificateEdit.vue'
@@ -50,7 +50,7 @@ function saved() {
   void load.reload()
 }
 async function remove(absenceId: string) {
-  await act(() => call('DELETE', `/api/people/${id}/absences/${absenceId}`), '已撤销')
+  await perform(() => call('DELETE', `/api/people/${id}/absences/${absenceId}`), '已撤销')
   void load.reload()
 }
 </script>

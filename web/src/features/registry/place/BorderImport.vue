@@ -8,10 +8,10 @@ import FileChoice from '@/ui/FileChoice.vue'
 import type { MapArea } from '@/ui/map/points'
 import type { Place } from '@/ui/map/reach'
 import RegionMap from '@/ui/RegionMap.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import ZoneForm from './ZoneForm.vue'
 
 /** Borders from a file or from 天地图: shown on the map and matched to their divisions before anything is stored. */
@@ -71,7 +71,7 @@ const ready = computed(() => count.value > 0 && !preview.data.value?.asksDatum &
 async function save() {
   saving.value = true
   const pieces = shapes.value.flatMap(({ at, polygons }) => (chosen.value[at] ? [{ division: chosen.value[at], polygons }] : []))
-  await act(async () => {
+  await perform(async () => {
     await call('PUT', '/api/place/borders', { origin: file.value?.name.slice(0, 200) ?? '天地图', pieces })
     emit('saved')
     emit('close')

@@ -3,10 +3,10 @@ import { computed, ref, shallowRef } from 'vue'
 import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import RegionMap from '@/ui/RegionMap.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { dateText, plainText } from '@/ui/words'
+import { dateText, plainText } from '@/ui/format'
 import ZoneForm from './ZoneForm.vue'
 
 /** The counties and zones of the installation, each with where its border came from, beside the map that they make. */
@@ -24,14 +24,14 @@ function name(one?: Part) { [zone.value, naming.value] = [one, true] }
 
 async function removeBorders(some: Part[]) {
   const what = some.length > 1 ? `导入的 ${some.length} 个边界` : `${some[0]!.name}的边界`
-  if (!await confirmAct(`删除${what}？已登记的污染源和投诉不受影响，以后可以再导入。`, '删除')) return
-  await act(() => call('POST', '/api/place/borders/remove', { divisions: some.map(one => one.code) }), '已删除边界')
+  if (!await confirmAction(`删除${what}？已登记的污染源和投诉不受影响，以后可以再导入。`, '删除')) return
+  await perform(() => call('POST', '/api/place/borders/remove', { divisions: some.map(one => one.code) }), '已删除边界')
   emit('saved')
 }
 
 async function removeZone(one: Part) {
-  if (!await confirmAct(`删除${one.name}和它的边界？以后不能再选它，旧的记录仍显示它的名称。`, '删除')) return
-  await act(() => call('DELETE', `/api/place/zones/${one.code}`), '已删除开发区')
+  if (!await confirmAction(`删除${one.name}和它的边界？以后不能再选它，旧的记录仍显示它的名称。`, '删除')) return
+  await perform(() => call('DELETE', `/api/place/zones/${one.code}`), '已删除开发区')
   emit('saved')
 }
 </script>

@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 
 /** The division of the installation: as it stands, and the search by which it is chosen or corrected. */
@@ -21,7 +21,7 @@ function search(text: string) {
 
 async function save() {
   saving.value = true
-  await act(async () => {
+  await perform(async () => {
     await call('PUT', '/api/place', { division: division.value, version: props.setting.version })
     changing.value = false
     emit('saved')

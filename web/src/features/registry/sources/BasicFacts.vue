@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { datumWord, enterpriseStates, type Source } from './source'
 
 /** `firm`: of what is none, codes, permit and industry stand only where somebody entered them. */

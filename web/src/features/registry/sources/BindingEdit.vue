@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { call } from '@/api/client'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 import type { Monitor, Outlet } from './source'
 
 const props = defineProps<{ monitor: Monitor, outlets: readonly Outlet[] }>()

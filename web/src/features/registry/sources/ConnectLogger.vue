@@ -6,9 +6,9 @@ import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
 import FormDrawer from '@/ui/FormDrawer.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import EnterpriseEdit from './EnterpriseEdit.vue'
 import MonitorEdit from './MonitorEdit.vue'
 import OutletEdit from './OutletEdit.vue'
@@ -33,19 +33,19 @@ const came = shallowRef<CameIn>()
 const mayMake = computed(() => session.may('editSources'))
 
 async function search(text: string) {
-  const rows = await act(() => get('/api/sources', { q: text, size: 20 }))
+  const rows = await perform(() => get('/api/sources', { q: text, size: 20 }))
   found.value = [...rows?.items ?? []]
 }
 void search('')
 
 async function open(id: string) {
-  source.value = id ? await act(() => get(`/api/sources/${id}`)) : undefined
+  source.value = id ? await perform(() => get(`/api/sources/${id}`)) : undefined
   making.value = undefined
 }
 
 async function letIn(id: string) {
   registered.value = id
-  came.value = await act(() => call('POST', `/api/quarantine/registered/${id}`))
+  came.value = await perform(() => call('POST', `/api/quarantine/registered/${id}`))
 }
 </script>
 

@@ -2,8 +2,8 @@
 import { computed, ref } from 'vue'
 import { call } from '@/api/client'
 import FormPage from '@/ui/FormPage.vue'
-import { sayDone } from '@/ui/say'
-import { today } from '@/ui/words'
+import { showSuccess } from '@/ui/feedback'
+import { today } from '@/ui/format'
 import StandardChange from './StandardChange.vue'
 import { basisWord, periodWord, savedText, unitsWord, type DutiesForm, type Outlet } from './source'
 import { loadRules, useChoices } from './useChoices'
@@ -49,7 +49,7 @@ const faultsOf = (errors: Readonly<Record<string, readonly string[]>>, row: stri
 
 async function save() {
   const saved = await call('PUT', `/api/outlets/${props.outlet.id}/duties`, model.value)
-  sayDone(savedText(saved, '已保存因子、标准与限值'))
+  showSuccess(savedText(saved, '已保存因子、标准与限值'))
 }
 </script>
 

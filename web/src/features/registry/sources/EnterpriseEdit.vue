@@ -6,9 +6,9 @@ import { useDivisions } from '@/frame/divisions'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
-import { mostOf } from '@/ui/limits'
-import { sayDone } from '@/ui/say'
-import { plainText } from '@/ui/words'
+import { maxLengthOf } from '@/ui/limits'
+import { showSuccess } from '@/ui/feedback'
+import { plainText } from '@/ui/format'
 import { entryTable, type EntryTable } from '../file/entries'
 import { datumWord, enterpriseStates, savedText, type EnterpriseForm, type Source } from './source'
 import { loadIndustries, useChoices } from './useChoices'
@@ -49,7 +49,7 @@ async function save() {
     ? await call('PUT', `/api/sources/${props.source.id}`, model.value)
     : await call('POST', '/api/sources', model.value)
   const samePlace = now && (['longitude', 'latitude', 'division'] as const).every(key => now[key] === model.value[key]) && model.value.datum === 'cgcs2000'
-  sayDone(savedText({ ...saved, notes: saved.notes.filter(note => !samePlace || note.field !== 'longitude') }, '已保存'))
+  showSuccess(savedText({ ...saved, notes: saved.notes.filter(note => !samePlace || note.field !== 'longitude') }, '已保存'))
   emit('saved', saved.id)
 }
 </script>
@@ -63,13 +63,13 @@ async function save() {
       </el-select>
     </FormField>
     <FormField v-slot="{ id }" field="name" :label="firm ? '企业名称' : '名称'" required>
-      <el-input :id="id" v-model="model.name" :maxlength="mostOf('/api/sources', 'name')" @change="lookAlike" />
+      <el-input :id="id" v-model="model.name" :maxlength="maxLengthOf('/api/sources', 'name')" @change="lookAlike" />
       <p v-if="alike.length" class="alike" role="status">已经登记：<template v-for="(one, at) in alike" :key="one.id">
         <RouterLink :to="`/sources/${one.id}`">{{ plainText(one.name) }}</RouterLink>（{{ one.divisionName }}）{{ at + 1 < alike.length ? '、' : '' }}
       </template>。同一家企业请勿重复登记。</p>
     </FormField>
     <FormField v-if="firm || model.legalName" v-slot="{ id }" field="legalName" label="营业执照名称" hint="上面的名称写的是厂区时填写；文书以它为当事人。">
-      <el-input :id="id" v-model="model.legalName" :maxlength="mostOf('/api/sources', 'legalName')" />
+      <el-input :id="id" v-model="model.legalName" :maxlength="maxLengthOf('/api/sources', 'legalName')" />
     </FormField>
     <FormField v-if="firm || model.creditCode" v-slot="{ id }" field="creditCode" label="统一社会信用代码"
       :required="!model.noCreditCode && kind?.hasCreditCode !== false && !source?.creditCodeUnknown"
@@ -88,13 +88,13 @@ async function save() {
       <el-tree-select :id="id" v-model="model.industry" :data="industries" filterable :render-after-expand="false" placeholder="请选择" />
     </FormField>
     <FormField v-slot="{ id }" field="address" label="地址">
-      <el-input :id="id" v-model="model.address" :maxlength="mostOf('/api/sources', 'address')" />
+      <el-input :id="id" v-model="model.address" :maxlength="maxLengthOf('/api/sources', 'address')" />
     </FormField>
     <FormField v-if="firm || model.legalRepresentative" v-slot="{ id }" field="legalRepresentative" label="法定代表人">
-      <el-input :id="id" v-model="model.legalRepresentative" :maxlength="mostOf('/api/sources', 'legalRepresentative')" />
+      <el-input :id="id" v-model="model.legalRepresentative" :maxlength="maxLengthOf('/api/sources', 'legalRepresentative')" />
     </FormField>
     <FormField v-slot="{ id }" field="contactName" :label="firm ? '环保联系人' : '联系人'">
-      <el-input :id="id" v-model="model.contactName" :maxlength="mostOf('/api/sources', 'contactName')" />
+      <el-input :id="id" v-model="model.contactName" :maxlength="maxLengthOf('/api/sources', 'contactName')" />
     </FormField>
     <FormField v-slot="{ id }" field="contactPhone" label="联系电话" :hint="source ? `现为 ${source.contactPhone || '未登记'}；不改请留空。` : undefined">
       <el-input :id="id" :model-value="model.contactPhone ?? ''" maxlength="40"
@@ -120,7 +120,7 @@ async function save() {
       </el-radio-group>
     </FormField>
     <FormField v-slot="{ id }" field="note" label="备注">
-      <el-input :id="id" v-model="model.note" type="textarea" :rows="2" :maxlength="mostOf('/api/sources', 'note')" />
+      <el-input :id="id" v-model="model.note" type="textarea" :rows="2" :maxlength="maxLengthOf('/api/sources', 'note')" />
     </FormField>
   </FormPage>
 </template>

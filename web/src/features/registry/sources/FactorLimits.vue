@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import TableColumn from '@/ui/TableColumn.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import StandardChange from './StandardChange.vue'
 import { days, periodWord, trustWord, unitsWord, unitText, type Outlet } from './source'
 import { loadRules } from './useChoices'

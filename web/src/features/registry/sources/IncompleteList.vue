@@ -5,7 +5,7 @@ import type { RowOf } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 
 /** 信息待补全: the sources of which a paper would lack something; completed one by one, or all in one sheet. */
 const session = useSession()
@@ -15,11 +15,11 @@ type Row = RowOf<'/api/sources/incomplete'>
 const recordedText = (row: Row) => [row.recorded?.address, row.recorded?.legalRepresentative].filter(Boolean).join('，') || '没有'
 const recorded = { key: 'recorded', label: '检查笔录里的地址、法定代表人', minWidth: 220, text: recordedText }
 const looks = { name: { minWidth: 235 }, lacks: { minWidth: 370 }, divisionName: { label: '区划', text: (row: Row) => row.divisionName } }
-const save = () => act(() => downloadList('/api/sources/incomplete', { ...divisions.scope, format: 'xlsx' }))
+const save = () => perform(() => downloadList('/api/sources/incomplete', { ...divisions.scope, format: 'xlsx' }))
 const offered = (rows: Row[]) => rows.filter(row => row.recorded)
 
 async function take(rows: Row[], reload: () => Promise<void>) {
-  await act(() => call('POST', '/api/sources/incomplete/from-records', { ids: offered(rows).map(row => row.id) }), '已按笔录补全')
+  await perform(() => call('POST', '/api/sources/incomplete/from-records', { ids: offered(rows).map(row => row.id) }), '已按笔录补全')
   await reload()
 }
 </script>

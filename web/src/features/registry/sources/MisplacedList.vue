@@ -3,14 +3,14 @@ import { call } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 
 /** 区划待核对: sources whose position lies in another county than their file says. */
 const session = useSession()
 type Row = RowOf<'/api/sources/misplaced'>
 
 async function settle(rows: Row[], keep: boolean, reload: () => Promise<void>) {
-  await act(() => call('POST', '/api/sources/misplaced/settle', { ids: rows.map(row => row.id), keep }), keep ? '已记为坐标已核实' : '已改到坐标所在的区划')
+  await perform(() => call('POST', '/api/sources/misplaced/settle', { ids: rows.map(row => row.id), keep }), keep ? '已记为坐标已核实' : '已改到坐标所在的区划')
   await reload()
 }
 </script>

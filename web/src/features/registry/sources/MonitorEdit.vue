@@ -3,8 +3,8 @@ import { computed, ref, watch } from 'vue'
 import { call } from '@/api/client'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
-import { sayDone } from '@/ui/say'
-import { plainText, today } from '@/ui/words'
+import { showSuccess } from '@/ui/feedback'
+import { plainText, today } from '@/ui/format'
 import { editionWord, monitorStates, savedText, type Monitor, type MonitorForm, type Source } from './source'
 
 const props = defineProps<{
@@ -56,7 +56,7 @@ async function save() {
         from: model.value.from || null,
       })
   kept = saved.id
-  sayDone(savedText(saved, '已保存监测设备'))
+  showSuccess(savedText(saved, '已保存监测设备'))
 }
 </script>
 

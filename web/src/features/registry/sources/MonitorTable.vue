@@ -6,8 +6,8 @@ import FormDrawer from '@/ui/FormDrawer.vue'
 import FormField from '@/ui/FormField.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { sayDone } from '@/ui/say'
-import { plainText, today } from '@/ui/words'
+import { showSuccess } from '@/ui/feedback'
+import { plainText, today } from '@/ui/format'
 import BindingEdit from './BindingEdit.vue'
 import { days, editionWord, monitorStates, savedText, type Monitor, type Source } from './source'
 
@@ -24,7 +24,7 @@ function end(monitor: Monitor, one: Monitor['bindings'][number]) {
 async function saveEnd() {
   const { monitorId, id, until, version } = ended.value
   const saved = await call('POST', `/api/monitors/${monitorId}/bindings/${id}/end`, { until, version })
-  sayDone(savedText(saved, '已保存终止日期'))
+  showSuccess(savedText(saved, '已保存终止日期'))
 }
 
 function bound() {

@@ -2,10 +2,10 @@
 import { computed, ref } from 'vue'
 import { call } from '@/api/client'
 import { flowStates, type FlowState } from '@/features/monitoring/amounts/flowState'
-import { fieldsIn, ownField } from '@/ui/asked'
+import { fieldsIn, ownField } from '@/ui/formOptions'
 import AskFields from '@/ui/AskFields.vue'
 import FormPage from '@/ui/FormPage.vue'
-import { act, sayDone } from '@/ui/say'
+import { perform, showSuccess } from '@/ui/feedback'
 import { datumWord, savedText, type Outlet, type OutletForm } from './source'
 
 const props = defineProps<{ enterprise: string, outlet?: Outlet }>()
@@ -45,8 +45,8 @@ async function save() {
     ? await call('PUT', `/api/outlets/${props.outlet.id}`, model.value)
     : await call('POST', `/api/sources/${props.enterprise}/outlets`, model.value)
   const state = flow.value
-  if (asksFlow.value && state && state !== 'unknown') await act(() => call('POST', '/api/amounts/flow-basis', { outletId: saved.id, state }))
-  sayDone(savedText(saved, '已保存排放口'))
+  if (asksFlow.value && state && state !== 'unknown') await perform(() => call('POST', '/api/amounts/flow-basis', { outletId: saved.id, state }))
+  showSuccess(savedText(saved, '已保存排放口'))
 }
 </script>
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import TableColumn from '@/ui/TableColumn.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { mediumWord, type Outlet } from './source'
 
 defineProps<{ outlets: readonly Outlet[], editable: boolean }>()

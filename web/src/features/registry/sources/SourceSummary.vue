@@ -3,7 +3,7 @@ import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { mediumWord, monitorStates } from './source'
 
 /** The short view of a source in a drawer: who, where, what it discharges; now or when a past day ended. */

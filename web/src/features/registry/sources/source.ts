@@ -1,6 +1,6 @@
 import type { Schemas } from '@/api/served'
 import type { StateWord } from '@/ui/tone'
-import { unitText as written } from '@/ui/words'
+import { unitText as written } from '@/ui/format'
 
 export type SourceRow = Schemas['ListSourcesRow']
 export type Source = Schemas['ShowSourceView']

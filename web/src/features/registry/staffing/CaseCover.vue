@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { words } from '@/api/words'
-import { monthAndDay, plainText } from '@/ui/words'
+import { monthAndDay, plainText } from '@/ui/format'
 import { awaitsHead, gapsOf, unapproved, type Part, type Unit } from './sheet'
 
 /** For each unit, who takes each part of a case. */

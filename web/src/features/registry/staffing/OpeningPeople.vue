@@ -10,10 +10,10 @@ import { fieldsOf, placeFields, type Reading } from '@/features/registry/imports
 import RecentImports from '@/features/registry/imports/RecentImports.vue'
 import CodeLink from '@/ui/CodeLink.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act, confirmAct, sayDone } from '@/ui/say'
+import { perform, confirmAction, showSuccess } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { monthAndDay, plainText } from '@/ui/words'
+import { monthAndDay, plainText } from '@/ui/format'
 import CaseCover from './CaseCover.vue'
 import SheetRows from './SheetRows.vue'
 import TeamOfFive from './TeamOfFive.vue'
@@ -39,7 +39,7 @@ const round = ref(0)
 
 async function choose(chosen: File | undefined) {
   if (input.value) input.value.value = ''
-  if (!chosen || (rows.value.length > 0 && !await confirmAct(`现在名单里的 ${rows.value.length} 行尚未导入，换一份后不再保留。`, '换一份'))) return
+  if (!chosen || (rows.value.length > 0 && !await confirmAction(`现在名单里的 ${rows.value.length} 行尚未导入，换一份后不再保留。`, '换一份'))) return
   file.value = chosen
   await look()
 }
@@ -77,18 +77,18 @@ async function take() {
   busy.value = true
   await sheet.save()
   const people = good.value
-  const taken = failed.value ? undefined : await act(() => call('POST', `/api/imports/batches/${load.data.value!.batchId}/take`))
+  const taken = failed.value ? undefined : await perform(() => call('POST', `/api/imports/batches/${load.data.value!.batchId}/take`))
   slips.value = [...taken?.slips ?? []]
   if (!failed.value) await Promise.all([sheet.renew(), past.reload()])
   busy.value = false
   if (!taken) return
   unread.value = []
   round.value++
-  sayDone(`已导入 ${people} 人`)
+  showSuccess(`已导入 ${people} 人`)
 }
 
 async function giveUp() {
-  if (await confirmAct(`名单里的 ${rows.value.length} 行尚未导入，放弃后不再保留。已经导入的人不受影响。`, '放弃')) sheet.remove(rows.value)
+  if (await confirmAction(`名单里的 ${rows.value.length} 行尚未导入，放弃后不再保留。已经导入的人不受影响。`, '放弃')) sheet.remove(rows.value)
 }
 
 const good = computed(() => load.data.value?.sums.good ?? 0)
@@ -140,7 +140,7 @@ function give(who: Part['candidates'][number], post: string) {
           <input ref="input" type="file" accept=".xlsx,.xls,.csv,.txt,.htm,.html,.xml" class="only-read" tabindex="-1" aria-hidden="true"
             @change="choose(($event.target as HTMLInputElement).files?.[0])">
           <el-button :type="rows.length ? 'default' : 'primary'" :disabled="busy" @click="input?.click()">{{ rows.length ? '换一份' : '上传人员名单' }}</el-button>
-          <el-button @click="act(() => download(`/api/imports/${peopleKind}/template`))">下载空表</el-button>
+          <el-button @click="perform(() => download(`/api/imports/${peopleKind}/template`))">下载空表</el-button>
         </header>
         <p v-if="problem" class="refused" role="alert"><b>{{ problem.title }}</b> <CodeLink :code="problem.code" /></p>
         <p v-if="failed" class="refused" role="alert">

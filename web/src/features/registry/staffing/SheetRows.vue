@@ -2,7 +2,7 @@
 import { computed, ref, useId, watch } from 'vue'
 import { commonRemarks } from '@/features/registry/imports/repeatedRemarks'
 import CommonRemarks from '@/features/registry/imports/CommonRemarks.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import SheetCell from './SheetCell.vue'
 import { has, keyOf, type Remark, type Row, type Sheet, type SheetInHand } from './sheet'
 

@@ -2,7 +2,7 @@ import { computed, ref, shallowRef } from 'vue'
 import { call, get } from '@/api/client'
 import { asProblem, type Problem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
-import { sayProblem } from '@/ui/say'
+import { showProblem } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 
 /** The kind of import; the interface document knows its addresses only with a placeholder. */
@@ -53,7 +53,7 @@ export function useSheet() {
     catch (thrown) {
       failed.value = asProblem(thrown)
       if (failed.value.status !== 409) return
-      sayProblem(thrown)
+      showProblem(thrown)
       await load.reload()
       typed.value = failed.value = undefined
     }

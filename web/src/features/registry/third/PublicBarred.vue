@@ -2,7 +2,7 @@
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** Environmental service bodies that may not be chosen now, and why. */
 const load = useLoad(() => get('/api/public/barred', { size: 200 }))

@@ -8,7 +8,7 @@ import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import PhoneNumber from '@/ui/PhoneNumber.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 
 const id = String(useRoute().params.id)
 const official = useSession().may('readCases')

@@ -5,7 +5,7 @@ import RequestButton from '@/ui/RequestButton.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** A vehicle with every inspection, newest first. */
 const props = defineProps<{ vehicle: RowOf<'/api/vehicles'> }>()

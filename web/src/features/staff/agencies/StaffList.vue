@@ -5,7 +5,7 @@ import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
 import type { StateTab } from '@/ui/list/columns'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 const across = { established: '在编', borrowed: '借入', certified: '持证', uncertified: '缺证', lapsed: '培训超期', untrained: '培训未登记', unfiled: '未建档' }
 const states: StateTab[] = [

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** Posts against people, a group of columns for each unit; a column opens its people. */
 const props = defineProps<{ units: readonly { id: string, name: string, strength: Schemas['ReadAgenciesStrength'] }[] }>()

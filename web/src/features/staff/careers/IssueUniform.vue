@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { get } from '@/api/client'
 import type { RowOf } from '@/api/served'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 import KeeperButton from '../qualifying/KeeperButton.vue'
 import { among, amongPeople, roll } from '../qualifying/people'
 

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
 import { useRoute } from 'vue-router'
-import type { LifeFile, RowOf } from '@/api/served'
+import type { EntityDetails, RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import RequestForm from '@/ui/RequestForm.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { dateText, plainText } from '@/ui/words'
+import { dateText, plainText } from '@/ui/format'
 import { among } from '../qualifying/people'
 
 const id = String(useRoute().params.id)
@@ -14,7 +14,7 @@ const page = ref<{ reload: () => Promise<void> }>()
 const reaching = ref(false)
 const seen = shallowRef({ version: 0, open: [] as string[] })
 
-function reach(_: string, file: LifeFile<RowOf<'/api/mentorings'>>) {
+function reach(_: string, file: EntityDetails<RowOf<'/api/mentorings'>>) {
   seen.value = { version: file.version, open: file.thing.goals.filter(goal => !goal.reachedOn).map(goal => goal.text) }
   reaching.value = true
 }

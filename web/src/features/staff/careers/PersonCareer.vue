@@ -6,10 +6,10 @@ import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 import KeeperButton from '../qualifying/KeeperButton.vue'
 
 type Note = Schemas['ReadCareerNote']
@@ -41,8 +41,8 @@ const kinds = [
 ] as const
 
 async function remove(note: Note) {
-  if (!await confirmAct(`删除“${note.title}”？只用于登记有误的记录。`, '删除')) return
-  await act(() => call('DELETE', `${path}/notes/${note.id}`), '已删除')
+  if (!await confirmAction(`删除“${note.title}”？只用于登记有误的记录。`, '删除')) return
+  await perform(() => call('DELETE', `${path}/notes/${note.id}`), '已删除')
   await load.reload()
 }
 </script>

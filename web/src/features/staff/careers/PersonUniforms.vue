@@ -5,7 +5,7 @@ import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import IssueUniform from './IssueUniform.vue'
@@ -16,8 +16,8 @@ const load = useLoad(async () => (await get('/api/uniforms', { person: props.per
 useLive('people', () => void load.reload())
 
 async function remove(issue: RowOf<'/api/uniforms'>) {
-  if (!await confirmAct(`删除 ${issue.issuedOn} 配发${issue.name}的记录？只用于登记有误的记录。`, '删除')) return
-  await act(() => call('DELETE', `/api/uniforms/${issue.id}`), '已删除')
+  if (!await confirmAction(`删除 ${issue.issuedOn} 配发${issue.name}的记录？只用于登记有误的记录。`, '删除')) return
+  await perform(() => call('DELETE', `/api/uniforms/${issue.id}`), '已删除')
   await load.reload()
 }
 </script>

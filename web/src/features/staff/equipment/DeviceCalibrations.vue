@@ -9,7 +9,7 @@ import { useSession } from '@/frame/session'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, shortText } from '@/ui/words'
+import { plainText, shortText } from '@/ui/format'
 
 /** Whether what a device measures counts: its certificates, the values that fell between them, and the label that tells it on site. */
 const props = defineProps<{ device: Schemas['ReadDeviceView'] }>()

@@ -2,9 +2,9 @@
 import { useRoute } from 'vue-router'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import type { Filled, Fit } from '@/ui/asked'
+import type { FormValues, FieldOverrides } from '@/ui/formOptions'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { dateText, moneyText, today } from '@/ui/words'
+import { dateText, moneyText, today } from '@/ui/format'
 import { useColleagues } from '../library/colleagues'
 import { shortKind, useHolders } from './choices'
 import DeviceCalibrations from './DeviceCalibrations.vue'
@@ -16,9 +16,9 @@ type Device = Schemas['ReadDeviceView']
 const id = String(useRoute().params.id)
 const borrowers = useColleagues('keepEquipment')
 const holders = useHolders()
-const fit = (): Fit => ({ borrowerId: { kind: 'choice', choices: borrowers.value }, organisationId: { kind: 'choice', choices: holders.value } })
+const fit = (): FieldOverrides => ({ borrowerId: { kind: 'choice', choices: borrowers.value }, organisationId: { kind: 'choice', choices: holders.value } })
 
-function given({ location, serial, boughtOn, priceFen, needsCalibration, calibrations }: Device, act: string): Filled {
+function given({ location, serial, boughtOn, priceFen, needsCalibration, calibrations }: Device, act: string): FormValues {
   const latest = calibrations.find(one => !one.withdrawnFor)
   return {
     lend: { until: today() },

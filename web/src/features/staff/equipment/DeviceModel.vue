@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import ModelGuide from './ModelGuide.vue'
 
 /** The guide of a model, read and kept from any device of it. */

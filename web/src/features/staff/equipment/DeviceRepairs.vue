@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import TableColumn from '@/ui/TableColumn.vue'
-import { moneyText, plainText } from '@/ui/words'
+import { moneyText, plainText } from '@/ui/format'
 
 defineProps<{ device: Schemas['ReadDeviceView'] }>()
 </script>

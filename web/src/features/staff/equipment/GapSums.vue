@@ -8,12 +8,12 @@ import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import EmptyState from '@/ui/EmptyState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { moneyText, numberText } from '@/ui/words'
+import { moneyText, numberText } from '@/ui/format'
 import { shortKind } from './choices'
 import GapBars from './GapBars.vue'
 
@@ -40,7 +40,7 @@ const widest = (kinds: Schemas['SumGapsOfKind'][]) => kinds.filter(kind => kind.
 
 const edited = shallowRef<Schemas['SumGapsOfOrganisation']>()
 const editing = ref(false)
-const save = () => act(() => downloadList('/api/equipment-gaps/lines', { division: divisions.scope.division, format: 'xlsx' }))
+const save = () => perform(() => downloadList('/api/equipment-gaps/lines', { division: divisions.scope.division, format: 'xlsx' }))
 </script>
 
 <template>

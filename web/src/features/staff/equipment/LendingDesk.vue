@@ -7,7 +7,7 @@ import { words } from '@/api/words'
 import PageTitle from '@/frame/PageTitle.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText, today } from '@/ui/words'
+import { plainText, today } from '@/ui/format'
 import { useColleagues } from '../library/colleagues'
 import { shortKind } from './choices'
 

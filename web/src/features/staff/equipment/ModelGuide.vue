@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import GuideFiles from '../library/GuideFiles.vue'
 
 /** How a model is used, the same in the office and behind the label. */

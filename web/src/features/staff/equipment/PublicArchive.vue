@@ -4,7 +4,7 @@ import { call, get } from '@/api/client'
 import { words } from '@/api/words'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { paperDate, plainText } from '@/ui/words'
+import { paperDate, plainText } from '@/ui/format'
 import ModelGuide from './ModelGuide.vue'
 
 /** What a label opens, on any phone. */

@@ -9,7 +9,7 @@ import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import type { StateWord } from '@/ui/tone'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 const id = usePage().param('id')
 const load = useLoad(() => get(`/api/courses/${id}/analysis`))

@@ -6,8 +6,8 @@ import { words } from '@/api/words'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import MomentPicker from '@/ui/MomentPicker.vue'
-import { act } from '@/ui/say'
-import { isoText, today } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { isoText, today } from '@/ui/format'
 import { useCourses } from '../training/choices'
 import { kinds, type Kind } from './questions'
 
@@ -25,7 +25,7 @@ watch(full, now => { model.value.passScore = Math.ceil(now * 0.6) })
 
 /** A usual paper, as far as the bank reaches. */
 async function propose(courseId: string) {
-  stock.value = (await act(() => get('/api/exam-questions', { courseId, size: 1 })))?.counts ?? {}
+  stock.value = (await perform(() => get('/api/exam-questions', { courseId, size: 1 })))?.counts ?? {}
   Object.assign(model.value, { courseId, title: `${courses.value[courseId] ?? ''}${props.session ? '结业考试' : '考试'}` })
   for (const part of model.value.parts) part.count = Math.min(usual[part.kind][0], stock.value[part.kind] ?? 0)
 }

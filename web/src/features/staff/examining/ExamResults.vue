@@ -5,7 +5,7 @@ import type { RowOf } from '@/api/served'
 import FigureLink from '@/ui/FigureLink.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { numberText } from '@/ui/words'
+import { numberText } from '@/ui/format'
 
 const props = defineProps<{ exam: RowOf<'/api/exams'> }>()
 const { data, reload } = useLoad(() => get(`/api/exams/${props.exam.id}/results`))

@@ -3,9 +3,9 @@ import { onScopeDispose, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { call, get } from '@/api/client'
 import type { RowOf } from '@/api/served'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { DAY } from '@/ui/words'
+import { DAY } from '@/ui/format'
 import SittingResult from './SittingResult.vue'
 
 /** The reader as an examinee: why he cannot begin, the button to begin, or what came of it. It hears no signals, which all others' sittings would raise. */
@@ -23,8 +23,8 @@ watch(own, now => {
 onScopeDispose(() => clearTimeout(timer))
 
 async function begin() {
-  if (!await confirmAct(`“${props.exam.title}”开始后即计时，中途离开不停表，只能考一次。`, '开始答题')) return
-  const sitting = await act(() => call('POST', `/api/exams/${props.exam.id}/sit`))
+  if (!await confirmAction(`“${props.exam.title}”开始后即计时，中途离开不停表，只能考一次。`, '开始答题')) return
+  const sitting = await perform(() => call('POST', `/api/exams/${props.exam.id}/sit`))
   await (sitting ? router.push(`/sittings/${sitting.id}/paper`) : reload())
 }
 </script>

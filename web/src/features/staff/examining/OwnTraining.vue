@@ -6,7 +6,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, stretchText } from '@/ui/words'
+import { plainText, stretchText } from '@/ui/format'
 import Certificates from './Certificates.vue'
 import SittingResult from './SittingResult.vue'
 

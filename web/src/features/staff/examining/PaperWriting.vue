@@ -4,8 +4,8 @@ import { computed, ref, watch } from 'vue'
 import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import { act, confirmAct, sayProblem } from '@/ui/say'
-import { plainText, toMillis } from '@/ui/words'
+import { perform, confirmAction, showProblem } from '@/ui/feedback'
+import { plainText, toMillis } from '@/ui/format'
 import { useAnswers } from './answers'
 import { letterOf } from './questions'
 
@@ -40,10 +40,10 @@ async function handIn() {
   // A phone has no room for the answer sheet, so the open questions are named.
   const open = given.flatMap((text, place) => (text.trim() ? [] : [place + 1]))
   const missing = open.length ? `还有 ${open.length} 道题没有作答：第 ${open.slice(0, 10).join('、')} 题${open.length > 10 ? '等' : ''}。` : ''
-  if (!await confirmAct(`${missing}交卷后不能再改。`, '交卷')) return
+  if (!await confirmAction(`${missing}交卷后不能再改。`, '交卷')) return
   await send()
-  if (unsent.value && !over.value) return sayProblem(problem.value)
-  await act(() => call('POST', `/api/sittings/${id}/hand-in`, { version: props.paper.version }))
+  if (unsent.value && !over.value) return showProblem(problem.value)
+  await perform(() => call('POST', `/api/sittings/${id}/hand-in`, { version: props.paper.version }))
   await props.reload()
 }
 </script>

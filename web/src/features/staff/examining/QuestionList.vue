@@ -4,7 +4,7 @@ import { useRouter } from 'vue-router'
 import { call } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import ListPage from '@/ui/ListPage.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import { useCourses } from '../training/choices'
 import QuestionForm from './QuestionForm.vue'
 import { answerText, letterOf } from './questions'
@@ -15,8 +15,8 @@ const optionsText = (row: Row) => row.options.map((option, at) => `${letterOf(at
 const chosen = () => String(router.currentRoute.value.query.courseId ?? '')
 
 async function remove(row: Row, reload: () => Promise<void>) {
-  if (!await confirmAct(`从题库删除“${row.stem.slice(0, 40)}”？已经考过的答卷不变。`, '删除')) return
-  await act(() => call('DELETE', `/api/exam-questions/${row.id}`), '已删除')
+  if (!await confirmAction(`从题库删除“${row.stem.slice(0, 40)}”？已经考过的答卷不变。`, '删除')) return
+  await perform(() => call('DELETE', `/api/exam-questions/${row.id}`), '已删除')
   await reload()
 }
 </script>

@@ -5,7 +5,7 @@ import { words } from '@/api/words'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, stretchText } from '@/ui/words'
+import { plainText, stretchText } from '@/ui/format'
 import ExamForm from './ExamForm.vue'
 
 const props = defineProps<{ session: RowOf<'/api/training-sessions'>, /** The reader's centre holds it. */ own: boolean }>()

@@ -8,8 +8,8 @@ import { usePage } from '@/frame/usePage'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { act } from '@/ui/say'
-import { minuteText } from '@/ui/words'
+import { perform } from '@/ui/feedback'
+import { minuteText } from '@/ui/format'
 import AnsweredQuestion from './AnsweredQuestion.vue'
 
 const id = usePage().param('id')
@@ -19,7 +19,7 @@ const [marking, withheld] = [ref(false), ref(false)]
 const marks = ref<{ place: number, points?: number, comment: string }[]>([])
 const questions = computed(() => paper.value?.questions ?? [])
 
-const read = () => act(async () => {
+const read = () => perform(async () => {
   try { paper.value = await get(`/api/sittings/${id}/paper`) }
   catch (thrown) {
     if (asProblem(thrown).status !== 404) throw thrown

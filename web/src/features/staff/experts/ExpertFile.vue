@@ -8,7 +8,7 @@ import WorkflowPage from '@/ui/WorkflowPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, plainText } from '@/ui/words'
+import { dateText, plainText } from '@/ui/format'
 import { fieldsText, rolesText, type Expert } from './expert'
 import ExpertForm from './ExpertForm.vue'
 

@@ -3,7 +3,7 @@ import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { dateText } from '@/ui/words'
+import { dateText } from '@/ui/format'
 import GuideFiles from '../library/GuideFiles.vue'
 
 const id = usePage().param('id')

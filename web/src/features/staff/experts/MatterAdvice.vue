@@ -4,11 +4,11 @@ import { get } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import RequestForm from '@/ui/RequestForm.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dayText, plainText, today } from '@/ui/words'
+import { dayText, plainText, today } from '@/ui/format'
 import GuideFiles from '../library/GuideFiles.vue'
 import { fieldsText } from './expert'
 
@@ -48,7 +48,7 @@ async function invite() {
     </article>
     <p class="line">
       <span v-if="!data.invitations.length" class="hint">尚未邀请专家。</span>
-      <el-button v-if="data.mayInvite" size="small" class="no-print" @click="act(invite)">邀请专家</el-button>
+      <el-button v-if="data.mayInvite" size="small" class="no-print" @click="perform(invite)">邀请专家</el-button>
     </p>
     <RequestForm v-model:open="inviting" path="/api/expert-invitations" title="邀请专家" verb="发出邀请" next="外聘专家请另行联系，再由您录入其答复。"
       :fit="{ expertId: { kind: 'choice', choices } }" :given="{ until: today(7) }" :along="{ matterId: matter }" @done="follow" />

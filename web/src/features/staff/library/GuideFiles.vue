@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { reactive } from 'vue'
 import type { Schemas } from '@/api/served'
-import { plainText, sizeText } from '@/ui/words'
+import { plainText, sizeText } from '@/ui/format'
 
 /** Films are played and pictures shown; every file can be taken away. */
 defineProps<{ files: readonly Schemas['GuideFile'][], /** Address of the thing that encloses them. */ at: string }>()

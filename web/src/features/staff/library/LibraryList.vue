@@ -9,9 +9,9 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import FileUpload from '@/ui/FileUpload.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
-import { dateText, plainText } from '@/ui/words'
+import { dateText, plainText } from '@/ui/format'
 import { useKinds } from './choices'
 import ChoiceSelect from './ChoiceSelect.vue'
 import GuideFiles from './GuideFiles.vue'
@@ -38,8 +38,8 @@ function save() {
   return edited.value ? call('PUT', `/api/equipment-library/${edited.value.id}`, body) : call('POST', '/api/equipment-library', body)
 }
 async function remove(item: Item, close: () => void) {
-  if (!await confirmAct(`删除《${item.title}》后不能恢复。`, '删除')) return
-  await act(() => call('DELETE', `/api/equipment-library/${item.id}`), '已删除')
+  if (!await confirmAction(`删除《${item.title}》后不能恢复。`, '删除')) return
+  await perform(() => call('DELETE', `/api/equipment-library/${item.id}`), '已删除')
   close()
 }
 </script>

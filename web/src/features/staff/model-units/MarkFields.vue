@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import FormField from '@/ui/FormField.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import GaugeBar from './GaugeBar.vue'
 import type { Marks, SheetLine } from './marks'
 

@@ -7,12 +7,12 @@ import PageTitle from '@/frame/PageTitle.vue'
 import RequestButton from '@/ui/RequestButton.vue'
 import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { sayDone } from '@/ui/say'
+import { showSuccess } from '@/ui/feedback'
 import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, weekdayOf } from '@/ui/words'
+import { plainText, weekdayOf } from '@/ui/format'
 
 const later = ref(0)
 const load = useLoad(() => get('/api/training-bases', { later: later.value }))
@@ -59,7 +59,7 @@ const lookOf = (free: number | null, seats: number) => (free === null ? 'past' :
       </div>
     </section>
     <RequestForm v-if="wish" v-model:open="booking" path="/api/base-bookings" :title="`预约${wish.base.name}`" verb="预约" next="名额够的，随即预约成功。"
-      :given="{ day: wish.day, part: wish.part }" :along="{ baseId: wish.base.id }" @done="sayDone('已预约'); load.reload()" />
+      :given="{ day: wish.day, part: wish.part }" :along="{ baseId: wish.base.id }" @done="showSuccess('已预约'); load.reload()" />
   </LoadState>
 </template>
 

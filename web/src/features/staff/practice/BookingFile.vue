@@ -2,7 +2,7 @@
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { dateText } from '@/ui/words'
+import { dateText } from '@/ui/format'
 
 const id = usePage().param('id')
 </script>

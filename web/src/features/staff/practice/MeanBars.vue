@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import FigureLink from '@/ui/FigureLink.vue'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 /** Mean scores out of a hundred, the best first. */
 defineProps<{ title: string, means: readonly Schemas['SumScoresMean'][], none: string }>()

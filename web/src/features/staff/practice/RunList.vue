@@ -7,7 +7,7 @@ import { tabsOf, type StateTab } from '@/ui/list/columns'
 import ListPage from '@/ui/ListPage.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import MeanBars from './MeanBars.vue'
 import { clockText } from './pins'
 

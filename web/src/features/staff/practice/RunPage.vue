@@ -6,10 +6,10 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
 import LoadState from '@/ui/LoadState.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import { clockText, type Pin } from './pins'
 import SpotPicture from './SpotPicture.vue'
 
@@ -37,7 +37,7 @@ let last = Promise.resolve()
 function take(send: (version: number) => Promise<Run>) {
   last = last.then(async () => {
     if (over.value) return
-    const next = await act(() => send(run.value!.version))
+    const next = await perform(() => send(run.value!.version))
     if (next) load.data.value = next
     else await load.reload()
   })
@@ -53,7 +53,7 @@ async function point(at: Schemas['ScenePoint']) {
 async function end() {
   const open = [[run.value!.faults - found.value, '处问题没有找到'], [run.value!.spots.filter(one => one.given === null).length, '道题没有答']] as const
   const said = open.filter(([count]) => count).map(([count, what]) => `还有${count}${what}`).join('，')
-  if (!said || await confirmAct(`${said}。结束后不能再改。`, '结束')) await finish()
+  if (!said || await confirmAction(`${said}。结束后不能再改。`, '结束')) await finish()
 }
 
 // The server says how long is left; this machine's clock only counts down from there.

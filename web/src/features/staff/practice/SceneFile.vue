@@ -7,11 +7,11 @@ import { usePage } from '@/frame/usePage'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act, confirmAct } from '@/ui/say'
+import { perform, confirmAction } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 import SpotForm from './SpotForm.vue'
 import SpotPicture from './SpotPicture.vue'
 
@@ -37,16 +37,16 @@ function edit(at: number, spot = spots.value[at]!) {
 async function point(at: Schemas['ScenePoint'], shape: number) {
   const moved = moving.value
   moving.value = undefined
-  if (moved !== undefined) return void await act(() => keep(withSpot(moved, { ...spots.value[moved]!, at })))
+  if (moved !== undefined) return void await perform(() => keep(withSpot(moved, { ...spots.value[moved]!, at })))
   const height = Math.min(1, Math.round(12 * shape) / 100)
   edit(spots.value.length, { at, width: 0.12, height, kind: 'process', name: '', question: '', options: ['', '', ''], solution: -1, explanation: '' })
 }
 async function drop(at: number) {
-  if (await confirmAct(`删除热点“${spots.value[at]!.name}”和它的题目？`, '删除')) await act(() => keep(spots.value.filter((_, each) => each !== at)))
+  if (await confirmAction(`删除热点“${spots.value[at]!.name}”和它的题目？`, '删除')) await perform(() => keep(spots.value.filter((_, each) => each !== at)))
 }
 async function dropPicture(picture: string) {
-  if (await confirmAct('去掉这张照片和它上面的热点？', '去掉'))
-    await act(() => keep(spots.value.filter(spot => spot.at.picture !== picture), load.data.value!.pictures.filter(each => each !== picture)))
+  if (await confirmAction('去掉这张照片和它上面的热点？', '去掉'))
+    await perform(() => keep(spots.value.filter(spot => spot.at.picture !== picture), load.data.value!.pictures.filter(each => each !== picture)))
 }
 </script>
 

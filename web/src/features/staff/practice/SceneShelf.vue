@@ -6,11 +6,11 @@ import { words } from '@/api/words'
 import PageTitle from '@/frame/PageTitle.vue'
 import RequestButton from '@/ui/RequestButton.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { act } from '@/ui/say'
+import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText } from '@/ui/format'
 
 const router = useRouter()
 const load = useLoad(() => get('/api/scenes'))
@@ -18,7 +18,7 @@ useLive(['scenes', 'scene-runs', 'base-bookings'], () => void load.reload())
 const bookingId = ref<string>()
 
 async function begin(sceneId: string) {
-  const run = await act(() => call('POST', '/api/scene-runs', { sceneId, bookingId: bookingId.value }))
+  const run = await perform(() => call('POST', '/api/scene-runs', { sceneId, bookingId: bookingId.value }))
   if (run) await router.push(`/scene-runs/${run.id}`)
 }
 </script>

@@ -2,8 +2,8 @@
 import { ref, shallowRef } from 'vue'
 import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
-import type { Filled, Fit } from '@/ui/asked'
-import { act } from '@/ui/say'
+import type { FormValues, FieldOverrides } from '@/ui/formOptions'
+import { perform } from '@/ui/feedback'
 
 /** For whoever keeps the files: a button with a form whose choices are fetched when it is pressed. */
 const props = defineProps<{
@@ -12,20 +12,20 @@ const props = defineProps<{
   /** Of the form, where the word does not say enough. */
   title?: string
   next?: string
-  fit?: () => Fit | Promise<Fit>
-  given?: Filled
-  along?: Filled
+  fit?: () => FieldOverrides | Promise<FieldOverrides>
+  given?: FormValues
+  along?: FormValues
   look?: 'primary' | 'link'
 }>()
 const emit = defineEmits<{ done: [] }>()
 const session = useSession()
 const open = ref(false)
-const fitted = shallowRef<Fit>()
+const fitted = shallowRef<FieldOverrides>()
 /** As it stood when the form was opened: what somebody else did meanwhile is not overwritten unseen. */
-const sent = shallowRef<Filled>()
+const sent = shallowRef<FormValues>()
 
 async function press() {
-  fitted.value = await act(async () => await props.fit?.() ?? {})
+  fitted.value = await perform(async () => await props.fit?.() ?? {})
   sent.value = props.along
   open.value = fitted.value !== undefined
 }

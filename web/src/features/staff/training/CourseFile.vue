@@ -2,7 +2,7 @@
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { plainText, sizeText } from '@/ui/words'
+import { plainText, sizeText } from '@/ui/format'
 import { choice, useCourses, useDevices, validityText } from './choices'
 import OrderButton from './OrderButton.vue'
 

@@ -9,7 +9,7 @@ import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dayName, plainText } from '@/ui/words'
+import { dayName, plainText } from '@/ui/format'
 import PlanForm from './PlanForm.vue'
 
 const load = useLoad(() => get('/api/training-orders/demand'))

@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 import { choice, useCourses } from './choices'
 
 /** 点单, for the head of a unit. */

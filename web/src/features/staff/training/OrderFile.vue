@@ -3,7 +3,7 @@ import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
-import { dayName } from '@/ui/words'
+import { dayName } from '@/ui/format'
 import { useCourses } from './choices'
 
 const id = usePage().param('id')

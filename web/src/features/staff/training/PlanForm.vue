@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { useRouter } from 'vue-router'
 import type { RowOf } from '@/api/served'
 import RequestForm from '@/ui/RequestForm.vue'
-import { today } from '@/ui/words'
+import { today } from '@/ui/format'
 import { useColleagues } from '../library/colleagues'
 import { choice, useCourses } from './choices'
 

@@ -1,7 +1,7 @@
 import { computed } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import type { Fit } from '@/ui/asked'
+import type { FieldOverrides } from '@/ui/formOptions'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 
@@ -18,7 +18,7 @@ export function useDevices() {
 }
 
 /** Makes a field of a form a list to choose from. */
-export const choice = (field: string, choices: Record<string, string>): Fit => ({ [field]: { kind: 'choice', choices } })
+export const choice = (field: string, choices: Record<string, string>): FieldOverrides => ({ [field]: { kind: 'choice', choices } })
 
 export const validityText = (course: Pick<Schemas['ExamAward'], 'validMonths'>) =>
   (!course.validMonths ? '长期' : course.validMonths % 12 ? `${course.validMonths}个月` : `${course.validMonths / 12}年`)

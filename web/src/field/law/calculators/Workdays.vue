@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { dateText, halfWidth, paperDate, weekdayOf } from '@/ui/words'
+import { dateText, halfWidth, paperDate, weekdayOf } from '@/ui/format'
 import { now } from '../../link/clock'
 import type { Handbook } from '../handbook'
 import { workdaysAfter, type Reckoning } from '../reckon'

@@ -1,5 +1,5 @@
 import { wordsOf, type ShownColumn } from '../list/declared'
-import { dateText, minuteText, numberText, type Instant } from '../words'
+import { dateText, minuteText, numberText, type Instant } from '../format'
 
 /** A row whose fields only the interface document knows. */
 export type ShownRow = Readonly<Record<string, unknown>>

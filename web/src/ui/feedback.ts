@@ -7,20 +7,20 @@ import { asProblem } from '@/api/problem'
 let kept = 0
 
 /** It waits for a signature, or goes on in the background: until the page has had its say, nothing else is called done. */
-export function sayKept(text: string) {
+export function showPending(text: string) {
   kept = Date.now()
   ElMessage({ type: 'success', message: text, grouping: true, duration: 6000 })
 }
 
 /** A short word that something was done. */
-export function sayDone(text: string) {
+export function showSuccess(text: string) {
   if (Date.now() - kept > 1000) ElMessage({ type: 'success', message: text, grouping: true })
 }
 
 const showing = new Set<string>()
 
 /** Shows any thrown value: what, why, what next, and its code. */
-export function sayProblem(thrown: unknown) {
+export function showProblem(thrown: unknown) {
   const problem = asProblem(thrown)
   if (problem.status === 401) return
   const fields = Object.values(problem.errors).flat()
@@ -34,20 +34,20 @@ export function sayProblem(thrown: unknown) {
 }
 
 /** Runs an action; on a refusal, shows it and returns undefined. */
-export async function act<T>(work: () => Promise<T>, done?: string): Promise<T | undefined> {
+export async function perform<T>(work: () => Promise<T>, done?: string): Promise<T | undefined> {
   try {
     const value = await work()
-    if (done) sayDone(done)
+    if (done) showSuccess(done)
     return value
   }
   catch (thrown) {
-    sayProblem(thrown)
+    showProblem(thrown)
     return undefined
   }
 }
 
 /** Asks before what cannot be undone. The text names the object. */
-export async function confirmAct(text: string, verb: string): Promise<boolean> {
+export async function confirmAction(text: string, verb: string): Promise<boolean> {
   try {
     await ElMessageBox.confirm(text, `确认${verb}`, { confirmButtonText: verb, cancelButtonText: '取消', type: 'warning' })
     return true

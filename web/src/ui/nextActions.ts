@@ -1,10 +1,10 @@
 import type { Schemas } from '@/api/served'
 
 /** An action that the server offers next on an entity, and why it cannot be taken yet. */
-export type NextAct = Schemas['NextAct']
+export type NextAction = Schemas['NextAct']
 
 /** One of the next lawful actions as a button. */
-export interface FileAct {
+export interface PageAction {
   key: string
   word: string
   primary?: boolean
@@ -18,5 +18,5 @@ export interface FileAct {
 }
 
 /** The server's next actions as buttons. A page may add how a button looks; the server alone decides which actions there are, and why one is refused. */
-export const buttons = (next: readonly NextAct[] | undefined, looks: Record<string, Partial<FileAct>> = {}): FileAct[] =>
+export const actionButtons = (next: readonly NextAction[] | undefined, looks: Record<string, Partial<PageAction>> = {}): PageAction[] =>
   (next ?? []).map(({ act, word, blocked, mendPath }) => ({ key: act, word, refused: blocked ?? undefined, mendPath: mendPath ?? undefined, ...looks[act] }))

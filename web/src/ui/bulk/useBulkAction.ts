@@ -3,8 +3,8 @@ import { computed, onActivated, reactive, ref, shallowRef } from 'vue'
 import { call } from '@/api/client'
 import type { AskedField } from '@/api/forms'
 import { asProblem, Problem } from '@/api/problem'
-import type { Filled } from '../asked'
-import { sayDone, sayKept, sayProblem } from '../say'
+import type { FormValues } from '../formOptions'
+import { showSuccess, showPending, showProblem } from '../feedback'
 import { offerOf, usualOf, type NotDone, type Offer, type OwnForms } from './offers'
 
 /** A ticked entity. Its id alone tells the server its kind. */
@@ -97,7 +97,7 @@ export function useBulkAction(how: ManyHow = {}) {
       if (on) next.set(thing.id, thing)
       else next.delete(thing.id)
     }
-    if (next.size > MOST_TICKED) return sayProblem(new Problem(422, 'too-many-things', `一次最多选 ${MOST_TICKED} 项，请缩小范围，分几次办理。`))
+    if (next.size > MOST_TICKED) return showProblem(new Problem(422, 'too-many-things', `一次最多选 ${MOST_TICKED} 项，请缩小范围，分几次办理。`))
     hold(next)
     turn++
     checking.value = next.size > 0 && how.checks?.() !== false
@@ -106,7 +106,7 @@ export function useBulkAction(how: ManyHow = {}) {
 
   function choose(key: string) { [wanted.value, failed.value, outcome.value] = [key, new Map(), ''] }
 
-  async function takeAll(offer: Offer, body: Filled, begun: () => void) {
+  async function takeAll(offer: Offer, body: FormValues, begun: () => void) {
     const [queue, versions] = [[...can.value], served.value!.versions]
     const [done, kept, refused] = [[] as string[], [] as string[], new Map<string, NotDone>()]
     const passed = () => done.length + kept.length + refused.size
@@ -132,8 +132,8 @@ export function useBulkAction(how: ManyHow = {}) {
       const gone = new Set([...done, ...kept])
       const left = progress.value.total - passed()
       const said = [`已${offer.word} ${done.length} 项`, refused.size && `${refused.size} 项没有办成`, left && `${left} 项尚未办理`].filter(Boolean).join('，')
-      if (kept.length) sayKept(`${kept.length} 项已填好，等企业负责人签署。`)
-      if (done.length) sayDone(said)
+      if (kept.length) showPending(`${kept.length} 项已填好，等企业负责人签署。`)
+      if (done.length) showSuccess(said)
       ;[failed.value, outcome.value, progress.value] = [refused, passed() ? said : '', undefined]
       hold(new Map([...ticked.value].filter(([id]) => !gone.has(id))))
       fetched.clear()
@@ -143,13 +143,13 @@ export function useBulkAction(how: ManyHow = {}) {
   }
 
   /** Takes the chosen act on all that can. Settles once the first few are through, so that a form can show its faults; `ended` settles at the end. */
-  function take(body: Filled = {}) {
+  function take(body: FormValues = {}) {
     const offer = chosen.value
     if (!offer || running.value || checking.value || can.value.length === 0) return Promise.resolve({ ended: Promise.resolve() })
     return new Promise<{ ended: Promise<void> }>((resolve, reject) => {
       let begun = false
       const ended: Promise<void> = takeAll(offer, body, () => { begun = true; resolve({ ended }) })
-        .catch((thrown: unknown) => (begun ? sayProblem(thrown) : reject(asProblem(thrown))))
+        .catch((thrown: unknown) => (begun ? showProblem(thrown) : reject(asProblem(thrown))))
     })
   }
 

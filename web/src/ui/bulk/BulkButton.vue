@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { onActivated, ref } from 'vue'
-import { act as attempt } from '../say'
-import { plainText } from '../words'
+import { perform as attempt } from '../feedback'
+import { plainText } from '../format'
 import BulkBar from './BulkBar.vue'
 import BulkResult from './BulkResult.vue'
 import { useBulkAction, type Picked } from './useBulkAction'

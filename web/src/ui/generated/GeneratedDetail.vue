@@ -4,7 +4,7 @@ import { shown, type ShownPath } from '@/api/shown'
 import { usePage } from '@/frame/usePage'
 import WorkflowPage from '../WorkflowPage.vue'
 import { wordsOf } from '../list/declared'
-import { plainText } from '../words'
+import { plainText } from '../format'
 import type { PlainPages } from './generatedRoutes'
 import { textOf, type ShownRow } from './shownFields'
 

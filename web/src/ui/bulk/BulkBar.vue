@@ -2,8 +2,8 @@
 import { ArrowUp, WarningFilled } from '@element-plus/icons-vue'
 import { computed, reactive, ref, watch } from 'vue'
 import RequestForm from '../RequestForm.vue'
-import { act } from '../say'
-import { plainText } from '../words'
+import { perform } from '../feedback'
+import { plainText } from '../format'
 import type { NotDone } from './offers'
 import type { Many, Picked } from './useBulkAction'
 
@@ -44,7 +44,7 @@ async function press() {
   const offer = chosen.value!
   lacking.value = Boolean(offer.text?.required) && !text.value.trim()
   if (offer.fields) filling.value = true
-  else if (!lacking.value) await act(() => props.many.take(offer.text ? { [offer.text.key]: text.value.trim() || null } : {}))
+  else if (!lacking.value) await perform(() => props.many.take(offer.text ? { [offer.text.key]: text.value.trim() || null } : {}))
 }
 </script>
 

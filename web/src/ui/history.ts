@@ -22,7 +22,7 @@ const pushed = /escalate|urge|return|sendBack|send-back|doubt|challenged/
 const turnedDown = /uphold|refuse/
 
 /** The server's history entries as lines for display. */
-export const linesOf = (steps: readonly Step[]): TimeLineEntry[] => steps.map((step, at) => ({
+export const historyOf = (steps: readonly Step[]): TimeLineEntry[] => steps.map((step, at) => ({
   id: step.id ?? `${step.at}-${at}`, at: step.at, title: step.title, who: step.post ? `${step.personName} · ${step.post}` : step.personName,
   reason: step.reason, path: step.path, tone: turnedDown.test(step.kind) ? 'bad' : pushed.test(step.kind) ? 'near' : undefined,
 }))

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { dateText, dueText, fullText, moneyText, monthDays, numberText, plainText, shortText, spanText, thisYear, today, toMillis, weekdayOf } from './words'
+import { dateText, dueText, fullText, moneyText, monthDays, numberText, plainText, shortText, spanText, thisYear, today, toMillis, weekdayOf } from './format'
 
 describe('times', () => {
   it('are shown in Beijing, whatever the machine is set to', () => {

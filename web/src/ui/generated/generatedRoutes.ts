@@ -3,7 +3,7 @@ import type { RowOf } from '@/api/served'
 import type { ShownPath } from '@/api/shown'
 import type { FeatureRoutes } from '@/frame/routes'
 import type { Empty } from '../list/columns'
-import type { FileAct } from '../next'
+import type { PageAction } from '../nextActions'
 import type { ShownRow } from './shownFields'
 
 /** What the pages of an entity say beyond the fields that the server shows. */
@@ -17,7 +17,7 @@ export interface PlainPages<Row = ShownRow> {
   /** Shown below the fields on the detail page. */
   hint?: string
   /** How the buttons look, by act. */
-  looks?: Record<string, Partial<FileAct>>
+  looks?: Record<string, Partial<PageAction>>
 }
 
 /** The list and the detail page of an entity, made from the columns that the server declares: `/api/passes` is shown at `/passes` and `/passes/:id`. */

@@ -1,6 +1,6 @@
 import type { AskedField } from '@/api/forms'
 import type { Schemas } from '@/api/served'
-import { fieldsOf } from '../asked'
+import { fieldsOf } from '../formOptions'
 
 export type NotDone = Schemas['NotDone']
 
