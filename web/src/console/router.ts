@@ -23,7 +23,7 @@ export function makeRouter() {
     if (!await session.find()) return { path: '/sign-in', query }
     if (session.session?.passwordDue) return { path: '/password', query }
     if (session.session?.factorDue) return { path: '/factor', query }
-    if (!session.may(to.meta.duty)) return { path: '/no-right', query: { title: to.meta.title, duty: to.meta.duty, then: to.fullPath } }
+    if (!session.may(to.meta.permission)) return { path: '/no-right', query: { title: to.meta.title, permission: to.meta.permission, then: to.fullPath } }
     // The frame loads while the page does, but is requested after it: a browser has only six connections to the server. App.vue says when it fails.
     setTimeout(() => void import('@/frame/Frame.vue').catch(() => {}))
     return true

@@ -21,7 +21,7 @@ onMounted(() => field.value?.focus())
 
 // People from outside are not shown the bureau's own functions, and the bureau is not shown those of enterprises.
 const inside = computed(() => session.may('readSettings'))
-const offered = computed(() => all.value.filter(one => !one.off && (one.may || (inside.value && one.duty !== 'answerOrders'))))
+const offered = computed(() => all.value.filter(one => !one.off && (one.may || (inside.value && one.permission !== 'answerOrders'))))
 const found = computed(() => (text.value.trim()
   ? findFunctions(offered.value, text.value)
   : offered.value.map(one => ({ one, path: one.path, as: one.title }))))
@@ -75,7 +75,7 @@ function openFirst() {
       <span v-else-if="inside && choices.off.length">本局停用了 {{ all.filter(one => one.off).length }} 项，系统管理员可以重新启用</span>
     </footer>
     <el-dialog :model-value="locked !== undefined" :title="`“${locked?.title}”由其他岗位使用`" width="min(480px, 94vw)" append-to-body @close="locked = undefined">
-      <WhomToAsk v-if="locked" :key="locked.key" :duty="locked.duty" :path="locked.path" @went="emit('close')" />
+      <WhomToAsk v-if="locked" :key="locked.key" :permission="locked.permission" :path="locked.path" @went="emit('close')" />
     </el-dialog>
   </section>
 </template>

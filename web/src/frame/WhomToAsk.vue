@@ -8,10 +8,10 @@ import { useSession } from './session'
 import { useSwitchPost } from './useSwitchPost'
 
 /** Who may open a page that this post may not: another post of the same person, or colleagues. */
-const props = defineProps<{ duty?: string, path: string }>()
+const props = defineProps<{ permission?: string, path: string }>()
 const emit = defineEmits<{ went: [] }>()
 const [session, choices, switchPost] = [useSession(), useMenuChoices(), useSwitchPost()]
-const roles = computed(() => choices.rolesOf(props.duty))
+const roles = computed(() => choices.rolesOf(props.permission))
 const own = computed(() => session.posts.filter(post => roles.value.includes(post.role)))
 const load = useLoad(() => get('/api/menu/colleagues'), session.may('readSettings'))
 const named = (wanted: readonly string[]) => (load.data.value ?? []).filter(one => wanted.includes(one.role)).slice(0, 6)

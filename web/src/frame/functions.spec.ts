@@ -12,7 +12,7 @@ const routes = named(written)
 const routeAt = (path: string) => routes.find(route => route.path === path)!
 const declared = Object.values(catalogue).flat()
 const roles = Object.keys(roleWords) as (keyof typeof roleWords)[]
-const all = (off: string[] = []) => functionsOf(routes, { role: 'enforcementOfficer', may: duty => duty !== 'manageSettings', off })
+const all = (off: string[] = []) => functionsOf(routes, { role: 'enforcementOfficer', may: permission => permission !== 'manageSettings', off })
 
 it('names only pages that exist, each once, and only functions that exist', () => {
   const paths = declared.flatMap(one => one.paths)
@@ -20,9 +20,9 @@ it('names only pages that exist, each once, and only functions that exist', () =
   expect(roles.flatMap(menuOf).filter(title => !declared.some(one => one.title === title))).toEqual([])
 })
 
-it('calls each entry what the page that it opens is called, whichever duty the post has', () => {
-  for (const held of new Set(routes.map(route => route.meta?.duty))) {
-    const found = functionsOf(routes, { may: duty => duty === undefined || duty === held, off: [] })
+it('calls each entry what the page that it opens is called, whichever permission the post has', () => {
+  for (const held of new Set(routes.map(route => route.meta?.permission))) {
+    const found = functionsOf(routes, { may: permission => permission === undefined || permission === held, off: [] })
     expect(found.map(one => one.title)).toEqual(found.map(one => routeAt(one.path).meta?.title))
   }
   expect(declared.map(one => routeAt(one.paths[0]!).meta?.title)).toEqual(declared.map(one => one.title))

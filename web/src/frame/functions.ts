@@ -6,7 +6,7 @@ import { useMenuChoices } from './menuChoices'
 import { menuOf } from './menus'
 import { useSession } from './session'
 
-export interface FunctionPage { path: string, title: string, duty?: string, may: boolean }
+export interface FunctionPage { path: string, title: string, permission?: string, may: boolean }
 
 /** A function as one post finds it. Menu, 全部功能 and search all read these. */
 export interface OfficeFunction {
@@ -17,7 +17,7 @@ export interface OfficeFunction {
   group: Group
   /** The first of its pages that the post may open, else its first. */
   path: string
-  duty?: string
+  permission?: string
   part?: Schemas['Part']
   /** Its usual names. */
   also: string[]
@@ -30,7 +30,7 @@ export interface OfficeFunction {
 
 interface Reader {
   role?: Schemas['Role'] | null
-  may: (duty: string | undefined) => boolean
+  may: (permission: string | undefined) => boolean
   off: readonly string[]
   smallOffice?: boolean
   noLoggers?: boolean
@@ -45,7 +45,7 @@ export function functionsOf(routes: readonly { path: string, meta?: RouteMeta }[
   return groups.flatMap(group => catalogue[group].flatMap(({ title, paths, also, part }) => {
     const pages = paths.flatMap(path => {
       const meta = metas.get(path)
-      return meta ? [{ path, title: meta.title ?? title, duty: meta.duty, may: reader.may(meta.duty) }] : []
+      return meta ? [{ path, title: meta.title ?? title, permission: meta.permission, may: reader.may(meta.permission) }] : []
     })
     const first = pages.find(page => page.may) ?? pages[0]
     if (!first) return []

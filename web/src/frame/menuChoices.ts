@@ -19,7 +19,7 @@ export const useMenuChoices = defineStore('menuChoices', () => {
   const assistant = computed(() => kept.value?.assistant ?? false)
   const assistantLog = computed(() => kept.value?.assistantLog ?? false)
   /** The roles that hold a permission. */
-  const rolesOf = (duty: string | undefined) => kept.value?.roles.filter(one => one.duties.some(each => each === duty)).map(one => one.role) ?? []
+  const rolesOf = (permission: string | undefined) => kept.value?.roles.filter(one => one.duties.some(each => each === permission)).map(one => one.role) ?? []
 
   // Without an answer the menu is that of the post, whole.
   const load = () => get('/api/menu').then(now => { kept.value = now }, () => {})

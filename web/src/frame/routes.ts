@@ -10,7 +10,7 @@ declare module 'vue-router' {
     /** Place on the public site, small first. */
     order?: number
     /** Permission of the post without which the page is neither listed nor opened. */
-    duty?: string
+    permission?: string
     /** Without the frame, and without being sent to sign in (sign-in itself, the command screen). */
     bare?: boolean
   }

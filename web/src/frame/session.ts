@@ -24,7 +24,7 @@ export const useSession = defineStore('session', () => {
   const duties = computed(() => new Set<string>(session.value?.duties ?? []))
 
   /** The page hides what none of his joined posts may do; the server refuses it in any case. */
-  const may = (duty: string | undefined) => duty === undefined || duties.value.has(duty)
+  const may = (permission: string | undefined) => permission === undefined || duties.value.has(permission)
 
   function take(now: Session | undefined) {
     session.value = now

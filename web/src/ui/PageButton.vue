@@ -10,5 +10,5 @@ const meta = computed(() => router.resolve(props.to).meta)
 </script>
 
 <template>
-  <el-button v-if="session.may(meta.duty)" type="primary" plain @click="router.push(to)">打开{{ meta.title }}</el-button>
+  <el-button v-if="session.may(meta.permission)" type="primary" plain @click="router.push(to)">打开{{ meta.title }}</el-button>
 </template>

@@ -11,7 +11,7 @@ export interface PlainPages<Row = ShownRow> {
   /** Names one of them, where the first field does not. */
   name?: (thing: Row) => string
   /** The button that begins one, whose form is sent to the path of the list. `next` says what sending will do. */
-  begins?: { word: string, duty: string, next?: string }
+  begins?: { word: string, permission: string, next?: string }
   /** What the list is for and the first step, shown while it is empty. */
   empty?: Empty
   /** Shown below the fields on the detail page. */
@@ -23,9 +23,9 @@ export interface PlainPages<Row = ShownRow> {
 /** The list and the detail page of an entity, made from the columns that the server declares: `/api/passes` is shown at `/passes` and `/passes/:id`. */
 export function generatedRoutes<P extends ShownPath>(path: P, meta: RouteMeta, { name, begins, empty, hint, looks }: PlainPages<RowOf<P>> = {}): FeatureRoutes {
   const at = path.slice('/api'.length)
-  const { title, duty } = meta
+  const { title, permission } = meta
   return [
     { path: at, component: () => import('./GeneratedList.vue'), props: { path, at, begins, empty }, meta },
-    { path: `${at}/:id`, component: () => import('./GeneratedDetail.vue'), props: { path, kind: title, name, hint, looks }, meta: { title, duty } },
+    { path: `${at}/:id`, component: () => import('./GeneratedDetail.vue'), props: { path, kind: title, name, hint, looks }, meta: { title, permission } },
   ]
 }

@@ -20,7 +20,7 @@ interface TicksHow<Row> {
 /** The ticked rows of a list, on this page and on others. */
 export function useTicks<Row>(how: TicksHow<Row>) {
   const session = how.duties && useSession()
-  const acts = computed(() => how.duties?.some(duty => session?.may(duty)) ?? false)
+  const acts = computed(() => how.duties?.some(permission => session?.may(permission)) ?? false)
   const many = useBulkAction({ checks: () => acts.value, forms: how.forms, done: how.done })
   const known = new Map<string, Row>()
   const fetching = ref(false)

@@ -38,7 +38,7 @@ const save = () => perform(() => download('/api/monitoring-appraisals/sheet/expo
           {{ dateText(one.submittedAt) }} 提交的评分表 <StateTag v-bind="words.YearAppraisalState[one.state]" />
         </RouterLink>
       </p>
-      <RequestButton v-if="ofYear.every(one => one.state === 'withdrawn')" path="/api/monitoring-appraisals" word="提交审定" duty="writeReports"
+      <RequestButton v-if="ofYear.every(one => one.state === 'withdrawn')" path="/api/monitoring-appraisals" word="提交审定" permission="writeReports"
         :given="() => ({ year })" @done="opened" />
       <el-button class="no-print" @click="save">导出</el-button>
     </header>

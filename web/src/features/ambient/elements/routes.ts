@@ -1,5 +1,5 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
-  { path: '/elements', component: () => import('./ElementPage.vue'), meta: { duty: 'readReports' } },
+  { path: '/elements', component: () => import('./ElementPage.vue'), meta: { permission: 'readReports' } },
 ] satisfies FeatureRoutes

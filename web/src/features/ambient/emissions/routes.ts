@@ -4,6 +4,6 @@ export default [
   {
     path: '/emissions',
     component: () => import('./EmissionPage.vue'),
-    meta: { title: '排放与质量', duty: 'readReports' },
+    meta: { title: '排放与质量', permission: 'readReports' },
   },
 ] satisfies FeatureRoutes

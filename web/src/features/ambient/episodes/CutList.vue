@@ -34,7 +34,7 @@ async function remove(row: Cut) {
     :empty="{ title: '清单暂无内容', detail: '写明每家企业在黄色、橙色、红色预警时停产还是限产多少，启动预警时据此下达指令。' }">
     <template #actions="{ reload }">
       <el-button v-if="session.may('writeReports')" @click="router.push('/emission-cuts/import')">导入</el-button>
-      <RequestButton path="/api/emission-cuts" word="列入企业" duty="writeReports" @done="reload" />
+      <RequestButton path="/api/emission-cuts" word="列入企业" permission="writeReports" @done="reload" />
     </template>
     <template #above="{ filter }"><CutTotals class="above" :division="filter.division" :q="filter.q" /></template>
     <template v-if="session.may('writeReports')" #row-actions="{ row }">

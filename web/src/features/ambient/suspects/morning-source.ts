@@ -7,7 +7,7 @@ import { dateText, today } from '@/ui/format'
 /** The stations' part of 今日核实: what keeps hours from a rank, and what was decided today. */
 export default {
   name: '站点数据',
-  duty: 'readReports',
+  permission: 'readReports',
   topics: ['sites'],
   path: '/site-suspects',
   async load() {

@@ -1,6 +1,6 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
-const meta = { title: '站点可疑数据', duty: 'readReports' } as const
+const meta = { title: '站点可疑数据', permission: 'readReports' } as const
 
 export default [
   { path: '/site-suspects', component: () => import('./SuspectList.vue'), meta },

@@ -2,6 +2,6 @@ import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
   { path: '/tracings', component: () => import('./TracingList.vue'),
-    meta: { duty: 'readReports' } },
-  { path: '/tracings/:id', component: () => import('./TracingFile.vue'), meta: { title: '溯源', duty: 'readReports' } },
+    meta: { permission: 'readReports' } },
+  { path: '/tracings/:id', component: () => import('./TracingFile.vue'), meta: { title: '溯源', permission: 'readReports' } },
 ] satisfies FeatureRoutes

@@ -1,6 +1,6 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
-const section = { duty: 'readCases' } as const
+const section = { permission: 'readCases' } as const
 
 export default [
   { path: '/case-volumes', component: () => import('./VolumeList.vue'), meta: { ...section,  } },

@@ -1,8 +1,8 @@
 import type { FeatureRoutes } from '@/frame/routes'
 import { generatedRoutes } from '@/ui/generated/generatedRoutes'
 
-const orders = { title: '现场责令改正', duty: 'readCases' } as const
-const services = { title: '手机送达', duty: 'readCases' } as const
+const orders = { title: '现场责令改正', permission: 'readCases' } as const
+const services = { title: '手机送达', permission: 'readCases' } as const
 
 export default [
   generatedRoutes('/api/site-orders', orders, { empty: { title: '暂无现场责令改正', detail: '笔录封存后，执法人员在手机上制作并送达。', from: '/tasks' } })[0]!,

@@ -1,6 +1,6 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
-const meta = { title: '文书核查', duty: 'checkPapers' } as const
+const meta = { title: '文书核查', permission: 'checkPapers' } as const
 
 export default [
   { path: '/paper-checks', component: () => import('./PaperCheckList.vue'), meta },

@@ -36,7 +36,7 @@ const signed = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : ''}${pe
       <PageTitle />
       <DayRange v-model:from="chosen.from" v-model:to="chosen.to" />
       <el-button @click="perform(() => download('/api/case-quality/export', asked), '已导出')">导出</el-button>
-      <RequestButton path="/api/review-rounds" word="发起评查" duty="scoreFiles" v-bind="newRound"
+      <RequestButton path="/api/review-rounds" word="发起评查" permission="scoreFiles" v-bind="newRound"
         @done="answer => router.push(`/review-rounds/${(answer as Schemas['SealRoundSealed']).id}`)" />
     </header>
     <LoadState :load="load">

@@ -31,12 +31,12 @@ async function forget(sender: Schemas['KnowSenderSender']) {
       <el-tag v-for="one in lower" :key="one.id" :closable="session.may('reportUpward')" @close="forget(one)">
         {{ plainText(one.name) }}（{{ dateText(one.knownAt) }} 登记）
       </el-tag>
-      <RequestButton path="/api/parcel-senders" word="登记发送方" size="small" duty="reportUpward" next="同一区划再次登记，即更换它的公钥。" @done="reload" />
+      <RequestButton path="/api/parcel-senders" word="登记发送方" size="small" permission="reportUpward" next="同一区划再次登记，即更换它的公钥。" @done="reload" />
     </p>
     <p>
       <b>外地的协作单位</b>
       <span v-if="!partners.length" class="hint">暂无。对方也用本系统的，互相登记以后，移送的线索和办理结果用交换包往来。</span>
-      <RequestButton path="/api/parcel-senders/partners" word="登记协作单位" size="small" duty="reportUpward" next="对方也要登记本局。同一区划再次登记，即更换它的公钥。"
+      <RequestButton path="/api/parcel-senders/partners" word="登记协作单位" size="small" permission="reportUpward" next="对方也要登记本局。同一区划再次登记，即更换它的公钥。"
         @done="reload" />
     </p>
     <p v-for="one in partners" :key="one.id">

@@ -1,5 +1,5 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
-  { path: '/analysis', component: () => import('./AnalysisPage.vue'), meta: { duty: 'readReports' } },
+  { path: '/analysis', component: () => import('./AnalysisPage.vue'), meta: { permission: 'readReports' } },
 ] satisfies FeatureRoutes

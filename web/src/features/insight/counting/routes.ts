@@ -1,5 +1,5 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
-  { path: '/datasets/:key/rows', component: () => import('./CountedRows.vue'), meta: { title: '统计明细', duty: 'readReports' } },
+  { path: '/datasets/:key/rows', component: () => import('./CountedRows.vue'), meta: { title: '统计明细', permission: 'readReports' } },
 ] satisfies FeatureRoutes

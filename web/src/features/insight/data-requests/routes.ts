@@ -1,8 +1,8 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
-const duty = 'readReports'
+const permission = 'readReports'
 export default [
-  { path: '/canvasses', component: () => import('./CanvassList.vue'), meta: { title: '调度表', duty } },
-  { path: '/canvasses/:id', component: () => import('./CanvassFile.vue'), meta: { title: '调度表', duty } },
-  { path: '/canvass-replies/:id', component: () => import('./ReplyFile.vue'), meta: { title: '调度表填报', duty } },
+  { path: '/canvasses', component: () => import('./CanvassList.vue'), meta: { title: '调度表', permission } },
+  { path: '/canvasses/:id', component: () => import('./CanvassFile.vue'), meta: { title: '调度表', permission } },
+  { path: '/canvass-replies/:id', component: () => import('./ReplyFile.vue'), meta: { title: '调度表填报', permission } },
 ] satisfies FeatureRoutes

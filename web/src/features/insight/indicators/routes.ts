@@ -4,6 +4,6 @@ export default [
   {
     path: '/indicators',
     component: () => import('./IndicatorPage.vue'),
-    meta: { title: '规划指标', duty: 'readReports' },
+    meta: { title: '规划指标', permission: 'readReports' },
   },
 ] satisfies FeatureRoutes

@@ -1,6 +1,6 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
-const section = { duty: 'readReports' } as const
+const section = { permission: 'readReports' } as const
 
 export default [
   { path: '/model-results', component: () => import('./ModelResults.vue'), meta: { title: '模型成效', ...section } },

@@ -2,6 +2,6 @@ import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
   { path: '/portraits', component: () => import('./PortraitGallery.vue'),
-    meta: { title: '画像', duty: 'readReports' } },
-  { path: '/portraits/:kind/:key', component: () => import('./PortraitPage.vue'), meta: { title: '画像', duty: 'readReports' } },
+    meta: { title: '画像', permission: 'readReports' } },
+  { path: '/portraits/:kind/:key', component: () => import('./PortraitPage.vue'), meta: { title: '画像', permission: 'readReports' } },
 ] satisfies FeatureRoutes

@@ -1,5 +1,5 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
-  { path: '/screen', component: () => import('./CommandScreen.vue'), meta: { duty: 'readDuty', bare: true } },
+  { path: '/screen', component: () => import('./CommandScreen.vue'), meta: { permission: 'readDuty', bare: true } },
 ] satisfies FeatureRoutes

@@ -1,6 +1,6 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
-  { path: '/yearly-reports', component: () => import('./YearlyList.vue'), meta: { duty: 'readReports' } },
-  { path: '/yearly-reports/:id', component: () => import('./YearlyFile.vue'), meta: { title: '执法统计年报', duty: 'readReports' } },
+  { path: '/yearly-reports', component: () => import('./YearlyList.vue'), meta: { permission: 'readReports' } },
+  { path: '/yearly-reports/:id', component: () => import('./YearlyFile.vue'), meta: { title: '执法统计年报', permission: 'readReports' } },
 ] satisfies FeatureRoutes

@@ -2,10 +2,10 @@ import type { FeatureRoutes } from '@/frame/routes'
 import { generatedRoutes } from '@/ui/generated/generatedRoutes'
 
 export default [
-  { path: '/campaigns', component: () => import('./CampaignList.vue'), meta: { duty: 'readCases' } },
-  { path: '/campaigns/:id', component: () => import('./CampaignFile.vue'), meta: { title: '行动', duty: 'readCases' } },
-  { path: '/guest-points', component: () => import('./GuestPoints.vue'), meta: { duty: 'joinCampaigns' } },
-  ...generatedRoutes('/api/exam-sites', { title: '考点和值守', duty: 'readCases' }, {
+  { path: '/campaigns', component: () => import('./CampaignList.vue'), meta: { permission: 'readCases' } },
+  { path: '/campaigns/:id', component: () => import('./CampaignFile.vue'), meta: { title: '行动', permission: 'readCases' } },
+  { path: '/guest-points', component: () => import('./GuestPoints.vue'), meta: { permission: 'joinCampaigns' } },
+  ...generatedRoutes('/api/exam-sites', { title: '考点和值守', permission: 'readCases' }, {
     empty: { title: '暂无考点', detail: '新建一次“绿色护考”行动，在它的页面添加考点。' },
     looks: { staff: { primary: true }, drop: { danger: true } },
   }),

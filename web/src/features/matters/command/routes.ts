@@ -1,10 +1,10 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
-const listed = { duty: 'readDuty' } as const
+const listed = { permission: 'readDuty' } as const
 
 export default [
   { path: '/joint-sessions', component: () => import('./SessionList.vue'), meta: { title: '会商记录', ...listed } },
-  { path: '/joint-sessions/:id', component: () => import('./SessionFile.vue'), meta: { title: '会商记录', duty: 'readDuty' } },
+  { path: '/joint-sessions/:id', component: () => import('./SessionFile.vue'), meta: { title: '会商记录', permission: 'readDuty' } },
   { path: '/resolutions', component: () => import('./ResolutionList.vue'), meta: { title: '议定事项', ...listed } },
-  { path: '/resolutions/:id', component: () => import('./ResolutionFile.vue'), meta: { title: '议定事项', duty: 'readDuty' } },
+  { path: '/resolutions/:id', component: () => import('./ResolutionFile.vue'), meta: { title: '议定事项', permission: 'readDuty' } },
 ] satisfies FeatureRoutes

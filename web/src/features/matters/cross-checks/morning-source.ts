@@ -7,7 +7,7 @@ import { dateText, today } from '@/ui/format'
 /** The part of 今日核实 that tables give: of each check, the most valuable first, the hit with most rows, then the second of each. */
 export default {
   name: '数据碰撞',
-  duty: 'readClues',
+  permission: 'readClues',
   topics: ['cross-hits'],
   path: '/cross-checks',
   async load() {

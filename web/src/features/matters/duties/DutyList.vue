@@ -11,7 +11,7 @@ import ListPage from '@/ui/ListPage.vue'
     :empty="{ title: '暂无责任清单', detail: '从公开的重点任务清单开始，或者粘贴自己的清单；每项有牵头单位、期限和佐证材料。' }">
     <template #actions="{ reload }">
       <el-button @click="$router.push('/duties/tree')">按目标看</el-button>
-      <RequestButton path="/api/duties" word="建立清单" next="每项任务进入牵头单位的待办。" duty="triageClues" @done="reload" />
+      <RequestButton path="/api/duties" word="建立清单" next="每项任务进入牵头单位的待办。" permission="triageClues" @done="reload" />
     </template>
   </ListPage>
 </template>

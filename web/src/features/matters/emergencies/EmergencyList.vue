@@ -10,7 +10,7 @@ import ListPage from '@/ui/ListPage.vue'
     :shows="['title', 'level', 'state', 'place', 'happenedAt', 'reportedAt']" :looks="{ title: { text: row => (row.drill ? `【演练】${row.title}` : row.title) } }"
     :empty="{ title: '没有突发环境事件', detail: '接到报告后在这里启动响应：步骤和时限自动列出，监测点位、各轮结果、快报都记在一处。演练用同样的流程，处处标明。' }">
     <template #actions="{ reload }">
-      <RequestButton path="/api/emergencies" word="接报或演练" title="启动响应" next="立即开始计时，步骤按级别列出。" duty="standDuty" @done="reload" />
+      <RequestButton path="/api/emergencies" word="接报或演练" title="启动响应" next="立即开始计时，步骤按级别列出。" permission="standDuty" @done="reload" />
     </template>
   </ListPage>
 </template>

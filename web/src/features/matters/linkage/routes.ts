@@ -1,7 +1,7 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
-  { path: '/linkage', component: () => import('./LinkagePage.vue'), meta: { duty: 'readClues' } },
-  { path: '/alert-modes', component: () => import('./AlertList.vue'), meta: { title: '平战结合', duty: 'readClues' } },
-  { path: '/alert-modes/:id', component: () => import('./AlertFile.vue'), meta: { title: '战时', duty: 'readClues' } },
+  { path: '/linkage', component: () => import('./LinkagePage.vue'), meta: { permission: 'readClues' } },
+  { path: '/alert-modes', component: () => import('./AlertList.vue'), meta: { title: '平战结合', permission: 'readClues' } },
+  { path: '/alert-modes/:id', component: () => import('./AlertFile.vue'), meta: { title: '战时', permission: 'readClues' } },
 ] satisfies FeatureRoutes

@@ -19,7 +19,7 @@ const id = String(useRoute().params.id)
           <RouterLink :to="`/sources/${thing.enterpriseId}`">企业档案和监测数据</RouterLink>
           <RouterLink :to="`/readings?enterprise=${thing.enterpriseId}`">图表</RouterLink>
           <RouterLink to="/meters">用电监控</RouterLink>
-          <RequestButton path="/api/material-requests" word="调取材料" next="企业在“调取材料”中提交，提交的内容固定在检查记录里。" duty="checkOrders" size="small"
+          <RequestButton path="/api/material-requests" word="调取材料" next="企业在“调取材料”中提交，提交的内容固定在检查记录里。" permission="checkOrders" size="small"
             :given="() => ({ enterpriseId: thing.enterpriseId })" />
         </p>
       </template>

@@ -1,5 +1,5 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
-  { path: '/recordings', component: () => import('./RecordingList.vue'), meta: { title: '音像记录', duty: 'readClues' } },
+  { path: '/recordings', component: () => import('./RecordingList.vue'), meta: { title: '音像记录', permission: 'readClues' } },
 ] satisfies FeatureRoutes

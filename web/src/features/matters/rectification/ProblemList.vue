@@ -38,7 +38,7 @@ function stepOf({ state, proposal }: RowOf<'/api/problems'>) {
     <template #actions="{ reload }">
       <el-button v-if="session.may('readCases')" @click="perform(() => download('/api/problems/standing/export', lastMonths))">月调度表</el-button>
       <el-button v-if="session.may('checkOrders')" @click="$router.push('/problems/import')">导入</el-button>
-      <RequestButton path="/api/problems" word="列入清单" next="列入后交办责任单位整改。" duty="checkOrders" @done="reload" />
+      <RequestButton path="/api/problems" word="列入清单" next="列入后交办责任单位整改。" permission="checkOrders" @done="reload" />
     </template>
     <template v-if="session.may('triageClues')" #row-actions="{ row, reload }">
       <ProblemStep v-if="stepOf(row)" :id="row.id" :key="row.id" v-bind="stepOf(row)!" @done="reload" />
@@ -52,7 +52,7 @@ function stepOf({ state, proposal }: RowOf<'/api/problems'>) {
           <tbody><tr v-for="one in standing.data.value" :key="one.owner">
             <td>
               {{ plainText(one.owner) }}
-              <RequestButton v-if="one.unmatched" path="/api/departments/spellings" word="对应到名录" size="small" duty="checkOrders"
+              <RequestButton v-if="one.unmatched" path="/api/departments/spellings" word="对应到名录" size="small" permission="checkOrders"
                 :given="() => ({ text: one.owner })" next="调度表里合为一行。" @done="standing.reload()" />
             </td>
             <td>{{ one.listed }}</td><td>{{ one.closed }}</td><td>{{ one.open }}</td>

@@ -1,8 +1,8 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
-  { path: '/problems', component: () => import('./ProblemList.vue'), meta: { duty: 'readOrders' } },
+  { path: '/problems', component: () => import('./ProblemList.vue'), meta: { permission: 'readOrders' } },
   { path: '/problems/import', component: () => import('@/features/registry/imports/ImportPage.vue'), props: { opens: 'problems' },
-    meta: { title: '导入', duty: 'checkOrders' } },
-  { path: '/problems/:id', component: () => import('./ProblemFile.vue'), meta: { title: '问题', duty: 'readOrders' } },
+    meta: { title: '导入', permission: 'checkOrders' } },
+  { path: '/problems/:id', component: () => import('./ProblemFile.vue'), meta: { title: '问题', permission: 'readOrders' } },
 ] satisfies FeatureRoutes

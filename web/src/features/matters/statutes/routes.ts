@@ -1,6 +1,6 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
-const page = { duty: 'readDrafts' } as const
+const page = { permission: 'readDrafts' } as const
 
 export default [
   { path: '/statutes', component: () => import('./StatuteShelf.vue'),

@@ -17,7 +17,7 @@ useLive(['clues', 'findings'], () => void reload())
     <span v-for="clue in data.clues" :key="clue.id">
       <RouterLink :to="`/clues/${clue.id}`">{{ clue.number }}</RouterLink> <StateTag v-bind="words.ModelVerdict[clue.verdict]" />
     </span>
-    <RequestButton v-if="!data.blocked" :path="`/api/model-clues/of-hit/${id}`" word="转为线索" duty="registerClues" size="small"
+    <RequestButton v-if="!data.blocked" :path="`/api/model-clues/of-hit/${id}`" word="转为线索" permission="registerClues" size="small"
       next="以这一项发现登记线索，立案审查期限从今天起算。" @done="reload" />
   </p>
 </template>

@@ -57,10 +57,10 @@ const forms = {
   extend: [ownField('until', '延期至', 'moment'), ownField('reason', '理由', 'long')],
 }
 const pages = [
-  { word: '排班日历', path: '/tasks/week', duty: 'readCases' }, { word: '地图', path: '/map?layers=tasks,officers', duty: 'readClues' },
-  { word: '三监联动', path: '/linkage', duty: 'readClues' }, { word: '非现场检查', path: '/remote-checks', duty: 'readClues' },
-  { word: '平战结合', path: '/alert-modes', duty: 'readClues' },
-].filter(page => session.may(page.duty))
+  { word: '排班日历', path: '/tasks/week', permission: 'readCases' }, { word: '地图', path: '/map?layers=tasks,officers', permission: 'readClues' },
+  { word: '三监联动', path: '/linkage', permission: 'readClues' }, { word: '非现场检查', path: '/remote-checks', permission: 'readClues' },
+  { word: '平战结合', path: '/alert-modes', permission: 'readClues' },
+].filter(page => session.may(page.permission))
 </script>
 
 <template>

@@ -1,5 +1,5 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
-  { path: '/outings', component: () => import('./DutyMap.vue'), meta: { duty: 'readDuty' } },
+  { path: '/outings', component: () => import('./DutyMap.vue'), meta: { permission: 'readDuty' } },
 ] satisfies FeatureRoutes

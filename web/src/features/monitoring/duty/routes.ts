@@ -3,15 +3,15 @@ import type { FeatureRoutes } from '@/frame/routes'
 export default [
   {
     path: '/duty', component: () => import('./DutyBoard.vue'),
-    meta: { duty: 'readDuty' },
+    meta: { permission: 'readDuty' },
   },
-  { path: '/duty/alarms', component: () => import('./AlarmList.vue'), meta: { title: '警情记录', duty: 'readDuty' } },
+  { path: '/duty/alarms', component: () => import('./AlarmList.vue'), meta: { title: '警情记录', permission: 'readDuty' } },
   {
     path: '/duty/roster', component: () => import('./RosterList.vue'),
-    meta: { title: '值班表', duty: 'readDuty' },
+    meta: { title: '值班表', permission: 'readDuty' },
   },
   {
     path: '/duty/handovers', component: () => import('./HandoverList.vue'),
-    meta: { title: '交接班', duty: 'readDuty' },
+    meta: { title: '交接班', permission: 'readDuty' },
   },
 ] satisfies FeatureRoutes

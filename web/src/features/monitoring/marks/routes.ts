@@ -1,7 +1,7 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
-  { path: '/marks', component: () => import('./MarkList.vue'), meta: { duty: 'readReadings' } },
-  { path: '/marks/desk', component: () => import('./MarkDesk.vue'), meta: { title: '标记台', duty: 'readReadings' } },
-  { path: '/marks/:id', component: () => import('./MarkFile.vue'), meta: { title: '标记', duty: 'readReadings' } },
+  { path: '/marks', component: () => import('./MarkList.vue'), meta: { permission: 'readReadings' } },
+  { path: '/marks/desk', component: () => import('./MarkDesk.vue'), meta: { title: '标记台', permission: 'readReadings' } },
+  { path: '/marks/:id', component: () => import('./MarkFile.vue'), meta: { title: '标记', permission: 'readReadings' } },
 ] satisfies FeatureRoutes

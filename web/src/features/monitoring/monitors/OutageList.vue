@@ -16,7 +16,7 @@ import { minuteText, spanText, toMillis } from '@/ui/format'
     :empty="{ title: '没有中断', detail: '平台连续五分钟收不到任何数采仪的报文，或者网关没有工作的，记在这里。' }">
     <template #filters="{ filter }"><DayRange v-model:from="filter.from as string" v-model:to="filter.to as string" /></template>
     <template #actions="{ reload }">
-      <RequestButton path="/api/outages" word="登记平台中断" duty="manageMonitors" next="对所有企业生效，涉及的日子几分钟内重新统计。" @done="reload" />
+      <RequestButton path="/api/outages" word="登记平台中断" permission="manageMonitors" next="对所有企业生效，涉及的日子几分钟内重新统计。" @done="reload" />
     </template>
     <template #above><p class="hint note">查明之前一律算作平台原因：这段时间不计为企业断线，不因此预警或者督办。因此缺失的小时不计入传输有效率的应传数，补传的照常计入。</p></template>
   </ListPage>

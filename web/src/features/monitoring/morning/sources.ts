@@ -10,7 +10,7 @@ export interface MorningItem { id: string, title: string, place: string, state: 
 /** Another feature's share of the morning list: the default export of its `morning-source.ts`. */
 export interface MorningSource {
   name: string
-  duty: Parameters<ReturnType<typeof useSession>['may']>[0]
+  permission: Parameters<ReturnType<typeof useSession>['may']>[0]
   topics: readonly Topic[]
   /** The page of all its matters. */
   path: string
@@ -33,7 +33,7 @@ function todaysOf(items: readonly MorningItem[]) {
 /** The sources that the reader may see, each with today's matters and the number of its other open ones. */
 export function useMorningSources() {
   const session = useSession()
-  const loaded = sources.filter(source => session.may(source.duty)).map(source => {
+  const loaded = sources.filter(source => session.may(source.permission)).map(source => {
     const load = useLoad(source.load)
     useLive([...source.topics], () => void load.reload(), 5_000)
     return { source, load }

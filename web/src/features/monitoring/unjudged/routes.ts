@@ -2,5 +2,5 @@ import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
   { path: '/unjudged', component: () => import('./UnjudgedList.vue'),
-    meta: { title: '未判定的数据', duty: 'readReadings' } },
+    meta: { title: '未判定的数据', permission: 'readReadings' } },
 ] satisfies FeatureRoutes

@@ -1,5 +1,5 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
-  { path: '/assistant-calls', component: () => import('./CallList.vue'), meta: { duty: 'readSettings' } },
+  { path: '/assistant-calls', component: () => import('./CallList.vue'), meta: { permission: 'readSettings' } },
 ] satisfies FeatureRoutes

@@ -2,5 +2,5 @@ import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
   { path: '/audit', component: () => import('./AuditList.vue'),
-    meta: { duty: 'readAudit' } },
+    meta: { permission: 'readAudit' } },
 ] satisfies FeatureRoutes

@@ -1,5 +1,5 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
-  { path: '/interface', component: () => import('./InterfacePage.vue'), meta: { title: '接口说明', duty: 'readSettings' } },
+  { path: '/interface', component: () => import('./InterfacePage.vue'), meta: { title: '接口说明', permission: 'readSettings' } },
 ] satisfies FeatureRoutes

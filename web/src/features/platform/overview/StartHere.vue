@@ -4,8 +4,8 @@ import { useSession } from '@/frame/session'
 /** The first steps for an installation without a logger, shown in place of the work to be done. */
 const session = useSession()
 const steps = [
-  { title: '登记企业和排放口', detail: '从现有的表格导入，或者逐家新增', duty: 'editSources', path: '/sources/import', act: '导入表格' },
-  { title: '登记数采仪', detail: '填设备编号，企业把上传地址改为本平台', duty: 'manageMonitors', path: '/sources', act: '打开企业' },
+  { title: '登记企业和排放口', detail: '从现有的表格导入，或者逐家新增', permission: 'editSources', path: '/sources/import', act: '导入表格' },
+  { title: '登记数采仪', detail: '填设备编号，企业把上传地址改为本平台', permission: 'manageMonitors', path: '/sources', act: '打开企业' },
   { title: '看到第一组数据', detail: '接通后约一分钟，这一页自己更新' },
 ]
 </script>
@@ -17,7 +17,7 @@ const steps = [
       <li v-for="(step, at) in steps" :key="step.title" :class="{ first: at === 0 }">
         <i>{{ at + 1 }}</i>
         <div><b>{{ step.title }}</b><span>{{ step.detail }}</span></div>
-        <RouterLink v-if="step.path && session.may(step.duty)" :to="step.path" :class="{ filled: at === 0 }">{{ step.act }}</RouterLink>
+        <RouterLink v-if="step.path && session.may(step.permission)" :to="step.path" :class="{ filled: at === 0 }">{{ step.act }}</RouterLink>
         <span v-else-if="step.path" class="who">由监控中心办理</span>
       </li>
     </ol>

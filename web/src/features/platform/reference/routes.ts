@@ -1,6 +1,6 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
-const section = { duty: 'readSettings' } as const
+const section = { permission: 'readSettings' } as const
 
 export default [
   { path: '/time-limits', component: () => import('./TimeLimitList.vue'), meta: { ...section,  } },

@@ -2,5 +2,5 @@ import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
   { path: '/settings', component: () => import('./SettingsPage.vue'),
-    meta: { duty: 'manageSettings' } },
+    meta: { permission: 'manageSettings' } },
 ] satisfies FeatureRoutes

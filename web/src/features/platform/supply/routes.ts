@@ -1,5 +1,5 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
-  { path: '/suppliers', component: () => import('./SupplierPage.vue'), meta: { title: '接入平台', duty: 'manageSettings' } },
+  { path: '/suppliers', component: () => import('./SupplierPage.vue'), meta: { title: '接入平台', permission: 'manageSettings' } },
 ] satisfies FeatureRoutes

@@ -1,7 +1,7 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
-const steps = (path: string, duty: string, empty: string, parts: Record<string, string>) => ({
-  path, component: () => import('./StepList.vue'), meta: { duty },
+const steps = (path: string, permission: string, empty: string, parts: Record<string, string>) => ({
+  path, component: () => import('./StepList.vue'), meta: { permission },
   props: { empty, parts: Object.entries(parts).map(([step, heading]) => ({ step, title: heading })) },
 })
 

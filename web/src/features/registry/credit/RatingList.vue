@@ -15,7 +15,7 @@ const noteUntold = (answer: unknown) => untold.value.push(...(answer as { withou
     :row-path="row => `/credit/${row.id}`" :shows="['enterpriseName', 'year', 'level', 'points', 'state', 'notice', 'objectUntil', 'publishedOn']"
     :empty="{ title: '暂无信用评价', detail: '初评按处罚、超标和督办记录为重点排污单位计分；企业可以提出异议，期满后公布。' }">
     <template #actions="{ reload }">
-      <RequestButton path="/api/credit-ratings" word="开展初评" duty="editSources" next="有账号的企业随即收到结果，异议期从今天起算；没有账号的，从书面告知之日起算。"
+      <RequestButton path="/api/credit-ratings" word="开展初评" permission="editSources" next="有账号的企业随即收到结果，异议期从今天起算；没有账号的，从书面告知之日起算。"
         :given="() => ({ year: lastYear() })" @done="answer => { noteUntold(answer); reload() }" />
     </template>
     <template #above>

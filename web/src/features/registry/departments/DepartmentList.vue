@@ -36,7 +36,7 @@ async function add() {
         <el-button @click="perform(offer)">添加常见部门</el-button>
         <el-button @click="$router.push('/departments/import')">导入</el-button>
       </template>
-      <RequestButton path="/api/departments" word="登记部门" duty="checkOrders" @done="reload" />
+      <RequestButton path="/api/departments" word="登记部门" permission="checkOrders" @done="reload" />
       <ActionDialog v-model="ticked" v-model:open="offering" title="添加常见部门" :verb="`添加 ${ticked.names.length} 个`" wide :save="add"
         next="名称与当地不同的，添加后再修改。" @done="reload">
         <el-checkbox-group v-if="usual.length" v-model="ticked.names" class="usual" aria-label="常见部门">

@@ -1,5 +1,5 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
-  { path: '/disclosures', component: () => import('./DisclosureList.vue'), meta: { title: '信息披露', duty: 'readSources' } },
+  { path: '/disclosures', component: () => import('./DisclosureList.vue'), meta: { title: '信息披露', permission: 'readSources' } },
 ] satisfies FeatureRoutes

@@ -1,5 +1,5 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
-  { path: '/labels', component: () => import('./LabelList.vue'), meta: { duty: 'readClues' } },
+  { path: '/labels', component: () => import('./LabelList.vue'), meta: { permission: 'readClues' } },
 ] satisfies FeatureRoutes

@@ -8,6 +8,6 @@ export default [
     path: '/map',
     component: () => import('./MapPage.vue'),
     beforeEnter: to => askAhead(filterOf(readView({ ...to.query, division: to.query.division || useDivisions().chosen }))),
-    meta: { duty: 'readSources' },
+    meta: { permission: 'readSources' },
   },
 ] satisfies FeatureRoutes

@@ -1,5 +1,5 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
-  { path: '/sources/doubles', component: () => import('./DoubleList.vue'), meta: { title: '疑似重复', duty: 'keepSources' } },
+  { path: '/sources/doubles', component: () => import('./DoubleList.vue'), meta: { title: '疑似重复', permission: 'keepSources' } },
 ] satisfies FeatureRoutes

@@ -1,8 +1,8 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
-  { path: '/people', component: () => import('./PeopleList.vue'), meta: { title: '人员名录', duty: 'readPeople' } },
+  { path: '/people', component: () => import('./PeopleList.vue'), meta: { title: '人员名录', permission: 'readPeople' } },
   { path: '/organisations', component: () => import('./OrganisationList.vue'),
-    meta: { duty: 'readPeople' } },
-  { path: '/people/:id', component: () => import('./PersonFile.vue'), meta: { title: '人员档案', duty: 'readPeople' } },
+    meta: { permission: 'readPeople' } },
+  { path: '/people/:id', component: () => import('./PersonFile.vue'), meta: { title: '人员档案', permission: 'readPeople' } },
 ] satisfies FeatureRoutes

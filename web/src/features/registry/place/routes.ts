@@ -2,5 +2,5 @@ import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
   { path: '/opening/place', component: () => import('./PlacePage.vue'),
-    meta: { title: '行政区划', duty: 'managePeople' } },
+    meta: { title: '行政区划', permission: 'managePeople' } },
 ] satisfies FeatureRoutes

@@ -34,7 +34,7 @@ const columns: Column<RowOf<'/api/vehicles'>>[] = [
     <template #above><p class="hint note">按号牌的开头查找全部车辆；不查找时先列最近检验不合格的。</p></template>
     <template #actions>
       <el-button v-if="session.may('editSources')" @click="router.push('/sources/import?kind=vehicles')">导入</el-button>
-      <RequestButton path="/api/vehicles" word="登记" title="登记移动源" duty="editSources" />
+      <RequestButton path="/api/vehicles" word="登记" title="登记移动源" permission="editSources" />
     </template>
     <template #cell-passed="{ row }">
       <StateTag v-if="row.passed !== null" :word="row.passed ? '合格' : '不合格'" :tone="row.passed ? 'good' : 'bad'" /><span v-else class="hint">未检验</span>

@@ -1,15 +1,15 @@
 import type { FeatureRoutes } from '@/frame/routes'
 import { generatedRoutes } from '@/ui/generated/generatedRoutes'
 
-const entry = (title: string) => ({ title, duty: 'readPeople' } as const)
+const entry = (title: string) => ({ title, permission: 'readPeople' } as const)
 
 export default [
   { path: '/uniforms', component: () => import('./UniformList.vue'), meta: entry('制式服装') },
   { path: '/mentorings', component: () => import('./MentoringList.vue'), meta: entry('老带新') },
   { path: '/my-file', component: () => import('./OwnFile.vue'), meta: entry('我的档案') },
-  { path: '/mentorings/:id', component: () => import('./MentoringFile.vue'), meta: { title: '结对', duty: 'readPeople' } },
+  { path: '/mentorings/:id', component: () => import('./MentoringFile.vue'), meta: { title: '结对', permission: 'readPeople' } },
   ...generatedRoutes('/api/exemptions', entry('尽职免责'), {
-    begins: { word: '申请免责', duty: 'handleTasks', next: '交法制机构核查。' },
+    begins: { word: '申请免责', permission: 'handleTasks', next: '交法制机构核查。' },
     empty: { title: '没有您可以查看的申请', detail: '已经尽职而被追责的，由本人申请，法制机构核查，局领导认定。内容只有本人、法制机构和负责人可以看到。' },
     looks: { withdraw: { confirm: '撤回后这份申请不再办理。' } },
   }),

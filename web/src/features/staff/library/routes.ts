@@ -2,5 +2,5 @@ import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
   { path: '/equipment-library', component: () => import('./LibraryList.vue'),
-    meta: { title: '资料库', duty: 'readPeople' } },
+    meta: { title: '资料库', permission: 'readPeople' } },
 ] satisfies FeatureRoutes

@@ -35,7 +35,7 @@ const lookOf = (free: number | null, seats: number) => (free === null ? 'past' :
       <span>
         <el-button :disabled="later === 0" @click="later--">前两周</el-button><el-button :disabled="later >= 25" @click="later++">后两周</el-button>
       </span>
-      <RequestButton path="/api/training-bases" word="登记基地" duty="runTraining" @done="load.reload()" />
+      <RequestButton path="/api/training-bases" word="登记基地" permission="runTraining" @done="load.reload()" />
     </header>
     <EmptyState v-if="!data.length" kind="empty" title="暂无实训基地" detail="组织培训的单位登记综合基地、自动监控基地和企业基地后，各单位就可以在这里预约。" />
     <section v-for="{ base, bookable, days } in data" :key="base.id" class="card" :aria-label="base.name">
