@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
-import CitedWords from '@/features/cases/choosing/CitedWords.vue'
+import CitedWords from '@/features/cases/cause-selection/CitedWords.vue'
 import PageTitle from '@/frame/PageTitle.vue'
 import { roleWords } from '@/frame/roles'
 import LoadState from '@/ui/LoadState.vue'

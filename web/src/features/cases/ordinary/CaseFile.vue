@@ -3,7 +3,7 @@ import { computed, nextTick, provide, ref, shallowRef, watch, type Component } f
 import { useRouter } from 'vue-router'
 import { get, post } from '@/api/client'
 import UnfitInRecords from '@/features/matters/inspections/UnfitInRecords.vue'
-import ImportedNote from '@/features/matters/past/ImportedNote.vue'
+import ImportedNote from '@/features/matters/imported-history/ImportedNote.vue'
 import { usePage } from '@/frame/usePage'
 import type { FormOptions } from '@/ui/formOptions'
 import RequestForm from '@/ui/RequestForm.vue'

@@ -2,7 +2,7 @@ import { defineAsyncComponent } from 'vue'
 import type { Schemas } from '@/api/served'
 import type { ShownField } from '@/ui/formOptions'
 import { today } from '@/ui/format'
-import { pickFault, type Picked } from '../choosing/pick'
+import { pickFault, type Picked } from '../cause-selection/pick'
 
 type Fitted = Partial<ShownField>
 
@@ -15,7 +15,7 @@ export const among = (words: readonly string[]) => oneOf(words.map(word => [word
 const FindingRows = defineAsyncComponent(() => import('./FindingRows.vue'))
 
 export const cause: Fitted['control'] = {
-  is: defineAsyncComponent(() => import('../choosing/CausePicker.vue')),
+  is: defineAsyncComponent(() => import('../cause-selection/CausePicker.vue')),
   takes: ({ facts, actTo }) => ({ facts, actDay: actTo ?? today() }),
   fault: ({ causeCode }) => pickFault(causeCode as Picked),
 }

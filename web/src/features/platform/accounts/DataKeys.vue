@@ -7,7 +7,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import { minuteText, plainText } from '@/ui/format'
-import { useAgain } from '../running/again'
+import { useAgain } from '../health/again'
 
 type Suite = keyof typeof words.CipherSuite
 interface Count { total: number, done: number, unreadable: number, finished: boolean }
