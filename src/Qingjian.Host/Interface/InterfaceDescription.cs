@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Microsoft.AspNetCore.OpenApi;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.OpenApi;
 using Qingjian.Platform.Files.EvidenceLog;
 
@@ -17,9 +18,10 @@ internal static class InterfaceDescription
 
     private static readonly ConcurrentDictionary<string, Type> TypesBySchemaName = new();
 
-    public static IServiceCollection AddInterfaceDescription(this IServiceCollection services) =>
-        services
-            .AddSingleton<CachedDocument>()
+    public static IServiceCollection AddInterfaceDescription(this IServiceCollection services)
+    {
+        services.TryAddSingleton<CachedDocument>();
+        return services
             .AddOpenApi(Name, options =>
             {
                 ConfigureBoth(options);
@@ -33,6 +35,7 @@ internal static class InterfaceDescription
                 ConfigureBoth(options);
                 StableDescription.Configure(options);
             });
+    }
 
     private static Task AddTablesOfPages(OpenApiDocument document, OpenApiDocumentTransformerContext context, CancellationToken ct)
     {
@@ -49,7 +52,7 @@ internal static class InterfaceDescription
     private static void ConfigureBoth(OpenApiOptions options)
     {
         options.OpenApiVersion = OpenApiSpecVersion.OpenApi3_1;
-        options.AddOperationTransformer(CallAccess.Describe);
+        options.AddOperationTransformer(CallAccess.Describe).AddOperationTransformer(SharedHandlerDescription.Describe);
         options.AddOperationTransformer(
             (operation, context, _) =>
             {

@@ -11,7 +11,7 @@ namespace Qingjian.Tests.Architecture;
 /// <summary>The server turns a double into decimal digits through <see cref="DoubleDigits"/> only.</summary>
 public sealed class DoubleConversionTests
 {
-    public static TheoryData<string> Projects => ProjectTests.Rooms;
+    public static TheoryData<string> Projects => ProjectTests.Projects;
 
     [Theory]
     [MemberData(nameof(Projects))]

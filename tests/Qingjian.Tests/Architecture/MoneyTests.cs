@@ -40,7 +40,7 @@ public sealed partial class MoneyTests
     )]
     private static partial Regex AmountName { get; }
 
-    public static TheoryData<string> Projects => ProjectTests.Rooms;
+    public static TheoryData<string> Projects => ProjectTests.Projects;
 
     // Judgement calculates with unrounded decimals, and the rows of a data set are plain figures for its measures.
     [Theory]

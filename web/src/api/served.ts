@@ -58,7 +58,7 @@ export interface EntityDetails<Thing> {
   version: number
   steps: Schemas['StepView'][]
   papers: Schemas['PaperLink'][]
-  next: Schemas['NextAct'][]
+  next: Schemas['NextAction'][]
   /** Its deadline is running. */
   running?: boolean
 }

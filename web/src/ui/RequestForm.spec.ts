@@ -21,7 +21,8 @@ describe('a form that the server describes', () => {
   })
 
   it('shows a reader his own fields, and marks what he must give', () => {
-    expect(overrideFields(fieldsOf('/api/passes')!, { visitor: null, until: { required: true } })).toMatchObject([{ key: 'until', label: '应交回', required: true }])
+    expect(overrideFields(fieldsOf('/api/passes')!,
+      { visitor: null, until: { required: true } })).toMatchObject([{ key: 'until', label: '应交回', required: true }])
   })
 
   it('leaves out what nobody gave, so that the server takes its own value', () => {

@@ -1,7 +1,7 @@
 import type { Schemas } from '@/api/served'
 
 /** An action that the server offers next on an entity, and why it cannot be taken yet. */
-export type NextAction = Schemas['NextAct']
+export type NextAction = Schemas['NextAction']
 
 /** One of the next lawful actions as a button. */
 export interface PageAction {

@@ -121,5 +121,6 @@ export const menuOf = page => page.evaluate(async paths => {
   const router = app.config.globalProperties.$router
   const session = await (await fetch('/api/session')).json()
   const duties = new Set(session.duties)
-  return router.getRoutes().filter(route => paths.includes(route.path) && (!route.meta.permission || duties.has(route.meta.permission))).map(route => route.path)
+  return router.getRoutes().filter(route => paths.includes(route.path) && (!route.meta.permission || duties.has(route.meta.permission))).map(route =>
+    route.path)
 }, listed)

@@ -45,15 +45,15 @@ internal abstract class HandlerResults
         public override IResult Convert(object? returned) =>
             ((Outcome<T>)returned!).Try(out var value, out var refusal) ? value as IResult ?? TypedResults.Ok(value) : refusal.ToProblem();
 
-        // A generic result, such as Created<T>, writes its type argument as JSON. Any other result is a file.
-        protected override ProducesResponseTypeMetadata DescribeSuccess() =>
-            !typeof(T).IsAssignableTo(typeof(IResult)) ? new(StatusCodes.Status200OK, typeof(T), ["application/json"])
-            : typeof(T).GenericTypeArguments is [var body]
-                ? new(
-                    typeof(T).GetGenericTypeDefinition() == typeof(Created<>) ? StatusCodes.Status201Created : StatusCodes.Status200OK,
-                    body,
-                    ["application/json"]
-                )
-            : new(StatusCodes.Status200OK, typeof(Stream), ["application/octet-stream"]);
+        protected override ProducesResponseTypeMetadata DescribeSuccess()
+        {
+            if (!typeof(T).IsAssignableTo(typeof(IResult)))
+                return new(StatusCodes.Status200OK, typeof(T), ["application/json"]);
+            // A generic result, such as Created<T>, writes its type argument as JSON. Any other result is a file.
+            if (typeof(T).GenericTypeArguments is not [var body])
+                return new(StatusCodes.Status200OK, typeof(string), ["application/octet-stream"]);
+            var isCreated = typeof(T).GetGenericTypeDefinition() == typeof(Created<>);
+            return new(isCreated ? StatusCodes.Status201Created : StatusCodes.Status200OK, body, ["application/json"]);
+        }
     }
 }

@@ -90,8 +90,8 @@ public static class SearchModule
 
     internal static void MapMatterSearch(this IEndpointRouteBuilder app) =>
         app.MapGroup("/api")
-            .MapGet("/search/matters", (string? q, int? max, MatterSearch search, CancellationToken ct) =>
-                search.Find(q, Math.Clamp(max ?? DefaultHits, 1, MaxHits), ct)
+            .MapGet("/search/matters", (string? q, int? most, MatterSearch search, CancellationToken ct) =>
+                search.Find(q, Math.Clamp(most ?? DefaultHits, 1, MaxHits), ct)
             )
             .Requires(Permission.SignedIn)
             .WithTags("search")

@@ -20,8 +20,7 @@ internal static class WorkflowRecords
                 && !steps.Any(s => s.Declared && s.ObjectId == entry.Entity.Id && s.ToState == state.CurrentValue!.ToString())
             )
                 throw new InvalidOperationException(
-                    $"{entry.Metadata.ClrType.Name} became {state.CurrentValue} beside its table of acts. Declare the act in its life and take it through the "
-                        + $"desk."
+                    $"{entry.Metadata.ClrType.Name} became {state.CurrentValue} without an action. Declare the action in its state machine and run it there."
                 );
             changed.Add(entry.Entity);
         }

@@ -16,7 +16,7 @@ import { countyAt } from './near'
 import { isWrongCode } from './party'
 import { area } from './surroundings'
 
-export type Seen = Schemas['FieldNoteSeen']
+export type Seen = Schemas['FieldNoteSightingDetails']
 type Card = Pack['cards'][number]
 
 export const unnamed = '现场发现'

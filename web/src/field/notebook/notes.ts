@@ -4,8 +4,8 @@ import type { FormAnswer } from '@/ui/answers'
 export type Content = Required<Schemas['RecordContent']>
 export type Measurement = Schemas['Measurement']
 export type Signing = Schemas['FieldNoteSigning']
-export type Taken = Schemas['FieldNoteTaken']
-export type Caption = Schemas['FieldNoteCaptioned']
+export type Taken = Schemas['FieldNoteExhibitFile']
+export type Caption = Schemas['FieldNoteExhibitCaption']
 
 type Stamp = 'n' | 'prev' | 'at' | 'clock' | 'fix'
 
@@ -44,7 +44,7 @@ export function readNotes(notes: readonly Note[]) {
   let colleague: Note | undefined
   let tally: string | undefined
   let sheet: string | undefined
-  let sighted: Schemas['FieldNoteSeen'] | undefined
+  let sighted: Schemas['FieldNoteSightingDetails'] | undefined
   for (const note of notes) {
     const { write, answer, exhibit, caption, signed } = note
     if (write) content = { ...content, ...write }

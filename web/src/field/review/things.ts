@@ -10,7 +10,7 @@ import { shortText } from '@/ui/format'
 export type Sheet = Schemas['ReadPaperPaperSheet']
 
 /** An action that the server offers. Without a `form` it does not fit a phone; with a `preview` in the form it issues papers, which are read first. */
-export type Offer = Schemas['NextAct'] & { form?: FormOptions }
+export type Offer = Schemas['NextAction'] & { form?: FormOptions }
 
 /** A task, a clue or a case as the phone shows it. */
 export interface Thing {
@@ -26,12 +26,12 @@ export interface Thing {
 }
 
 /** Only texts and amounts are asked for on the phone, and no action is taken whose papers cannot be shown before. */
-export function offerOf(next: Schemas['NextAct'], form?: FormOptions): Offer {
+export function offerOf(next: Schemas['NextAction'], form?: FormOptions): Offer {
   const fits = form && fieldsIn(form).every(({ kind, picks, control }) => ['text', 'long', 'money'].includes(kind) && !picks && !control)
   return fits && (form.preview || !next.previews) ? { ...next, form } : next
 }
 
-const plainForm = (at: string, { act, asks, word }: Schemas['NextAct']): FormOptions | undefined =>
+const plainForm = (at: string, { act, asks, word }: Schemas['NextAction']): FormOptions | undefined =>
   (asks === 'form' ? undefined : { path: pathOf(at, act), own: asks === 'reason' ? reasonFor(word) : [] })
 
 const paperOf = ({ id, title, number }: { id: string, title: string, number: string | null }) =>

@@ -44,7 +44,7 @@ async function isTrue({ notebookId, last, logIndex, at, signature }: Schemas['Su
   return notebookId === row.id && last === row.head && crypto.subtle.verify('RSASSA-PKCS1-v1_5', key, fromBase64(signature), utf8(text))
 }
 
-async function hear(row: NotebookRow, { confirmed, ...standing }: Schemas['IntakeStanding']) {
+async function hear(row: NotebookRow, { confirmed, ...standing }: Schemas['IntakeNotebookStatus']) {
   // A remnant has no hash but the server's.
   const isThere = ({ id, sha256 }: FileRow) => sha256 ? confirmed[id] === sha256 : id in confirmed
   await store.transaction('rw', store.notebooks, store.files, async () => {

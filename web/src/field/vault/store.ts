@@ -24,7 +24,7 @@ export interface NotebookRow {
   closed: boolean
   /** Closed without a record: the visit is still to be made. */
   abandoned?: boolean
-  standing?: Omit<Schemas['IntakeStanding'], 'confirmed'>
+  standing?: Omit<Schemas['IntakeNotebookStatus'], 'confirmed'>
   /** Why the server does not take it. */
   refused?: string
   /** That was no fault of the notebook. */
@@ -40,7 +40,7 @@ export const isBlank = (row: NotebookRow) => !!row.found && row.count === 1
 
 export interface NoteRow { notebookId: string, n: number, sealed: Bytes }
 
-export type Medium = Schemas['Carrier']
+export type Medium = Schemas['ExhibitMedium']
 
 export interface FileRow {
   id: string

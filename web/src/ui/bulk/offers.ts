@@ -5,7 +5,7 @@ import { fieldsOf } from '../formOptions'
 export type NotDone = Schemas['NotDone']
 
 /** An action as it applies to the ticked entities. `fields` is its form, where it has one. */
-export type Offer = Schemas['CheckManyOffer'] & { key: string, fields?: readonly AskedField[] }
+export type Offer = Schemas['CheckBulkActionOffer'] & { key: string, fields?: readonly AskedField[] }
 
 /** Forms that the server does not describe, by action. A form that must fetch its choices is a function, called once a ticked entity allows the action. */
 export type OwnForms = Readonly<Record<string, readonly AskedField[] | (() => Promise<readonly AskedField[]>)>>
@@ -15,13 +15,13 @@ const SINGLY = 'taken-singly'
 // Files, ticks and choices that only the entity's own page can offer belong to a single entity.
 const isOfOne = ({ kind, key }: AskedField) => ['file', 'files', 'ticks', 'rows'].includes(kind) || (kind === 'text' && /(Id|Code)$/.test(key))
 
-function formOf({ path }: Schemas['CheckManyOffer'], own?: readonly AskedField[]) {
+function formOf({ path }: Schemas['CheckBulkActionOffer'], own?: readonly AskedField[]) {
   const fields = own ?? (path ? fieldsOf(path.replace('{id}', '{}')) : undefined)
   return fields?.some(field => field.required && isOfOne(field)) ? undefined : fields?.filter(field => !isOfOne(field))
 }
 
 /** An action that the server offers, with its form. An action whose form cannot be filled in once for all entities is taken singly. */
-export function offerOf(served: Schemas['CheckManyOffer'], own?: readonly AskedField[]): Offer {
+export function offerOf(served: Schemas['CheckBulkActionOffer'], own?: readonly AskedField[]): Offer {
   const offer = { ...served, key: `${served.type}.${served.act}` }
   if (served.asks !== 'form') return offer
   const fields = formOf(served, own)

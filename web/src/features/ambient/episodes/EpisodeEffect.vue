@@ -18,7 +18,7 @@ const props = defineProps<{ id: string }>()
 const load = useLoad(() => get(`/api/episodes/${props.id}/effect`))
 useLive('controls', () => void load.reload())
 
-const resultOf = (order: Schemas['ControlKept']): StateWord =>
+const resultOf = (order: Schemas['ControlCompliance']): StateWord =>
   (order.result ? results[order.result] : order.metered ? { word: '尚无结论' } : { word: '无用电监控，需现场检查', tone: 'blue' })
 const all = computed(() => load.data.value?.orders ?? [])
 const found = computed(() => [...new Set(all.value.map(order => resultOf(order).word))])

@@ -6,7 +6,7 @@ import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { dayName, minuteText, plainText } from '@/ui/format'
 import { gradesText, indexText, issuedText } from './forecast'
 
-type Forecast = Schemas['OfficialForecastLifeRow']
+type Forecast = Schemas['OfficialForecastStateMachineRow']
 
 const id = String(useRoute().params.id)
 const said = (it: Forecast) => it.wordings[it.wordings.length - 1]!

@@ -9,7 +9,8 @@ const id = usePage().param('id')
 </script>
 
 <template>
-  <WorkflowPage :path="`/api/data-releases/${id}`" topic="data-releases" :title="release => release.title" :state="release => words.DataReleaseState[release.state]"
+  <WorkflowPage :path="`/api/data-releases/${id}`" topic="data-releases" :title="release => release.title"
+    :state="release => words.DataReleaseState[release.state]"
     :beside="['explain']" :looks="{ submit: { primary: true }, approve: { primary: true, confirm: '发布后这些数字不再随监测数据变动。' }, withdraw: { danger: true } }"
     :facts="release => [
       ['核对人', release.draftedBy], ['开始核对', minuteText(release.draftedAt)], ['批准人', release.releasedBy],

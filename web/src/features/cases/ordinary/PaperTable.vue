@@ -72,7 +72,8 @@ const numberOf = (id?: string | null) => props.papers.find(paper => paper.id ===
             <button v-else type="button" class="as-link" @click="perform(() => download(`${base}/${paper.id}/docx`))">Word</button>
             <button type="button" class="as-link" :disabled="busy === paper.id" @click="pdf(paper)">{{ busy === paper.id ? '生成中…' : 'PDF' }}</button>
             <template v-if="base === '/api/papers'">
-              <button v-if="waits(paper) || paper.unproved" type="button" class="as-link" @click="perform(() => download(`/api/papers/${paper.id}/receipt/pdf`))">
+              <button v-if="waits(paper) || paper.unproved" type="button" class="as-link"
+                @click="perform(() => download(`/api/papers/${paper.id}/receipt/pdf`))">
                 空白回证
               </button>
               <a v-if="paper.service?.proofFileId" :href="`/api/files/${paper.service.proofFileId}`" target="_blank" rel="noopener">送达凭证</a>

@@ -37,7 +37,7 @@ const signed = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : ''}${pe
       <DayRange v-model:from="chosen.from" v-model:to="chosen.to" />
       <el-button @click="perform(() => download('/api/case-quality/export', asked), '已导出')">导出</el-button>
       <RequestButton path="/api/review-rounds" word="发起评查" permission="scoreFiles" v-bind="newRound"
-        @done="answer => router.push(`/review-rounds/${(answer as Schemas['SealRoundSealed']).id}`)" />
+        @done="answer => router.push(`/review-rounds/${(answer as Schemas['SealRoundSealedRound']).id}`)" />
     </header>
     <LoadState :load="load">
       <template #default="{ data }">

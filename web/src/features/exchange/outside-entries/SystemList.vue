@@ -55,7 +55,8 @@ function ask(form: string, set?: Schemas['SetOutsideSystemRequest']) {
         </template>
       </template>
     </LoadState>
-    <RequestForm v-if="chosen" v-model:open="asking" path="/api/outside-systems" :title="plainText(chosen.form)" verb="保存" :fit="fit" :along="{ form: chosen.form }"
+    <RequestForm v-if="chosen" v-model:open="asking" path="/api/outside-systems" :title="plainText(chosen.form)" verb="保存" :fit="fit"
+      :along="{ form: chosen.form }"
       :given="chosen.set ? { ...chosen.set } : { dayField: chosen.days[0] ?? '', since: today() }" next="符合的事项一分钟内列入待录。" @done="load.reload()" />
   </article>
 </template>

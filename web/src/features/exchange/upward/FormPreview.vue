@@ -9,7 +9,7 @@ import FormColumns from './FormColumns.vue'
 const props = defineProps<{ body: Record<string, unknown> }>()
 const sheet = computed(() => ({ subject: String(props.body.subject ?? ''), fileIds: (props.body.fileIds ?? []) as string[] }))
 const key = computed(() => JSON.stringify(sheet.value))
-const read = shallowRef<Schemas['AddUpwardFormUnderstood'] | string>()
+const read = shallowRef<Schemas['AddUpwardFormParsedForm'] | string>()
 watch(key, async asked => {
   read.value = undefined
   if (!sheet.value.subject || !sheet.value.fileIds.length) return

@@ -13,7 +13,8 @@ const router = useRouter()
 const session = useSession()
 
 const forms = useLoad(() => get('/api/upward-forms'), false)
-const fit = computed<FieldOverrides>(() => ({ form: { kind: 'choice', choices: Object.fromEntries(forms.data.value?.forms.map(one => [one.name, one.name]) ?? []) } }))
+const fit = computed<FieldOverrides>(() =>
+  ({ form: { kind: 'choice', choices: Object.fromEntries(forms.data.value?.forms.map(one => [one.name, one.name]) ?? []) } }))
 const making = ref(false)
 async function make() {
   await forms.reload()

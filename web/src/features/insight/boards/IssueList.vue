@@ -17,7 +17,7 @@ useLive('board-issues', () => void reload())
 watch(() => boards.changes, reload)
 const formats = [['docx', 'Word'], ['xlsx', 'Excel']] as const
 
-async function end(one: Schemas['KeepSchedulesView']) {
+async function end(one: Schemas['ManageSchedulesView']) {
   if (!await confirmAction(`不再${words.Rhythm[one.rhythm].word}生成“${one.title}”？已经生成的报告保留。`, '停止')) return
   await perform(() => call('DELETE', `/api/board-schedules/${one.id}`), '已停止')
   await reload()

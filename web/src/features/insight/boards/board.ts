@@ -6,7 +6,7 @@ import type { Question } from '@/features/insight/analysis/question'
 import { usualPeriod } from '@/ui/periods'
 import { recall, remember } from '@/ui/remembered'
 
-export type Board = Schemas['KeepBoardsView']
+export type Board = Schemas['ManageBoardsView']
 export type Piece = Schemas['BoardPiece']
 
 /** The blocks of the overview, by the names that the server knows. */

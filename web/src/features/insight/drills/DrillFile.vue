@@ -40,7 +40,8 @@ function amend({ thing: { title, fromDay, toDay, items }, version }: EntityDetai
 
 <template>
   <div>
-    <WorkflowPage :path="`/api/drills/${id}`" topic="drills" :title="drill => drill.title" :state="drill => words.DrillState[drill.state]" :fit="fit" :given="given"
+    <WorkflowPage :path="`/api/drills/${id}`" topic="drills" :title="drill => drill.title" :state="drill => words.DrillState[drill.state]" :fit="fit"
+      :given="given"
       :facts="drill => [['期间', `${drill.fromDay} 至 ${drill.toDay}`], ['参加', `${drill.people}人`]]" @act="(_, file) => load.data.value && amend(file)">
       <LoadState :load="load">
         <template #default="{ data }">

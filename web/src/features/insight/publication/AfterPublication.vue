@@ -28,7 +28,8 @@ const open = (list: string, answer: unknown) => void router.push(`${list}/${(ans
   <p class="ways no-print">
     <RequestButton v-if="shown" :path="`${base}/letters`" word="起草联合惩戒函" size="small" permission="publish" :given="() => ({ replyBy: today(30) })"
       next="当事人、违法事实和处罚结果取自公开文本；经负责人签发后成文。" @done="answer => open('/joint-letters', answer)" />
-    <RequestButton v-if="mayRetell" :path="`${base}/typical`" word="编为典型案例" size="small" permission="publish" @done="answer => open('/typical-cases', answer)" />
+    <RequestButton v-if="mayRetell" :path="`${base}/typical`" word="编为典型案例" size="small" permission="publish"
+      @done="answer => open('/typical-cases', answer)" />
     <RequestButton v-if="shown" :path="`${base}/repair`" word="登记信用修复申请" size="small" permission="publish" next="用于当事人书面提出的申请。"
       @done="answer => open('/credit-repairs', answer)" />
   </p>

@@ -21,7 +21,8 @@ const decide = (piece: Piece, hidden: boolean) =>
 </script>
 
 <template>
-  <WorkflowPage :path="base" topic="typical-cases" :title="one => one.title" :state="one => words.TypicalCaseState[one.state]" :looks="looks" :beside="['decide']"
+  <WorkflowPage :path="base" topic="typical-cases" :title="one => one.title" :state="one => words.TypicalCaseState[one.state]" :looks="looks"
+    :beside="['decide']"
     :given="(one, key) => key === 'edit' ? Object.fromEntries(one.fields.map(field => [field.key, field.before])) : {}"
     :facts="one => [['决定书文号', one.number], ['已隐去', `${hiddenIn(one.fields)} 处`]]">
     <template #default="{ thing, reload }">

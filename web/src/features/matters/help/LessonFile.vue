@@ -10,7 +10,8 @@ const id = String(useRoute().params.id)
 </script>
 
 <template>
-  <WorkflowPage :path="`/api/lessons/${id}`" topic="lessons" :title="it => it.title" :subtitle="it => it.enterpriseName" :state="it => words.LessonState[it.state]"
+  <WorkflowPage :path="`/api/lessons/${id}`" topic="lessons" :title="it => it.title" :subtitle="it => it.enterpriseName"
+    :state="it => words.LessonState[it.state]"
     :due="it => it.dueAt" :looks="{ confirm: { primary: true } }" :facts="it => [['发布人', it.publishedBy], ['发布时间', fullText(it.publishedAt)],
       ['已学人员', it.readers.map(reader => `${plainText(reader.name)}（${fullText(reader.at)}）`).join('、') || '还没有']]">
     <template #default="{ thing }">

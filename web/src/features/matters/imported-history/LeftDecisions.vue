@@ -19,7 +19,8 @@ const left = useLoad(() => get('/api/old-decisions/left'))
           <span class="hint">{{ plainText(one.facts) }}</span>
           <span class="why">{{ plainText(one.why) }}</span>
         </span>
-        <RequestButton :path="`/api/old-decisions/${one.id}/remove`" word="删除" :title="`删除 ${one.number}`" size="small" permission="publish" @done="left.reload()" />
+        <RequestButton :path="`/api/old-decisions/${one.id}/remove`" word="删除" :title="`删除 ${one.number}`" size="small" permission="publish"
+          @done="left.reload()" />
       </li>
     </ul>
   </section>

@@ -57,7 +57,7 @@ function offsetText({ offset }: Schemas['FieldNoteClocks']) {
         <li v-for="one in data.exhibits" :key="one.key">
           <a v-if="one.fileId" :href="`/api/files/${one.fileId}`" target="_blank" class="picture">
             <img v-if="one.shownFileId" :src="`/api/files/${one.shownFileId}`" :alt="one.subject ?? one.name" loading="lazy">
-            <template v-else>{{ words.Carrier[one.medium].word }} {{ sizeText(one.size) }}{{ one.medium === 'photo' ? '，没有预览' : '' }}</template>
+            <template v-else>{{ words.ExhibitMedium[one.medium].word }} {{ sizeText(one.size) }}{{ one.medium === 'photo' ? '，没有预览' : '' }}</template>
           </a>
           <span v-else class="picture">还在手机里</span>
           <div>

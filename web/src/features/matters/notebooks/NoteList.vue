@@ -32,7 +32,7 @@ function line({ sighted, arrival, write, answer, exhibit, caption, colleague, ta
   if (sighted && !Object.keys(write ?? {}).some(name => fields[name])) return `现场发现：${sighted.matter}`
   if (write) return Object.entries(write).filter(([name]) => fields[name]).map(([name, value]) => `${fields[name]}：${valueText(name, value)}`).join('；')
   if (answer) return `答 ${answer.itemId}：${yesNoNa[answer.answer] ?? answer.answer} ${answer.note}`
-  if (exhibit) return `${words.Carrier[exhibit.medium].word} ${exhibit.name}，摘要 ${exhibit.sha256.slice(0, 16)}`
+  if (exhibit) return `${words.ExhibitMedium[exhibit.medium].word} ${exhibit.name}，摘要 ${exhibit.sha256.slice(0, 16)}`
   if (caption) return `说明：${caption.subject}，证明${caption.proves}${caption.left ? '（不列入笔录）' : ''}`
   if (colleague) return colleague.code ? '同事扫码确认到场' : '同事到场，拍有亮证照片'
   if (signed) return signed.reason ? `${signed.name}拒绝签名：${signed.reason}` : `${signed.name}签名`

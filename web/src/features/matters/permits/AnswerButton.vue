@@ -5,7 +5,8 @@ import type { FormValues } from '@/ui/formOptions'
 import { sayTally } from './permit'
 
 /** One action on the rows that allow it, with its form. Without such rows there is no button. */
-const props = defineProps<{ path: string, word: string, rows: readonly { id: string }[], next?: string, given?: FormValues, primary?: boolean, link?: boolean }>()
+const props = defineProps<{ path: string, word: string, rows: readonly { id: string }[], next?: string, given?: FormValues, primary?: boolean,
+  link?: boolean }>()
 const emit = defineEmits<{ done: [] }>()
 const open = ref(false)
 // The rows may be loaded anew while the form is open.

@@ -23,7 +23,7 @@ const groups = computed(() => [...new Set(questions.value.map(one => one.group))
 const reading = ref(false)
 const planning = ref(false)
 
-async function toggle(visit: Schemas['PermitVisitsComing']) {
+async function toggle(visit: Schemas['PermitVisitsPlannedVisit']) {
   const body = { taskId: visit.id, version: visit.version, included: !visit.included }
   await perform(() => call('POST', `/api/sources/${props.source}/permit/checklist`, body), `已${body.included ? '并入' : '取消'}，手机联网后更新清单`)
   await load.reload()

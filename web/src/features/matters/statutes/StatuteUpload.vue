@@ -9,7 +9,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { reportUploads } from '@/ui/uploads'
 import { plainText, sizeText } from '@/ui/format'
 
-type Brought = Schemas['BringStatuteBrought']
+type Brought = Schemas['ImportStatuteImportResult']
 
 /** Each chosen file becomes a draft, or says why not. Pasted articles become one too, and its page opens. */
 const { largest } = defineProps<{ /** Bytes of one file. */ largest: number }>()

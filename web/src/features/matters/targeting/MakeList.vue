@@ -15,6 +15,6 @@ const open = ref(false)
   <template v-if="session.may('dispatchTasks')">
     <el-button type="primary" @click="open = true">生成检查名单</el-button>
     <RequestForm v-model:open="open" path="/api/target-lists" title="生成检查名单" verb="生成名单" :given="{ size: 10 }" :along="{ division: divisions.scope.division }"
-      next="先看名单，下达以后才发起任务。" @done="answer => router.push(`/target-lists/${(answer as Schemas['MakeTargetListMade']).id}`)" />
+      next="先看名单，下达以后才发起任务。" @done="answer => router.push(`/target-lists/${(answer as Schemas['MakeTargetListCreatedList']).id}`)" />
   </template>
 </template>

@@ -84,7 +84,8 @@ const tryIt = () => call('POST', `/api/rule-drafts/${id}/trials`, period.value)
         <section class="card"><RuleContent :text="data.text" /></section>
         <section class="card"><h2>办理记录</h2><HistoryList :entries="historyOf(data.steps)" /></section>
       </div>
-      <ActionDialog v-model="period" v-model:open="trying" title="在历史数据上试算" verb="开始试算" next="按草案和现行规则各判一遍，只列出不同的结果，不写入任何判定。" :save="tryIt" @done="load.reload()">
+      <ActionDialog v-model="period" v-model:open="trying" title="在历史数据上试算" verb="开始试算" next="按草案和现行规则各判一遍，只列出不同的结果，不写入任何判定。" :save="tryIt"
+        @done="load.reload()">
         <FormField v-slot="{ id: field }" field="from" label="起始日" required>
           <el-date-picker :id="field" v-model="period.from" type="date" value-format="YYYY-MM-DD" />
         </FormField>

@@ -60,7 +60,8 @@ const save = () => (editing.value ? call('PUT', `/api/meters/${editing.value.id}
       <RouterLink v-else :to="`/meters/plants/${row.enterpriseId}`">曲线</RouterLink>
     </template>
   </ListPage>
-  <ActionDialog v-model="model" v-model:open="open" :title="editing ? `修改监控点：${editing.name}` : '登记用电监控点'" :verb="editing ? '保存' : '登记'" next="登记后每两分钟按新读数判断设备状态。"
+  <ActionDialog v-model="model" v-model:open="open" :title="editing ? `修改监控点：${editing.name}` : '登记用电监控点'" :verb="editing ? '保存' : '登记'"
+    next="登记后每两分钟按新读数判断设备状态。"
     :save="save" @done="list?.reload()">
     <FormField v-if="!editing" v-slot="{ id }" field="enterpriseId" label="企业" required>
       <FirmPicker :id="id" :model-value="model.enterpriseId" @update:model-value="firm => { model.enterpriseId = firm ?? '' }" />

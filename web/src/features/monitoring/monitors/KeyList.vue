@@ -8,7 +8,7 @@ import { askKeys, stateSharing } from './keys'
 import { dismissHeld, releaseHeld } from './quarantine'
 
 const session = useSession()
-const refused = shallowRef<Schemas['AskKeyChangeLeftOut'][]>([])
+const refused = shallowRef<Schemas['AskKeyChangeRefusedLogger'][]>([])
 
 async function ask(what: 'change' | 'cancel', rows: readonly { id: string }[], reload: () => Promise<void>) {
   refused.value = await askKeys(what, rows.map(row => row.id))

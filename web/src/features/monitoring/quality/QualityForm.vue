@@ -46,7 +46,8 @@ function save() {
 </script>
 
 <template>
-  <ActionDialog v-model="model" v-model:open="open" title="登记质控记录" verb="登记" :next="own ? '提交后由生态环境部门审核，采纳后生效。' : '登记后即时生效；失控的，期间数据不参与判定，排放量按失控替代。'" :save="save"
+  <ActionDialog v-model="model" v-model:open="open" title="登记质控记录" verb="登记" :next="own ? '提交后由生态环境部门审核，采纳后生效。' : '登记后即时生效；失控的，期间数据不参与判定，排放量按失控替代。'"
+    :save="save"
     @done="emit('done')">
     <FormField v-slot="{ id }" field="outletId" label="排放口" required>
       <el-select :id="id" v-model="model.outletId" filterable remote :remote-method="find" placeholder="输入企业或排放口名称">

@@ -71,7 +71,8 @@ const confirm = () =>
         </section>
         <section class="card"><RuleContent :text="data.text" /></section>
       </div>
-      <ActionDialog v-model="model" v-model:open="confirming" :title="`确认规则：${data.rule.title}`" verb="确认" next="确认只做一次，记入您的姓名和时间；此后依据此规则的文书可以签发。" :save="confirm"
+      <ActionDialog v-model="model" v-model:open="confirming" :title="`确认规则：${data.rule.title}`" verb="确认" next="确认只做一次，记入您的姓名和时间；此后依据此规则的文书可以签发。"
+        :save="confirm"
         @done="load.reload()">
         <FormField v-if="!isSetting(data.rule)" v-slot="{ id }" field="source" label="对照的文件" required>
           <el-input :id="id" v-model="model.source" placeholder="例如：生态环境部公布的标准文本" />

@@ -13,7 +13,7 @@ const emit = defineEmits<{ done: [] }>()
 const session = useSession()
 const rights = useLoad(() => get('/api/api-keys/rights'))
 const blank = () => ({
-  name: '', contact: '', duties: [] as Schemas['Duty'][], division: session.post?.division ?? '', lastDay: today(365),
+  name: '', contact: '', duties: [] as Schemas['Permission'][], division: session.post?.division ?? '', lastDay: today(365),
   networks: '', perMinute: 600, perDay: 100_000,
 })
 const model = ref(blank())

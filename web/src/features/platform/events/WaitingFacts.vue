@@ -6,7 +6,7 @@ import ListPage from '@/ui/ListPage.vue'
 import { perform } from '@/ui/feedback'
 import { fullText, plainText } from '@/ui/format'
 
-type Fact = Schemas['WaitingFactsRow']
+type Fact = Schemas['PendingEventsRow']
 
 const empty = {
   title: '后台处理全部完成',

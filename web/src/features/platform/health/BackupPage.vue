@@ -49,7 +49,7 @@ const menu = useMenuChoices()
         </section>
         <section class="card">
           <header>
-            <PageTitle><StateTag v-bind="words.Soundness[data.health.state]" /></PageTitle>
+            <PageTitle><StateTag v-bind="words.HealthLevel[data.health.state]" /></PageTitle>
             <span v-if="!menu.whole" class="hint">备份由上级的系统管理员办理</span>
             <el-button v-else-if="data.folder || data.doing" type="primary" :loading="Boolean(data.doing)" :disabled="Boolean(data.restoredFrom)"
               @click="ask(() => call('POST', '/api/backups'), '已开始备份')">
@@ -65,7 +65,7 @@ const menu = useMenuChoices()
             <StateTag v-else word="没有自动备份" tone="near" />
             <StateTag :word="data.encrypted ? '已加密' : '未加密'" :tone="data.encrypted ? 'good' : 'near'" />
             <StateTag :word="data.secondFolder ? '另存第二处' : '只存一处'" :tone="data.secondFolder ? 'good' : 'near'" />
-            <StateTag v-if="data.archive" :word="`数据库日志：${data.archive.figure}`" :tone="words.Soundness[data.archive.state].tone" />
+            <StateTag v-if="data.archive" :word="`数据库日志：${data.archive.figure}`" :tone="words.HealthLevel[data.archive.state].tone" />
           </p>
           <p v-if="data.archive?.advice" class="advice" :class="data.archive.state">{{ data.archive.advice }}</p>
           <div class="days" role="img" :aria-label="`近${DAYS}天的备份`">
@@ -75,7 +75,7 @@ const menu = useMenuChoices()
         </section>
         <section class="card">
           <header>
-            <h2>恢复演练 <StateTag v-if="data.drilling" v-bind="words.Soundness[data.drilling.state]" /></h2>
+            <h2>恢复演练 <StateTag v-if="data.drilling" v-bind="words.HealthLevel[data.drilling.state]" /></h2>
             <el-button v-if="menu.whole" :disabled="Boolean(data.doing ?? data.restoredFrom) || !backups.some(backup => backup.there)"
               @click="ask(() => call('POST', '/api/backups/drills'), '已开始演练')">
               立即演练

@@ -37,7 +37,7 @@ async function forget(id: string, name: string) {
     <template #default="{ data }">
       <div class="health">
         <section class="card">
-          <PageTitle><StateTag v-bind="words.Soundness[data.state]" /> <span class="hint">{{ fullText(data.at) }}，每半分钟更新</span></PageTitle>
+          <PageTitle><StateTag v-bind="words.HealthLevel[data.state]" /> <span class="hint">{{ fullText(data.at) }}，每半分钟更新</span></PageTitle>
           <ul v-if="todo.length" class="todo">
             <li v-for="(part, at) in todo" :key="at" :class="part.state">
               <b>{{ part.name }}：{{ part.figure }}</b> <span v-if="part.machine" class="code">{{ part.machine }}</span>

@@ -10,7 +10,7 @@ defineProps<{ part: Schemas['HealthPart'] }>()
   <article class="tile" :class="part.state">
     <h3>
       <RouterLink v-if="part.path" :to="part.path">{{ part.name }} ›</RouterLink><span v-else>{{ part.name }}</span>
-      <StateTag v-bind="words.Soundness[part.state]" />
+      <StateTag v-bind="words.HealthLevel[part.state]" />
     </h3>
     <p class="figure">{{ part.figure }}</p>
     <div v-if="part.percent !== null" class="bar" aria-hidden="true"><i :style="{ width: `${part.percent}%` }" /></div>

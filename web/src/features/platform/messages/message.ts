@@ -1,9 +1,9 @@
 import type { Schemas } from '@/api/served'
 
-export type Channel = Schemas['ChannelActsView']
-export type Template = Schemas['TemplateActsView']
-export type Choices = Schemas['SubscriptionActsChoices']
-export type Subscription = Schemas['SubscriptionActsView']
+export type Channel = Schemas['ChannelActionsView']
+export type Template = Schemas['TemplateActionsView']
+export type Choices = Schemas['SubscriptionActionsChoices']
+export type Subscription = Schemas['SubscriptionActionsView']
 export type MessageRow = Schemas['MessageRecordsRow']
 export type ChannelKind = Channel['kind']
 

@@ -53,6 +53,7 @@ function rotated(answer: unknown) {
   <ActionDialog v-model="model" v-model:open="changing" title="修改事件推送" verb="保存" next="尚未送达的事件改发到新地址。" wide :save="change" @done="page?.reload()">
     <HookFields v-model:url="model.url" v-model:kinds="model.kinds" :offered="kindsOf(choices.data.value, keyId)" />
   </ActionDialog>
-  <RequestForm v-model:open="rotating" :path="`/api/webhooks/${id}/rotate`" title="轮换签名密钥" verb="轮换" :given="{ hours: 24 }" :along="{ version }" @done="rotated" />
+  <RequestForm v-model:open="rotating" :path="`/api/webhooks/${id}/rotate`" title="轮换签名密钥" verb="轮换" :given="{ hours: 24 }" :along="{ version }"
+    @done="rotated" />
   <SigningSecret v-model="secret" />
 </template>

@@ -51,7 +51,8 @@ const check = (now: ReturnType<typeof fresh>) => ({
   <ActionDialog v-model="model" v-model:open="open" title="上报问题" verb="上报" next="登记为线索，由执法人员核实。" :save="save" :check="check" @done="emit('done')">
     <FormField v-slot="{ id }" field="fileIds" label="照片"><FileUpload :id="id" v-model="model.files" /></FormField>
     <FormField v-slot="{ id }" field="content" label="情况" required>
-      <el-input :id="id" v-model="model.content" type="textarea" :rows="3" :maxlength="maxLengthOf('/api/clues', 'content')" placeholder="看到什么，例如：砂石露天堆放，没有覆盖" />
+      <el-input :id="id" v-model="model.content" type="textarea" :rows="3" :maxlength="maxLengthOf('/api/clues', 'content')"
+        placeholder="看到什么，例如：砂石露天堆放，没有覆盖" />
     </FormField>
     <FormField field="element" label="环境要素" required>
       <el-radio-group v-model="model.element" aria-label="环境要素">

@@ -3,7 +3,7 @@ import type { StateWord } from '@/ui/tone'
 
 export type Person = Schemas['ShowPersonView']
 export type Certificate = Schemas['ShowPersonCertificateView']
-export type Organisation = Schemas['OrganisationActsRow']
+export type Organisation = Schemas['OrganisationActionsRow']
 
 export const certificateStates: Record<string, StateWord> = {
   valid: { word: '有效', tone: 'good' }, expiring: { word: '即将到期', tone: 'near' }, expired: { word: '已过期', tone: 'bad' }, suspended: { word: '已暂扣', tone: 'bad' },
