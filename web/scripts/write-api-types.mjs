@@ -119,7 +119,7 @@ ${lists.map(([path, list]) => `  '${path}': ${JSON.stringify(list)},`).join('\n'
 `
 
 // What an act on many is given are the fields of that act. An object that names none would be typed as one that can hold none.
-document.components.schemas.TakeManyRequest.properties.body.additionalProperties = true
+document.components.schemas.RunBulkActionRequest.properties.body.additionalProperties = true
 
 const files = { 'words.ts': words, 'forms.ts': asked, 'shown.ts': shown }
 if (!process.argv.includes('--no-schema')) {

@@ -24,9 +24,9 @@ app.use(createPinia())
 const router = makeRouter()
 app.use(router)
 // Who signs in does not wait for the library that shows messages.
-const sayProblem = (fault: unknown) => void import('@/ui/feedback').then(say => say.sayProblem(fault), () => console.error(fault))
-app.config.errorHandler = sayProblem
-addEventListener('unhandledrejection', event => { sayProblem(event.reason); event.preventDefault() })
+const showProblem = (fault: unknown) => void import('@/ui/feedback').then(feedback => feedback.showProblem(fault), () => console.error(fault))
+app.config.errorHandler = showProblem
+addEventListener('unhandledrejection', event => { showProblem(event.reason); event.preventDefault() })
 
 onSignedOut(() => {
   const here = router.currentRoute.value
