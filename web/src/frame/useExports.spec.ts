@@ -3,7 +3,7 @@ import { effectScope } from 'vue'
 import { downloadList } from '@/api/client'
 import { useExports } from './useExports'
 
-vi.mock('@/ui/feedback', () => ({ act: (work: () => Promise<unknown>) => work(), sayKept: () => {} }))
+vi.mock('@/ui/feedback', () => ({ perform: (work: () => Promise<unknown>) => work(), showPending: () => {} }))
 
 let listed: { id: string, state: string }[] | undefined
 let fetched: string[]

@@ -6,7 +6,7 @@ import FormDrawer from './FormDrawer.vue'
 import FormPage from './FormPage.vue'
 import { confirmAction } from './feedback'
 
-vi.mock('./feedback', () => ({ confirmAct: vi.fn(async () => false) }))
+vi.mock('./feedback', () => ({ confirmAction: vi.fn(async () => false) }))
 
 const cancel = () => [...document.querySelectorAll<HTMLElement>('.end button')].at(-1)!
 const field = () => document.querySelector<HTMLInputElement>('.end')!.parentElement!.querySelector('input')!

@@ -10,7 +10,7 @@ import { confirmAction } from './feedback'
 import { useClosing } from './uploads'
 
 vi.mock('@/api/upload', () => ({ upload: vi.fn() }))
-vi.mock('./feedback', () => ({ confirmAct: vi.fn(async () => false) }))
+vi.mock('./feedback', () => ({ confirmAction: vi.fn(async () => false) }))
 
 const stored = (name: string): StoredFile => ({ id: name, name, size: 3, type: 'image/png', sha256: 'a'.repeat(64) }) as StoredFile
 let ends: { done: (file: StoredFile) => void, fail: (why: unknown) => void, signal?: AbortSignal }[]

@@ -36,7 +36,7 @@ it('no bare dialog or drawer holds a form', () =>
   expect(others.filter(part => withForm.some(tag => find(template(part.text), tag).some(bare))).map(part => part.path)).toEqual([]))
 
 const senders = parts.filter(part => part.text.includes("from '@/api/upload'"))
-it.each(senders)('$path sends files itself and tells of them', ({ text }) => expect(text).toContain('tellUploads('))
+it.each(senders)('$path sends files itself and tells of them', ({ text }) => expect(text).toContain('reportUploads('))
 
 it('no other part stores files past these', () => {
   const own = parts.filter(part => ['/api/files\'', 'new FormData', 'sendFiles('].some(sign => part.text.includes(sign))).map(part => part.path)

@@ -46,6 +46,8 @@ internal sealed record DeliveryReport(IReadOnlyList<string> Names, bool Arrived,
         }
         catch (JsonException)
         {
+            if (deliveredMarker.Length == 0)
+                return [];
             var form = HttpUtility.ParseQueryString(body);
             var values = form.AllKeys.SelectMany(key => form.GetValues(key) ?? []).ToList();
             var reportText = string.Join(' ', values);

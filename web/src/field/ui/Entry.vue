@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { nextTick, onBeforeUnmount, onMounted, ref, watch } from 'vue'
-import { complain } from './say'
+import { complain } from './feedback'
 
 /** A field that saves itself: after a pause in typing, and whenever it is left. What could not be saved stays in it. */
 const props = defineProps<{

@@ -2,7 +2,7 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { nextTick, shallowRef } from 'vue'
 import { useSigning, type SigningRow } from './useSigning'
 
-vi.mock('@/ui/feedback', () => ({ sayDone: () => {} }))
+vi.mock('@/ui/feedback', () => ({ showSuccess: () => {} }))
 afterEach(() => vi.unstubAllGlobals())
 
 function row(id: string, type: string, more: object = {}) {
