@@ -118,7 +118,7 @@ public sealed class ProjectTests
     public void The_caller_is_recognised_by_his_former_id_too()
     {
         // These compare in a query, with rows that only accounts and registered people have.
-        string[] queries = ["WeComContacts.cs", "StaffDb.cs"];
+        string[] queries = ["WeComContacts.cs", "StaffDb.cs", "ScreenKey.cs"];
         const string id = @"[\w.]*[cC]aller\.PersonId";
         var comparing = SourceFiles("src").Where(file => Regex.IsMatch(Code(file), $@"aller\.PersonId [=!]=|[=!]= {id}|Contains\({id}\)"));
         comparing.Select(Path.GetFileName).Except(queries).ShouldBeEmpty("use Caller.Is or Caller.IsAmong");

@@ -113,7 +113,7 @@ public abstract partial class ExportTests
     {
         using var lead = await host.As(Role.EnforcementLead);
         var definition =
-            (ListDefinition<T, TRow>)typeof(TRow).DeclaringType!.GetField("Register", BindingFlags.Static | BindingFlags.NonPublic)!.GetValue(null)!;
+            (ListDefinition<T, TRow>)typeof(TRow).DeclaringType!.GetField("Definition", BindingFlags.Static | BindingFlags.NonPublic)!.GetValue(null)!;
         var rows = (await lead.Read(list)).GetProperty("items").Deserialize<List<TRow>>(StoredJson.Options)!;
         using var ofPage = new MemoryStream();
         SheetExport.WriteCsv(ofPage, definition.Sheet.SelectColumns(null), rows);

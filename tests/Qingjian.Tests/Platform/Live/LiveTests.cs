@@ -35,17 +35,17 @@ public sealed class LiveTests(SqliteHost host) : IClassFixture<SqliteHost>
     {
         var files = Sources("src", "*.cs").ToList();
         var raised = files.SelectMany(file => Regex.Matches(file.Text, @"[lL]ive\.Raise\((.+)\);").SelectMany(call => Names(file, call))).ToHashSet();
-        raised.UnionWith(files.SelectMany(file => Regex.Matches(file.Text, @"[lL]ive\.RaiseFor\(.+")).SelectMany(call => Quoted(call.Value)));
+        raised.UnionWith(files.SelectMany(file => Regex.Matches(file.Text, @"[lL]ive\.RaiseFor\(.+|\[Signals\(.+")).SelectMany(call => Quoted(call.Value)));
         raised.Except(Declared()).ShouldBeEmpty("Add a new topic to LiveTopics, and raise it as a text in quotes or as a constant called Topic.");
         LiveTopics.Named.Except(raised).ShouldBeEmpty("Nothing raises these.");
 
         IEnumerable<string> Names((string Name, string Text) file, Match call) =>
             call.Groups[1].Value.Split('.') switch
             {
-                ["topic"] => Quoted(Regex.Matches(file.Text[..call.Index], @"foreach \(var topic in .+")[^1].Value),
+                ["topic"] => Quoted(Regex.Matches(file.Text[..call.Index], "var topic in [^;]+")[^1].Value),
                 ["Topic"] => Constant(file.Name),
                 [var owner, "Topic"] => Constant(owner),
-                [_, "Table" or "Life", "Topic"] => [],
+                [_, "Table" or "StateMachine", "Topic"] => [],
                 _ => [call.Groups[1].Value.Trim('"')],
             };
 
@@ -65,7 +65,7 @@ public sealed class LiveTests(SqliteHost host) : IClassFixture<SqliteHost>
             .SelectMany(use => Quoted(use.Value))
             .ToHashSet();
         heard.Count.ShouldBeGreaterThan(20);
-        heard.Except(Declared()).ShouldBeEmpty("such a page never looks again; a life raises the plural of its type, \"passes\" for \"pass\"");
+        heard.Except(Declared()).ShouldBeEmpty("such a page never looks again; a state machine raises the plural of its type, \"passes\" for \"pass\"");
     }
 
     [Fact]

@@ -60,14 +60,15 @@ internal sealed class Planted(HostFixture host)
     {
         var story = await CaseStory.Begin(host);
         await story.Visited();
-        var person = new
+        var party = new
         {
+            form = "naturalPerson",
             name = "王五",
             idNumber = Citizen,
             address = "商州区东新路88号",
         };
-        await Refused(SummaryTests.Decide(story, new { person, fine = 201 }));
-        Penalty = (await SummaryTests.Decide(story, new { person, fine = 100 }).Done()).Id();
+        await Refused(SummaryTests.Decide(story, new { party, fine = 201 }));
+        Penalty = (await SummaryTests.Decide(story, new { party, fine = 100 }).Done()).Id();
         host.Clock.SetBeijing(2026, 11, 18, 10);
     }
 

@@ -16,6 +16,12 @@ const id = String(useRoute().params.id)
 const load = useLoad(() => get(`/api/forecasts/${id}`))
 const titleOf = (forecast: ForecastRow) => `${forecast.name} ${dayName(forecast.day)}起报`
 usePage(() => load.data.value && titleOf(load.data.value.forecast))
+
+/** The forecast mean of one day, with its interval. */
+function describeDay({ of, curve: { days } }: NonNullable<typeof load.data.value>['factors'][number], day: number) {
+  const [mid, low, high] = [days.mid, days.low, days.high].map(values => valueText(values[day], of.decimals))
+  return `${mid}（${low}～${high}）`
+}
 </script>
 
 <template>
@@ -46,11 +52,9 @@ usePage(() => load.data.value && titleOf(load.data.value.forecast))
                     <GradeChip :state="data.forecast.checks[at]?.came" :none="data.forecast.checks[at] ? '数据不足' : '未检验'" />
                   </td>
                 </tr>
-                <tr v-for="{ of, curve: { days } } in data.factors" :key="of.code">
-                  <td class="words">{{ of.name }} {{ of.unit }}</td>
-                  <td v-for="(mid, at) in days.mid" :key="at">
-                    {{ valueText(mid, of.decimals) }}（{{ valueText(days.low[at], of.decimals) }}～{{ valueText(days.high[at], of.decimals) }}）
-                  </td>
+                <tr v-for="factor in data.factors" :key="factor.of.code">
+                  <td class="words">{{ factor.of.name }} {{ factor.of.unit }}</td>
+                  <td v-for="(_, day) in factor.curve.days.mid" :key="day">{{ describeDay(factor, day) }}</td>
                 </tr>
               </tbody>
             </table>
