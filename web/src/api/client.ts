@@ -4,14 +4,14 @@ import { forgetAnswered, keyRequest } from './requestKeys'
 import type { Answer, BodyOf, Given, EntityDetails, Page, QueryOf, Schemas, Served, Verb } from './served'
 import { readInSteps } from './steps'
 
-let signedOut: () => void = () => {}
+let handleSignedOut: () => void = () => {}
 
 /** Called once by the frame: what to do when the server no longer knows this session. */
-export function onSignedOut(act: () => void) { signedOut = act }
+export function onSignedOut(act: () => void) { handleSignedOut = act }
 
 let shownPost: string | undefined
 
-/** Names the post that the page shows. All tabs share one session, and the server refuses this one's requests once that belongs to another post. */
+/** Sets the post that the page shows. All tabs share one session, and the server refuses this tab's requests once the session switches to another post. */
 export function showPost(id: string | undefined) { shownPost = id }
 
 let owner: string | undefined
@@ -19,55 +19,56 @@ let owner: string | undefined
 /** Names the person who enrolled this phone. In anybody else's session the server refuses all but signing in and out. */
 export function nameOwner(personId: string | undefined) { owner = personId }
 
-let confirmed = () => Promise.resolve(false)
+let askToConfirm = () => Promise.resolve(false)
 
-/** Called once by the frame: asks for a password or code, and says whether the server took it. What was refused for want of it is then sent again. */
-export function onConfirmWanted(ask: () => Promise<boolean>) { confirmed = ask }
+/** Called once by the frame: the callback asks for a password or code and returns whether the server accepted it. The request that needed the confirmation is
+ * then sent again. */
+export function onConfirmWanted(ask: () => Promise<boolean>) { askToConfirm = ask }
 
-interface Kept { submissionId: string, sentence: string }
-let keptForSigning: (sentence: string) => void = () => {}
+interface HeldSubmission { submissionId: string, sentence: string }
+let notifyHeld: (sentence: string) => void = () => {}
 
-/** Called once by the frame: what to do when the server kept something for whoever signs for the enterprise. */
-export function onKept(say: (sentence: string) => void) { keptForSigning = say }
+/** Called once by the frame: what to do when the server holds a submission for the enterprise's signatory. */
+export function onKept(say: (sentence: string) => void) { notifyHeld = say }
 
 let beforeEntry: (path: string, body: unknown) => Promise<void> = () => Promise.resolve()
 
 /** Called once by the frame: runs before something is posted, and may stop it by throwing. */
 export function onEntry(ask: typeof beforeEntry) { beforeEntry = ask }
 
-let goesOn: ((begun: Schemas['ExportView']) => void) | undefined
+let followExport: ((begun: Schemas['ExportView']) => void) | undefined
 
 /** Called once by the frame: what to do with an export that goes on in the background. Without it, every export is waited for. */
-export function onLongExport(follow: typeof goesOn) { goesOn = follow }
+export function onLongExport(follow: typeof followExport) { followExport = follow }
 
-let unasked: Promise<unknown>[] | undefined
+let automaticRequests: Promise<unknown>[] | undefined
 let wroteAt = -Infinity
 
-/** Runs code that sends requests because something changed, not because a person wants it: these requests do not keep the session from ending, and give way on
- * a busy server. Settles once all of them are answered. */
+/** Runs code whose requests are triggered by a data change, not by the user: they do not keep the session alive, and have low priority on a busy server.
+ * Settles once all of them are answered. */
 export function byItself(act: () => void) {
-  const begun = unasked = []
+  const begun = automaticRequests = []
   try { act() }
-  finally { unasked = undefined }
+  finally { automaticRequests = undefined }
   return Promise.allSettled(begun)
 }
 
-/** Whether the person has changed something a moment ago, and waits to see what comes of it. */
+/** Whether the user changed something in the last 15 seconds and is waiting for the result. */
 export const justActed = () => Math.abs(Date.now() - wroteAt) < 15_000
 
 const reads = new Set(['GET', 'HEAD', 'OPTIONS'])
 
-/** fetch with our header, so that a foreign page cannot write in our name. Reads that bear it may be given a shared answer. */
+/** Calls fetch with our header, so that a foreign page cannot write in our name. Reads with this header may get a shared response. */
 async function send(request: Request): Promise<Response> {
   request.headers.set('X-Requested-With', 'qingjian')
   const sentAs = shownPost
   if (sentAs && !/^\/api\/session(\/post)?$/.test(new URL(request.url).pathname)) request.headers.set('X-Post', sentAs)
   if (owner && (reads.has(request.method) || new URL(request.url).pathname !== '/api/session')) request.headers.set('X-Person', owner)
-  const coming = fetch(request)
-  unasked?.push(coming)
-  const answer = await coming
+  const pendingAnswer = fetch(request)
+  automaticRequests?.push(pendingAnswer)
+  const answer = await pendingAnswer
   if (!reads.has(request.method)) wroteAt = Date.now()
-  if (answer.status === 401 && sentAs === shownPost && !new URL(request.url).pathname.startsWith('/api/session')) signedOut()
+  if (answer.status === 401 && sentAs === shownPost && !new URL(request.url).pathname.startsWith('/api/session')) handleSignedOut()
   return answer
 }
 
@@ -85,12 +86,12 @@ export function queryText(query: Query): string {
 }
 
 // An entity is created at the address of its list.
-const entered = /^\/api\/[a-z-]+$/
+const createPath = /^\/api\/[a-z-]+$/
 
 async function exchange(method: string, path: string, body?: unknown, signal?: AbortSignal): Promise<unknown> {
-  const keyed = method === 'POST' ? keyRequest(path, body) : undefined
-  if (!keyed && !reads.has(method)) forgetAnswered()
-  if (keyed && entered.test(path)) await keyed.once(() => beforeEntry(path, body))
+  const keyedRequest = method === 'POST' ? keyRequest(path, body) : undefined
+  if (!keyedRequest && !reads.has(method)) forgetAnswered()
+  if (keyedRequest && createPath.test(path)) await keyedRequest.once(() => beforeEntry(path, body))
   let answer: Response
   try {
     const form = body instanceof FormData || body instanceof Blob
@@ -99,8 +100,8 @@ async function exchange(method: string, path: string, body?: unknown, signal?: A
       signal,
       headers: {
         Accept: 'application/json',
-        ...(keyed ? { 'Idempotency-Key': keyed.key } : {}),
-        ...(unasked ? { 'X-Unasked': '1' } : {}),
+        ...(keyedRequest ? { 'Idempotency-Key': keyedRequest.key } : {}),
+        ...(automaticRequests ? { 'X-Unasked': '1' } : {}),
         ...(body === undefined || form ? {} : { 'Content-Type': 'application/json' }),
       },
       body: body === undefined ? undefined : form ? body : JSON.stringify(body),
@@ -109,13 +110,14 @@ async function exchange(method: string, path: string, body?: unknown, signal?: A
   catch (thrown) {
     throw signal?.aborted ? toProblem(0, undefined) : asProblem(thrown)
   }
-  if (answer.status < 500) keyed?.answered()
+  if (answer.status < 500) keyedRequest?.answered()
   const json = answer.headers.get('Content-Type')?.includes('json') ?? false
-  const said: unknown = json ? await answer.json().catch(() => undefined) : undefined
-  if (answer.status === 202 && said && typeof said === 'object' && 'submissionId' in said) keptForSigning(String((said as unknown as Kept).sentence))
-  if (answer.ok) return said
-  if (answer.status === 428 && await confirmed()) return exchange(method, path, body, signal)
-  throw toProblem(answer.status, said)
+  const received: unknown = json ? await answer.json().catch(() => undefined) : undefined
+  if (answer.status === 202 && received && typeof received === 'object'
+    && 'submissionId' in received) notifyHeld(String((received as unknown as HeldSubmission).sentence))
+  if (answer.ok) return received
+  if (answer.status === 428 && await askToConfirm()) return exchange(method, path, body, signal)
+  throw toProblem(answer.status, received)
 }
 
 /** Asks the server: `` get(`/api/orders/${id}`) ``. Path, query and answer are those of the interface document. Throws {@link Problem}. */
@@ -136,19 +138,19 @@ export const interfaceDescription = (address: string) => exchange('GET', address
 /** Sends a form that the server itself described by its fields. */
 export const post = (path: string, body: Readonly<Record<string, unknown>>) => exchange('POST', path, body)
 
-// A line that died without a word answers nothing for ever: after so long it counts as cut.
+// A connection that dies silently never responds, so the request is aborted after the given time.
 function exchangeWithin(millis: number, method: string, path: string, body?: unknown) {
   const limit = new AbortController()
   const timer = setTimeout(() => limit.abort(), millis)
   return exchange(method, path, body, limit.signal).finally(() => clearTimeout(timer))
 }
 
-/** Posts to an endpoint that waits for the language model, and tells how far that is. `useAssistant` checks the path. */
-export async function postWithProgress(path: string, body: unknown, signal: AbortSignal, tell: (progress: Progress) => void): Promise<unknown> {
+/** Posts to an endpoint that waits for the language model, and reports progress. `useAssistant` checks the path. */
+export async function postWithProgress(path: string, body: unknown, signal: AbortSignal, onProgress: (progress: Progress) => void): Promise<unknown> {
   const headers = { 'Accept': 'application/x-ndjson, application/json', 'Content-Type': 'application/json' }
   const answer = await send(new Request(new URL(path, location.origin), { method: 'POST', signal, headers, body: JSON.stringify(body) }))
   if (!answer.ok || !answer.body) throw toProblem(answer.status, await answer.json().catch(() => undefined))
-  return readResult(answer.body.getReader(), tell)
+  return readResult(answer.body.getReader(), onProgress)
 }
 
 /** Sends one part of a long file as it is. */
@@ -181,38 +183,38 @@ export function callWith(path: string, query: Query) { return exchange('POST', p
 
 /** Saves what a path answers as a file, under the name the server gives it. */
 export function download<const P extends string>(path: P & Served<'get', P>, ...query: Given<QueryOf<P>>): Promise<void>
-export function download(path: string, query: Query = {}) { return save(path + queryText(query)) }
+export function download(path: string, query: Query = {}) { return downloadFile(path + queryText(query)) }
 
 /** Saves a whole list as a file. */
-export const downloadList = (path: string, query: Query) => save(`${path}/export${queryText(query)}`)
+export const downloadList = (path: string, query: Query) => downloadFile(`${path}/export${queryText(query)}`)
 
-/** What a path answers as a file, for a page that hands it on. */
+/** Fetches the response of a path as a file, for a page that passes the file on. */
 export function fetchFile<const P extends string>(path: P & Served<'get', P>): Promise<File>
-export async function fetchFile(path: string) { return fileOf(await send(new Request(new URL(path, location.origin)))) }
+export async function fetchFile(path: string) { return readFile(await send(new Request(new URL(path, location.origin)))) }
 
-async function save(path: string): Promise<void> {
+async function downloadFile(path: string): Promise<void> {
   const address = new URL(path, location.origin)
-  const follow = address.pathname.endsWith('/export') ? goesOn : undefined
+  const follow = address.pathname.endsWith('/export') ? followExport : undefined
   const answer = await send(new Request(address, { headers: follow ? { Prefer: 'respond-async' } : {} }))
   if (follow && answer.status === 202) return follow(await answer.json() as Schemas['ExportView'])
-  const fetched = await fileOf(answer)
+  const fetched = await readFile(answer)
   keep(fetched, fetched.name)
 }
 
-async function fileOf(answer: Response): Promise<File> {
+async function readFile(answer: Response): Promise<File> {
   if (!answer.ok) throw toProblem(answer.status, await answer.json().catch(() => undefined))
-  const said = answer.headers.get('Content-Disposition') ?? ''
-  const name = /filename\*=UTF-8''([^;]+)/i.exec(said)?.[1] ?? /filename="?([^";]+)/i.exec(said)?.[1] ?? '下载'
+  const received = answer.headers.get('Content-Disposition') ?? ''
+  const name = /filename\*=UTF-8''([^;]+)/i.exec(received)?.[1] ?? /filename="?([^";]+)/i.exec(received)?.[1] ?? '下载'
   const content = await answer.blob()
   return new File([content], decodeURIComponent(name), { type: content.type })
 }
 
-/** Saves a file whose making takes a while: the server tells in lines how far it is, then names the file and sends it. */
+/** Downloads a file that takes a while to generate: the server streams lines of progress, then the file's name and content. */
 export function downloadInSteps<const P extends string>(path: P & Served<'get', P>, tell: (done: number, total: number) => void): Promise<void>
-export async function downloadInSteps(path: string, tell: (done: number, total: number) => void) {
+export async function downloadInSteps(path: string, onProgress: (done: number, total: number) => void) {
   const answer = await send(new Request(new URL(`${path}?progress=true`, location.origin)))
   if (!answer.ok || !answer.body) throw toProblem(answer.status, await answer.json().catch(() => undefined))
-  const { name, content } = await readInSteps(answer.body.getReader(), tell)
+  const { name, content } = await readInSteps(answer.body.getReader(), onProgress)
   keep(content, name)
 }
 

@@ -1,4 +1,4 @@
-/** A refusal or failure told by the server as RFC 9457 problem details, or made here when the server could not be reached. */
+/** A refusal or failure returned by the server as RFC 9457 problem details, or created here when the server could not be reached. */
 export class Problem extends Error {
   override readonly name = 'Problem'
 
@@ -13,7 +13,7 @@ export class Problem extends Error {
     readonly detail = '',
     /** Faults by field name of the request. */
     readonly errors: Readonly<Record<string, readonly string[]>> = {},
-    /** Console address of the form in which the cause is mended. */
+    /** Console address of the form in which the cause can be fixed. */
     readonly path?: string,
   ) {
     super(detail ? `${title}：${detail}` : title)
@@ -23,8 +23,8 @@ export class Problem extends Error {
   get changedByOther() { return this.code === 'changed-by-other' }
 }
 
-/** What the pages say themselves, by status; 0 when no answer came. */
-const spoken: Record<number, readonly [code: string, title: string, detail: string]> = {
+/** The client's own messages by HTTP status; 0 means that no response came. */
+const defaultMessages: Record<number, readonly [code: string, title: string, detail: string]> = {
   0: ['unreachable', '连接不上服务器', '请检查网络，稍后重试；已填写的内容保留在本页。'],
   400: ['bad-request', '提交的内容无法识别', '请核对后重新提交。'],
   401: ['not-signed-in', '登录已失效', '请重新登录，登录后回到本页。'],
@@ -41,14 +41,15 @@ const spoken: Record<number, readonly [code: string, title: string, detail: stri
 
 /** Reads an error body of any shape into a problem; unknown shapes get the words of their status. */
 export function toProblem(status: number, body: unknown): Problem {
-  const [code, title, detail] = spoken[status]
+  const [code, title, detail] = defaultMessages[status]
     ?? ['failed', '服务器处理失败', '问题已记入服务器日志，请稍后重试或联系管理员。']
   if (typeof body !== 'object' || body === null) return new Problem(status, code, title, detail)
-  const said = body as Record<string, unknown>
-  const text = (key: string) => (typeof said[key] === 'string' ? said[key] : undefined)
+  const fields = body as Record<string, unknown>
+  const text = (key: string) => (typeof fields[key] === 'string' ? fields[key] : undefined)
   // A title without Chinese comes from the framework below, not from us.
-  const ours = /[\u4e00-\u9fff]/.test(text('title') ?? '')
-  return new Problem(status, text('code') ?? code, ours ? text('title')! : title, text('detail') ?? (ours ? '' : detail), fieldErrors(said.errors),
+  const isOurTitle = /[\u4e00-\u9fff]/.test(text('title') ?? '')
+  return new Problem(status, text('code') ?? code, isOurTitle ? text('title')! : title, text('detail') ?? (isOurTitle ? '' : detail),
+    fieldErrors(fields.errors),
     text('path'))
 }
 

@@ -4,7 +4,7 @@ export interface Progress { stage: 'waiting' | 'thinking' | 'writing', letters: 
 type Line = Progress | { result: unknown } | { code: string }
 
 /** Reads the assistant's lines of progress up to its result. A refusal, or an answer that breaks off, is thrown. */
-export async function readResult(reader: Pick<ReadableStreamDefaultReader<Uint8Array>, 'read'>, tell: (progress: Progress) => void): Promise<unknown> {
+export async function readResult(reader: Pick<ReadableStreamDefaultReader<Uint8Array>, 'read'>, onProgress: (progress: Progress) => void): Promise<unknown> {
   const decoder = new TextDecoder()
   let rest = ''
   for (let next = await reader.read(); !next.done; next = await reader.read()) {
@@ -13,7 +13,7 @@ export async function readResult(reader: Pick<ReadableStreamDefaultReader<Uint8A
     for (const line of lines.map(text => JSON.parse(text) as Line)) {
       if ('result' in line) return line.result
       if ('code' in line) throw toProblem(422, line)
-      tell(line)
+      onProgress(line)
     }
   }
   throw toProblem(502, undefined)

@@ -1,6 +1,6 @@
 import type { components, paths } from './schema'
 
-/** What the server names in its interface document. */
+/** The named schemas of the server's interface document. */
 export type Schemas = components['schemas']
 
 /** Types of the answers, queries and bodies, taken from the interface document by the path that is asked. */
@@ -9,26 +9,26 @@ export type Verb = 'get' | 'post' | 'put' | 'delete'
 // `/api/orders/${string}` as a page writes it and `/api/orders/{id}` as the document has it are both `/api/orders/{}`.
 type Segment<S extends string> = Record<never, never> extends Record<S, unknown> ? '{}' : S extends `{${string}}` ? '{}' : S
 type Shape<P extends string> = P extends `${infer Head}/${infer Rest}` ? `${Segment<Head>}/${Shape<Rest>}` : Segment<P>
-type Shaped = { [P in keyof paths as Shape<P>]: paths[P] }
+type PathsByShape = { [P in keyof paths as Shape<P>]: paths[P] }
 // The compiler works out the keys of an interface once, and those of a type with renamed keys anew at each use.
 // eslint-disable-next-line @typescript-eslint/no-empty-object-type
-interface Known extends Shaped {}
-type ServedBy<V extends Verb> = { [S in keyof Known]: Known[S] extends Record<V, object> ? S : never }[keyof Known]
+interface KnownPaths extends PathsByShape {}
+type ServedBy<V extends Verb> = { [S in keyof KnownPaths]: KnownPaths[S] extends Record<V, object> ? S : never }[keyof KnownPaths]
 type Member<T, Key> = Key extends keyof T ? T[Key] : never
-type Operation<V extends Verb, P extends string> = Member<Member<Known, Shape<P>>, V>
+type Operation<V extends Verb, P extends string> = Member<Member<KnownPaths, Shape<P>>, V>
 
-/** Lets a path through which the server answers with this verb; any other does not fit the argument. */
+/** Accepts a path that the server serves with this verb; any other path is a type error. */
 export type Served<V extends Verb, P extends string> = Shape<P> extends ServedBy<V> ? unknown : { notInTheInterfaceDocument: Shape<P> }
 
 type JsonOf<T> = T extends { content: { 'application/json': infer Json } | { 'application/geo+json': infer Json } } ? Json : undefined
-type Good<T> = T extends { responses: infer All } ? All[keyof All & (200 | 201)] : never
+type SuccessResponse<T> = T extends { responses: infer All } ? All[keyof All & (200 | 201)] : never
 
-/** What the server answers; undefined where it only says that it is done. */
-export type Answer<P extends string, V extends Verb = 'get'> = JsonOf<Good<Operation<V, P>>>
+/** The response body; undefined where the server returns no JSON. */
+export type Answer<P extends string, V extends Verb = 'get'> = JsonOf<SuccessResponse<Operation<V, P>>>
 
 export type QueryOf<P extends string, V extends Verb = 'get'> = Operation<V, P> extends { parameters: { query?: infer Q } } ? NonNullable<Q> : never
 
-/** What is sent; a form where the server takes a file. */
+/** The request body; FormData where the server takes a file. */
 export type BodyOf<V extends Verb, P extends string> = Operation<V, P> extends { requestBody?: infer B }
   ? B extends { content: { 'multipart/form-data': unknown } } ? FormData : JsonOf<B>
   : undefined
@@ -39,10 +39,10 @@ export type Given<T> = [T] extends [undefined] ? [] : Record<never, never> exten
 /** One page of a list, as every list answers it. */
 export type Page<Row> = Omit<Schemas['PageOfListCasesRow'], 'items'> & { items: Row[] }
 
-/** A row of the list at a path; never where no list is. */
+/** The row type of the list at a path; `never` if the path is not a list. */
 export type RowOf<P extends string> = Answer<P> extends { items: (infer Row)[], total: number } ? Row : never
 
-/** Lets a path through at which the server answers a list of such rows. */
+/** Accepts a path at which the server returns a list of the given row type. */
 export type Lists<Row, P extends string> = [RowOf<P>] extends [never]
   ? { noListInTheInterfaceDocument: P }
   : RowOf<P> extends Row
@@ -59,7 +59,7 @@ export interface EntityDetails<Thing> {
   steps: Schemas['StepView'][]
   papers: Schemas['PaperLink'][]
   next: Schemas['NextAction'][]
-  /** Its deadline is running. */
+  /** Whether the entity's deadline is running. */
   running?: boolean
 }
 

@@ -1,25 +1,25 @@
 import { toProblem } from './problem'
 import type { StoredFile } from './served'
 
-let running = 0
+let activeUploads = 0
 // The browser asks before it leaves the page while a file is on its way.
-function stay(event: BeforeUnloadEvent) {
+function warnBeforeLeaving(event: BeforeUnloadEvent) {
   event.preventDefault()
   // Browsers before Chrome 119 look only here.
   event.returnValue = true
 }
-function count(by: 1 | -1) {
-  running += by
-  if (running === 1 && by === 1) window.addEventListener('beforeunload', stay)
-  if (running === 0) window.removeEventListener('beforeunload', stay)
+function countUploads(by: 1 | -1) {
+  activeUploads += by
+  if (activeUploads === 1 && by === 1) window.addEventListener('beforeunload', warnBeforeLeaving)
+  if (activeUploads === 0) window.removeEventListener('beforeunload', warnBeforeLeaving)
 }
 
-/** Stores a file; `progress` hears 0..1 while it goes up. Throws Problem (wrong type, too large, no room, given up through `signal`). */
+/** Uploads a file and reports 0..1 to `progress`. Throws Problem (wrong type, too large, no storage space, aborted through `signal`). */
 export function upload(file: Blob, name: string, progress: (part: number) => void = () => {}, signal?: AbortSignal): Promise<StoredFile> {
   const form = new FormData()
   form.append('file', file, name)
   return new Promise((resolve, reject) => {
-    // fetch cannot tell how much has gone up.
+    // fetch cannot report upload progress.
     const request = new XMLHttpRequest()
     request.open('POST', '/api/files')
     request.responseType = 'json'
@@ -30,9 +30,9 @@ export function upload(file: Blob, name: string, progress: (part: number) => voi
       else reject(toProblem(request.status, request.response))
     }
     request.onerror = request.onabort = () => reject(toProblem(0, undefined))
-    request.onloadend = () => count(-1)
+    request.onloadend = () => countUploads(-1)
     signal?.addEventListener('abort', () => request.abort())
-    count(1)
+    countUploads(1)
     request.send(form)
   })
 }

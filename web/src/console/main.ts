@@ -23,30 +23,30 @@ app.use(createPinia())
 
 const router = makeRouter()
 app.use(router)
-// Who signs in does not wait for the library that shows messages.
+// The message library is loaded on demand, so that signing in does not wait for it.
 const showProblem = (fault: unknown) => void import('@/ui/feedback').then(feedback => feedback.showProblem(fault), () => console.error(fault))
 app.config.errorHandler = showProblem
 addEventListener('unhandledrejection', event => { showProblem(event.reason); event.preventDefault() })
 
 onSignedOut(() => {
-  const here = router.currentRoute.value
-  if (useSession().post && !here.meta.bare) return void lockPage()
+  const currentRoute = router.currentRoute.value
+  if (useSession().post && !currentRoute.meta.bare) return void lockPage()
   useSession().forget()
-  if (!here.meta.bare) void router.push({ path: '/sign-in', query: { then: here.fullPath } })
+  if (!currentRoute.meta.bare) void router.push({ path: '/sign-in', query: { then: currentRoute.fullPath } })
 })
 
 onConfirmWanted(async () => (await import('@/frame/askAgain')).askAgain())
 
-/** The first page needs the server. While that is away the window says why, and goes on asking. */
+/** The first page needs the server. While the server is unavailable, the window shows the reason and keeps retrying. */
 async function mountAfter(arrival: Promise<unknown>) {
   try {
     await arrival
   }
   catch (fault) {
     if (!(fault instanceof Problem)) throw fault
-    const said = Object.assign(document.createElement('p'), { className: 'server-away', textContent: `${fault.message}（本页每 5 秒自动重试）` })
-    said.setAttribute('role', 'alert')
-    document.querySelector('#app')?.replaceChildren(said)
+    const notice = Object.assign(document.createElement('p'), { className: 'server-away', textContent: `${fault.message}（本页每 5 秒自动重试）` })
+    notice.setAttribute('role', 'alert')
+    document.querySelector('#app')?.replaceChildren(notice)
     setTimeout(() => void mountAfter(router.replace(router.options.history.location)), 5_000)
     return
   }

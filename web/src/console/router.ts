@@ -24,7 +24,8 @@ export function makeRouter() {
     if (session.session?.passwordDue) return { path: '/password', query }
     if (session.session?.factorDue) return { path: '/factor', query }
     if (!session.may(to.meta.permission)) return { path: '/no-right', query: { title: to.meta.title, permission: to.meta.permission, then: to.fullPath } }
-    // The frame loads while the page does, but is requested after it: a browser has only six connections to the server. App.vue says when it fails.
+    // The frame loads in parallel with the page, but is requested after it: a browser has only six connections to the server. App.vue reports a failure to load
+    // the frame.
     setTimeout(() => void import('@/frame/Frame.vue').catch(() => {}))
     return true
   })

@@ -1,7 +1,7 @@
 import { createRouter, createWebHistory, type RouteRecordRaw } from 'vue-router'
 import type { IconName } from './ui/icons'
 
-/** A place in the bottom bar; `of` keeps it for those who inspect, for grid workers, or for all others. */
+/** A tab in the bottom bar. `of` restricts it to inspecting officers, to grid workers, or to everybody else. */
 export interface Tab { word: string, icon: IconName, order: number, of?: 'officer' | 'reporter' | 'leader' }
 
 export type FieldRoutes = (RouteRecordRaw & { tab?: Tab })[]

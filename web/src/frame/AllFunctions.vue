@@ -13,27 +13,27 @@ import WhomToAsk from './WhomToAsk.vue'
 /** 全部功能: everything that the bureau uses, with a star for favourites and a lock on what belongs to other posts. */
 const props = defineProps<{ recent: readonly string[] }>()
 const emit = defineEmits<{ close: [] }>()
-const [all, choices, session, router] = [useFunctions(), useMenuChoices(), useSession(), useRouter()]
+const [allFunctions, choices, session, router] = [useFunctions(), useMenuChoices(), useSession(), useRouter()]
 const text = ref('')
-const locked = ref<OfficeFunction>()
+const lockedEntry = ref<OfficeFunction>()
 const field = useTemplateRef<HTMLInputElement>('field')
 onMounted(() => field.value?.focus())
 
 // People from outside are not shown the bureau's own functions, and the bureau is not shown those of enterprises.
-const inside = computed(() => session.may('readSettings'))
-const offered = computed(() => all.value.filter(one => !one.off && (one.may || (inside.value && one.permission !== 'answerOrders'))))
-const found = computed(() => (text.value.trim()
-  ? findFunctions(offered.value, text.value)
-  : offered.value.map(one => ({ one, path: one.path, as: one.title }))))
-const columns = computed(() => groups.map(group => ({ group, hits: found.value.filter(hit => hit.one.group === group) })).filter(each => each.hits.length))
-const lately = computed(() => props.recent.flatMap(key => offered.value.filter(one => one.key === key && one.may)))
-const starred = (one: OfficeFunction) => choices.favourites.includes(one.key)
+const isInsider = computed(() => session.may('readSettings'))
+const shownFunctions = computed(() => allFunctions.value.filter(one => !one.off && (one.may || (isInsider.value && one.permission !== 'answerOrders'))))
+const matches = computed(() => (text.value.trim()
+  ? findFunctions(shownFunctions.value, text.value)
+  : shownFunctions.value.map(one => ({ one, path: one.path, as: one.title }))))
+const columns = computed(() => groups.map(group => ({ group, hits: matches.value.filter(hit => hit.one.group === group) })).filter(each => each.hits.length))
+const recentOnes = computed(() => props.recent.flatMap(key => shownFunctions.value.filter(one => one.key === key && one.may)))
+const isStarred = (one: OfficeFunction) => choices.favourites.includes(one.key)
 
 function openFirst() {
-  const first = found.value[0]
+  const first = matches.value[0]
   if (!first || !text.value.trim()) return
   if (first.one.may) void router.push(first.path).then(() => emit('close'))
-  else locked.value = first.one
+  else lockedEntry.value = first.one
 }
 </script>
 
@@ -44,8 +44,8 @@ function openFirst() {
       <el-input ref="field" v-model="text" placeholder="按平时的叫法找，如 一企一档、投诉、行政处罚" aria-label="查找功能" :suffix-icon="Search" @keydown.enter="openFirst" />
       <button type="button" class="close" aria-label="关闭全部功能" @click="emit('close')"><el-icon :size="18"><Close /></el-icon></button>
     </header>
-    <p v-if="lately.length && !text" class="lately">
-      最近用过<RouterLink v-for="one in lately" :key="one.key" :to="one.path" @click="emit('close')">{{ one.title }}</RouterLink>
+    <p v-if="recentOnes.length && !text" class="lately">
+      最近用过<RouterLink v-for="one in recentOnes" :key="one.key" :to="one.path" @click="emit('close')">{{ one.title }}</RouterLink>
     </p>
     <div class="scrolls">
       <p v-if="!columns.length" class="hint">没有叫“{{ text.trim() }}”的功能。可换一个叫法，或者只输入其中两个字。</p>
@@ -57,25 +57,26 @@ function openFirst() {
               <RouterLink :to="path" :title="one.pages.filter(page => page.may).map(page => page.title).join('、')" @click="emit('close')">
                 {{ one.title }}<small v-if="as !== one.title">{{ as }}</small>
               </RouterLink>
-              <button type="button" class="star" :class="{ on: starred(one) }" :aria-pressed="starred(one)" :aria-label="`常用：${one.title}`"
-                :title="starred(one) ? '移出常用' : '加入常用'" @click="perform(() => choices.toggle(one.key))">
-                <el-icon :size="16"><StarFilled v-if="starred(one)" /><Star v-else /></el-icon><template v-if="!starred(one)">加入常用</template>
+              <button type="button" class="star" :class="{ on: isStarred(one) }" :aria-pressed="isStarred(one)" :aria-label="`常用：${one.title}`"
+                :title="isStarred(one) ? '移出常用' : '加入常用'" @click="perform(() => choices.toggle(one.key))">
+                <el-icon :size="16"><StarFilled v-if="isStarred(one)" /><Star v-else /></el-icon><template v-if="!isStarred(one)">加入常用</template>
               </button>
             </template>
-            <button v-else type="button" class="locked" @click="locked = one">{{ one.title }}<el-icon><Lock /></el-icon></button>
+            <button v-else type="button" class="locked" @click="lockedEntry = one">{{ one.title }}<el-icon><Lock /></el-icon></button>
           </p>
         </section>
       </div>
     </div>
     <footer>
-      <span><b>加粗</b>：您菜单里的 {{ offered.filter(one => one.inMenu).length }} 项</span>
+      <span><b>加粗</b>：您菜单里的 {{ shownFunctions.filter(one => one.inMenu).length }} 项</span>
       <span>其余：可以打开，可以加入常用</span>
-      <span v-if="inside"><el-icon><Lock /></el-icon> 其他岗位使用，点开可见该找谁</span>
-      <span v-if="inside && choices.noLoggers">在线监控的功能在登记第一个排放口后显示</span>
-      <span v-else-if="inside && choices.off.length">本局停用了 {{ all.filter(one => one.off).length }} 项，系统管理员可以重新启用</span>
+      <span v-if="isInsider"><el-icon><Lock /></el-icon> 其他岗位使用，点开可见该找谁</span>
+      <span v-if="isInsider && choices.noLoggers">在线监控的功能在登记第一个排放口后显示</span>
+      <span v-else-if="isInsider && choices.off.length">本局停用了 {{ allFunctions.filter(one => one.off).length }} 项，系统管理员可以重新启用</span>
     </footer>
-    <el-dialog :model-value="locked !== undefined" :title="`“${locked?.title}”由其他岗位使用`" width="min(480px, 94vw)" append-to-body @close="locked = undefined">
-      <WhomToAsk v-if="locked" :key="locked.key" :permission="locked.permission" :path="locked.path" @went="emit('close')" />
+    <el-dialog :model-value="lockedEntry !== undefined" :title="`“${lockedEntry?.title}”由其他岗位使用`" width="min(480px, 94vw)" append-to-body
+      @close="lockedEntry = undefined">
+      <WhomToAsk v-if="lockedEntry" :key="lockedEntry.key" :permission="lockedEntry.permission" :path="lockedEntry.path" @went="emit('close')" />
     </el-dialog>
   </section>
 </template>

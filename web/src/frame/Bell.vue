@@ -6,21 +6,21 @@ import { boxes, useInbox } from '@/features/platform/inbox/boxes'
 
 const router = useRouter()
 const inbox = useInbox()
-// What still needs this person; 已办 is a record, not a call.
-const calls = computed(() => boxes.filter(box => box.calls).map(box => ({ ...box, count: inbox.counts[box.key] ?? 0 })))
-const all = computed(() => inbox.own)
+// The boxes that still need this person's attention; 已办 is only a record and is left out.
+const pendingBoxes = computed(() => boxes.filter(box => box.calls).map(box => ({ ...box, count: inbox.counts[box.key] ?? 0 })))
+const todoCount = computed(() => inbox.own)
 </script>
 
 <template>
   <el-popover trigger="click" :width="220" placement="bottom-end">
     <template #reference>
-      <button type="button" class="bell" :aria-label="`提醒：待办 ${all} 件`">
+      <button type="button" class="bell" :aria-label="`提醒：待办 ${todoCount} 件`">
         <el-icon :size="19"><Bell /></el-icon>
-        <span v-if="all" class="count">{{ all > 99 ? '99+' : all }}</span>
+        <span v-if="todoCount" class="count">{{ todoCount > 99 ? '99+' : todoCount }}</span>
       </button>
     </template>
     <ul class="lines">
-      <li v-for="box in calls" :key="box.key">
+      <li v-for="box in pendingBoxes" :key="box.key">
         <button type="button" @click="router.push({ path: '/inbox', query: { box: box.key } })"><span>{{ box.word }}</span><b>{{ box.count }}</b></button>
       </li>
     </ul>

@@ -6,7 +6,7 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { useSession } from './session'
 
-/** Above every page while the date of a server waits for its confirmation. The day is not filled in, because the server's is in doubt. */
+/** A banner above every page while the server's date awaits confirmation. The date is not pre-filled, because the server's date is in doubt. */
 const session = useSession()
 const { data, reload } = useLoad(() => get('/api/server-clock'))
 useLive('clock', () => void reload())

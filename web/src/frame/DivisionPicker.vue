@@ -3,21 +3,21 @@ import { computed, ref } from 'vue'
 import { useDivisions, type Division } from './divisions'
 
 const divisions = useDivisions()
-const open = ref(false)
+const isOpen = ref(false)
 const keys = { label: 'name', children: 'children' }
-const single = computed(() => divisions.tree.length <= 1 && !divisions.tree[0]?.children?.length)
+const hasOneDivision = computed(() => divisions.tree.length <= 1 && !divisions.tree[0]?.children?.length)
 
 function choose(division: Division) {
   // The root is the whole scope: no filter at all.
   divisions.choose(divisions.tree.length === 1 && division.code === divisions.tree[0]!.code ? '' : division.code)
-  open.value = false
+  isOpen.value = false
 }
 </script>
 
 <template>
   <button v-if="divisions.tree.length === 0" type="button" class="opener" title="地区未能加载，点击重试" @click="divisions.load()">地区未加载 ↻</button>
-  <span v-else-if="single" class="alone">{{ divisions.chosenName }}</span>
-  <el-popover v-else v-model:visible="open" trigger="click" :width="280" placement="bottom-end" popper-class="division-popper">
+  <span v-else-if="hasOneDivision" class="alone">{{ divisions.chosenName }}</span>
+  <el-popover v-else v-model:visible="isOpen" trigger="click" :width="280" placement="bottom-end" popper-class="division-popper">
     <template #reference>
       <button type="button" class="opener" :aria-label="`地区：${divisions.chosenName}，点击更换`">{{ divisions.chosenName || '地区' }} ▾</button>
     </template>

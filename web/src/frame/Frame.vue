@@ -41,17 +41,17 @@ const inbox = useInbox()
 
 const folded = useRemembered('menu.folded', false)
 const narrow = ref(matchMedia('(max-width: 900px)').matches)
-const overlay = ref(false)
-matchMedia('(max-width: 900px)').addEventListener('change', event => { narrow.value = event.matches; overlay.value = false })
+const isOverlayOpen = ref(false)
+matchMedia('(max-width: 900px)').addEventListener('change', event => { narrow.value = event.matches; isOverlayOpen.value = false })
 
 const [functions, choices] = [useFunctions(), useMenuChoices()]
 const showsAll = ref(false)
-// What was used lately and is not in the menu anyway.
-const recent = useRemembered<string[]>('menu.recent', [])
+// The keys of recently used functions that are not in the menu.
+const recentKeys = useRemembered<string[]>('menu.recent', [])
 watch(() => route.path, path => {
   showsAll.value = false
-  const used = functionAt(functions.value, path)
-  if (used && !used.inMenu) recent.value = [used.key, ...recent.value.filter(key => key !== used.key)].slice(0, 6)
+  const usedFunction = functionAt(functions.value, path)
+  if (usedFunction && !usedFunction.inMenu) recentKeys.value = [usedFunction.key, ...recentKeys.value.filter(key => key !== usedFunction.key)].slice(0, 6)
 }, { immediate: true })
 
 const help = computed(() => helpFor(session.post?.role, route.matched[0]?.path ?? '/'))
@@ -63,16 +63,16 @@ watch(() => 'tour' in route.query, asked => { if (asked) tourStep.value = 0 }, {
 const demoPercent = ref(100)
 watch(() => session.demo, demo => { if (demo) followDemo(({ percent }) => { demoPercent.value = percent }) }, { immediate: true })
 
-const kept = computed(() => tabs.tabs.map(tab => tab.path))
+const cachedPaths = computed(() => tabs.tabs.map(tab => tab.path))
 
-// A change of route may come before its component is loaded; the tab is opened when it is there.
+// The route may change before its component has loaded; the tab opens once the component is available.
 watch(() => route.fullPath, () => { if (!route.meta.bare) tabs.visit(route) }, { immediate: true })
 watch(() => [route.path, tabs.tabs.find(tab => tab.path === route.path)?.title], ([, title]) => {
   document.title = `${title ?? route.meta.title} - 清鉴`
 }, { immediate: true })
 
-function toggle() {
-  if (narrow.value) overlay.value = !overlay.value
+function toggleMenu() {
+  if (narrow.value) isOverlayOpen.value = !isOverlayOpen.value
   else folded.value = !folded.value
 }
 
@@ -90,7 +90,7 @@ useLive('inbox', () => void inbox.ask())
     <div class="frame print-whole">
       <a class="skip" href="#content" @click.prevent="($refs.content as HTMLElement).focus()">跳到内容</a>
       <header class="top no-print">
-        <button type="button" class="fold" :aria-label="folded ? '展开菜单' : '收起菜单'" @click="toggle">
+        <button type="button" class="fold" :aria-label="folded ? '展开菜单' : '收起菜单'" @click="toggleMenu">
           <el-icon :size="18"><Expand v-if="folded || narrow" /><Fold v-else /></el-icon>
         </button>
         <RouterLink to="/" class="logo"><img src="/qingjian.svg" alt="" width="24" height="24"><b>清鉴</b></RouterLink>
@@ -108,21 +108,21 @@ useLive('inbox', () => void inbox.ask())
       </header>
       <ClockHold v-if="session.post" />
       <div class="below">
-        <aside class="menu no-print" :class="{ folded, narrow, overlay }">
-          <SideMenu v-model:all="showsAll" :folded="folded && !narrow" @went="overlay = showsAll = false" />
+        <aside class="menu no-print" :class="{ folded, narrow, overlay: isOverlayOpen }">
+          <SideMenu v-model:all="showsAll" :folded="folded && !narrow" @went="isOverlayOpen = showsAll = false" />
         </aside>
-        <div v-if="narrow && overlay" class="veil" @click="overlay = false" />
+        <div v-if="narrow && isOverlayOpen" class="veil" @click="isOverlayOpen = false" />
         <div class="right">
           <template v-if="showsAll">
             <div class="veil" @click="showsAll = false" />
-            <AllFunctions class="all-functions" :recent="recent" @close="overlay = showsAll = false" />
+            <AllFunctions class="all-functions" :recent="recentKeys" @close="isOverlayOpen = showsAll = false" />
           </template>
           <PageTabs />
           <SectionLinks />
           <WaitingHere />
           <main id="content" ref="content" class="content print-whole" tabindex="-1">
             <RouterView v-slot="{ Component, route: now }">
-              <KeepAlive :include="kept">
+              <KeepAlive :include="cachedPaths">
                 <component :is="shellFor(now.path)" v-if="Component" :key="now.path" :route="now"><component :is="Component" /></component>
               </KeepAlive>
             </RouterView>

@@ -5,7 +5,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { numberText, plainText, shortText, sizeText } from '@/ui/format'
 import { useExports, type Export } from './useExports'
 
-/** 我的导出. It stands in the top bar only while there are any. */
+/** 我的导出: the user's exports. Shown in the top bar only while there are any. */
 const { all, running, open, save, remove } = useExports()
 const percent = (one: Export) => (one.total ? Math.min(100, Math.floor(100 * one.done / one.total)) : 0)
 const rowsText = (one: Export) => one.total ? `已导出 ${numberText(one.done)} 行，共 ${numberText(one.total)} 行`

@@ -3,18 +3,16 @@ import { routeLocationKey, type RouteLocationNormalizedLoaded } from 'vue-router
 import { gatherUploads } from '@/ui/uploads'
 import { useTabs } from './tabs'
 
-/**
- * Holds one opened page. It carries the tab's own name, by which KeepAlive drops it when the tab closes, and gives the page
- * a route of its own: `useRoute()` inside a page in the background stays what it was, so its watchers keep still.
- */
+/** Wraps one open page. The wrapper has the tab's name, by which KeepAlive drops it when the tab closes, and gives the page its own route: `useRoute()` in a
+ * background page does not change, so the page's watchers do not fire. */
 function makeShell(name: string): Component {
   return defineComponent({
     name,
     props: { route: { type: Object as PropType<RouteLocationNormalizedLoaded>, required: true } },
     setup(props, { slots }) {
-      const own = shallowReactive({ ...props.route })
-      watch(() => props.route, now => Object.assign(own, now))
-      provide(routeLocationKey, own)
+      const ownRoute = shallowReactive({ ...props.route })
+      watch(() => props.route, now => Object.assign(ownRoute, now))
+      provide(routeLocationKey, ownRoute)
       useTabs().tellOf(name, gatherUploads())
       return () => h('div', { class: 'page-shell' }, slots.default?.())
     },

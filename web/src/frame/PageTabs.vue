@@ -16,11 +16,11 @@ async function close(path: string) {
   if (route.path === path) await router.push(next)
 }
 
-async function command(what: string) {
-  const closed = tabs.tabs.map(tab => tab.path).filter(path => what === 'all' || path !== route.path)
-  if (!await mayClose(tabs.pendingIn(closed))) return
-  if (what === 'others') tabs.closeOthers(route.path)
-  else if (what === 'all') { tabs.closeAll(); await router.push('/') }
+async function runCommand(action: string) {
+  const closingPaths = tabs.tabs.map(tab => tab.path).filter(path => action === 'all' || path !== route.path)
+  if (!await mayClose(tabs.pendingIn(closingPaths))) return
+  if (action === 'others') tabs.closeOthers(route.path)
+  else if (action === 'all') { tabs.closeAll(); await router.push('/') }
 }
 
 watch(() => route.path, async () => {
@@ -37,7 +37,7 @@ watch(() => route.path, async () => {
         <button type="button" :aria-label="`关闭 ${tab.title}`" @click="close(tab.path)"><el-icon :size="12"><Close /></el-icon></button>
       </span>
     </nav>
-    <el-dropdown trigger="click" @command="command">
+    <el-dropdown trigger="click" @command="runCommand">
       <button type="button" class="more as-link" aria-label="页签操作">页签 ▾</button>
       <template #dropdown>
         <el-dropdown-menu>

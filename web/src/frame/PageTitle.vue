@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 
-/** The heading of a page: its name, as menu and tab have it. */
+/** The heading of a page: the same name as in the menu and the tab. */
 const route = useRoute()
 </script>
 

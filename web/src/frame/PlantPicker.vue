@@ -6,28 +6,28 @@ import { useDivisions } from './divisions'
 import { useSession } from './session'
 import { useTabs } from './tabs'
 
-/** Whoever works for several enterprises says here which one the pages are about; lists, inbox and forms follow. */
+/** Lets a user who works for several enterprises choose which enterprise the pages show; lists, inbox and forms follow the choice. */
 const ALL = 'all'
 const session = useSession()
 const tabs = useTabs()
 const divisions = useDivisions()
 const router = useRouter()
 
-const chosen = computed({
+const chosenPost = computed({
   get: () => (session.together ? ALL : session.post?.id ?? ''),
-  set: now => {
+  set: postId => {
     void perform(async () => {
-      await session.switchPost(now === ALL ? session.plants[0]!.id : now, now === ALL)
+      await session.switchPost(postId === ALL ? session.plants[0]!.id : postId, postId === ALL)
       tabs.closeAll()
       await divisions.load()
-      await router.push({ path: '/', query: { post: now } })
+      await router.push({ path: '/', query: { post: postId } })
     })
   },
 })
 </script>
 
 <template>
-  <el-select v-if="session.plants.length > 1 && session.post?.enterpriseId" v-model="chosen" class="plants" aria-label="企业" filterable>
+  <el-select v-if="session.plants.length > 1 && session.post?.enterpriseId" v-model="chosenPost" class="plants" aria-label="企业" filterable>
     <el-option :value="ALL" :label="`全部 ${session.plants.length} 家企业`" />
     <el-option v-for="one in session.plants" :key="one.id" :value="one.id" :label="one.enterprise ?? one.organisation" />
   </el-select>

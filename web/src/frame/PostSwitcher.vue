@@ -13,23 +13,23 @@ const router = useRouter()
 
 const place = computed(() => session.post?.organisation ?? '')
 
-async function command(what: string) {
-  if (what === 'out') {
+async function runCommand(action: string) {
+  if (action === 'out') {
     await perform(() => session.signOut())
     tabs.closeAll()
     await router.push('/sign-in')
     return
   }
-  if (['me', 'phone', 'password', 'factor', 'signature'].includes(what)) return void router.push(`/${what}`)
-  if (what === session.post?.id) return
-  const post = session.posts.find(one => one.id === what)
+  if (['me', 'phone', 'password', 'factor', 'signature'].includes(action)) return void router.push(`/${action}`)
+  if (action === session.post?.id) return
+  const post = session.posts.find(one => one.id === action)
   if (!post || !await confirmAction(`切换到“${post.organisation} ${post.title}”后，已打开的页签将关闭，可见范围随岗位变化。`, '切换岗位')) return
   await switchPost(post)
 }
 </script>
 
 <template>
-  <el-dropdown trigger="click" @command="command">
+  <el-dropdown trigger="click" @command="runCommand">
     <button type="button" class="who" :aria-label="`当前用户 ${session.name}，${place}，点击切换岗位或退出`">
       <span class="name">{{ session.name }}</span><span class="post">（{{ place === session.post?.title ? place : `${place} · ${session.post?.title}` }}）</span>
       ▾

@@ -14,75 +14,75 @@ import { useSearch } from './search/useSearch'
 const router = useRouter()
 const { typed, text, only, sections, counts, more, answers, problem, asking } = useSearch()
 const icons = { 事项: Document, 污染源: OfficeBuilding, 人员: User, 功能: Grid, 法条: Reading, 帮助: Help }
-const apple = /Mac|iPhone|iPad/.test(navigator.platform)
+const isApple = /Mac|iPhone|iPad/.test(navigator.platform)
 const open = ref(false)
 const input = ref<HTMLInputElement>()
 const recent = ref<string[]>([])
 const words = computed(() => wordsOf(text.value))
 const results = computed(() => sections.value.flatMap(each => each.results))
-// By its key, so that an answer that comes late does not move the choice to another line.
-const picked = ref<string>()
-const chosen = computed(() => results.value.find(each => each.key === picked.value) ?? results.value[0])
+// The selected result is tracked by its key, so that a late response does not move the selection to another line.
+const pickedKey = ref<string>()
+const activeResult = computed(() => results.value.find(each => each.key === pickedKey.value) ?? results.value[0])
 const idOf = (result: Result) => `hit-${results.value.indexOf(result)}`
 const matters = computed(() => answers.value.matters)
-let entered = false
+let enterPending = false
 
-watch([text, only], () => { picked.value = undefined; entered = false }, { flush: 'sync' })
-watch(asking, now => { if (!now && entered) go(chosen.value) })
+watch([text, only], () => { pickedKey.value = undefined; enterPending = false }, { flush: 'sync' })
+watch(asking, now => { if (!now && enterPending) openResult(activeResult.value) })
 
-function show() {
+function openSearch() {
   recent.value = recall<string[]>('searched') ?? []
   open.value = true
 }
 
-// The dialog first takes the focus for itself; the field is to have it, so that one can type at once.
+// The dialog takes the focus first; this moves the focus to the field, so that the user can type at once.
 const takeFocus = () => setTimeout(() => { input.value?.focus(); input.value?.select() })
 
-function go(result: Result | undefined) {
-  entered = false
+function openResult(result: Result | undefined) {
+  enterPending = false
   if (!result) return
   remember('searched', [text.value, ...recent.value.filter(each => each !== text.value)].slice(0, 5))
   open.value = false
   void router.push(result.path)
 }
 
-// The Enter that ends the typing of pinyin opens nothing; one that comes before the answers waits for them.
-function enter(event: KeyboardEvent) {
+// An Enter that ends pinyin input opens nothing. An Enter pressed before the results arrive waits for them.
+function onEnter(event: KeyboardEvent) {
   if (event.isComposing) return
-  if (asking.value && picked.value === undefined) entered = true
-  else go(chosen.value)
+  if (asking.value && pickedKey.value === undefined) enterPending = true
+  else openResult(activeResult.value)
 }
 
-function step(by: number) {
+function moveSelection(by: number) {
   const all = results.value
-  if (chosen.value) picked.value = all[(all.indexOf(chosen.value) + by + all.length) % all.length]!.key
+  if (activeResult.value) pickedKey.value = all[(all.indexOf(activeResult.value) + by + all.length) % all.length]!.key
   void nextTick(() => document.querySelector('.search-hits [aria-selected=true]')?.scrollIntoView?.({ block: 'nearest' }))
 }
 
-function shortcut(event: KeyboardEvent) {
+function onShortcut(event: KeyboardEvent) {
   if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'k') {
     event.preventDefault()
-    // What is found would open behind a form that is being filled in.
-    if (![...document.querySelectorAll('.el-dialog .form-page, .el-drawer .form-page')].some(form => form.getClientRects().length > 0)) show()
+    // The shortcut is ignored while a form is open, because a result would open behind the form.
+    if (![...document.querySelectorAll('.el-dialog .form-page, .el-drawer .form-page')].some(form => form.getClientRects().length > 0)) openSearch()
   }
 }
-useEventListener('keydown', shortcut)
+useEventListener('keydown', onShortcut)
 </script>
 
 <template>
-  <button type="button" class="search-opener" @click="show">
+  <button type="button" class="search-opener" @click="openSearch">
     <el-icon><Search /></el-icon>
     <span class="words">搜编号、企业、人员、功能、法条</span>
-    <kbd>{{ apple ? '⌘' : 'Ctrl' }} K</kbd>
+    <kbd>{{ isApple ? '⌘' : 'Ctrl' }} K</kbd>
   </button>
   <el-dialog v-model="open" class="search-dialog" width="min(1000px, 94vw)" top="8px" :show-close="false" append-to-body aria-label="搜索"
-    @open-auto-focus="takeFocus" @close="entered = false">
+    @open-auto-focus="takeFocus" @close="enterPending = false">
     <template #header>
       <div class="search-line">
         <el-icon :size="20"><Search /></el-icon>
         <input ref="input" v-model="typed" type="text" placeholder="工单号、文号、企业、人员、功能、法条" aria-label="搜索内容" autocomplete="off" maxlength="60"
-          role="combobox" aria-expanded="true" aria-controls="search-hits" :aria-activedescendant="chosen && idOf(chosen)"
-          @keydown.down.prevent="step(1)" @keydown.up.prevent="step(-1)" @keydown.enter.prevent="enter">
+          role="combobox" aria-expanded="true" aria-controls="search-hits" :aria-activedescendant="activeResult && idOf(activeResult)"
+          @keydown.down.prevent="moveSelection(1)" @keydown.up.prevent="moveSelection(-1)" @keydown.enter.prevent="onEnter">
         <span class="hint">只搜您有权查看的</span>
         <kbd>Esc</kbd>
       </div>
@@ -93,12 +93,12 @@ useEventListener('keydown', shortcut)
         {{ sort }} {{ count }}{{ sort === '事项' ? more : '' }}
       </button>
     </div>
-    <div v-show="chosen" class="panes">
+    <div v-show="activeResult" class="panes">
       <div id="search-hits" class="search-hits" role="listbox" aria-label="搜索结果" tabindex="-1">
         <ul v-for="section in sections" :key="section.heading" role="group" :aria-label="section.heading">
           <li class="heading" role="presentation">{{ section.heading }}<a v-if="section.more" @click="only = section.sort">全部 ›</a></li>
-          <li v-for="result in section.results" :id="idOf(result)" :key="result.key" role="option" :aria-selected="result === chosen"
-            @mousemove="picked = result.key" @click="go(result)">
+          <li v-for="result in section.results" :id="idOf(result)" :key="result.key" role="option" :aria-selected="result === activeResult"
+            @mousemove="pickedKey = result.key" @click="openResult(result)">
             <el-icon :size="16"><component :is="icons[result.sort]" /></el-icon>
             <span class="lines">
               <span class="title"><MarkedText :text="result.title" :words="words" /></span>
@@ -108,10 +108,10 @@ useEventListener('keydown', shortcut)
           </li>
         </ul>
       </div>
-      <SearchPreview v-if="chosen" :result="chosen" :words="words" @open="go(chosen)" />
+      <SearchPreview v-if="activeResult" :result="activeResult" :words="words" @open="openResult(activeResult)" />
     </div>
     <p v-if="problem" class="note bad">{{ problem.title }}；{{ problem.detail }}（<CodeLink :code="problem.code" />）</p>
-    <p v-else-if="text && !chosen" class="note" role="status">
+    <p v-else-if="text && !activeResult" class="note" role="status">
       {{ asking ? '正在查找…' : `没有找到“${text}”。可以少输几个字，或者只输编号的后几位。举报人的姓名和电话不参与搜索。` }}
     </p>
     <p v-else-if="only === '事项' && matters && matters.total > matters.hits.length && !asking" class="note">

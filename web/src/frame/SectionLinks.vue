@@ -4,14 +4,14 @@ import { useRoute } from 'vue-router'
 import { useFunctions } from './functions'
 
 /** The pages of one function, as tabs above each of them. */
-const all = useFunctions()
+const allFunctions = useFunctions()
 const route = useRoute()
-const own = computed(() => all.value.find(one => one.pages.some(page => page.path === route.path)))
-const pages = computed(() => own.value?.pages.filter(page => page.may) ?? [])
+const currentFunction = computed(() => allFunctions.value.find(one => one.pages.some(page => page.path === route.path)))
+const pages = computed(() => currentFunction.value?.pages.filter(page => page.may) ?? [])
 </script>
 
 <template>
-  <nav v-if="pages.length > 1" class="section-links no-print" :aria-label="own?.title">
+  <nav v-if="pages.length > 1" class="section-links no-print" :aria-label="currentFunction?.title">
     <RouterLink v-for="page in pages" :key="page.path" :to="page.path">{{ page.title }}</RouterLink>
   </nav>
 </template>

@@ -3,7 +3,7 @@ import { get } from '@/api/client'
 import { useLoad } from '@/ui/useLoad'
 import { useDivisions } from './divisions'
 
-/** Narrows every list and sum to the sources that bear a label. */
+/** Narrows every list and total to the sources that have a given label. */
 const divisions = useDivisions()
 const labels = useLoad(() => get('/api/labels', { size: 200 }), false)
 </script>

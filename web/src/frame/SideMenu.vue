@@ -14,19 +14,19 @@ const emit = defineEmits<{ went: [] }>()
 const showsAll = defineModel<boolean>('all', { required: true })
 
 const [menu, functions, choices, inbox, route] = [useMenu(), useFunctions(), useMenuChoices(), useInbox(), useRoute()]
-const active = computed(() => functionAt(functions.value, route.path)?.path ?? route.path)
+const activePath = computed(() => functionAt(functions.value, route.path)?.path ?? route.path)
 const favourites = computed(() => choices.favourites.flatMap(key => functions.value.filter(one => one.key === key && one.may && !one.off)))
 const editing = ref(false)
-const toTop = (key: string) => perform(() => choices.keep([key, ...choices.favourites.filter(one => one !== key)]))
+const moveToTop = (key: string) => perform(() => choices.keep([key, ...choices.favourites.filter(one => one !== key)]))
 
-// The first group is never folded. Another group with one function is that function.
-const flat = (branch: MenuBranch) => branch.group === '工作台' || branch.entries.length === 1
-const todo = computed(() => inbox.own)
+// The first group is never collapsed. Any other group with a single function is shown as that function.
+const isFlat = (branch: MenuBranch) => branch.group === '工作台' || branch.entries.length === 1
+const todoCount = computed(() => inbox.own)
 
-// A long group reaches below the window.
+// A long group can extend below the window, so the active entry is scrolled into view.
 const nav = useTemplateRef('nav')
 const unfoldsInMillis = 350
-watch(active, (_now, _before, onCleanup) => {
+watch(activePath, (_now, _before, onCleanup) => {
   const timer = setTimeout(() => {
     const entry = nav.value?.querySelector('.el-menu-item.is-active')
     if (nav.value && entry) nav.value.scrollTop += Math.max(0, entry.getBoundingClientRect().bottom - nav.value.getBoundingClientRect().bottom)
@@ -38,14 +38,14 @@ watch(active, (_now, _before, onCleanup) => {
 <template>
   <nav class="side-menu" aria-label="主菜单">
     <div ref="nav" class="scrolls">
-      <el-menu router :default-active="active" :collapse="folded" :collapse-transition="false" unique-opened @select="emit('went')">
+      <el-menu router :default-active="activePath" :collapse="folded" :collapse-transition="false" unique-opened @select="emit('went')">
         <template v-for="branch in menu" :key="branch.group">
-          <template v-if="flat(branch)">
+          <template v-if="isFlat(branch)">
             <el-menu-item v-for="entry in branch.entries" :key="entry.key" :index="entry.path">
               <el-icon><component :is="groupIcons[entry.key] ?? groupIcons[branch.group]" /></el-icon>
               <template #title>
                 <span class="words">{{ entry.title }}</span>
-                <span v-if="entry.path === '/' && todo" class="badge">{{ todo > 99 ? '99+' : todo }}</span>
+                <span v-if="entry.path === '/' && todoCount" class="badge">{{ todoCount > 99 ? '99+' : todoCount }}</span>
               </template>
             </el-menu-item>
           </template>
@@ -67,7 +67,7 @@ watch(active, (_now, _before, onCleanup) => {
         <p v-for="(one, at) in favourites" :key="one.key">
           <RouterLink :to="one.path" @click="emit('went')"><el-icon><StarFilled /></el-icon>{{ one.title }}</RouterLink>
           <template v-if="editing">
-            <button v-if="at > 0" type="button" :aria-label="`把${one.title}移到最前`" @click="toTop(one.key)"><el-icon><Top /></el-icon></button>
+            <button v-if="at > 0" type="button" :aria-label="`把${one.title}移到最前`" @click="moveToTop(one.key)"><el-icon><Top /></el-icon></button>
             <button type="button" :aria-label="`移出${one.title}`" @click="perform(() => choices.toggle(one.key))"><el-icon><Close /></el-icon></button>
           </template>
         </p>

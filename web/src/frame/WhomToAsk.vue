@@ -12,20 +12,20 @@ const props = defineProps<{ permission?: string, path: string }>()
 const emit = defineEmits<{ went: [] }>()
 const [session, choices, switchPost] = [useSession(), useMenuChoices(), useSwitchPost()]
 const roles = computed(() => choices.rolesOf(props.permission))
-const own = computed(() => session.posts.filter(post => roles.value.includes(post.role)))
+const ownPosts = computed(() => session.posts.filter(post => roles.value.includes(post.role)))
 const load = useLoad(() => get('/api/menu/colleagues'), session.may('readSettings'))
-const named = (wanted: readonly string[]) => (load.data.value ?? []).filter(one => wanted.includes(one.role)).slice(0, 6)
+const namesOf = (wantedRoles: readonly string[]) => (load.data.value ?? []).filter(one => wantedRoles.includes(one.role)).slice(0, 6)
   .map(one => `${one.name}（${one.post}）`).join('、')
 </script>
 
 <template>
   <div class="whom">
-    <p v-for="post in own" :key="post.id">
+    <p v-for="post in ownPosts" :key="post.id">
       您的另一个岗位可以使用。<el-button type="primary" @click="switchPost(post, path).then(() => emit('went'))">切换到{{ post.title }}并打开</el-button>
     </p>
     <p v-if="roles.length">使用它的岗位：{{ roles.map(role => roleWords[role]).join('、') }}。</p>
-    <p v-if="named(roles)">可以找：{{ named(roles) }}。</p>
-    <p v-if="!own.length">工作需要自己使用的，请{{ named(['securityAdministrator']) || '安全管理员' }}为您增加岗位。</p>
+    <p v-if="namesOf(roles)">可以找：{{ namesOf(roles) }}。</p>
+    <p v-if="!ownPosts.length">工作需要自己使用的，请{{ namesOf(['securityAdministrator']) || '安全管理员' }}为您增加岗位。</p>
   </div>
 </template>
 

@@ -3,7 +3,7 @@ import 'element-plus/es/components/message-box/style/css'
 import { call } from '@/api/client'
 import { asProblem } from '@/api/problem'
 
-/** Asks for the password or a code until the server takes one; false when the person turns back. */
+/** Asks for the password or a code until the server accepts one; returns false if the user cancels. */
 export async function askAgain(): Promise<boolean> {
   for (let text = '请输入您的口令或六位动态码。此后五分钟内不再询问。'; ;) {
     const answer = await ElMessageBox.prompt(text, '再次验证身份', {

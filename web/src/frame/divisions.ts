@@ -10,12 +10,12 @@ export type Division = Schemas['PlaceEndpointsNode']
 export const useDivisions = defineStore('divisions', () => {
   const tree = shallowRef<Division[]>([])
   const chosen = shallowRef('')
-  /** Whose installation this is. */
+  /** The bureau that this installation belongs to. */
   const home = shallowRef<Schemas['ShowHomeKnown']>()
 
-  /** Label of sources: lists and sums show only what belongs to one that bears it. Empty for all, also after the next sign-in. */
+  /** A source label: lists and totals show only data of sources with this label. Empty means all sources, and it is empty again after the next sign-in. */
   const segment = shallowRef('')
-  /** What every list and sum is narrowed to, as its address asks for it. */
+  /** The filter of every list and total, in the form of query parameters. */
   const scope = computed(() => ({ division: chosen.value || undefined, segment: segment.value || undefined }))
 
   // Without the tree the lists still work, over the whole scope of the post; the picker offers to ask again.
@@ -26,8 +26,8 @@ export const useDivisions = defineStore('divisions', () => {
       tree.value = Array.isArray(answer) ? answer : [answer]
     }
     catch { /* what was loaded before stays */ }
-    const last = recall<string>('division') ?? ''
-    chosen.value = find(tree.value, last) ? last : ''
+    const lastCode = recall<string>('division') ?? ''
+    chosen.value = findDivision(tree.value, lastCode) ? lastCode : ''
   }
 
   function choose(code: string) {
@@ -35,18 +35,18 @@ export const useDivisions = defineStore('divisions', () => {
     remember('division', code || undefined)
   }
 
-  const nameOf = (code: string) => find(tree.value, code)?.name ?? home.value?.above?.find(one => one.code === code)?.name
+  const nameOf = (code: string) => findDivision(tree.value, code)?.name ?? home.value?.above?.find(one => one.code === code)?.name
   const chosenName = computed(() => nameOf(chosen.value) ?? (tree.value.length > 1 ? '全国' : tree.value[0]?.name ?? ''))
-  /** Code of the chosen region, or else of the whole one of the post. */
+  /** The code of the chosen region, or else of the post's whole region. */
   const area = computed(() => chosen.value || (tree.value[0]?.code ?? ''))
 
   return { tree, home, area, chosen, chosenName, segment, scope, load, choose, nameOf }
 })
 
-function find(level: Division[], code: string): Division | undefined {
+function findDivision(level: Division[], code: string): Division | undefined {
   for (const one of level) {
     if (one.code === code) return one
-    const below = one.children && find(one.children, code)
+    const below = one.children && findDivision(one.children, code)
     if (below) return below
   }
   return undefined

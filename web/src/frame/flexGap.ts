@@ -7,25 +7,25 @@ type Item = HTMLElement | SVGElement
 interface Margin { item: Item, side: Side, pixels: number }
 
 const names = { marginTop: 'margin-top', marginRight: 'margin-right', marginBottom: 'margin-bottom', marginLeft: 'margin-left' }
-/** The margins that were set here, with what the item's own style said before. */
-const given = new WeakMap<Element, Map<Side, string>>()
+/** For each margin set here, the value that the item's inline style had before. */
+const originalMargins = new WeakMap<Element, Map<Side, string>>()
 
 const isElement = (node: Node): node is Item => node.nodeType === Node.ELEMENT_NODE
 
-function takesPlace(node: Node) {
+function takesSpace(node: Node) {
   if (!isElement(node)) return node.nodeType === Node.TEXT_NODE && node.textContent!.trim() !== ''
   const { display, position } = getComputedStyle(node)
   return display !== 'none' && position !== 'absolute' && position !== 'fixed'
 }
 
-/** Bare text has no margin, and one that is `auto` has to stay so. */
+/** A text node has no margin, and an `auto` margin has to stay `auto`. */
 function widen(node: Node, side: Side, gap: number): Margin | undefined {
   if (!isElement(node)) return undefined
   const own = String(node.computedStyleMap().get(names[side]))
   return own === 'auto' ? undefined : { item: node, side, pixels: gap + (own.endsWith('px') ? parseFloat(own) : 0) }
 }
 
-function alongLine(style: CSSStyleDeclaration, items: Node[]) {
+function marginsAlongLine(style: CSSStyleDeclaration, items: Node[]) {
   const column = style.flexDirection.startsWith('column')
   const gap = parseFloat(column ? style.rowGap : style.columnGap)
   const sides: Side[] = column ? ['marginBottom', 'marginTop'] : ['marginRight', 'marginLeft']
@@ -33,7 +33,7 @@ function alongLine(style: CSSStyleDeclaration, items: Node[]) {
   return gap > 0 ? items.slice(1).map((next, at) => widen(items[at]!, sides[0]!, gap) ?? widen(next, sides[1]!, gap)) : []
 }
 
-function betweenLines(style: CSSStyleDeclaration, items: Node[]) {
+function marginsBetweenLines(style: CSSStyleDeclaration, items: Node[]) {
   const gap = parseFloat(style.rowGap)
   if (!(gap > 0) || style.flexWrap === 'nowrap' || style.flexDirection !== 'row') return []
   const elements = items.filter(isElement)
@@ -41,11 +41,11 @@ function betweenLines(style: CSSStyleDeclaration, items: Node[]) {
   return elements.filter(item => item.getBoundingClientRect().bottom <= lastLine).map(item => widen(item, 'marginBottom', gap))
 }
 
-function give(margins: (Margin | undefined)[]) {
+function applyMargins(margins: (Margin | undefined)[]) {
   for (const margin of margins) {
     if (!margin) continue
     const { item, side, pixels } = margin
-    given.set(item, (given.get(item) ?? new Map<Side, string>()).set(side, item.style[side]))
+    originalMargins.set(item, (originalMargins.get(item) ?? new Map<Side, string>()).set(side, item.style[side]))
     item.style[side] = `${pixels}px`
   }
 }
@@ -55,35 +55,35 @@ export function spaceFlexItems(roots: Element[]) {
   const all = new Set(roots.flatMap(root => [root, ...root.querySelectorAll('*')]))
   for (const box of all) {
     for (const item of box.children) {
-      given.get(item)?.forEach((before, side) => { (item as Item).style[side] = before })
-      given.delete(item)
+      originalMargins.get(item)?.forEach((before, side) => { (item as Item).style[side] = before })
+      originalMargins.delete(item)
     }
   }
   const boxes = [...all].filter(box => box.childNodes.length > 1).map(box => ({ box, style: getComputedStyle(box) }))
-    .filter(({ style }) => style.display.endsWith('flex')).map(({ box, style }) => ({ style, items: [...box.childNodes].filter(takesPlace) }))
-  for (const margins of [alongLine, betweenLines]) give(boxes.flatMap(({ style, items }) => margins(style, items)))
+    .filter(({ style }) => style.display.endsWith('flex')).map(({ box, style }) => ({ style, items: [...box.childNodes].filter(takesSpace) }))
+  for (const margins of [marginsAlongLine, marginsBetweenLines]) applyMargins(boxes.flatMap(({ style, items }) => margins(style, items)))
 }
 
 export function keepFlexItemsSpaced() {
-  const changed = new Set<Element>()
+  const changedBoxes = new Set<Element>()
   const watcher = new MutationObserver(changes => {
     for (const { target, attributeName, oldValue } of changes) {
       if (!isElement(target)) continue
-      if (attributeName === null) later(target)
-      // Of a style only `v-show` matters: what is dragged or animated changes its own all the time.
-      else if (attributeName !== 'style' || (target.style.display === 'none') !== /display: none/.test(oldValue ?? '')) later(target.parentElement)
+      if (attributeName === null) scheduleSpacing(target)
+      // Of style changes only `v-show` matters: dragged or animated elements change their style constantly.
+      else if (attributeName !== 'style' || (target.style.display === 'none') !== /display: none/.test(oldValue ?? '')) scheduleSpacing(target.parentElement)
     }
   })
-  function later(box: Element | null) {
+  function scheduleSpacing(box: Element | null) {
     if (!box) return
-    if (changed.size === 0) requestAnimationFrame(() => {
-      spaceFlexItems([...changed].filter(each => each.isConnected))
-      changed.clear()
+    if (changedBoxes.size === 0) requestAnimationFrame(() => {
+      spaceFlexItems([...changedBoxes].filter(each => each.isConnected))
+      changedBoxes.clear()
       watcher.takeRecords()
     })
-    changed.add(box)
+    changedBoxes.add(box)
   }
   watcher.observe(document.body, { subtree: true, childList: true, attributeFilter: ['class', 'style', 'hidden', 'open'], attributeOldValue: true })
-  addEventListener('resize', () => later(document.body))
-  later(document.body)
+  addEventListener('resize', () => scheduleSpacing(document.body))
+  scheduleSpacing(document.body)
 }

@@ -8,11 +8,11 @@ import { useSession } from './session'
 
 export interface FunctionPage { path: string, title: string, permission?: string, may: boolean }
 
-/** A function as one post finds it. Menu, 全部功能 and search all read these. */
+/** A function as seen by one post. The menu, 全部功能 and the search all read these entries. */
 export interface OfficeFunction {
-  /** By this a favourite is stored. */
+  /** The key under which a favourite is stored. */
   key: string
-  /** That of the page which it opens. */
+  /** The title of the page that the function opens. */
   title: string
   group: Group
   /** The first of its pages that the post may open, else its first. */
@@ -36,12 +36,12 @@ interface Reader {
   noLoggers?: boolean
 }
 
-// These mostly show what loggers send.
-const ofLoggers = ['今日总览', '驾驶舱']
+// Functions that mostly show data sent by loggers.
+const loggerTitles = ['今日总览', '驾驶舱']
 
 export function functionsOf(routes: readonly { path: string, meta?: RouteMeta }[], reader: Reader): OfficeFunction[] {
   const metas = new Map(routes.map(route => [route.path, route.meta]))
-  const menu = [...menuOf(reader.role), ...reader.smallOffice ? ['管理员兼任'] : []].filter(title => !(reader.noLoggers && ofLoggers.includes(title)))
+  const menu = [...menuOf(reader.role), ...reader.smallOffice ? ['管理员兼任'] : []].filter(title => !(reader.noLoggers && loggerTitles.includes(title)))
   return groups.flatMap(group => catalogue[group].flatMap(({ title, paths, also, part }) => {
     const pages = paths.flatMap(path => {
       const meta = metas.get(path)
@@ -64,23 +64,23 @@ export function useFunctions() {
   }))
 }
 
-/** A function that fits what was typed. `path` is that of the page whose title fits, and `as` the name that fitted. */
+/** A function that matches the typed text. `path` is the page whose title matches, and `as` is the name that matched. */
 export interface FoundFunction { one: OfficeFunction, path: string, as: string }
 
-/** The best come first: a whole name before a part of one. What is switched off is not found; what is locked is. */
+/** Searches the functions, best match first: a whole name before part of a name. Switched-off functions are left out; locked ones are included. */
 export function findFunctions(all: readonly OfficeFunction[], typed: string): FoundFunction[] {
   const text = typed.trim().toLowerCase()
   if (text === '') return []
-  const fit = (name: string) => (name === text ? 0 : name.includes(text) ? 1 : name.length > 1 && text.includes(name) ? 2 : 3)
+  const rankName = (name: string) => (name === text ? 0 : name.includes(text) ? 1 : name.length > 1 && text.includes(name) ? 2 : 3)
   return all.filter(one => !one.off).flatMap(one => {
     const pages = one.pages.filter(page => page.may || !one.may)
     const names = [{ title: one.title, path: one.path }, ...pages, ...one.also.map(title => ({ title, path: one.path }))]
-    const best = names.map(name => ({ one, path: name.path, as: name.title, rank: fit(name.title.toLowerCase()) })).sort((a, b) => a.rank - b.rank)[0]!
+    const best = names.map(name => ({ one, path: name.path, as: name.title, rank: rankName(name.title.toLowerCase()) })).sort((a, b) => a.rank - b.rank)[0]!
     return best.rank < 3 ? [best] : []
   }).sort((a, b) => Number(b.one.may) - Number(a.one.may) || a.rank - b.rank)
 }
 
-/** The function that a page belongs to. An entity's detail page belongs to its list: the longest path that begins the page's own. */
+/** The function that a page belongs to. An entity's detail page belongs to its list: the longest path that is a prefix of the page's path. */
 export const functionAt = (all: readonly OfficeFunction[], path: string) => all
   .flatMap(one => one.pages.filter(page => path === page.path || (page.path !== '/' && path.startsWith(`${page.path}/`))).map(page => ({ one, page })))
   .sort((a, b) => b.page.path.length - a.page.path.length)[0]?.one

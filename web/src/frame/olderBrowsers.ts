@@ -1,8 +1,6 @@
-/**
- * The build turns new syntax into what Chromium 80 knows, but adds no functions. These are younger, and our pages, the map, the tables and the charts
- * call them. Every entry imports this first; `scripts/check-browsers.mjs` names what else would be needed.
- */
-const add = (owner: object, name: string, value: unknown) => {
+/** The build compiles new syntax for Chromium 80, but adds no functions. These polyfills supply the newer functions that our pages, the map, the tables and the
+ * charts call. Every entry imports this file first; `scripts/check-browsers.mjs` lists any others that are needed. */
+const polyfill = (owner: object, name: string, value: unknown) => {
   if (!(name in owner)) Object.defineProperty(owner, name, { value, writable: true, configurable: true })
 }
 
@@ -11,19 +9,19 @@ function at(this: ArrayLike<unknown>, place: number) {
   return this[index < 0 ? this.length + index : index]
 }
 
-add(Object, 'hasOwn', (owner: object, key: PropertyKey) => Object.prototype.hasOwnProperty.call(owner, key))
-add(Array.prototype, 'at', at)
-add(String.prototype, 'at', at)
-add(Array.prototype, 'toSorted', function (this: unknown[], order?: (one: unknown, other: unknown) => number) { return [...this].sort(order) })
-add(String.prototype, 'replaceAll', function (this: string, sought: string | RegExp, by: string) {
+polyfill(Object, 'hasOwn', (owner: object, key: PropertyKey) => Object.prototype.hasOwnProperty.call(owner, key))
+polyfill(Array.prototype, 'at', at)
+polyfill(String.prototype, 'at', at)
+polyfill(Array.prototype, 'toSorted', function (this: unknown[], order?: (one: unknown, other: unknown) => number) { return [...this].sort(order) })
+polyfill(String.prototype, 'replaceAll', function (this: string, sought: string | RegExp, by: string) {
   return this.replace(sought instanceof RegExp ? sought : new RegExp(String(sought).replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'), 'g'), by)
 })
-add(Element.prototype, 'replaceChildren', function (this: Element, ...children: (Node | string)[]) {
+polyfill(Element.prototype, 'replaceChildren', function (this: Element, ...children: (Node | string)[]) {
   this.textContent = ''
   this.append(...children)
 })
 // The map writes names along rivers letter by letter, and in Chinese a letter is one code point.
-add(Intl, 'Segmenter', class { segment(text: string) { return Array.from(text, segment => ({ segment })) } })
+polyfill(Intl, 'Segmenter', class { segment(text: string) { return Array.from(text, segment => ({ segment })) } })
 
 // Chromium learnt `appearance` and gaps in flex boxes in the same release, 84.
 if ('computedStyleMap' in Element.prototype && !CSS.supports('appearance', 'none')) void import('./flexGap').then(gaps => gaps.keepFlexItemsSpaced())

@@ -11,22 +11,22 @@ export type Session = Schemas['SessionView']
 /** Who is signed in, in which post, and what that post may do. */
 export const useSession = defineStore('session', () => {
   const session = shallowRef<Session>()
-  let asked = false
+  let isLoaded = false
 
   const name = computed(() => session.value?.name ?? '')
   const post = computed(() => session.value?.post)
   const posts = computed(() => session.value?.posts ?? [])
-  /** Ids of his other posts whose work he sees and does in this one. */
+  /** The ids of the user's other posts whose work is visible and can be done in the current post. */
   const joined = computed(() => session.value?.joined ?? [])
-  /** He holds a post of the bureau that he has to switch to. */
+  /** Whether the user holds another post of the bureau that requires switching. */
   const switchesPosts = computed(() => posts.value.some(one => one.id !== post.value?.id && !one.enterpriseId && !joined.value.includes(one.id)))
   const demo = computed(() => session.value?.demo ?? false)
   const duties = computed(() => new Set<string>(session.value?.duties ?? []))
 
-  /** The page hides what none of his joined posts may do; the server refuses it in any case. */
+  /** The page hides actions that none of the user's joined posts may take; the server refuses them in any case. */
   const may = (permission: string | undefined) => permission === undefined || duties.value.has(permission)
 
-  function take(now: Session | undefined) {
+  function setSession(now: Session | undefined) {
     session.value = now
     showPost(post.value?.id)
     rememberFor(now?.name ?? 'nobody')
@@ -34,32 +34,32 @@ export const useSession = defineStore('session', () => {
 
   /** Asks the server who we are; false when nobody is signed in. */
   async function find(): Promise<boolean> {
-    if (asked) return session.value !== undefined
+    if (isLoaded) return session.value !== undefined
     try {
-      take(await get('/api/session'))
+      setSession(await get('/api/session'))
     }
     catch (thrown) {
       if (!(thrown instanceof Problem) || thrown.status !== 401) throw thrown
-      take(undefined)
+      setSession(undefined)
     }
-    asked = true
+    isLoaded = true
     return session.value !== undefined
   }
 
   async function refresh() {
-    asked = false
+    isLoaded = false
     await find()
   }
 
   const together = computed(() => session.value?.together ?? false)
   /** Posts for enterprises; several where a group or a contractor works for many plants. */
   const plants = computed(() => posts.value.filter(one => one.enterpriseId))
-  /** Name of one of them, for rows that stand beside those of others; undefined while one plant is looked at. */
+  /** The name of a plant, for lists that mix several plants; undefined while a single plant is shown. */
   const plantOf = (enterpriseId: string | null | undefined) =>
     (together.value ? plants.value.find(one => one.enterpriseId === enterpriseId)?.enterprise : undefined)
 
   async function switchPost(postId: string, all = false) {
-    // While the post changes, the page cannot know in which of the two a request arrives.
+    // While the post changes, the page cannot know under which of the two posts a request will arrive.
     showPost(undefined)
     try {
       await call('POST', '/api/session/post', { postId, together: all })
@@ -75,10 +75,10 @@ export const useSession = defineStore('session', () => {
     forget()
   }
 
-  /** The server no longer knows us. */
+  /** Clears the session once the server no longer recognises it. */
   function forget() {
-    asked = true
-    take(undefined)
+    isLoaded = true
+    setSession(undefined)
   }
 
   return { together, plants, plantOf, session, name, post, posts, joined, switchesPosts, demo, duties, may, find, refresh, switchPost, signOut, forget }

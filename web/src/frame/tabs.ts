@@ -6,30 +6,30 @@ import type { Pending } from '@/ui/uploads'
 export interface Tab {
   /** The page's path without query: one object, one tab. */
   path: string
-  /** Where the tab was last, query included. */
+  /** The tab's last URL, including the query. */
   full: string
   title: string
 }
 
-const MOST = 14
+const MAX_TABS = 14
 
 /** The opened pages. Their contents are kept alive until the tab is closed. */
 export const useTabs = defineStore('tabs', () => {
   const tabs = ref<Tab[]>([])
 
-  // What each opened page still sends up: closing it would lose the files.
+  // The running uploads of each open page; closing the page would lose the files.
   const uploads = new Map<string, Readonly<Ref<Pending>>>()
   const tellOf = (path: string, pending: Readonly<Ref<Pending>>) => { uploads.set(path, pending) }
   const pendingIn = (paths: readonly string[]): Pending => ({ going: paths.reduce((all, path) => all + (uploads.get(path)?.value.going ?? 0), 0), failed: 0 })
 
   function visit(route: RouteLocationNormalizedLoaded) {
-    const open = tabs.value.find(tab => tab.path === route.path)
-    if (open) {
-      open.full = route.fullPath
+    const existingTab = tabs.value.find(tab => tab.path === route.path)
+    if (existingTab) {
+      existingTab.full = route.fullPath
       return
     }
     tabs.value.push({ path: route.path, full: route.fullPath, title: route.meta.title ?? '' })
-    if (tabs.value.length > MOST) tabs.value.splice(Math.max(0, tabs.value.findIndex(tab => pendingIn([tab.path]).going === 0)), 1)
+    if (tabs.value.length > MAX_TABS) tabs.value.splice(Math.max(0, tabs.value.findIndex(tab => pendingIn([tab.path]).going === 0)), 1)
   }
 
   function name(path: string, title: string) {
@@ -37,7 +37,7 @@ export const useTabs = defineStore('tabs', () => {
     if (tab) tab.title = title
   }
 
-  /** Closes a tab and answers where to go when it was the one in front. */
+  /** Closes a tab, and returns the URL to open if it was the active tab. */
   function close(path: string): string {
     const at = tabs.value.findIndex(tab => tab.path === path)
     if (at >= 0) tabs.value.splice(at, 1)

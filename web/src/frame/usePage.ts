@@ -2,10 +2,7 @@ import { watchEffect } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useTabs } from './tabs'
 
-/**
- * The page a component stands in: its own route (which stays still while the tab is in the background), its parameters,
- * a title for its tab, and closing it.
- */
+/** The page that contains a component: its own route (unchanged while the tab is in the background), its parameters, its tab's title, and a way to close it. */
 export function usePage(title?: () => string | undefined) {
   const route = useRoute()
   const router = useRouter()
@@ -13,7 +10,7 @@ export function usePage(title?: () => string | undefined) {
   const path = route.path
 
   if (title) {
-    // After the set-up: the title may speak of what the page declares only later.
+    // Runs after set-up, because the title may refer to values that the page declares later.
     watchEffect(() => {
       const text = title()
       if (text) tabs.name(path, text)

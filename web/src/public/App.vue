@@ -5,13 +5,13 @@ import { get } from '@/api/client'
 
 const route = useRoute()
 const entries = useRouter().getRoutes().filter(route => route.meta.site !== undefined).sort((a, b) => (a.meta.order ?? 0) - (b.meta.order ?? 0))
-/** What people come for stands in the head, what they check now and then behind 更多. */
-const [first, more] = [entries.filter(entry => entry.meta.site === 'head'), entries.filter(entry => entry.meta.site === 'more')]
-const open = ref(false)
-const unfolded = ref(false)
+/** The main pages are linked in the header; those for occasional checks are under 更多. */
+const [mainEntries, moreEntries] = [entries.filter(entry => entry.meta.site === 'head'), entries.filter(entry => entry.meta.site === 'more')]
+const isNavOpen = ref(false)
+const isMoreOpen = ref(false)
 const bureau = ref<string | null>()
 void get('/api/public/place').then(known => { bureau.value = known.bureau }, () => {})
-watch(() => route.path, () => { open.value = false })
+watch(() => route.path, () => { isNavOpen.value = false })
 </script>
 
 <template>
@@ -22,11 +22,11 @@ watch(() => route.path, () => { open.value = false })
       <RouterLink to="/" class="logo">
         <img src="/qingjian.svg" alt="" width="26" height="26"><span><small v-if="bureau">{{ bureau }}</small><b>生态环境信息公开</b></span>
       </RouterLink>
-      <button type="button" class="fold" :aria-expanded="open" @click="open = !open">栏目</button>
-      <nav aria-label="栏目" :class="{ open }">
-        <RouterLink v-for="entry in first" :key="entry.path" :to="entry.path">{{ entry.meta.title }}</RouterLink>
-        <details :open="open" @toggle="event => { unfolded = (event.target as HTMLDetailsElement).open }"><summary>更多</summary><div v-if="unfolded">
-          <RouterLink v-for="entry in more" :key="entry.path"
+      <button type="button" class="fold" :aria-expanded="isNavOpen" @click="isNavOpen = !isNavOpen">栏目</button>
+      <nav aria-label="栏目" :class="{ open: isNavOpen }">
+        <RouterLink v-for="entry in mainEntries" :key="entry.path" :to="entry.path">{{ entry.meta.title }}</RouterLink>
+        <details :open="isNavOpen" @toggle="event => { isMoreOpen = (event.target as HTMLDetailsElement).open }"><summary>更多</summary><div v-if="isMoreOpen">
+          <RouterLink v-for="entry in moreEntries" :key="entry.path"
           :to="entry.path">{{ entry.meta.title }}</RouterLink></div></details>
       </nav>
     </header>

@@ -8,13 +8,13 @@ import WarningBanners from '@/features/ambient/forecasts/WarningBanners.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
-/** What people come for: how a plant near them does, and whom to tell of pollution. Below it what was decided and drawn lately. */
+/** The public home page: how a nearby plant is doing and where to report pollution, then the latest decisions and random draws. */
 const router = useRouter()
 const decisions = useLoad(() => get('/api/public/decisions', { page: 1, size: 3 }))
 const draws = useLoad(() => get('/api/public/draws', { page: 1, size: 3 }))
 const outlook = useLoad(() => get('/api/public/forecast'))
 const q = ref('')
-const more = router.getRoutes().filter(route => route.meta.site === 'more').sort((a, b) => (a.meta.order ?? 0) - (b.meta.order ?? 0))
+const moreEntries = router.getRoutes().filter(route => route.meta.site === 'more').sort((a, b) => (a.meta.order ?? 0) - (b.meta.order ?? 0))
 const hints: Record<string, string> = {
   '/announcements': '公开举行的听证，以公告方式送达的文书',
   '/typical-cases': '办过的案件讲给大家：案情、查处情况和启示',
@@ -62,7 +62,7 @@ const hints: Record<string, string> = {
   </div>
   <h2>核对和查询</h2>
   <div class="ways">
-    <RouterLink v-for="entry in more" :key="entry.path" :to="entry.path" class="card way"><b>{{ entry.meta.title }}</b><span
+    <RouterLink v-for="entry in moreEntries" :key="entry.path" :to="entry.path" class="card way"><b>{{ entry.meta.title }}</b><span
       class="hint">{{ hints[entry.path] }}</span></RouterLink>
   </div>
 </template>

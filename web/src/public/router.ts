@@ -2,7 +2,7 @@ import { createRouter, createWebHistory, type RouteRecordRaw } from 'vue-router'
 import PublicHome from './PublicHome.vue'
 import PublicNotFound from './PublicNotFound.vue'
 
-// Features show their public pages in `public-routes.ts`; paths begin below /public.
+// Features declare their public pages in `public-routes.ts`; paths are relative to /public.
 const features = import.meta.glob<RouteRecordRaw[]>('../features/*/*/public-routes.ts', { eager: true, import: 'default' })
 
 export function makeRouter() {

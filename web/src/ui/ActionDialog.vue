@@ -11,27 +11,27 @@ defineProps<{
   /** The form has two columns of its own. */
   wide?: boolean
   save: () => Promise<unknown>
-  /** Checks made here before anything is sent. */
+  /** Client-side checks, run before anything is sent. */
   check?: (model: Model) => Record<string, string[] | undefined>
 }>()
 const slots = defineSlots<{ default?: () => unknown, /** What is read while the form is filled in. */ beside?: () => unknown }>()
 const model = defineModel<Model>({ required: true })
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
-const shown = computed({ get: () => open.value, set: now => { open.value = now } })
-const close = useClosing(() => { shown.value = false })
+const isOpen = computed({ get: () => open.value, set: now => { open.value = now } })
+const close = useClosing(() => { isOpen.value = false })
 
-function done() {
-  shown.value = false
+function onSaved() {
+  isOpen.value = false
   emit('done')
 }
 </script>
 
 <template>
-  <el-dialog v-model="shown" :title="title" :width="`min(${slots.beside ? (wide ? 1380 : 1280) : wide ? 752 : 620}px, ${slots.beside ? 96 : 94}vw)`"
+  <el-dialog v-model="isOpen" :title="title" :width="`min(${slots.beside ? (wide ? 1380 : 1280) : wide ? 752 : 620}px, ${slots.beside ? 96 : 94}vw)`"
     top="5vh" append-to-body destroy-on-close :close-on-click-modal="false" :before-close="close">
     <div :class="{ beside: slots.beside, wide }">
-      <FormPage v-model="model" name="" :verb="verb" :next="next" :save="save" :check="check" @saved="done" @cancel="close"><slot /></FormPage>
+      <FormPage v-model="model" name="" :verb="verb" :next="next" :save="save" :check="check" @saved="onSaved" @cancel="close"><slot /></FormPage>
       <slot name="beside" />
     </div>
   </el-dialog>

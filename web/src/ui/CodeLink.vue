@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The code of a refusal is English, so it shows only on pointing; the link opens the page of the manual that says what to do. */
+/** A refusal's code is English, so it is shown only on hover; the link opens the page of the manual that says what to do. */
 defineProps<{ code: string }>()
 </script>
 

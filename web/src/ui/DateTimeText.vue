@@ -10,13 +10,13 @@ const props = withDefaults(defineProps<{
   none?: string
 }>(), { value: undefined, form: 'short', none: '无' })
 
-const there = computed(() => props.value !== undefined && props.value !== null && !Number.isNaN(toMillis(props.value)))
+const hasValue = computed(() => props.value !== undefined && props.value !== null && !Number.isNaN(toMillis(props.value)))
 const forms = { short: shortText, cell: minuteText, full: fullText, date: dateText }
 const text = computed(() => forms[props.form](props.value!))
 </script>
 
 <template>
-  <time v-if="there" :class="{ tight: form === 'cell' }" :datetime="isoText(value!)" :title="`${fullText(value!)}（北京时间）`">{{ text }}</time>
+  <time v-if="hasValue" :class="{ tight: form === 'cell' }" :datetime="isoText(value!)" :title="`${fullText(value!)}（北京时间）`">{{ text }}</time>
   <span v-else class="hint">{{ none }}</span>
 </template>
 

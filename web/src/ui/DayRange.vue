@@ -5,31 +5,31 @@ import { useMenuChoices } from '@/frame/menuChoices'
 import { daysOfPeriod, type Period } from './periods'
 import { cellOfDay } from './format'
 
-/** A stretch of Beijing days, both ends included, as `yyyy-MM-dd`. Where it begins before the installation did, it says so. */
+/** A range of Beijing days, both ends included, as `yyyy-MM-dd`. A note appears if the range begins before the installation's first day. */
 defineProps<{
-  /** The days are planned, so the periods that have passed are not offered. */
+  /** Whether the days are being planned, in which case past periods are not offered. */
   planned?: boolean
 }>()
 const from = defineModel<string | undefined>('from')
 const to = defineModel<string | undefined>('to')
-/** Which of the offered periods these days are; `days` once others are entered. */
+/** The preset period that matches these days; `days` once other days are entered. */
 const period = defineModel<string | undefined>('period')
-let clicked: Period | undefined
+let clickedPeriod: Period | undefined
 const choices = useMenuChoices()
-const early = computed(() => from.value && choices.firstDay && from.value < choices.firstDay)
+const beginsEarly = computed(() => from.value && choices.firstDay && from.value < choices.firstDay)
 
 const range = computed({
   get: () => (from.value && to.value ? [from.value, to.value] as [string, string] : undefined),
   set: days => {
     [from.value, to.value] = days ?? [undefined, undefined]
-    period.value = clicked && days?.[0] === daysOfPeriod(clicked).from && days[1] === daysOfPeriod(clicked).to ? clicked : 'days'
+    period.value = clickedPeriod && days?.[0] === daysOfPeriod(clickedPeriod).from && days[1] === daysOfPeriod(clickedPeriod).to ? clickedPeriod : 'days'
   },
 })
 
 const periods = (Object.keys(words.AnalysisPeriod).filter(key => key !== 'days') as Period[]).map(one => ({
   text: words.AnalysisPeriod[one].word,
   value() {
-    clicked = one
+    clickedPeriod = one
     return Object.values(daysOfPeriod(one)).map(cellOfDay)
   },
 }))
@@ -39,7 +39,7 @@ const periods = (Object.keys(words.AnalysisPeriod).filter(key => key !== 'days')
   <span class="day-range">
     <el-date-picker v-model="range" type="daterange" value-format="YYYY-MM-DD" start-placeholder="开始日期" end-placeholder="结束日期" range-separator="至" unlink-panels
       :shortcuts="planned ? undefined : periods" aria-label="日期范围" />
-    <small v-if="early && !planned">本系统 {{ choices.firstDay }} 启用，<br>更早的记录不一定齐全</small>
+    <small v-if="beginsEarly && !planned">本系统 {{ choices.firstDay }} 启用，<br>更早的记录不一定齐全</small>
   </span>
 </template>
 

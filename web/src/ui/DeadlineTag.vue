@@ -5,32 +5,32 @@ import { openWhy, type Why } from './why'
 import { useNow } from './useNow'
 import { fullText, type Instant } from './format'
 
-/** A deadline: green in time, yellow near, red overdue, grey paused, each with its word; 依据 opens its working. */
+/** A deadline: green in time, yellow near, red overdue, grey paused, each with its label; 依据 shows how it was calculated. */
 const props = defineProps<{
   due?: Instant | null
   /** When the term began; the last tenth of it counts as near. */
   since?: Instant | null
   paused?: boolean
   done?: boolean
-  /** Done, but by so many days after the last one. */
+  /** The number of days after the last day by which the work was finished late. */
   late?: number | null
-  /** It runs into a calendar year not yet announced. */
+  /** Whether the term runs into a year whose holidays are not yet announced. */
   provisional?: boolean
-  /** Says the last day too: a list has it nowhere else. */
+  /** Also shows the last day, which a list shows nowhere else. */
   dated?: boolean
-  /** The working, or how to ask for it. */
+  /** The calculation of the deadline, or a function that fetches it. */
   why?: Why | (() => Promise<Why>)
 }>()
 
 const now = useNow()
 const reading = computed(() => readClock(props.due, now.value, props))
-const hover = computed(() => (props.due === null || props.due === undefined
+const tooltip = computed(() => (props.due === null || props.due === undefined
   ? undefined
   : typeof props.due === 'string' && props.due.length === 10 ? `截止 ${props.due}` : `截止 ${fullText(props.due)}`))
 </script>
 
 <template>
-  <span class="due-clock" :class="[reading.state, { dated }]" :title="hover">
+  <span class="due-clock" :class="[reading.state, { dated }]" :title="tooltip">
     <span class="word"><i class="dot" aria-hidden="true" />{{ reading.word }}</span>
     <span v-if="provisional" class="mark" title="所跨年份的节假日安排尚未公布，日期可能变化">暂定</span>
     <span v-if="dated && reading.day" class="day">{{ reading.day }}</span>

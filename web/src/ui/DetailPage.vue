@@ -27,7 +27,7 @@ const props = defineProps<{
   /** The deadline no longer runs, and is not shown. The state says whether the entity itself is finished. */
   done?: boolean
   provisional?: boolean
-  /** The working of the deadline, or how to ask for it. */
+  /** The calculation of the deadline, or a function that fetches it. */
   dueWhy?: Why | (() => Promise<Why>)
   acts?: readonly PageAction[]
   sections: readonly FileSection[]
@@ -35,10 +35,10 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ act: [key: string] }>()
 
-// The band grows when a long title wraps; what sticks below it follows.
+// The head band grows when a long title wraps; the sticky elements below it move accordingly.
 const band = ref<HTMLElement>()
-const height = ref(72)
-useResizeObserver(band, () => { height.value = band.value?.offsetHeight ?? 72 })
+const bandHeight = ref(72)
+useResizeObserver(band, () => { bandHeight.value = band.value?.offsetHeight ?? 72 })
 
 function goTo(key: string, behavior: 'smooth' | 'instant' = 'smooth') {
   const section = document.getElementById(`section-${key}`)
@@ -46,29 +46,29 @@ function goTo(key: string, behavior: 'smooth' | 'instant' = 'smooth') {
   section?.focus({ preventScroll: true })
 }
 
-// An address that ends in #photos opens at that section. A glide would miss it while the tables above find their height.
+// A URL that ends in #photos opens at that section. Smooth scrolling would miss it while the tables above are still changing height.
 const route = inject(routeLocationKey, undefined)
 watch(() => route?.hash, hash => { if (hash) requestAnimationFrame(() => goTo(hash.slice(1), 'instant')) }, { immediate: true, flush: 'post' })
 
 // Every entity with a state machine gets 更正 and 撤回 here. What can be corrected depends on its state.
 const thingId = typeof route?.params?.id === 'string' && !route.path.startsWith('/corrections/') ? route.params.id : undefined
-const withdrawn = ref(false)
+const isWithdrawn = ref(false)
 const bar = ref<InstanceType<typeof CorrectionBar>>()
 watch(() => props.state?.word, () => void bar.value?.reload())
 </script>
 
 <template>
-  <article class="file-page" :style="{ '--band': `${height}px` }">
+  <article class="file-page" :style="{ '--band': `${bandHeight}px` }">
     <header ref="band" class="band">
       <div class="name">
-        <h1>{{ plainText(title) }} <StateTag v-if="withdrawn" word="已撤回" tone="paused" /><StateTag v-else-if="state" v-bind="state" /></h1>
+        <h1>{{ plainText(title) }} <StateTag v-if="isWithdrawn" word="已撤回" tone="paused" /><StateTag v-else-if="state" v-bind="state" /></h1>
         <p v-if="subtitle" class="hint">{{ plainText(subtitle) }}</p>
       </div>
       <slot name="head" />
-      <DeadlineTag v-if="due !== undefined && !done && !withdrawn" :due="due" :since="since" :paused="paused" :provisional="provisional" :why="dueWhy"
+      <DeadlineTag v-if="due !== undefined && !done && !isWithdrawn" :due="due" :since="since" :paused="paused" :provisional="provisional" :why="dueWhy"
         class="clock" />
       <ActionButtons :acts="acts ?? []" @act="key => emit('act', key)"><slot name="acts" /></ActionButtons>
-      <CorrectionBar v-if="thingId" :id="thingId" ref="bar" @withdrawn="is => { withdrawn = is }" />
+      <CorrectionBar v-if="thingId" :id="thingId" ref="bar" @withdrawn="is => { isWithdrawn = is }" />
     </header>
     <div class="body">
       <nav v-if="sections.length > 1" class="anchors no-print" aria-label="本页各部分">

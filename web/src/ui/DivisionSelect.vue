@@ -12,23 +12,23 @@ const props = defineProps<{
 }>()
 const chosen = defineModel<string | null | undefined>({ required: true })
 const divisions = useDivisions()
-const typed = ref('')
+const searchText = ref('')
 const rows = computed(() => {
   const all = rowsOf(divisions.tree, props.above && divisions.tree[0]?.code === divisions.home?.division ? divisions.home?.above : [])
   return props.counties ? all.filter(one => one.code.length === 6 && !one.code.endsWith('00')).map(one => ({ ...one, depth: 0 })) : all
 })
-const shown = computed(() => offered(rows.value, typed.value, chosen.value))
+const shownRows = computed(() => offered(rows.value, searchText.value, chosen.value))
 </script>
 
 <template>
-  <el-select :model-value="chosen || undefined" filterable :filter-method="(text: string) => { typed = text }" default-first-option
+  <el-select :model-value="chosen || undefined" filterable :filter-method="(text: string) => { searchText = text }" default-first-option
     placeholder="请选择，或输入名称查找" no-data-text="没有这个区划" @update:model-value="(code?: string) => { chosen = code ?? '' }"
-    @visible-change="(open: boolean) => { if (!open) typed = '' }">
-    <el-option v-for="one in shown" :key="one.code" :value="one.code" :label="one.name">
-      <span :style="{ paddingLeft: `${typed ? 0 : one.depth}em` }">{{ one.name }}</span>
-      <span v-if="one.within && (divisions.tree.length > 1 || (typed && one.code.length > 6))" class="within" aria-hidden="true">{{ one.within }}</span>
+    @visible-change="(open: boolean) => { if (!open) searchText = '' }">
+    <el-option v-for="one in shownRows" :key="one.code" :value="one.code" :label="one.name">
+      <span :style="{ paddingLeft: `${searchText ? 0 : one.depth}em` }">{{ one.name }}</span>
+      <span v-if="one.within && (divisions.tree.length > 1 || (searchText && one.code.length > 6))" class="within" aria-hidden="true">{{ one.within }}</span>
     </el-option>
-    <template v-if="!typed && shown.length < rows.length" #footer><span class="hint">没有列出的，请输入名称查找</span></template>
+    <template v-if="!searchText && shownRows.length < rows.length" #footer><span class="hint">没有列出的，请输入名称查找</span></template>
   </el-select>
 </template>
 

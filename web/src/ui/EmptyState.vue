@@ -3,7 +3,7 @@ import { CircleClose, DocumentRemove, Lock, Search } from '@element-plus/icons-v
 import { computed, type Component } from 'vue'
 import CodeLink from './CodeLink.vue'
 
-/** What a page shows instead of content: what happened, why, what next. */
+/** Shown in place of a page's content: what happened, why, and what to do next. */
 const props = defineProps<{
   kind: 'empty' | 'nothing-found' | 'error' | 'no-right' | 'not-found'
   title: string

@@ -2,7 +2,7 @@
 import type { Schemas } from '@/api/served'
 import { numberText } from './format'
 
-/** A number that opens the rows it counts; its definition stands in the hint. */
+/** A number that links to the rows it counts; its definition is in the tooltip. */
 defineProps<{ figure: Schemas['Figure'] }>()
 </script>
 

@@ -1,16 +1,16 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 
-/** Chooses one file that stays in this browser; the words are ours, not those of the browser's own language. */
+/** Chooses one file, which stays in this browser. The labels are our own, so they do not depend on the browser's language. */
 defineProps<{ id: string, accept: string }>()
 const emit = defineEmits<{ chosen: [File] }>()
 const name = ref('')
 
-function take(event: Event) {
+function onFileChosen(event: Event) {
   const input = event.target as HTMLInputElement
   const file = input.files?.[0]
   if (!file) return
-  // A file that was mended can be chosen again under its old name.
+  // Clears the input, so that a corrected file can be chosen again under the same name.
   input.value = ''
   name.value = file.name
   emit('chosen', file)
@@ -19,7 +19,7 @@ function take(event: Event) {
 
 <template>
   <span class="choice">
-    <input :id="id" type="file" class="only-read" :accept="accept" @change="take">
+    <input :id="id" type="file" class="only-read" :accept="accept" @change="onFileChosen">
     <label :for="id">选择文件</label>
     <span class="hint">{{ name || '未选择文件' }}</span>
   </span>

@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import { useLoad } from './useLoad'
 import { plainText, sizeText } from './format'
 
-/** Stored files by the names under which they were sent; by their numbers until those are known. */
+/** Links to stored files, labelled with their uploaded names, or with numbers until the names are loaded. */
 const props = defineProps<{ ids: readonly string[] }>()
 const load = useLoad(async () => new Map(await Promise.all(props.ids.map(async id => [id, await get(`/api/files/${id}/about`)] as const))))
 watch(() => props.ids.join(), () => void load.reload())

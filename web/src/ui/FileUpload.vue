@@ -7,37 +7,35 @@ import { attachments } from '@/api/words'
 import { reportUploads } from './uploads'
 import { plainText, sizeText } from './format'
 
-/**
- * Files sent up and stored under their digest. A file that fails stays listed with the reason and can be sent again. The form around
- * it waits for all of them.
- */
+/** Uploads files, which are stored under their digest. A failed file stays listed with the reason and can be sent again. The enclosing form waits for all
+ * uploads. */
 const props = withDefaults(defineProps<{ multiple?: boolean, id?: string }>(), { multiple: true, id: undefined })
 const files = defineModel<StoredFile[]>({ required: true })
 
-interface Going { key: number, file: File, part: number, fault?: string }
-const going = ref<Going[]>([])
-reportUploads(computed(() => ({ going: going.value.filter(one => !one.fault).length, failed: going.value.filter(one => one.fault).length })))
-const stops = new Map<number, AbortController>()
-onBeforeUnmount(() => { for (const stop of stops.values()) stop.abort() })
+interface PendingUpload { key: number, file: File, part: number, fault?: string }
+const transfers = ref<PendingUpload[]>([])
+reportUploads(computed(() => ({ going: transfers.value.filter(one => !one.fault).length, failed: transfers.value.filter(one => one.fault).length })))
+const controllers = new Map<number, AbortController>()
+onBeforeUnmount(() => { for (const stop of controllers.values()) stop.abort() })
 const input = ref<HTMLInputElement>()
-const over = ref(false)
-let next = 0
+const isDragOver = ref(false)
+let nextKey = 0
 
-function take(list: FileList | null | undefined) {
+function uploadFiles(list: FileList | null | undefined) {
   for (const file of list ?? []) void send(file)
   if (input.value) input.value.value = ''
 }
 
 async function send(file: File) {
-  const key = next++
-  going.value.push({ key, file, part: 0 })
-  const one = () => going.value.find(entry => entry.key === key)
+  const key = nextKey++
+  transfers.value.push({ key, file, part: 0 })
+  const one = () => transfers.value.find(entry => entry.key === key)
   if (file.size > attachments.most) {
     one()!.fault = `文件 ${sizeText(file.size)}，超过上限 ${sizeText(attachments.most)}；请压缩或分开上传（编号 file-too-large）`
     return
   }
   const stop = new AbortController()
-  stops.set(key, stop)
+  controllers.set(key, stop)
   try {
     const stored = await upload(file, file.name, part => { const entry = one(); if (entry) entry.part = part }, stop.signal)
     files.value = props.multiple ? [...files.value, stored] : [stored]
@@ -48,15 +46,15 @@ async function send(file: File) {
     const entry = one()
     if (entry) entry.fault = problem.message
   }
-  finally { stops.delete(key) }
+  finally { controllers.delete(key) }
 }
 
 function drop(key: number) {
-  going.value = going.value.filter(entry => entry.key !== key)
-  stops.get(key)?.abort()
+  transfers.value = transfers.value.filter(entry => entry.key !== key)
+  controllers.get(key)?.abort()
 }
 
-function again(entry: Going) {
+function retryUpload(entry: PendingUpload) {
   drop(entry.key)
   void send(entry.file)
 }
@@ -64,25 +62,26 @@ function again(entry: Going) {
 
 <template>
   <div class="file-upload">
-    <div class="drop" :class="{ over }" @dragover.prevent="over = true" @dragleave="over = false"
-      @drop.prevent="over = false; take($event.dataTransfer?.files)">
+    <div class="drop" :class="{ over: isDragOver }" @dragover.prevent="isDragOver = true" @dragleave="isDragOver = false"
+      @drop.prevent="isDragOver = false; uploadFiles($event.dataTransfer?.files)">
       <input :id="id" ref="input" type="file" class="only-read" :accept="attachments.endings.join(',')" :multiple="multiple" tabindex="-1" aria-hidden="true"
-        @change="take(($event.target as HTMLInputElement).files)">
+        @change="uploadFiles(($event.target as HTMLInputElement).files)">
       <el-button @click="input?.click()">选择文件</el-button>
       <span class="hint">或拖到此处；单个不超过 {{ sizeText(attachments.most) }}</span>
     </div>
-    <ul v-if="files.length || going.length">
+    <ul v-if="files.length || transfers.length">
       <li v-for="file in files" :key="file.id">
         <a :href="`/api/files/${file.id}`" download>{{ plainText(file.name) }}</a>
         <span class="hint">{{ sizeText(file.size) }}</span>
         <span class="code" :title="`SHA-256 ${file.sha256}`">{{ file.sha256?.slice(0, 12) }}</span>
         <button type="button" class="as-link" :aria-label="`移除 ${file.name}`" @click="files = files.filter(one => one.id !== file.id)">移除</button>
       </li>
-      <li v-for="entry in going" :key="entry.key" :class="{ bad: entry.fault }">
+      <li v-for="entry in transfers" :key="entry.key" :class="{ bad: entry.fault }">
         <span>{{ plainText(entry.file.name) }}</span>
         <template v-if="entry.fault">
           <span class="fault">{{ entry.fault }}</span>
-          <button type="button" class="as-link" @click="again(entry)">重传</button><button type="button" class="as-link" @click="drop(entry.key)">移除</button>
+          <button type="button" class="as-link" @click="retryUpload(entry)">重传</button><button type="button" class="as-link"
+            @click="drop(entry.key)">移除</button>
         </template>
         <template v-else>
           <progress :value="entry.part" max="1" :aria-label="`上传 ${entry.file.name}`" />

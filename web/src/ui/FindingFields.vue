@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { FormAnswer, FormQuestion } from './answers'
 import { blanksOf, factsOffered, fillingBlank, togglingFact, wordingOf, wordingText, writingOwn, type Change } from './findings'
 
-/** What was seen at a question: in the officer's own words and, where `offers` is set, among the facts of the checklist. */
+/** The observation for a question: in the officer's own words and, where `offers` is set, chosen from the facts of the checklist. */
 const { question, given, offers } = defineProps<{ question: FormQuestion, given: FormAnswer, offers: boolean }>()
 const emit = defineEmits<{ change: [change: Change] }>()
 const facts = computed(() => offers ? factsOffered(question, given.answer) : [])

@@ -4,25 +4,25 @@ import { get } from '@/api/client'
 
 /** Chooses an enterprise of the registry by any part of its name, initials or credit code. */
 defineProps<{ id: string }>()
-const chosen = defineModel<string | null>({ required: true })
-const found = shallowRef<{ id: string, name: string, divisionName: string }[]>([])
-const looking = ref(false)
+const chosenId = defineModel<string | null>({ required: true })
+const foundFirms = shallowRef<{ id: string, name: string, divisionName: string }[]>([])
+const isSearching = ref(false)
 
-async function find(text: string) {
+async function searchFirms(text: string) {
   if (!text.trim()) return
-  looking.value = true
-  try { found.value = (await get('/api/sources', { q: text, size: 20 })).items }
-  finally { looking.value = false }
+  isSearching.value = true
+  try { foundFirms.value = (await get('/api/sources', { q: text, size: 20 })).items }
+  finally { isSearching.value = false }
 }
-// One that the page gave is shown by its name.
-watch(chosen, async id => {
-  if (id && !found.value.some(one => one.id === id)) found.value = [await get(`/api/sources/${id}`)]
+// Loads an enterprise preselected by the page, so that its name is shown.
+watch(chosenId, async id => {
+  if (id && !foundFirms.value.some(one => one.id === id)) foundFirms.value = [await get(`/api/sources/${id}`)]
 }, { immediate: true })
 </script>
 
 <template>
-  <el-select :id="id" :model-value="chosen || undefined" filterable remote clearable :remote-method="find" :loading="looking" placeholder="输入名称查找"
-    @update:model-value="(one?: string) => { chosen = one ?? null }">
-    <el-option v-for="one in found" :key="one.id" :value="one.id" :label="`${one.name}（${one.divisionName}）`" />
+  <el-select :id="id" :model-value="chosenId || undefined" filterable remote clearable :remote-method="searchFirms" :loading="isSearching" placeholder="输入名称查找"
+    @update:model-value="(one?: string) => { chosenId = one ?? null }">
+    <el-option v-for="one in foundFirms" :key="one.id" :value="one.id" :label="`${one.name}（${one.divisionName}）`" />
   </el-select>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useClosing } from './uploads'
 
-/** A drawer with a form: it asks before typed text or files on their way are lost. The form's 取消 calls `close`, which asks too. */
+/** A drawer with a form. It asks for confirmation before typed text or running uploads are lost. The form's 取消 calls `close`, which asks too. */
 withDefaults(defineProps<{ title: string, width?: number }>(), { width: 620 })
 const open = defineModel<boolean>({ required: true })
 const close = useClosing(() => { open.value = false })

@@ -9,32 +9,32 @@ import { answering, type Change } from './findings'
 import TimeAnswer from './TimeAnswer.vue'
 import { halfWidth } from './format'
 
-/** The questions of a form, to be answered. A finding asks for a word, and for a photo where the form says so. */
+/** The questions of a form, to be answered. A finding requires a description, and a photo where the form says so. */
 const props = defineProps<{
   form: FormDefinition
-  /** Photos that belong to a question; without it none are asked for. */
+  /** Counts the photos of a question. Without this prop, no photos are requested. */
   photos?: (question: string) => number
-  /** An officer answers, who may choose among the facts of a finding. */
+  /** Whether an officer is answering, who may choose among the facts of a finding. */
   offersFacts?: boolean
 }>()
 const emit = defineEmits<{ photo: [] }>()
 const answers = defineModel<FormAnswer[]>({ required: true })
 
-const all = computed(() => asked(props.form, answers.value))
-const groups = computed(() => grouped(all.value.filter(({ question }) => props.photos || question.answerType !== 'photo')))
+const questions = computed(() => asked(props.form, answers.value))
+const groups = computed(() => grouped(questions.value.filter(({ question }) => props.photos || question.answerType !== 'photo')))
 const numberHint = (question: FormQuestion) => question.range ? rangeText(question.range)
   : isConcentration(question) ? '数值；低于检出限的写 0.05L 或者未检出' : question.unit ? '数值' : '数值和单位'
 
-const unplaced = ref('')
+const unlocatedId = ref('')
 const locate = (question: FormQuestion) => navigator.geolocation.getCurrentPosition(
-  ({ coords }) => { set(question, positionOf(coords)); unplaced.value = '' },
-  () => { unplaced.value = question.id }, { enableHighAccuracy: true, timeout: 15_000 })
+  ({ coords }) => { set(question, positionOf(coords)); unlocatedId.value = '' },
+  () => { unlocatedId.value = question.id }, { enableHighAccuracy: true, timeout: 15_000 })
 
-function change(question: FormQuestion, made: Change) {
-  const now = answers.value.find(one => one.itemId === question.id)
+function change(question: FormQuestion, edit: Change) {
+  const existingAnswer = answers.value.find(one => one.itemId === question.id)
   const blank = { itemId: question.id, answer: '', note: '' }
-  if (now) Object.assign(now, made(now))
-  else answers.value.push({ ...blank, ...made(blank) })
+  if (existingAnswer) Object.assign(existingAnswer, edit(existingAnswer))
+  else answers.value.push({ ...blank, ...edit(blank) })
 }
 
 const set = (question: FormQuestion, answer: string) => change(question, answering(question, answer))
@@ -75,8 +75,8 @@ const set = (question: FormQuestion, answer: string) => change(question, answeri
       <p v-if="question.default && !answer?.answer">
         <button type="button" class="as-link" @click="set(question, question.default)">填入：{{ answerText(question, question.default) }}</button>
       </p>
-      <p v-if="unplaced === question.id" class="wrong">没有取到位置，请允许浏览器定位，或者直接填写。</p>
-      <p v-if="wrong({ question, answer }, all)" class="wrong">{{ wrong({ question, answer }, all) }}</p>
+      <p v-if="unlocatedId === question.id" class="wrong">没有取到位置，请允许浏览器定位，或者直接填写。</p>
+      <p v-if="wrong({ question, answer }, questions)" class="wrong">{{ wrong({ question, answer }, questions) }}</p>
       <FindingFields v-if="answer && (answer.note || isFinding({ question, answer }))" :question="question" :given="answer" :offers="offersFacts"
         @change="made => change(question, made)" />
       <p v-if="photos && (question.answerType === 'photo' || (question.evidenceOnNo && isFinding({ question, answer })))">

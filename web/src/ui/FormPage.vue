@@ -7,12 +7,10 @@ import { recall, remember } from './remembered'
 import { gatherUploads, heldBack, reportUploads } from './uploads'
 import { shortText } from './format'
 
-/**
- * One column, labels above; faults stand beside their field and are listed on top; what was typed is kept as a draft until it is
- * saved. `save` does the work: a problem with `errors` is spread over the fields. Nothing is sent while a file is on its way or has failed.
- */
+/** A one-column form with labels above. Errors appear beside their field and are listed on top; input is stored as a draft until it is saved. `save` does the
+ * work: a problem with `errors` is spread over the fields. Nothing is sent while an upload is running or has failed. */
 const props = withDefaults(defineProps<{
-  /** Name of the draft; with the object's id when an existing one is edited. Empty keeps none. */
+  /** The name of the draft, including the object's id when an existing object is edited. With an empty name no draft is stored. */
   name: string
   title?: string
   save: () => Promise<unknown>
@@ -20,57 +18,57 @@ const props = withDefaults(defineProps<{
   check?: (model: Model) => Record<string, string[] | undefined>
   /** The button: 提交, 保存, 签发. */
   verb?: string
-  /** What submitting will do, said beside the button. */
+  /** A note beside the button on what submitting will do. */
   next?: string
 }>(), { title: undefined, check: undefined, verb: '保存', next: undefined })
 const emit = defineEmits<{ saved: [], cancel: [] }>()
 const model = defineModel<Model>({ required: true })
 
 const labels = reactive(new Map<string, { label: string, id: string }>())
-const refused = ref<FieldErrors>({})
-const tried = ref(false)
+const serverErrors = ref<FieldErrors>({})
+const hasTried = ref(false)
 const busy = ref(false)
 const problem = shallowRef<Problem>()
 const top = ref<HTMLElement>()
 const uploads = gatherUploads()
-// What has a name is kept as a draft.
-const typed = ref(false)
-reportUploads(computed(() => ({ going: 0, failed: 0, typed: Number(typed.value && !props.name) })))
-const held = computed(() => heldBack(uploads.value))
+// Whether the user has typed anything. It is reported as unsaved only if the form has no name, since a named form stores a draft.
+const hasTyped = ref(false)
+reportUploads(computed(() => ({ going: 0, failed: 0, typed: Number(hasTyped.value && !props.name) })))
+const blockReason = computed(() => heldBack(uploads.value))
 
-const own = computed<FieldErrors>(() => {
-  const found = tried.value ? props.check?.(model.value) ?? {} : {}
+const ownErrors = computed<FieldErrors>(() => {
+  const found = hasTried.value ? props.check?.(model.value) ?? {} : {}
   return Object.fromEntries(Object.entries(found).flatMap(([field, faults]) => (faults?.length ? [[field, faults]] : [])))
 })
-const errors = computed<FieldErrors>(() => ({ ...refused.value, ...own.value }))
-const listed = computed(() => Object.entries(errors.value).flatMap(([field, faults]) =>
+const errors = computed<FieldErrors>(() => ({ ...serverErrors.value, ...ownErrors.value }))
+const faultList = computed(() => Object.entries(errors.value).flatMap(([field, faults]) =>
   faults.map(fault => ({ field, fault, label: labels.get(field)?.label, id: labels.get(field)?.id }))))
 // The refusal of a single field has that field's fault as its title.
-const faultsHeading = computed(() => problem.value && listed.value.every(one => one.fault !== problem.value!.title)
-  ? problem.value.title : `有 ${listed.value.length} 处需要更正`)
+const faultsHeading = computed(() => problem.value && faultList.value.every(one => one.fault !== problem.value!.title)
+  ? problem.value.title : `有 ${faultList.value.length} 处需要更正`)
 
 provide(formTie, { errors, name: (field, label, id) => { labels.set(field, { label, id }) } })
 
 const draftKey = computed(() => (props.name ? `draft.${props.name}` : ''))
 const draft = shallowRef(draftKey.value ? recall<{ at: number, model: Model }>(draftKey.value) : undefined)
-let kept = true
+let isDraftSaved = true
 let timer: ReturnType<typeof setTimeout> | undefined
 
-function keep() {
+function saveDraft() {
   clearTimeout(timer)
-  if (kept || !draftKey.value) return
-  kept = true
+  if (isDraftSaved || !draftKey.value) return
+  isDraftSaved = true
   remember(draftKey.value, { at: Date.now(), model: toRaw(model.value) })
 }
 
 watch(model, () => {
-  kept = false
+  isDraftSaved = false
   clearTimeout(timer)
-  timer = setTimeout(keep, 600)
+  timer = setTimeout(saveDraft, 600)
 }, { deep: true })
-onBeforeUnmount(keep)
+onBeforeUnmount(saveDraft)
 
-function takeDraft() {
+function restoreDraft() {
   if (draft.value) model.value = draft.value.model
   draft.value = undefined
 }
@@ -81,41 +79,41 @@ function dropDraft() {
 }
 
 /** The server knows a field that it cannot read only by its name in the request. */
-function labelled(told: Problem) {
-  const [field = ''] = Object.keys(told.errors)
+function withFieldLabel(refusal: Problem) {
+  const [field = ''] = Object.keys(refusal.errors)
   const label = labels.get(field)?.label
-  if (told.code !== 'bad-request' || !label || !told.title.includes(field)) return told
+  if (refusal.code !== 'bad-request' || !label || !refusal.title.includes(field)) return refusal
   const fault = `请填写${label}；已经填写的，请检查写法。`
-  return new Problem(told.status, told.code, fault, '', { [field]: [fault] })
+  return new Problem(refusal.status, refusal.code, fault, '', { [field]: [fault] })
 }
 
 async function submit() {
-  if (held.value) return
-  tried.value = true
-  refused.value = {}
+  if (blockReason.value) return
+  hasTried.value = true
+  serverErrors.value = {}
   problem.value = undefined
-  if (Object.keys(own.value).length > 0) return toTop()
+  if (Object.keys(ownErrors.value).length > 0) return focusFaults()
   busy.value = true
   try {
     await props.save()
     clearTimeout(timer)
-    kept = true
-    tried.value = false
-    typed.value = false
+    isDraftSaved = true
+    hasTried.value = false
+    hasTyped.value = false
     dropDraft()
     emit('saved')
   }
   catch (thrown) {
-    problem.value = labelled(asProblem(thrown))
-    refused.value = problem.value.errors
-    await toTop()
+    problem.value = withFieldLabel(asProblem(thrown))
+    serverErrors.value = problem.value.errors
+    await focusFaults()
   }
   finally {
     busy.value = false
   }
 }
 
-async function toTop() {
+async function focusFaults() {
   await nextTick()
   top.value?.scrollIntoView({ block: 'nearest' })
   top.value?.focus()
@@ -123,29 +121,29 @@ async function toTop() {
 </script>
 
 <template>
-  <form class="form-page" novalidate @submit.prevent="submit" @input="typed = true">
+  <form class="form-page" novalidate @submit.prevent="submit" @input="hasTyped = true">
     <h1 v-if="title">{{ title }}</h1>
     <p v-if="draft" class="note" role="status">
       有一份未提交的草稿（{{ shortText(draft.at) }}）。
-      <button type="button" class="as-link" @click="takeDraft">继续填写</button>　<button type="button" class="as-link" @click="dropDraft">不要了</button>
+      <button type="button" class="as-link" @click="restoreDraft">继续填写</button>　<button type="button" class="as-link" @click="dropDraft">不要了</button>
     </p>
-    <div v-if="problem || listed.length" ref="top" class="faults" role="alert" tabindex="-1">
+    <div v-if="problem || faultList.length" ref="top" class="faults" role="alert" tabindex="-1">
       <p v-if="problem">
         <b>{{ faultsHeading }}</b><template v-if="problem.detail">；{{ problem.detail }}</template> <CodeLink :code="problem.code" />
         <a v-if="problem.path" :href="problem.path" target="_blank" rel="noopener"> 去补全 ›</a>
       </p>
       <p v-else><b>{{ faultsHeading }}</b></p>
-      <ul v-if="listed.length">
-        <li v-for="(one, index) in listed" :key="index">
+      <ul v-if="faultList.length">
+        <li v-for="(one, index) in faultList" :key="index">
           <a v-if="one.id" :href="`#${one.id}`">{{ one.label || '勾选' }}</a><template v-else>{{ one.label || '提交内容' }}</template>：{{ one.fault }}
         </li>
       </ul>
     </div>
     <slot :errors="errors" />
     <footer class="end">
-      <el-button type="primary" native-type="submit" :loading="busy" :disabled="held !== ''">{{ verb }}</el-button>
+      <el-button type="primary" native-type="submit" :loading="busy" :disabled="blockReason !== ''">{{ verb }}</el-button>
       <el-button @click="emit('cancel')">取消</el-button>
-      <b v-if="held" class="held" role="status">{{ held }}</b>
+      <b v-if="blockReason" class="held" role="status">{{ blockReason }}</b>
       <span v-else-if="next" class="hint">{{ next }}</span>
     </footer>
   </form>

@@ -48,19 +48,19 @@ const props = withDefaults(defineProps<{
   looks?: Partial<Record<ColumnKey<P>, Look<NoInfer<Row>>>>
   /** A column that only the page shows and no export has, after the declared one that is named. */
   adds?: { after: ColumnKey<P>, column: Column<NoInfer<Row>> | undefined }
-  /** Filters that stand in the slot `more`: the button says how many of them are set. */
+  /** The filters in the slot `more`; the button shows how many of them are set. */
   behind?: (keyof QueryOf<P> & string)[]
   rowKey?: string
   states?: StateTab[]
-  /** Filter values at first sight. `q` is always there. */
+  /** The initial filter values. `q` is always present. */
   initial?: Conditions
-  /** What the page's name promises: it holds whenever the page is opened without conditions in its address. */
+  /** The conditions implied by the page's name; they apply whenever the page is opened without conditions in its URL. */
   opensOn?: Conditions
-  /** Conditions of the address that say which list this is: 重置 leaves them. */
+  /** The URL conditions that identify this list; 重置 does not clear them. */
   given?: string[]
   /** Words inside the search field: what can be searched. */
   searchFor?: string
-  /** Live topic upon which the list looks again. */
+  /** The live topic that makes the list reload. */
   topic?: Topic
   sort?: string
   byDivision?: boolean
@@ -75,7 +75,7 @@ const props = withDefaults(defineProps<{
   /** Title of the drawer. */
   rowTitle?: (row: Row) => string
   empty?: Empty
-  /** Rows are narrow until somebody chooses otherwise. */
+  /** Rows are compact until the user chooses otherwise. */
   dense?: boolean
   /** Marks a row: a CSS class. */
   rowClass?: (row: Row) => string
@@ -98,7 +98,7 @@ defineSlots<{
   'row-actions'?: (props: { row: Row, reload: () => Promise<void> }) => unknown
   drawer?: (props: { row: Row, reload: () => Promise<void>, close: () => void }) => unknown
   bulk?: (props: { rows: Row[], reload: () => Promise<void> }) => unknown
-  /** In place of the tabs. `asked` is what the list asks the server. */
+  /** Replaces the tabs. `asked` is the query that the list sends to the server. */
   states?: (props: { state: string, filter: Conditions, asked: Query, show: (state: string) => void }) => unknown
   /** Between head and table: a note, a chart, a sum. */
   above?: (props: { filter: Conditions }) => unknown
@@ -113,10 +113,10 @@ const declared = declaredAt(props.path)
 const allColumns = computed(() => props.columns ?? columnsOf<Row>(declared!, props.shows, props.looks)
   .flatMap(column => (props.adds?.column && column.key === props.adds.after ? [column, props.adds.column] : [column])))
 const tabs = computed(() => props.states ?? declared?.tabs ?? [])
-const offered = declared?.filters ?? []
+const offeredFilters = declared?.filters ?? []
 const firstSort = props.sort ?? declared?.sort
 const list = useList<Row>({
-  name: props.name, path: props.path, initial: { q: '', ...Object.fromEntries(offered.map(({ key }) => [key, ''])), ...props.initial },
+  name: props.name, path: props.path, initial: { q: '', ...Object.fromEntries(offeredFilters.map(({ key }) => [key, ''])), ...props.initial },
   opensOn: props.opensOn as Filter | undefined, given: props.given, states: tabs.value, byDivision: props.byDivision, topic: props.topic ?? declared?.topic,
   sort: firstSort, cells: declared && true,
 })
@@ -126,27 +126,27 @@ const { many, state: ticking, idOf, tick, tickAll, selected } = useTicks<Row>({
   forms: () => props.manyForms, done: load.reload,
   thingOf: row => ({ id: String((row as Record<string, unknown>)[props.rowKey]), name: nameOf(row), path: props.rowPath?.(row) }),
 })
-const ticks = computed(() => ticking.acts || (props.selectable ?? declared?.ticks ?? false))
-const VERDICT = 210
-const judged = computed(() => many.chosen !== undefined)
+const hasTicks = computed(() => ticking.acts || (props.selectable ?? declared?.ticks ?? false))
+const VERDICT_WIDTH = 210
+const hasVerdicts = computed(() => many.chosen !== undefined)
 
 const chosenKeys = useRemembered<string[] | null>(`columns.${props.name}`, null)
 const table = ref<HTMLElement>()
 const width = useWidth(table)
-const room = computed(() => width.value - (ticks.value ? 42 : 0) - (judged.value ? VERDICT : 0) - (slots['row-actions'] ? 130 : 0))
-const fitting = computed(() => fittingColumns(allColumns.value, room.value))
-const shownKeys = computed({ get: () => chosenKeys.value ?? fitting.value, set: (keys: string[] | null) => { chosenKeys.value = keys } })
-// A table on a telephone shows a few letters of each row: there every row is a card.
+const freeWidth = computed(() => width.value - (hasTicks.value ? 42 : 0) - (hasVerdicts.value ? VERDICT_WIDTH : 0) - (slots['row-actions'] ? 130 : 0))
+const fittingKeys = computed(() => fittingColumns(allColumns.value, freeWidth.value))
+const shownKeys = computed({ get: () => chosenKeys.value ?? fittingKeys.value, set: (keys: string[] | null) => { chosenKeys.value = keys } })
+// On a phone a table would show only a few characters of each row, so every row becomes a card.
 const narrow = computed(() => width.value > 0 && width.value < 560)
-const ON_CARD = 5
+const CARD_COLUMNS = 5
 const density = useRemembered<'default' | 'small'>(`density.${props.name}`, props.dense ? 'small' : 'default')
-const opened = shallowRef<Row>()
+const openedRow = shallowRef<Row>()
 const drawer = ref(false)
 
 const first = computed(() => allColumns.value[0]!)
-const middle = computed(() => allColumns.value.slice(1).filter(column => shownKeys.value.includes(column.key)))
-const needs = useCellWidths(table)
-const widths = computed(() => sharedWidths([first.value, ...middle.value], room.value, needs))
+const otherColumns = computed(() => allColumns.value.slice(1).filter(column => shownKeys.value.includes(column.key)))
+const cellWidths = useCellWidths(table)
+const widths = computed(() => sharedWidths([first.value, ...otherColumns.value], freeWidth.value, cellWidths))
 const rows = computed(() => load.data.value?.items ?? [])
 const total = computed(() => load.data.value?.total ?? 0)
 const counts = computed(() => load.data.value?.counts)
@@ -155,18 +155,18 @@ const countOfAll = computed(() => counts.value?.all
   ?? (counts.value ? tabs.value.reduce((sum, one) => sum + (one.across ? 0 : counts.value![one.key] ?? 0), 0) : undefined))
 const countOf = (key: string) => (key === '' ? countOfAll.value : counts.value?.[key]) ?? 0
 const toneOf = (key: string) => allColumns.value.find(column => column.kind === 'state' && column.words?.[key])?.words?.[key]?.tone
-/** It has no rows, and no condition is to blame. */
-const bare = computed(() => load.data.value?.total === 0 && !filtered.value)
+/** Whether the list has no rows although no filter is set. */
+const isEmpty = computed(() => load.data.value?.total === 0 && !filtered.value)
 const order = computed(() => {
   const column = allColumns.value.find(one => sortKey(one) === sorted.value.replace(/^-/, ''))
   return column ? { prop: column.key, order: sorted.value.startsWith('-') ? 'descending' as const : 'ascending' as const } : undefined
 })
-const behindSet = computed(() => props.behind.filter(key => (filter as Conditions)[key]).length)
-const opening = ref(false)
+const moreFilterCount = computed(() => props.behind.filter(key => (filter as Conditions)[key]).length)
+const showsMore = ref(false)
 const openable = computed(() => slots.drawer !== undefined || props.rowPath !== undefined)
 const problem = computed(() => load.problem.value)
 
-const viewNow = (): ListView => ({ filter: { ...filter }, state: state.value, sort: sorted.value, columns: [...shownKeys.value], density: density.value })
+const currentView = (): ListView => ({ filter: { ...filter }, state: state.value, sort: sorted.value, columns: [...shownKeys.value], density: density.value })
 
 function applyView(view: ListView) {
   list.arrange(view)
@@ -174,11 +174,11 @@ function applyView(view: ListView) {
   density.value = view.density
 }
 
-// A third click goes back to the first order. In the column of that order it would change nothing.
-const waysOf = (column: Column<Row>): ('ascending' | 'descending' | null)[] =>
+// A third click restores the initial order, except in the column of that order, where it would change nothing.
+const sortOrdersOf = (column: Column<Row>): ('ascending' | 'descending' | null)[] =>
   (sortKey(column) === firstSort?.replace(/^-/, '') ? ['ascending', 'descending'] : ['ascending', 'descending', null])
 
-function resort({ prop, order: way }: { prop: string | null, order: string | null }) {
+function onSortChange({ prop, order: way }: { prop: string | null, order: string | null }) {
   const column = allColumns.value.find(one => one.key === prop)
   sorted.value = column && way ? (way === 'descending' ? '-' : '') + sortKey(column) : firstSort ?? ''
 }
@@ -188,16 +188,16 @@ function nameOf(row: Row): string {
   return typeof value === 'string' ? first.value.words?.[value]?.word ?? value : props.rowTitle?.(row) ?? heading.value
 }
 const classOf = (row: Row) => `${props.rowClass?.(row) ?? ''}${many.verdict(idOf(row)) ? ' cannot' : ''}`
-const save = (format: 'xlsx' | 'csv', only?: string[]) => list.save(format, props.readBack ? [] : exportKeys([first.value, ...middle.value]), only)
+const save = (format: 'xlsx' | 'csv', only?: string[]) => list.save(format, props.readBack ? [] : exportKeys([first.value, ...otherColumns.value]), only)
 
-// Their ids go into an address. More are exported by the filter that found them.
+// The most ticked rows that can be exported, since their ids go into a URL. More rows are exported by the filter that found them.
 const MOST_EXPORTED = 200
-const saveTicked = () => perform(() => save('xlsx', many.things.map(thing => thing.id)))
+const exportTicked = () => perform(() => save('xlsx', many.things.map(thing => thing.id)))
 
 watch(state, () => many.clear())
 watch(list.ticksAll, wanted => {
   list.ticksAll.value = false
-  if (wanted && ticks.value) void nextTick(load.reload).then(tickAll)
+  if (wanted && hasTicks.value) void nextTick(load.reload).then(tickAll)
 }, { immediate: true })
 
 async function afterBulk() {
@@ -208,7 +208,7 @@ async function afterBulk() {
 async function open(row: Row) {
   emit('open', row)
   if (slots.drawer) {
-    opened.value = row
+    openedRow.value = row
     await nextTick()
     drawer.value = true
   }
@@ -226,18 +226,18 @@ defineExpose({ reload: load.reload, filter, state, rows })
       <h1>{{ heading }}</h1>
       <form class="filters no-print" role="search" @submit.prevent="load.reload()">
         <el-input v-model="filter.q" clearable :placeholder="searchFor" :aria-label="`搜索：${searchFor}`" class="search" />
-        <OfferedFilters :offered="offered" :filter="filter" @set="(key, value) => { filter[key] = value }" />
+        <OfferedFilters :offered="offeredFilters" :filter="filter" @set="(key, value) => { filter[key] = value }" />
         <slot name="filters" :filter="filter as Conditions" :state="state" />
-        <el-button v-if="$slots.more" :type="behindSet ? 'primary' : ''" plain :aria-expanded="opening" @click="opening = !opening">
-          更多筛选{{ behindSet ? `（${behindSet}）` : '' }}
+        <el-button v-if="$slots.more" :type="moreFilterCount ? 'primary' : ''" plain :aria-expanded="showsMore" @click="showsMore = !showsMore">
+          更多筛选{{ moreFilterCount ? `（${moreFilterCount}）` : '' }}
         </el-button>
         <el-button v-if="filtered" text @click="list.reset()">重置</el-button>
-        <div v-if="$slots.more && opening" class="behind"><slot name="more" :filter="filter as Conditions" :state="state" /></div>
+        <div v-if="$slots.more && showsMore" class="behind"><slot name="more" :filter="filter as Conditions" :state="state" /></div>
       </form>
       <div class="actions no-print">
         <slot name="actions" :reload="load.reload" />
         <div class="tools">
-          <SavedViews :list="name" :now="viewNow" @apply="applyView" />
+          <SavedViews :list="name" :now="currentView" @apply="applyView" />
           <ListTools v-model:shown="shownKeys" v-model:density="density" @restore="shownKeys = null" :columns="allColumns" :total="total"
             :save="save" @reload="load.reload()" />
         </div>
@@ -268,7 +268,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
               </slot>
             </div>
             <dl>
-              <div v-for="column in middle.slice(0, ON_CARD)" :key="column.key">
+              <div v-for="column in otherColumns.slice(0, CARD_COLUMNS)" :key="column.key">
                 <dt>{{ headOf(column) }}</dt><dd><slot :name="`cell-${column.key}`" :row="row"><ListCell :column="column" :row="row" /></slot></dd>
               </div>
             </dl>
@@ -276,10 +276,10 @@ defineExpose({ reload: load.reload, filter, state, rows })
           </li>
         </ul>
         <el-table v-else v-loading="load.loading.value && !load.data.value" :data="rows" :row-key="rowKey" height="100%" :size="density"
-          :show-header="!bare" :default-sort="order" :class="{ openable }" :row-class-name="({ row }: { row: Row }) => classOf(row)"
-          @sort-change="resort" @row-click="open">
+          :show-header="!isEmpty" :default-sort="order" :class="{ openable }" :row-class-name="({ row }: { row: Row }) => classOf(row)"
+          @sort-change="onSortChange" @row-click="open">
           <!-- The library tries each column out with an empty row of index -1. -->
-          <el-table-column v-if="ticks" key="ticks" width="42" fixed="left" class-name="tick no-print">
+          <el-table-column v-if="hasTicks" key="ticks" width="42" fixed="left" class-name="tick no-print">
             <template #header>
               <el-checkbox :model-value="ticking.whole" :indeterminate="ticking.onPage > 0 && !ticking.whole" :disabled="!rows.length || many.running"
                 aria-label="选择所有行" @change="on => tick(rows, Boolean(on))" />
@@ -291,7 +291,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
             </template>
           </el-table-column>
           <el-table-column :key="first.key" :prop="first.key" :label="headOf(first)" :width="first.width" :min-width="widths[first.key]"
-            fixed="left" :sortable="sortKey(first) ? 'custom' : false" :sort-orders="waysOf(first)" show-overflow-tooltip>
+            fixed="left" :sortable="sortKey(first) ? 'custom' : false" :sort-orders="sortOrdersOf(first)" show-overflow-tooltip>
             <template #default="{ row, $index }">
               <slot v-if="$index >= 0" :name="`cell-${first.key}`" :row="row">
                 <RouterLink v-if="rowPath && !$slots.drawer" :to="rowPath(row)" @click.stop><ListCell :column="first" :row="row" /></RouterLink>
@@ -300,14 +300,15 @@ defineExpose({ reload: load.reload, filter, state, rows })
               </slot>
             </template>
           </el-table-column>
-          <el-table-column v-for="column in middle" :key="column.key" :prop="column.key" :label="headOf(column)"
+          <el-table-column v-for="column in otherColumns" :key="column.key" :prop="column.key" :label="headOf(column)"
             :width="column.width" :min-width="widths[column.key]" :align="isFigure(column) ? 'right' : 'left'"
-            :sortable="sortKey(column) ? 'custom' : false" :sort-orders="waysOf(column)" show-overflow-tooltip :class-name="isFigure(column) ? 'number' : ''">
+            :sortable="sortKey(column) ? 'custom' : false" :sort-orders="sortOrdersOf(column)" show-overflow-tooltip
+            :class-name="isFigure(column) ? 'number' : ''">
             <template #default="{ row, $index }">
               <slot v-if="$index >= 0" :name="`cell-${column.key}`" :row="row"><ListCell :column="column" :row="row" /></slot>
             </template>
           </el-table-column>
-          <el-table-column v-if="judged" key="verdict" :label="`能否${many.chosen?.word}`" :width="VERDICT" fixed="right" show-overflow-tooltip>
+          <el-table-column v-if="hasVerdicts" key="verdict" :label="`能否${many.chosen?.word}`" :width="VERDICT_WIDTH" fixed="right" show-overflow-tooltip>
             <template #default="{ row, $index }"><BulkResult v-if="$index >= 0" :verdict="many.verdict(idOf(row))" /></template>
           </el-table-column>
           <el-table-column v-if="$slots['row-actions']" label="操作" width="130" fixed="right" class-name="no-print">
@@ -328,7 +329,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
         </el-table>
       </div>
     </div>
-    <footer v-show="!bare" class="foot">
+    <footer v-show="!isEmpty" class="foot">
       <slot name="foot"><span v-if="rows.length && !narrow" class="hint purpose no-print">{{ empty?.detail }}</span></slot>
       <el-pagination v-if="load.data.value" v-model:current-page="page" v-model:page-size="size" :total="total" :page-sizes="[20, 50, 100]"
         :layout="narrow ? 'total, prev, pager, next' : 'total, sizes, prev, pager, next'" :pager-count="narrow ? 5 : 7"
@@ -342,12 +343,13 @@ defineExpose({ reload: load.reload, filter, state, rows })
         </el-button>
       </template>
       <slot name="bulk" :rows="selected()" :reload="afterBulk" />
-      <el-button v-if="ticking.acts && many.things.length <= MOST_EXPORTED" @click="saveTicked">导出所选</el-button>
+      <el-button v-if="ticking.acts && many.things.length <= MOST_EXPORTED" @click="exportTicked">导出所选</el-button>
     </BulkBar>
-    <FormDrawer v-if="$slots.drawer" v-slot="{ close }" v-model="drawer" :title="opened ? plainText(rowTitle?.(opened) ?? heading) : heading" :width="760">
-      <template v-if="opened">
-        <p v-if="rowPath" class="full"><RouterLink :to="rowPath(opened)" @click="drawer = false">打开整页 ›</RouterLink></p>
-        <slot name="drawer" :row="opened" :reload="load.reload" :close="close" />
+    <FormDrawer v-if="$slots.drawer" v-slot="{ close }" v-model="drawer" :title="openedRow ? plainText(rowTitle?.(openedRow) ?? heading) : heading"
+      :width="760">
+      <template v-if="openedRow">
+        <p v-if="rowPath" class="full"><RouterLink :to="rowPath(openedRow)" @click="drawer = false">打开整页 ›</RouterLink></p>
+        <slot name="drawer" :row="openedRow" :reload="load.reload" :close="close" />
       </template>
     </FormDrawer>
   </div>

@@ -3,7 +3,7 @@ import { computed, provide } from 'vue'
 import EmptyState from './EmptyState.vue'
 import { renewing, type Load } from './useLoad'
 
-/** Shows a load: bones while it comes, what went wrong, or the content with the answer. */
+/** Shows the state of a load: a skeleton while loading, the error, or the content with the data. */
 const props = defineProps<{ load: Load<T>, rows?: number }>()
 
 const data = computed(() => props.load.data.value)
@@ -11,7 +11,7 @@ const problem = computed(() => props.load.problem.value)
 provide(renewing, () => props.load.loading.value)
 defineSlots<{
   default(props: { data: T }): unknown
-  /** Another way out beside 重试. */
+  /** An alternative action beside 重试. */
   way?(): unknown
 }>()
 </script>

@@ -5,14 +5,15 @@ import { ref } from 'vue'
 defineProps<{ id: string, name: string, sound?: boolean }>()
 const unplayable = ref(false)
 
-// A browser without the codec of the picture plays the sound alone, and reports no fault.
-function look(event: Event) { unplayable.value = !(event.target as HTMLVideoElement).videoWidth }
+// A browser without the video codec plays only the sound, and reports no error.
+function checkPicture(event: Event) { unplayable.value = !(event.target as HTMLVideoElement).videoWidth }
 </script>
 
 <template>
   <p v-if="unplayable" class="hint">这个浏览器放不了这种格式，请<a :href="`/api/files/${id}`" :download="name">下载原件</a>后用播放器打开。</p>
   <audio v-else-if="sound" :src="`/api/files/${id}`" controls preload="metadata" :aria-label="name" @error="unplayable = true" />
-  <video v-else :src="`/api/files/${id}`" controls playsinline preload="metadata" :aria-label="name" @error="unplayable = true" @loadedmetadata="look" />
+  <video v-else :src="`/api/files/${id}`" controls playsinline preload="metadata" :aria-label="name" @error="unplayable = true"
+    @loadedmetadata="checkPicture" />
 </template>
 
 <style scoped>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { moneyText } from './format'
 
-/** Money held in fen; `bare` where the unit stands in the head. */
+/** Shows an amount given in fen; `bare` omits the unit, for when the column heading has it. */
 withDefaults(defineProps<{ fen?: number | null, none?: string, bare?: boolean }>(), { fen: undefined, none: '无' })
 </script>
 

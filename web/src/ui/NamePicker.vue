@@ -13,46 +13,47 @@ import { useLoad } from './useLoad'
 const props = defineProps<{ id: string, picks: Picks, /** Names that fit this matter, offered first. */ first?: readonly string[] }>()
 const name = defineModel<string | null | undefined>({ required: true })
 const session = useSession()
-const ofPeople = ['colleague', 'colleagues', 'person', 'people'].includes(props.picks)
-const ofUnits = !ofPeople && props.picks !== 'body'
-const reads = props.picks === 'body' || session.may('readCases')
-const adds = ofUnits && session.may('checkOrders')
+const picksPeople = ['colleague', 'colleagues', 'person', 'people'].includes(props.picks)
+const picksUnits = !picksPeople && props.picks !== 'body'
+const mayRead = props.picks === 'body' || session.may('readCases')
+const mayAdd = picksUnits && session.may('checkOrders')
 const onlyKnown = props.picks === 'colleague' || props.picks === 'colleagues'
 
 const offers = useLoad(async (): Promise<Offer[]> => {
-  if (ofUnits) return offersOf(await get('/api/departments/offers'), props.picks)
-  if (ofPeople) return (await get('/api/departments/colleagues')).map(one => ({ name: one.name, group: one.unit }))
+  if (picksUnits) return offersOf(await get('/api/departments/offers'), props.picks)
+  if (picksPeople) return (await get('/api/departments/colleagues')).map(one => ({ name: one.name, group: one.unit }))
   return (await get('/api/third-parties/offers'))
     .map(one => ({ name: one.name, group: '第三方机构', note: one.barred ? '禁入' : one.services, barred: one.barred }))
-}, reads)
-const all = computed((): Offer[] => [
+}, mayRead)
+const allOffers = computed((): Offer[] => [
   ...(props.first ?? []).map(one => ({ name: one, group: '与此事有关' })),
   ...(offers.data.value ?? []).filter(one => !props.first?.includes(one.name)),
 ])
-const typed = ref('')
-const shown = computed(() => narrowed(all.value, typed.value))
-const fresh = computed(() => (onlyKnown || all.value.some(one => one.name === typed.value || one.others?.includes(typed.value)) ? '' : typed.value))
+const searchText = ref('')
+const shownOffers = computed(() => narrowed(allOffers.value, searchText.value))
+const newName = computed(() =>
+  (onlyKnown || allOffers.value.some(one => one.name === searchText.value || one.others?.includes(searchText.value)) ? '' : searchText.value))
 const chosen = computed(() => (several(props.picks) ? namesIn(name.value) : name.value || undefined))
 
-async function choose(now?: string | string[]) {
-  const [names, before] = [[now ?? []].flat(), [chosen.value ?? []].flat()]
+async function choose(selection?: string | string[]) {
+  const [names, before] = [[selection ?? []].flat(), [chosen.value ?? []].flat()]
   name.value = names.join('、')
-  if (!adds) return
-  for (const one of names.filter(one => !before.includes(one) && !all.value.some(offer => offer.name === one && !offer.usual))) {
+  if (!mayAdd) return
+  for (const one of names.filter(one => !before.includes(one) && !allOffers.value.some(offer => offer.name === one && !offer.usual))) {
     if (await perform(() => call('POST', '/api/departments', { name: one }), `已把“${one}”加入部门名录`)) await offers.reload()
   }
 }
 </script>
 
 <template>
-  <el-select v-if="reads" :id="id" class="name-picker" :model-value="chosen" :multiple="several(picks)" filterable
-    :filter-method="(text: string) => { typed = text.trim() }"
+  <el-select v-if="mayRead" :id="id" class="name-picker" :model-value="chosen" :multiple="several(picks)" filterable
+    :filter-method="(text: string) => { searchText = text.trim() }"
     default-first-option :reserve-keyword="false" clearable :placeholder="onlyKnown ? '按姓名或者单位查找' : '查找并选择；没有的，输入全称'"
-    no-data-text="人员名录里没有这个人" @update:model-value="choose" @visible-change="typed = ''">
-    <el-option v-for="one in shown" :key="one.name" :value="one.name" :label="one.name" :disabled="one.barred">
+    no-data-text="人员名录里没有这个人" @update:model-value="choose" @visible-change="searchText = ''">
+    <el-option v-for="one in shownOffers" :key="one.name" :value="one.name" :label="one.name" :disabled="one.barred">
       {{ one.name }} <small class="hint">{{ one.note ?? one.group }}</small>
     </el-option>
-    <el-option v-if="fresh" :key="`new ${fresh}`" :value="fresh" :label="fresh">{{ adds ? `＋ 把“${fresh}”加入部门名录` : `填写“${fresh}”` }}</el-option>
+    <el-option v-if="newName" :key="`new ${newName}`" :value="newName" :label="newName">{{ mayAdd ? `＋ 把“${newName}”加入部门名录` : `填写“${newName}”` }}</el-option>
   </el-select>
   <el-input v-else :id="id" :model-value="name ?? ''" @update:model-value="(text: string) => { name = text }" />
 </template>

@@ -9,11 +9,11 @@ import { plainText } from '@/ui/format'
 const props = defineProps<{
   /** The oldest first. */
   papers: readonly { id: string, code?: string, title: string, number?: string | null, printedOn: string, issuedByName: string }[]
-  /** Codes of the papers of which only the latest holds. */
+  /** The codes of the papers for which only the latest issue is valid. */
   reissued?: readonly string[]
 }>()
 const stamps = useStamps(() => props.papers.map(paper => paper.id))
-const replaced = (at: number, code = '') => props.reissued?.includes(code) && props.papers.slice(at + 1).some(later => later.code === code)
+const isReplaced = (at: number, code = '') => props.reissued?.includes(code) && props.papers.slice(at + 1).some(later => later.code === code)
 </script>
 
 <template>
@@ -24,7 +24,7 @@ const replaced = (at: number, code = '') => props.reissued?.includes(code) && pr
         <RouterLink :to="`/papers/${paper.id}`">{{ paper.title }}</RouterLink>
         <span>{{ paper.number ?? '不编号' }}</span>
         <span class="hint">{{ plainText(paper.issuedByName) }} {{ paper.printedOn }} 制作</span>
-        <el-tag v-if="replaced(at, paper.code)" type="info">已换发，不再使用</el-tag>
+        <el-tag v-if="isReplaced(at, paper.code)" type="info">已换发，不再使用</el-tag>
         <template v-else>
           <StampState :stamp="stamps.of(paper.id)" @asked="stamps.reload()" />
           <template v-if="stamps.stamped(paper.id)">

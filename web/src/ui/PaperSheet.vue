@@ -3,13 +3,13 @@ import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import { plainText } from './format'
 
-/** A paper as it reads: issued, or as it would be. */
+/** Shows the text of a paper, either as issued or as a preview. */
 const props = defineProps<{
   agency: string
   title: string
   number?: string | null
   lines: readonly Schemas['ReadPaperPaperLine'][]
-  /** What the agency's template has in the place of these three, and in the head and foot of its pages. */
+  /** The lines of the agency's template that replace agency, title and number, and the text of its page header and footer. */
   head?: readonly string[] | null
   margins?: readonly string[] | null
 }>()

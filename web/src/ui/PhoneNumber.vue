@@ -6,22 +6,22 @@ import { perform } from './feedback'
 
 /** A masked number. The whole number is shown to a user who gives a reason, which the audit log records. */
 const props = defineProps<{ phone: string, /** Asks the server for the whole number. */ show: (reason: string) => Promise<string> }>()
-/** Said once, it may stand for other numbers beside this one. */
+/** The reason, once given, can be reused for other numbers beside this one. */
 const reason = defineModel<string>('reason', { default: '' })
-const whole = ref('')
-watch(() => props.phone, () => { whole.value = '' })
+const fullNumber = ref('')
+watch(() => props.phone, () => { fullNumber.value = '' })
 
-async function ask() {
+async function revealNumber() {
   // A model that the parent holds shows its new value only after the next rendering.
-  const why = reason.value || await ElMessageBox.prompt('查看完整联系方式会记入审计记录，请填写事由。', '查看联系方式', {
+  const givenReason = reason.value || await ElMessageBox.prompt('查看完整联系方式会记入审计记录，请填写事由。', '查看联系方式', {
     confirmButtonText: '查看', cancelButtonText: '取消', inputValue: '工作联系', inputPattern: /\S/, inputErrorMessage: '请填写事由',
   }).then(answer => String((answer as { value: string }).value), () => '')
-  reason.value = why
-  if (why) whole.value = await perform(() => props.show(why)) ?? ''
+  reason.value = givenReason
+  if (givenReason) fullNumber.value = await perform(() => props.show(givenReason)) ?? ''
 }
 </script>
 
 <template>
-  <a v-if="whole" :href="`tel:${whole}`">{{ whole }}</a>
-  <button v-else-if="phone" type="button" class="as-link" title="显示完整号码" @click="ask">{{ phone }}</button>
+  <a v-if="fullNumber" :href="`tel:${fullNumber}`">{{ fullNumber }}</a>
+  <button v-else-if="phone" type="button" class="as-link" title="显示完整号码" @click="revealNumber">{{ phone }}</button>
 </template>

@@ -12,11 +12,11 @@ import { plainText } from '@/ui/format'
 /** A list of the public site: a search, its rows, and its pages. */
 const props = defineProps<{
   read: (query: PublicQuery) => Promise<{ items: Row[], total: number, size: number }>
-  /** What the search is for, e.g. 查找处罚决定. */
+  /** The label of the search field, e.g. 查找处罚决定. */
   label: string
-  /** What may be typed into it. */
+  /** The placeholder of the search field: what may be typed. */
   example: string
-  /** Said while there is nothing at all. */
+  /** The text shown while the list has no rows at all. */
   empty: string
 }>()
 defineSlots<{ default(props: { rows: Row[] }): unknown }>()
@@ -25,7 +25,7 @@ const page = ref(1)
 const load = useLoad(() => props.read({ q: q.value, page: page.value, size: 20 }))
 let timer: ReturnType<typeof setTimeout> | undefined
 watch(q, () => { clearTimeout(timer); timer = setTimeout(() => { page.value = 1; void load.reload() }, 300) })
-function turn(by: number) { page.value += by; void load.reload() }
+function turnPage(by: number) { page.value += by; void load.reload() }
 </script>
 
 <template>
@@ -35,8 +35,8 @@ function turn(by: number) { page.value += by; void load.reload() }
       <p v-if="data.items.length === 0" class="card empty">{{ q ? `没有找到与“${plainText(q)}”有关的内容，可减少字数再查。` : empty }}</p>
       <div v-else class="rows"><slot :rows="data.items" /></div>
       <nav v-if="data.total > data.size" aria-label="翻页">
-        <button type="button" :disabled="page === 1" @click="turn(-1)">上一页</button> 第 {{ page }} 页，共 {{ data.total }} 条
-        <button type="button" :disabled="page * data.size >= data.total" @click="turn(1)">下一页</button>
+        <button type="button" :disabled="page === 1" @click="turnPage(-1)">上一页</button> 第 {{ page }} 页，共 {{ data.total }} 条
+        <button type="button" :disabled="page * data.size >= data.total" @click="turnPage(1)">下一页</button>
       </nav>
     </template>
   </LoadState>

@@ -22,15 +22,13 @@ import type { Place } from './map/reach'
 import { boxOf, groundOf } from './map/regions'
 import { thin, type Metres } from './map/thin'
 
-/**
- * Borders and points of the region; what is selected here and in the list beside it is the same. Where borders lack, the map fits what is drawn on it.
- * Tiles come through the server.
- */
+/** A map of the region's borders and points, which shares its selection with the list beside it. Without borders, the view fits what is drawn. Tiles come
+ * through the server. */
 const props = withDefaults(defineProps<{
   /** Code of the division whose borders are drawn. */
   region: string
   points?: readonly MapPoint[]
-  /** What lies at the points or beside them, drawn above; changes without drawing the points again. */
+  /** Markers at or beside the points, drawn above them; they can change without the points being redrawn. */
   marks?: readonly MapPoint[]
   /** Named areas over the ground. */
   areas?: readonly MapArea[]
@@ -38,11 +36,11 @@ const props = withDefaults(defineProps<{
   lines?: readonly MapLine[]
   /** Who made what is drawn besides the base map. */
   credits?: string
-  /** Clicks pick a place, that of a point where one was hit, and select nothing. */
+  /** Clicks pick a position (a point's own, if a point was hit) and select nothing. */
   picking?: boolean
   /** Clicks are corners of an area; a double click ends it. */
   drawing?: boolean
-  /** Borders of what is asked about. */
+  /** The outlines of the area being queried. */
   reach?: readonly Place[][]
   /** Tiles below everything; without them the borders of the divisions are the ground. */
   base?: BaseMap
@@ -56,15 +54,15 @@ const props = withDefaults(defineProps<{
   edition: '', fitDrawn: false, label: '地图',
 })
 const selected = defineModel<string>('selected')
-/** Where somebody moved the map to: longitude, latitude and zoom; empty while it shows the whole region. */
+/** The view that the user moved to: longitude, latitude and zoom; empty while the map shows the whole region. */
 const look = defineModel<string>('look', { default: '' })
 const emit = defineEmits<{
   pick: [lon: number, lat: number]
   ground: [lon: number, lat: number]
   drawn: [corners: Place[]]
-  /** The region has neither borders nor sources by which one could find one's way. */
+  /** The region has neither borders nor sources to orient the user. */
   blank: []
-  /** What the window shows while points bear their names: west, south, east, north in degrees. Undefined from afar. */
+  /** The visible extent while points show their names: west, south, east, north in degrees. Undefined when zoomed out. */
   near: [box: number[] | undefined]
 }>()
 
@@ -72,21 +70,21 @@ const box = ref<HTMLElement>()
 const fault = ref('')
 const baseFault = ref('')
 // Among many thousand points there is no free place to look for.
-const inTheWay = () => (props.points.length > 2_000 ? [] : props.points.map(point => fromLonLat([point.lon, point.lat])))
-const ground = borderLayer(() => props.base !== undefined, inTheWay)
-const asked = reachLayer()
-const named = namedAreaLayer()
+const obstacles = () => (props.points.length > 2_000 ? [] : props.points.map(point => fromLonLat([point.lon, point.lat])))
+const ground = borderLayer(() => props.base !== undefined, obstacles)
+const reachShapes = reachLayer()
+const namedAreas = namedAreaLayer()
 const rivers = lineLayer()
 let crowd: Crowd = { places: [], tones: [] }
-const mass = crowdLayer(() => crowd)
+const crowdImage = crowdLayer(() => crowd)
 const dots = pointLayer(() => selected.value)
-const signs = pointLayer(() => selected.value)
-signs.setZIndex(11)
-const clickable = (layer: unknown) => layer === dots || layer === signs
+const markLayer = pointLayer(() => selected.value)
+markLayer.setZIndex(11)
+const clickable = (layer: unknown) => layer === dots || layer === markLayer
 const view = new View({ center: fromLonLat([104, 36]), zoom: 4, minZoom: 4, maxZoom: 18 })
 let map: OlMap | undefined
-// Shows the whole area until somebody moves the map; a window of another size then shows the whole again.
-let moved = false
+// Until the user moves the map, it shows the whole area, and fits it again when the window is resized.
+let userMoved = false
 
 // Our own scale: the library's is written as markup, which the content policy refuses.
 const scale = shallowRef({ words: '', width: 0 })
@@ -97,52 +95,52 @@ function rescale() {
   scale.value = { words: metres >= 1000 ? `${metres / 1000} 公里` : `${metres} 米`, width: Math.round(metres / perPixel) }
 }
 
-let bordered = false
-const empty = ref(false)
+let hasBorders = false
+const isBlank = ref(false)
 
-// A mark that somebody picks does not move the map under his finger.
+// While picking, marks are left out of the extent, so that the map does not move under the user's finger.
 function drawnExtent() {
   const places = [...props.points, ...props.picking ? [] : props.marks].map((point): Place => [point.lon, point.lat])
   const extent = places.length ? transformExtent(boxOf(places), 'EPSG:4326', 'EPSG:3857') : createEmpty()
-  return [named, rivers, asked].reduce((all, layer) => extend(all, layer.getSource()!.getExtent() ?? createEmpty()), extent)
+  return [namedAreas, rivers, reachShapes].reduce((all, layer) => extend(all, layer.getSource()!.getExtent() ?? createEmpty()), extent)
 }
 
-function whole() {
-  moved = false
+function fitAll() {
+  userMoved = false
   look.value = ''
-  const drawn = bordered ? createEmpty() : drawnExtent()
+  const drawn = hasBorders ? createEmpty() : drawnExtent()
   const extent = isEmpty(drawn) ? ground.getSource()!.getExtent() : drawn
-  empty.value = stands && !fault.value && (!extent || isEmpty(extent))
-  const room = bordered ? 24 : 48
-  const maxZoom = bordered ? 18 : props.fitDrawn ? 16 : 13
+  isBlank.value = bordersLoaded && !fault.value && (!extent || isEmpty(extent))
+  const room = hasBorders ? 24 : 48
+  const maxZoom = hasBorders ? 18 : props.fitDrawn ? 16 : 13
   if (extent && !isEmpty(extent)) view.fit(extent, { padding: [room, room, room, room], size: map?.getSize(), maxZoom })
 }
 
-// The map stands where the address says, unless it does already.
-function stand() {
+// Moves the map to the position given in the URL, unless it is there already.
+function restoreView() {
   const [lon, lat, zoom] = look.value.split(',').map(Number)
-  if (look.value === written() || !Number.isFinite(lon! + lat! + zoom!)) return
-  moved = true
+  if (look.value === viewText() || !Number.isFinite(lon! + lat! + zoom!)) return
+  userMoved = true
   view.setCenter(fromLonLat([lon!, lat!]))
   view.setZoom(zoom!)
 }
-function written() {
+function viewText() {
   const [lon, lat] = toLonLat(view.getCenter() ?? [0, 0])
   return `${lon!.toFixed(4)},${lat!.toFixed(4)},${(view.getZoom() ?? 8).toFixed(1)}`
 }
 
-function fill(layer: typeof dots, features: Feature[]) {
+function fillLayer(layer: typeof dots, features: Feature[]) {
   const source = layer.getSource()!
   source.clear()
   source.addFeatures(features)
 }
-const ask = () => fill(asked, props.reach.map(areaFeature))
-const outline = () => fill(named, props.areas.map(namedAreaFeature))
-const flow = () => fill(rivers, props.lines.map(lineFeature))
-const stick = () => fill(signs, props.marks.map(pointFeature))
+const drawReach = () => fillLayer(reachShapes, props.reach.map(areaFeature))
+const drawAreas = () => fillLayer(namedAreas, props.areas.map(namedAreaFeature))
+const drawRivers = () => fillLayer(rivers, props.lines.map(lineFeature))
+const drawMarks = () => fillLayer(markLayer, props.marks.map(pointFeature))
 
 let tiles: ReturnType<typeof baseLayers> = []
-function underlay() {
+function drawBaseMap() {
   baseFault.value = ''
   for (const layer of tiles) map?.removeLayer(layer)
   const { base } = props
@@ -151,29 +149,29 @@ function underlay() {
   ground.changed()
 }
 
-const pen = new Draw({ type: 'Polygon' })
-pen.setActive(false)
+const drawTool = new Draw({ type: 'Polygon' })
+drawTool.setActive(false)
 // The double click that ends an area does not zoom too.
 let drawnAt = 0
-pen.on('drawend', event => {
+drawTool.on('drawend', event => {
   drawnAt = Date.now()
   const corners = (event.feature.getGeometry() as Polygon).getCoordinates()[0]!.slice(0, -1)
   emit('drawn', corners.map(corner => toLonLat(corner) as Place))
 })
 
-const zoomBy = (step: number) => { moved = true; view.animate({ zoom: (view.getZoom() ?? 8) + step, duration: 150 }) }
+const zoomBy = (step: number) => { userMoved = true; view.animate({ zoom: (view.getZoom() ?? 8) + step, duration: 150 }) }
 
-// The borders say where the map stands; a crowd painted before them would be painted twice.
-let stands = false
-const showMass = () => mass.setVisible(stands && crowd.places.length > 0)
+// The borders determine the view; a crowd painted before they are loaded would be painted twice.
+let bordersLoaded = false
+const showCrowd = () => crowdImage.setVisible(bordersLoaded && crowd.places.length > 0)
 
-async function lay() {
+async function loadBorders() {
   try {
     const borders = await groundOf(props.region)
     const source = ground.getSource()!
     source.clear()
     source.addFeatures(readBorders(borders))
-    bordered = borders.bordered && !props.fitDrawn
+    hasBorders = borders.bordered && !props.fitDrawn
     fault.value = ''
     if (borders.features.length === 0) emit('blank')
   }
@@ -181,100 +179,101 @@ async function lay() {
     const problem = asProblem(thrown)
     fault.value = `边界未能加载：${problem.title}`
   }
-  stands = true
-  if (!moved) whole()
-  showMass()
+  bordersLoaded = true
+  if (!userMoved) fitAll()
+  showCrowd()
 }
 
-// Up to here each point is a feature. More are one picture from afar; from near, features are those that the window can show apart.
-const everyOne = 5_000
+// Up to this number, each point is a feature. More points are one image when zoomed out; zoomed in, only those that can be shown apart are features.
+const mostFeatures = 5_000
 const isAfar = () => (view.getResolution() ?? 1) >= namesWithin
-function place() {
-  const many = props.points.length > everyOne ? props.points : []
+function drawPoints() {
+  const many = props.points.length > mostFeatures ? props.points : []
   const toMetres = getTransform('EPSG:4326', 'EPSG:3857')!
   crowd = { places: many.map(point => toMetres([point.lon, point.lat]) as unknown as Metres), tones: many.map(point => point.tone ?? 'accent') }
-  showMass()
-  mass.getSource()!.changed()
-  if (many.length === 0) fill(dots, props.points.map(pointFeature))
-  else choose()
+  showCrowd()
+  crowdImage.getSource()!.changed()
+  if (many.length === 0) fillLayer(dots, props.points.map(pointFeature))
+  else drawVisiblePoints()
   ground.changed()
 }
-function choose() {
+function drawVisiblePoints() {
   if (crowd.places.length === 0 || !map?.getSize()) return
-  const worth = isAfar() ? [] : thin(crowd.places, view.calculateExtent(map.getSize()), view.getResolution() ?? 1).map(number => props.points[number]!)
+  const thinned = isAfar() ? [] : thin(crowd.places, view.calculateExtent(map.getSize()), view.getResolution() ?? 1).map(number => props.points[number]!)
   const chosen = selected.value ? props.points.find(point => point.id === selected.value) : undefined
-  fill(dots, [...worth.filter(point => point !== chosen), ...chosen ? [chosen] : []].map(pointFeature))
+  fillLayer(dots, [...thinned.filter(point => point !== chosen), ...chosen ? [chosen] : []].map(pointFeature))
 }
-function under({ pixel, coordinate }: MapBrowserEvent): MapPoint | undefined {
+function findPointAt({ pixel, coordinate }: MapBrowserEvent): MapPoint | undefined {
   const drawn = map!.forEachFeatureAtPixel(pixel, feature => feature.get('point') as MapPoint, { layerFilter: clickable, hitTolerance: 6 })
   if (drawn || !isAfar()) return drawn
   const number = pointAt(crowd, coordinate, view.getResolution() ?? 1)
   return number === undefined ? undefined : props.points[number]
 }
 
-// Asked for before the page is laid out, which takes as long as the answer.
-void lay()
+// The borders are requested before the page is laid out, which takes as long as the response.
+void loadBorders()
 onMounted(() => {
-  map = new OlMap({ target: box.value!, layers: [ground, named, rivers, asked, mass, dots, signs], view, controls: [] })
-  map.addInteraction(pen)
+  map = new OlMap({ target: box.value!, layers: [ground, namedAreas, rivers, reachShapes, crowdImage, dots, markLayer], view, controls: [] })
+  map.addInteraction(drawTool)
   map.on('singleclick', event => {
     if (props.drawing) return
-    const hit = under(event)
+    const hit = findPointAt(event)
     if (props.picking) emit('pick', ...(hit ? [hit.lon, hit.lat] : toLonLat(event.coordinate)) as Place)
     else if (hit) selected.value = hit.id
     else emit('ground', ...toLonLat(event.coordinate) as Place)
   })
   map.on('pointermove', event => {
-    if (box.value) box.value.style.cursor = props.picking || props.drawing ? 'crosshair' : under(event) ? 'pointer' : ''
+    if (box.value) box.value.style.cursor = props.picking || props.drawing ? 'crosshair' : findPointAt(event) ? 'pointer' : ''
   })
   map.on('moveend', () => {
     rescale()
-    choose()
+    drawVisiblePoints()
     emit('near', isAfar() ? undefined : transformExtent(view.calculateExtent(map!.getSize()), 'EPSG:3857', 'EPSG:4326'))
-    if (moved) look.value = written()
+    if (userMoved) look.value = viewText()
   })
-  map.on('dblclick', event => { if (Date.now() - drawnAt < 500) event.stopPropagation(); else moved = true })
-  map.on('pointerdrag', () => { moved = true })
-  box.value!.addEventListener('wheel', () => { moved = true }, { passive: true })
-  stand()
-  place()
-  ask()
-  outline()
-  stick()
-  flow()
-  underlay()
+  map.on('dblclick', event => { if (Date.now() - drawnAt < 500) event.stopPropagation(); else userMoved = true })
+  map.on('pointerdrag', () => { userMoved = true })
+  box.value!.addEventListener('wheel', () => { userMoved = true }, { passive: true })
+  restoreView()
+  drawPoints()
+  drawReach()
+  drawAreas()
+  drawMarks()
+  drawRivers()
+  drawBaseMap()
 })
-useResizeObserver(box, () => { map?.updateSize(); if (!moved) whole() })
+useResizeObserver(box, () => { map?.updateSize(); if (!userMoved) fitAll() })
 onBeforeUnmount(() => {
   map?.setTarget(undefined)
 })
 
-watch(() => props.region, () => { moved = false; void lay() })
-watch(() => props.edition, lay)
-watch(() => props.reach, ask)
-watch(() => props.areas, outline)
-watch(() => props.marks, stick)
-watch(() => props.lines, flow)
-watch(() => props.base, underlay)
-watch(() => props.drawing, on => pen.setActive(on), { immediate: true })
-watch(look, stand)
-watch(() => props.points, place)
-// Reach is left out: it follows the clicks of somebody who is looking at a place.
-watch(() => [props.points, props.areas, props.lines], () => { if (!bordered && !moved && stands) whole() }, { flush: 'post' })
+watch(() => props.region, () => { userMoved = false; void loadBorders() })
+watch(() => props.edition, loadBorders)
+watch(() => props.reach, drawReach)
+watch(() => props.areas, drawAreas)
+watch(() => props.marks, drawMarks)
+watch(() => props.lines, drawRivers)
+watch(() => props.base, drawBaseMap)
+watch(() => props.drawing, on => drawTool.setActive(on), { immediate: true })
+watch(look, restoreView)
+watch(() => props.points, drawPoints)
+// A change of `reach` does not refit the map: it follows the clicks of a user who is looking at a place.
+watch(() => [props.points, props.areas, props.lines], () => { if (!hasBorders && !userMoved && bordersLoaded) fitAll() }, { flush: 'post' })
 // The position of a telephone may lie outside the window.
 watch(() => props.marks, ([mark]) => {
   const at = mark && fromLonLat([mark.lon, mark.lat])
-  if (at && props.picking && map && !containsCoordinate(view.calculateExtent(map.getSize()), at)) { moved = true; view.setCenter(at) }
+  if (at && props.picking && map && !containsCoordinate(view.calculateExtent(map.getSize()), at)) { userMoved = true; view.setCenter(at) }
 })
 watch(selected, id => {
-  choose()
+  drawVisiblePoints()
   dots.changed()
-  signs.changed()
+  markLayer.changed()
   const point = [...props.points, ...props.marks].find(one => one.id === id)
   if (point && map) {
     const at = fromLonLat([point.lon, point.lat])
-    const seen = view.calculateExtent(map.getSize())
-    if (at[0]! < seen[0]! || at[0]! > seen[2]! || at[1]! < seen[1]! || at[1]! > seen[3]!) { moved = true; view.animate({ center: at, duration: 250 }) }
+    const viewExtent = view.calculateExtent(map.getSize())
+    if (at[0]! < viewExtent[0]! || at[0]! > viewExtent[2]! || at[1]! < viewExtent[1]!
+      || at[1]! > viewExtent[3]!) { userMoved = true; view.animate({ center: at, duration: 250 }) }
   }
 })
 </script>
@@ -285,11 +284,11 @@ watch(selected, id => {
     <div class="tools no-print">
       <button type="button" aria-label="放大" @click="zoomBy(1)">＋</button>
       <button type="button" aria-label="缩小" @click="zoomBy(-1)">－</button>
-      <button type="button" aria-label="全图" title="全图" @click="whole">全</button>
+      <button type="button" aria-label="全图" title="全图" @click="fitAll">全</button>
     </div>
     <span class="scale" :style="{ width: `${scale.width}px` }">{{ scale.words }}</span>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <p v-else-if="empty && !base" class="empty hint">尚未载入边界，也没有带坐标的点位。</p>
+    <p v-else-if="isBlank && !base" class="empty hint">尚未载入边界，也没有带坐标的点位。</p>
     <p v-if="base || credits" class="made">
       <span v-if="baseFault" class="base-fault" role="status">{{ baseFault }}</span>{{ [base?.attribution, credits].filter(Boolean).join('；') }}
     </p>

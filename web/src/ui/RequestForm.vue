@@ -5,40 +5,40 @@ import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
 import ActionDialog from './ActionDialog.vue'
 import { blank, bodyOf, validateFields, fieldsIn, type FormOptions, type FormValues } from './formOptions'
-import AskFields from './AskFields.vue'
+import RequestFields from './RequestFields.vue'
 import PaperPreview from './PaperPreview.vue'
 import { showSuccess } from './feedback'
 import TickList from './TickList.vue'
 import { plainText } from './format'
 
-/** Asks in a dialog for what the server wants at a path, and sends it there. */
+/** A dialog that asks for the fields which the server declares for a path, and sends them to that path. */
 const props = defineProps<FormOptions & {
   title: string
-  /** The button, where it is not the title. */
+  /** The button's label, if it differs from the title. */
   verb?: string
-  /** Sent along without being asked for: the version that the page shows. */
+  /** Values sent without being asked for, such as the version that the page shows. */
   along?: FormValues
-  /** Says with a passing word that it is done. */
+  /** Whether to show a brief success message. */
   tells?: boolean
 }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [answer: unknown], /** Somebody else changed the thing meanwhile; sent once more, it holds. */ stale: [] }>()
 
 const fields = computed(() => fieldsIn(props))
-const ticks = computed(() => fields.value.find(field => field.kind === 'ticks'))
+const ticksField = computed(() => fields.value.find(field => field.kind === 'ticks'))
 const model = ref<FormValues>({})
-const sent = ref(false)
-watch(open, now => { if (now) [model.value, sent.value] = [blank(fields.value, props.given), false] }, { immediate: true })
+const isSent = ref(false)
+watch(open, now => { if (now) [model.value, isSent.value] = [blank(fields.value, props.given), false] }, { immediate: true })
 
 const body = computed(() => ({ ...bodyOf(props, model.value), ...props.along }))
-const whole = computed(() => Object.keys(validateFields(fields.value, model.value)).length === 0)
+const isValid = computed(() => Object.keys(validateFields(fields.value, model.value)).length === 0)
 
 let answer: unknown
 async function save() {
-  sent.value = true
+  isSent.value = true
   try { answer = await (props.send?.(body.value, model.value) ?? post(props.path, body.value)) }
   catch (thrown) {
-    sent.value = false
+    isSent.value = false
     if (asProblem(thrown).status === 409) emit('stale')
     throw thrown
   }
@@ -48,14 +48,14 @@ async function save() {
 
 <template>
   <ActionDialog v-model="model" v-model:open="open" :title="title" :verb="verb ?? title" :next="next" :save="save" :check="now => validateFields(fields, now)"
-    :wide="wide || Boolean(ticks)" @done="emit('done', answer)">
+    :wide="wide || Boolean(ticksField)" @done="emit('done', answer)">
     <dl v-if="about?.length" class="about">
       <template v-for="[label, said] in about" :key="label"><dt>{{ label }}</dt><dd>{{ plainText(said) }}</dd></template>
     </dl>
-    <TickList v-if="ticks" v-model="model[ticks.key] as Schemas['ReviewItem'][]" :path="ticks.ticksOf ?? path" />
-    <AskFields v-model="model" :fields="fields" />
+    <TickList v-if="ticksField" v-model="model[ticksField.key] as Schemas['ReviewItem'][]" :path="ticksField.ticksOf ?? path" />
+    <RequestFields v-model="model" :fields="fields" />
     <slot :body="body" />
-    <template v-if="preview" #beside><PaperPreview :path="preview" :body="whole ? body : undefined" :held="sent" /></template>
+    <template v-if="preview" #beside><PaperPreview :path="preview" :body="isValid ? body : undefined" :held="isSent" /></template>
   </ActionDialog>
 </template>
 

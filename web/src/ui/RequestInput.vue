@@ -10,22 +10,23 @@ import type { Picks } from './names'
 import PersonPicker from './PersonPicker.vue'
 import { dayOfCell } from './format'
 
-/** The control of one field, by the kind of what it holds. */
+/** The input control of one field, chosen by the field's kind. */
 defineProps<{
   id: string
   kind: Exclude<AskedField['kind'], 'ticks' | 'rows'> | 'body'
-  /** Stands beside a box that is ticked, and names a group of radios. */
+  /** The label beside a checkbox, or the name of a radio group. */
   label?: string
   required?: boolean
-  /** Most characters of a text. */
+  /** The maximum number of characters of a text. */
   most?: number
   example?: string
-  /** Whether a day is out of bounds. It is only greyed: a picker drops a typed day that it forbids, and the server refuses in words. */
+  /** Whether a day is out of bounds. Such a day is only greyed: a picker would drop a typed day that it forbids, whereas the server refuses it with a
+   * message. */
   unfit?: (day: string) => boolean
-  /** Stands behind a text. */
+  /** The unit shown after a text input. */
   unit?: string | null
   choices?: readonly (readonly [key: string, word: string])[]
-  /** Texts to take one of; another one may be typed. */
+  /** Suggested texts; a different text may be typed. */
   offers?: readonly string[]
   /** The register from which a text is chosen; its `offers` come first. */
   picks?: Picks

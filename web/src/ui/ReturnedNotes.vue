@@ -7,14 +7,14 @@ import { useLive } from './useLive'
 import { useLoad } from './useLoad'
 import { plainText } from './format'
 
-/** On the page of a matter: which system from above still wants it or has given it a number, and which has refused it. */
+/** On a matter's page: shows which higher-level system still needs the matter entered or has given it a number, and which has refused it. */
 const props = defineProps<{ matter: string, /** It is of a kind that is entered elsewhere. */ entered?: boolean }>()
-const reads = useSession().may('readReports')
-const { data, reload } = useLoad(() => get(`/api/returned-rows/of/${props.matter}`), reads)
-if (reads) useLive('returned-rows', () => void reload())
-const lists = props.entered && useSession().may('readCases')
-const entries = useLoad(() => get('/api/outside-entries', { matterId: props.matter }), lists)
-if (lists) useLive('outside-entries', () => void entries.reload())
+const readsReports = useSession().may('readReports')
+const { data, reload } = useLoad(() => get(`/api/returned-rows/of/${props.matter}`), readsReports)
+if (readsReports) useLive('returned-rows', () => void reload())
+const listsEntries = props.entered && useSession().may('readCases')
+const entries = useLoad(() => get('/api/outside-entries', { matterId: props.matter }), listsEntries)
+if (listsEntries) useLive('outside-entries', () => void entries.reload())
 </script>
 
 <template>

@@ -21,55 +21,55 @@ const props = withDefaults(defineProps<{
   bands?: readonly ChartBand[]
   height?: number
   selectable?: boolean
-  /** The stretch that is shown; without it, as far as there is something. */
+  /** The time range that is shown; without it, the range of the data. */
   range?: readonly [number, number]
-  /** Said to those who cannot see the chart. */
+  /** The description for screen readers. */
   label?: string
 }>(), { limits: () => [], bands: () => [], height: 320, selectable: false, range: undefined, label: undefined })
 const emit = defineEmits<{ select: [from: number, to: number] }>()
 
 const box = ref<HTMLElement>()
 
-const spoken = computed(() => props.label ?? [
+const ariaLabel = computed(() => props.label ?? [
   `曲线图：${props.series.map(one => one.name).join('、')}`,
   ...props.limits.map(limit => `${limit.label} ${limit.value}`),
   ...props.bands.map(band => band.label ?? bandWords[band.kind]).slice(0, 5),
 ].join('；'))
 
-// New data must not take the stretch out of a hand that is drawing it: they wait until the button is up.
-let held = false
-let late = false
+// New data must not interrupt a selection that is being dragged, so the redraw waits until the mouse button is released.
+let isDragging = false
+let needsRedraw = false
 
 function draw() {
-  if (held) { late = true; return }
+  if (isDragging) { needsRedraw = true; return }
   chart.value?.setOption(describe(props.series, props.limits, props.bands, { selectable: props.selectable, whole: props.range, small: props.height < 200 }), {
     notMerge: true,
   })
   if (props.selectable) chart.value?.dispatchAction({ type: 'takeGlobalCursor', key: 'brush', brushOption: { brushType: 'lineX', brushMode: 'single' } })
 }
 
-const chart = useChart(box, made => {
-  made.on('brushEnd', event => {
+const chart = useChart(box, instance => {
+  instance.on('brushEnd', event => {
     const range = (event as { areas?: { coordRange?: [number, number] }[] }).areas?.[0]?.coordRange
     if (range) emit('select', fromAxis(range[0]), fromAxis(range[1]))
   })
-  made.getZr().on('mousedown', () => { held = props.selectable })
+  instance.getZr().on('mousedown', () => { isDragging = props.selectable })
   draw()
 })
 useEventListener('mouseup', release)
-// After the chart's own listeners, which end the brush.
+// Ends the drag after the chart's own listeners, which end the brush.
 function release() {
-  if (!held) return
+  if (!isDragging) return
   setTimeout(() => {
-    held = false
-    if (late) { late = false; draw() }
+    isDragging = false
+    if (needsRedraw) { needsRedraw = false; draw() }
   })
 }
 watch(() => [props.series, props.limits, props.bands, props.range], draw)
 </script>
 
 <template>
-  <div ref="box" class="series-chart" role="img" :aria-label="spoken" :style="{ height: `${height}px` }" />
+  <div ref="box" class="series-chart" role="img" :aria-label="ariaLabel" :style="{ height: `${height}px` }" />
 </template>
 
 <style scoped>

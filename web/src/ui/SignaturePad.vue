@@ -12,20 +12,20 @@ const props = withDefaults(defineProps<{ name?: string, height?: number, send?: 
 })
 
 const pad = ref<HTMLCanvasElement>()
-const empty = ref(true)
+const isEmpty = ref(true)
 const width = ref(0)
 const busy = ref(false)
 const fault = ref('')
 reportUploads(computed(() => ({ going: busy.value ? 1 : 0, failed: 0 })))
 let pen: CanvasRenderingContext2D | null = null
-// Where each finger was last: the hand that rests on the glass is not joined to the one that writes.
-const lasts = new Map<number, { x: number, y: number }>()
-let sizes: ResizeObserver | undefined
+// The last position of each pointer, so that a hand resting on the glass is not joined to the finger that writes.
+const lastPoints = new Map<number, { x: number, y: number }>()
+let resizeObserver: ResizeObserver | undefined
 
-// Resizing empties a canvas; one that is written on keeps its points and its shape, and is only shown smaller.
-function fit() {
+// Resizing clears a canvas, so a canvas with strokes keeps its pixels and shape, and is only displayed smaller.
+function fitCanvas() {
   const canvas = pad.value
-  if (!canvas || !empty.value) return
+  if (!canvas || !isEmpty.value) return
   const scale = Math.max(1, devicePixelRatio)
   width.value = canvas.offsetWidth
   canvas.width = Math.round(canvas.clientWidth * scale)
@@ -38,46 +38,46 @@ function fit() {
 }
 
 onMounted(() => {
-  sizes = new ResizeObserver(fit)
-  sizes.observe(pad.value!)
+  resizeObserver = new ResizeObserver(fitCanvas)
+  resizeObserver.observe(pad.value!)
 })
-onBeforeUnmount(() => sizes?.disconnect())
+onBeforeUnmount(() => resizeObserver?.disconnect())
 
-const shape = computed(() => empty.value ? { height: `${props.height}px` } : { maxWidth: `${width.value}px`, aspectRatio: width.value / props.height })
+const shape = computed(() => isEmpty.value ? { height: `${props.height}px` } : { maxWidth: `${width.value}px`, aspectRatio: width.value / props.height })
 
-function place(event: PointerEvent) {
+function pointOf(event: PointerEvent) {
   const zoom = pad.value!.offsetWidth / width.value
   return { x: event.offsetX / zoom, y: event.offsetY / zoom }
 }
 
-function down(event: PointerEvent) {
+function startStroke(event: PointerEvent) {
   if (busy.value) return
   pad.value?.setPointerCapture(event.pointerId)
-  lasts.set(event.pointerId, place(event))
+  lastPoints.set(event.pointerId, pointOf(event))
 }
 
-function move(event: PointerEvent) {
-  const last = lasts.get(event.pointerId)
+function extendStroke(event: PointerEvent) {
+  const last = lastPoints.get(event.pointerId)
   if (!last || !pen) return
-  const now = place(event)
+  const now = pointOf(event)
   pen.lineWidth = Math.min(4, Math.max(1.6, 5 - Math.hypot(now.x - last.x, now.y - last.y) / 6))
   pen.beginPath()
   pen.moveTo(last.x, last.y)
   pen.lineTo(now.x, now.y)
   pen.stroke()
-  lasts.set(event.pointerId, now)
-  empty.value = false
+  lastPoints.set(event.pointerId, now)
+  isEmpty.value = false
 }
 
-const up = (event: PointerEvent) => lasts.delete(event.pointerId)
+const endStroke = (event: PointerEvent) => lastPoints.delete(event.pointerId)
 
 function clear() {
-  empty.value = true
+  isEmpty.value = true
   fault.value = ''
-  fit()
+  fitCanvas()
 }
 
-async function keep() {
+async function saveSignature() {
   const send = props.send
   busy.value = true
   fault.value = ''
@@ -97,11 +97,11 @@ async function keep() {
 <template>
   <div class="signature">
     <canvas ref="pad" :style="shape" role="img" :aria-label="`${name}书写区`"
-      @pointerdown="down" @pointermove="move" @pointerup="up" @pointercancel="up" />
+      @pointerdown="startStroke" @pointermove="extendStroke" @pointerup="endStroke" @pointercancel="endStroke" />
     <div class="acts">
-      <span v-if="empty" class="hint">请在框内书写{{ name }}</span>
-      <el-button v-else type="primary" :loading="busy" @click="keep">确认{{ name }}</el-button>
-      <el-button :disabled="empty || busy" @click="clear">重写</el-button>
+      <span v-if="isEmpty" class="hint">请在框内书写{{ name }}</span>
+      <el-button v-else type="primary" :loading="busy" @click="saveSignature">确认{{ name }}</el-button>
+      <el-button :disabled="isEmpty || busy" @click="clear">重写</el-button>
     </div>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
   </div>

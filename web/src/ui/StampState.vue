@@ -6,12 +6,12 @@ import { perform } from './feedback'
 import StateTag from './StateTag.vue'
 import { plainText } from './format'
 
-/** Whether a paper bears the official seal, for whom that waits, and the way to ask for it. */
+/** Shows whether a paper has the official seal, whom the request is waiting for, and a button to request the seal. */
 defineProps<{ stamp?: Schemas['ReadStampRequestsOfPaper'] }>()
 const emit = defineEmits<{ asked: [] }>()
 const busy = ref(false)
 
-async function ask(paperId: string) {
+async function requestStamp(paperId: string) {
   busy.value = true
   await perform(() => call('POST', '/api/stamp-requests', { paperId }), '已申请用印')
   emit('asked')
@@ -26,7 +26,7 @@ async function ask(paperId: string) {
       <template v-else>{{ plainText(stamp.request.waiting ?? '') }} ›</template>
     </RouterLink>
     <span v-else class="hint">未盖电子印章</span>
-    <button v-if="stamp.mayAsk" type="button" class="as-link" :disabled="busy" @click="ask(stamp.paperId)">申请用印</button>
+    <button v-if="stamp.mayAsk" type="button" class="as-link" :disabled="busy" @click="requestStamp(stamp.paperId)">申请用印</button>
   </span>
 </template>
 

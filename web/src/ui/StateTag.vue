@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Tone } from './tone'
 
-/** A state by its word; the colour only repeats it. */
+/** Shows a state as a label; the colour only repeats what the label says. */
 defineProps<{ word: string, tone?: Tone }>()
 </script>
 

@@ -1,5 +1,5 @@
 <script setup lang="ts" generic="Row">
-/** A column of a table inside a page. `of` are the table's rows: by them the cell is typed, which the library's own column leaves open. */
+/** A column of a table inside a page. `of` takes the table's rows only to type the cell slot, which the library's own column leaves untyped. */
 defineProps<{ of: readonly Row[], label?: string }>()
 defineSlots<{ default: (props: { row: Row }) => unknown }>()
 </script>

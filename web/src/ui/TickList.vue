@@ -20,8 +20,8 @@ watch(() => props.path, () => void load.reload())
 const hint = computed(() => (load.data.value?.refuses ? '可以只勾选核对过的事项；不符合的须写明原因。' : '对照右侧材料逐项勾选。全部符合才能同意；不符合的须写明原因。'))
 
 const tickOf = (name: string) => ticks.value.find(tick => tick.name === name)
-function change(name: string, now: Partial<Tick>) {
-  ticks.value = [...ticks.value.filter(tick => tick.name !== name), { name, passed: false, note: '', ...tickOf(name), ...now }]
+function change(name: string, changes: Partial<Tick>) {
+  ticks.value = [...ticks.value.filter(tick => tick.name !== name), { name, passed: false, note: '', ...tickOf(name), ...changes }]
 }
 function passRest(names: string[]) {
   ticks.value = names.map(name => tickOf(name) ?? { name, passed: true, note: '' })

@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import { useLoad } from './useLoad'
 import { minuteText, plainText } from './format'
 
-/** What reviewers and approvers ticked on a case or on something beside it; nothing while nobody has. */
+/** Shows what reviewers and approvers ticked on a case or a related entity; renders nothing until someone has. */
 const props = defineProps<{ id: string, version: number }>()
 const load = useLoad(() => get(`/api/approvals/${props.id}`))
 watch(() => props.version, () => void load.reload())

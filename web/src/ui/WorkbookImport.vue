@@ -8,7 +8,7 @@ import CodeLink from './CodeLink.vue'
 import { reportUploads } from './uploads'
 import { plainText } from './format'
 
-/** A workbook becomes a draft and its page opens, or every fault of it is listed by its place. */
+/** Imports a workbook as a draft and opens its page, or lists every error with its position in the workbook. */
 const props = defineProps<{
   title: string
   /** Page of the list that the draft joins. */
@@ -18,28 +18,28 @@ const props = defineProps<{
   edit?: boolean
   /** Heading of `parts`. */
   about: string
-  /** What stands where in the workbook. */
+  /** Describes the parts of the workbook and what each contains. */
   parts: readonly (readonly string[])[]
 }>()
 const router = useRouter()
 const input = ref<HTMLInputElement>()
 const busy = ref(false)
 reportUploads(computed(() => ({ going: Number(busy.value), failed: 0 })))
-const refused = shallowRef<{ name: string, problem: Problem }>()
+const failure = shallowRef<{ name: string, problem: Problem }>()
 
-async function send() {
+async function importFile() {
   const file = input.value?.files?.[0]
   if (!file) return
-  [busy.value, refused.value] = [true, undefined]
+  [busy.value, failure.value] = [true, undefined]
   try {
     const request = { fileId: (await upload(file, file.name)).id, ...props.edit ? { edit: true } : {} }
     const { id } = await call('POST', `/api${props.list}`, request)
     await router.push(`${props.list}/${id}${props.edit ? '/edit' : ''}`)
   }
-  catch (thrown) { refused.value = { name: file.name, problem: asProblem(thrown) } }
+  catch (thrown) { failure.value = { name: file.name, problem: asProblem(thrown) } }
   finally {
     busy.value = false
-    // The mended file has the same name, and must count as a new choice.
+    // Clears the input: a corrected file has the same name, and must count as a new choice.
     if (input.value) input.value.value = ''
   }
 }
@@ -50,14 +50,14 @@ async function send() {
     <h1>{{ title }}</h1>
     <p><slot /></p>
     <p>
-      <input ref="input" type="file" class="only-read" :accept="accept" tabindex="-1" aria-hidden="true" @change="send">
+      <input ref="input" type="file" class="only-read" :accept="accept" tabindex="-1" aria-hidden="true" @change="importFile">
       <slot name="buttons" />
       <el-button type="primary" :loading="busy" @click="input?.click()">选择表格并导入</el-button>
     </p>
-    <section v-if="refused" class="faults" role="alert">
-      <p><b>{{ plainText(refused.name) }}：{{ refused.problem.message }}</b> <CodeLink :code="refused.problem.code" /></p>
+    <section v-if="failure" class="faults" role="alert">
+      <p><b>{{ plainText(failure.name) }}：{{ failure.problem.message }}</b> <CodeLink :code="failure.problem.code" /></p>
       <dl>
-        <template v-for="(faults, place) in refused.problem.errors" :key="place">
+        <template v-for="(faults, place) in failure.problem.errors" :key="place">
           <dt>{{ plainText(place) }}</dt><dd><p v-for="one in faults" :key="one">{{ plainText(one) }}</p></dd>
         </template>
       </dl>

@@ -35,11 +35,11 @@ const props = defineProps<{
   state: (thing: Thing) => StateWord
   /** Its deadline. The server says whether that is running. */
   due?: (thing: Thing) => Instant | null | undefined
-  /** The deadline of a step that its list does not show, such as an appeal, while that step is open. It stands in place of `due`. */
+  /** The deadline of an open step that the entity's list does not show, such as an appeal. It replaces `due`. */
   otherDue?: (thing: Thing) => Instant | null | undefined
   /** Label and text of each fact; what is not known is left out. */
   facts: (thing: Thing) => readonly (readonly [label: string, text: string | number | null | undefined])[]
-  /** Live topic upon which the page looks again. */
+  /** The live topic that makes the page reload. */
   topic?: Topic
   /** The initial values in the form of an action. */
   given?: (thing: Thing, act: string) => FormValues
@@ -47,7 +47,7 @@ const props = defineProps<{
   fit?: (act: string) => FieldOverrides
   /** The page shows the papers itself. */
   ownPapers?: boolean | ((thing: Thing) => boolean)
-  /** Actions that the page offers itself, beside what they are about. */
+  /** Actions that the page offers itself, next to the content they concern. */
   beside?: readonly string[]
   /** Actions whose form the page has itself, although the server describes one. */
   ownForms?: readonly string[]
@@ -63,45 +63,45 @@ defineSlots<{
 }>()
 
 const columns = matchMedia('(max-width: 700px)').matches ? 1 : 2
-const ticked = isTicked(props.path) && useSession().may('readCases')
+const showsTicks = isTicked(props.path) && useSession().may('readCases')
 const load = useLoad(() => file<Thing>(props.path))
 usePage(() => load.data.value && props.title(load.data.value.thing))
 if (props.topic) useLive(props.topic, () => void load.reload())
 
-const asked = shallowRef<NextAction>()
-const asking = ref(false)
-/** The version that stood there when the form was opened: what somebody else did meanwhile is not overwritten unseen. */
-const seen = ref(0)
-const filling = ref(false)
-const at = computed(() => pathOf(props.path, asked.value?.act ?? ''))
+const action = shallowRef<NextAction>()
+const isConfirming = ref(false)
+/** The entity's version when the form was opened, so that another user's later changes are not overwritten unnoticed. */
+const seenVersion = ref(0)
+const isFormOpen = ref(false)
+const actionPath = computed(() => pathOf(props.path, action.value?.act ?? ''))
 const model = ref({ reason: '' })
 const acts = computed(() => actionButtons(load.data.value?.next.filter(one => !props.beside?.includes(one.act)), props.looks))
-const reasoned = computed(() => asked.value?.asks === 'reason')
+const needsReason = computed(() => action.value?.asks === 'reason')
 
 /** The action without a form that is being sent: the second half of a double click sends nothing. */
-let taking = ''
+let sendingKey = ''
 
-async function press(key: string) {
+async function startAction(key: string) {
   const data = load.data.value
   const next = data?.next.find(one => one.act === key)
   if (!data || !next) return
-  seen.value = data.version
-  if (next.asks === 'form' && !props.ownForms?.includes(key) && fieldsOf(pathOf(props.path, key))) [asked.value, filling.value] = [next, true]
+  seenVersion.value = data.version
+  if (next.asks === 'form' && !props.ownForms?.includes(key) && fieldsOf(pathOf(props.path, key))) [action.value, isFormOpen.value] = [next, true]
   else if (next.asks === 'form') emit('act', key, data)
-  else if (next.asks === 'reason' || next.previewPath) [asked.value, model.value, asking.value] = [next, { reason: '' }, true]
-  else if (taking !== key) {
-    taking = key
+  else if (next.asks === 'reason' || next.previewPath) [action.value, model.value, isConfirming.value] = [next, { reason: '' }, true]
+  else if (sendingKey !== key) {
+    sendingKey = key
     await perform(() => take(props.path, key, data.version), `已${next.word}`)
     await load.reload()
-    taking = ''
+    sendingKey = ''
   }
 }
 async function refresh() {
   await load.reload()
-  seen.value = load.data.value?.version ?? seen.value
+  seenVersion.value = load.data.value?.version ?? seenVersion.value
 }
 async function save() {
-  try { return await take(props.path, asked.value!.act, seen.value, reasoned.value ? model.value.reason : undefined) }
+  try { return await take(props.path, action.value!.act, seenVersion.value, needsReason.value ? model.value.reason : undefined) }
   catch (thrown) {
     if (asProblem(thrown).status === 409) await refresh()
     throw thrown
@@ -115,7 +115,7 @@ defineExpose({ reload: load.reload })
     <template #default="{ data }">
       <DetailPage :title="title(data.thing)" :subtitle="subtitle?.(data.thing)" :state="state(data.thing)"
         :due="otherDue?.(data.thing) ?? (data.running ? due?.(data.thing) : undefined) ?? undefined"
-        :acts="acts" :time-line="historyOf(data.steps)" :sections="[{ key: 'facts', title: '登记内容' }]" @act="press">
+        :acts="acts" :time-line="historyOf(data.steps)" :sections="[{ key: 'facts', title: '登记内容' }]" @act="startAction">
         <template #section-facts>
           <el-descriptions :column="columns" border size="small">
             <template v-for="[label, text] in facts(data.thing)" :key="label">
@@ -127,22 +127,22 @@ defineExpose({ reload: load.reload })
           <slot name="texts" :thing="data.thing" />
           <PaperLinks v-if="typeof ownPapers === 'function' ? !ownPapers(data.thing) : !ownPapers" :papers="data.papers" />
           <slot :thing="data.thing" :reload="load.reload" />
-          <TickRecord v-if="ticked" :id="path.split('/').at(-1)!" :version="data.version" class="ticks" />
+          <TickRecord v-if="showsTicks" :id="path.split('/').at(-1)!" :version="data.version" class="ticks" />
         </template>
       </DetailPage>
     </template>
   </LoadState>
-  <RequestForm v-model:open="filling" :path="at" :title="asked?.word ?? ''" :verb="asked?.word ?? ''"
-    :given="load.data.value && asked ? given?.(load.data.value.thing, asked.act) : undefined"
-    :fit="asked && fit?.(asked.act)" :along="{ version: seen }" :preview="asked?.previewPath" @done="load.reload()" @stale="refresh" />
-  <ActionDialog v-model="model" v-model:open="asking" :title="asked?.word ?? ''" :verb="asked?.word ?? ''" :save="save" @done="load.reload()">
-    <FormField v-if="reasoned" v-slot="{ id }" field="reason" label="理由" required>
+  <RequestForm v-model:open="isFormOpen" :path="actionPath" :title="action?.word ?? ''" :verb="action?.word ?? ''"
+    :given="load.data.value && action ? given?.(load.data.value.thing, action.act) : undefined"
+    :fit="action && fit?.(action.act)" :along="{ version: seenVersion }" :preview="action?.previewPath" @done="load.reload()" @stale="refresh" />
+  <ActionDialog v-model="model" v-model:open="isConfirming" :title="action?.word ?? ''" :verb="action?.word ?? ''" :save="save" @done="load.reload()">
+    <FormField v-if="needsReason" v-slot="{ id }" field="reason" label="理由" required>
       <el-input :id="id" v-model="model.reason" type="textarea" :rows="3" />
     </FormField>
     <p v-else>请先阅读文书，无误后确认。</p>
-    <template v-if="asked?.previewPath" #beside>
-      <PaperPreview :path="asked.previewPath"
-        :body="!reasoned ? { version: seen } : model.reason.trim() ? { version: seen, reason: model.reason } : undefined" />
+    <template v-if="action?.previewPath" #beside>
+      <PaperPreview :path="action.previewPath"
+        :body="!needsReason ? { version: seenVersion } : model.reason.trim() ? { version: seenVersion, reason: model.reason } : undefined" />
     </template>
   </ActionDialog>
 </template>

@@ -18,19 +18,19 @@ export const mostEntries = 50
 export const choicesOf = (question: FormQuestion): [string, string][] =>
   question.answerType === 'yes_no_na' ? Object.entries(yesNoNa) : (question.choices ?? []).map(word => [word, word])
 
-/** The choices in an answer; several stand one on each line. */
+/** The choices in an answer; multiple choices are stored one per line. */
 export const chosen = (answer: string | null | undefined) => (answer ?? '').split('\n').filter(Boolean)
 
-/** The answer after a tap on a choice. Of several, a second tap takes it back. */
+/** The answer after a tap on a choice. In a multiple choice, a second tap deselects the choice. */
 export const tapped = (question: FormQuestion, answer: string | undefined, choice: string) => question.answerType === 'several'
   ? question.choices.filter(one => chosen(answer).includes(one) !== (one === choice)).join('\n') : choice
 
-/** How many entries the answer to a repeat says. */
+/** The number of entries given as the answer to a repeat question. */
 export const entries = (answer: string | undefined) => /^[1-9]\d*$/.test(answer ?? '') && Number(answer) <= mostEntries ? Number(answer) : 0
 
 export const positionOf = ({ longitude, latitude }: { longitude: number, latitude: number }) => `${longitude.toFixed(6)},${latitude.toFixed(6)}`
 
-/** A position as it was typed, with whatever stands between its two numbers made one comma. */
+/** Normalises a typed position: the separator between its two numbers becomes one comma. */
 export const typedPosition = (typed: string) => typed.normalize('NFKC').replace(/°/g, '').trim().replace(/[\s,、;]+/, ',')
 
 export const isTime = ({ answerType }: FormQuestion) => ['day', 'time', 'moment'].includes(answerType)
@@ -40,15 +40,15 @@ export const takesNumber = (question: FormQuestion) => question.answerType === '
 
 const numberIn = (text: string) => /^[+-]?(\d+\.?\d*|\.\d+)$/.test(text) ? Number(text) : NaN
 
-/** When a question is asked, whichever way that is written; undefined for always. */
+/** The condition under which a question is asked, from either `shownWhen` or `askedWhen`; undefined if it is always asked. */
 export function conditionOf({ shownWhen, askedWhen }: FormQuestion): FormCondition | undefined {
   if (!shownWhen) return askedWhen ?? undefined
   return { anyOf: shownWhen.answers.map(value => [{ item: shownWhen.item, comparison: 'equal', value, negated: false, counted: false, other: null }]) }
 }
 
-function compares({ item, comparison, counted, other, value: written }: FormTest, given: (id: string) => Asked | undefined) {
-  const textOf = (id: string) => given(id)?.answer?.answer.trim() ?? ''
-  const [question, answer, value] = [given(item)?.question, textOf(item), other ? textOf(other) : written]
+function passesTest({ item, comparison, counted, other, value: fixedValue }: FormTest, findAsked: (id: string) => Asked | undefined) {
+  const textOf = (id: string) => findAsked(id)?.answer?.answer.trim() ?? ''
+  const [question, answer, value] = [findAsked(item)?.question, textOf(item), other ? textOf(other) : fixedValue]
   if (comparison === 'answered') return answer !== ''
   const fits = (order: number) => ({ equal: order === 0, less: order < 0, atMost: order <= 0, greater: order > 0, atLeast: order >= 0 })[comparison]
   const several = question?.answerType === 'several'
@@ -60,37 +60,38 @@ function compares({ item, comparison, counted, other, value: written }: FormTest
   return fits(numberIn(answer) - numberIn(value))
 }
 
-const holds = ({ anyOf }: FormCondition, given: (id: string) => Asked | undefined) =>
-  anyOf.some(tests => tests.every(test => compares(test, given) !== test.negated))
+const conditionHolds = ({ anyOf }: FormCondition, findAsked: (id: string) => Asked | undefined) =>
+  anyOf.some(tests => tests.every(test => passesTest(test, findAsked) !== test.negated))
 
-function inEntry(form: FormDefinition, repeat: FormQuestion, member: FormQuestion, entry: number): FormQuestion {
+function questionForEntry(form: FormDefinition, repeat: FormQuestion, member: FormQuestion, entry: number): FormQuestion {
   const numbered = (id: string) => form.items.some(one => one.id === id && one.repeat === repeat.id) ? `${id}~${entry}` : id
-  const within = (condition: FormCondition | null | undefined) => condition
+  const renumber = (condition: FormCondition | null | undefined) => condition
     && { anyOf: condition.anyOf.map(tests => tests.map(test => ({ ...test, item: numbered(test.item), other: test.other && numbered(test.other) }))) }
   return {
     ...member, id: numbered(member.id), question: `${repeat.question}（第${entry}项）${member.question}`,
-    shownWhen: null, askedWhen: within(conditionOf(member)), constraint: within(member.constraint),
+    shownWhen: null, askedWhen: renumber(conditionOf(member)), constraint: renumber(member.constraint),
   }
 }
 
-/** The questions that these answers leave to be asked: what another answer hides is neither asked nor read. Those of a repeat come once for each entry. */
+/** The questions to ask, given these answers. A question hidden by another answer is neither asked nor read. The questions of a repeat appear once for each
+ * entry. */
 export function asked(form: FormDefinition, answers: FormAnswer[]) {
-  const given = new Map(answers.map(one => [one.itemId, one]))
+  const findAsked = new Map(answers.map(one => [one.itemId, one]))
   const found = new Map<string, Asked>()
   function ask(question: FormQuestion) {
     const when = conditionOf(question)
-    if (!when || holds(when, id => found.get(id))) found.set(question.id, { question, answer: given.get(question.id) })
+    if (!when || conditionHolds(when, id => found.get(id))) found.set(question.id, { question, answer: findAsked.get(question.id) })
   }
   for (const question of form.items.filter(one => !one.repeat)) {
     ask(question)
     const count = question.answerType === 'repeat' ? entries(found.get(question.id)?.answer?.answer.trim()) : 0
     for (let entry = 1; entry <= count; entry++)
-      for (const member of form.items.filter(one => one.repeat === question.id)) ask(inEntry(form, question, member, entry))
+      for (const member of form.items.filter(one => one.repeat === question.id)) ask(questionForEntry(form, question, member, entry))
   }
   return [...found.values()]
 }
 
-/** The questions in runs under one heading. */
+/** Groups consecutive questions that have the same heading. */
 export function grouped(all: readonly Asked[]) {
   const groups: Asked[][] = []
   for (const [at, one] of all.entries()) {
@@ -103,7 +104,8 @@ export function grouped(all: readonly Asked[]) {
 /** Whether an answer is a finding, which asks what was seen and points to the causes. */
 export function isFinding({ question, answer }: Asked) {
   const text = answer?.answer.trim()
-  return !!text && (question.findingWhen ? holds(question.findingWhen, () => ({ question, answer })) : question.answerType === 'yes_no_na' && text === 'no')
+  return !!text && (question.findingWhen ? conditionHolds(question.findingWhen, () => ({ question, answer })) : question.answerType === 'yes_no_na'
+    && text === 'no')
 }
 
 /** E.g. 0至14的数值. */
@@ -121,12 +123,12 @@ function isDay(text: string) {
 const isClock = (text: string) => /^([01]\d|2[0-3]):[0-5]\d$/.test(text)
 const isMoment = (text: string) => isDay(text.slice(0, 10)) && text[10] === 'T' && isClock(text.slice(11))
 
-function degrees(text: string) {
+function parseDegrees(text: string) {
   const [, east, north] = /^(-?\d+(?:\.\d+)?),(-?\d+(?:\.\d+)?)$/.exec(text) ?? []
   return east && north && Math.abs(Number(east)) <= 180 && Math.abs(Number(north)) <= 90 ? { east, north } : undefined
 }
 
-function wrongNumber(question: FormQuestion, answer: string) {
+function numberFault(question: FormQuestion, answer: string) {
   const [{ range, unit }, number] = [question, numberIn(answer)]
   if (!takesNumber(question) || (isConcentration(question) && undetected(answer))) return false
   if (Number.isNaN(number)) return unit ? `请只填数值，单位为${unit}。` : '请只填数值。'
@@ -134,28 +136,29 @@ function wrongNumber(question: FormQuestion, answer: string) {
     && (question.constraintMessage ?? `请填写${rangeText(range)}。`)
 }
 
-function unreadable(question: FormQuestion, answer: string) {
+function formatFault(question: FormQuestion, answer: string) {
   const notListed = (some: string[]) => new Set(some.filter(one => question.choices.includes(one))).size < some.length && `请从${question.choices.join('、')}中选择。`
   switch (question.answerType) {
     case 'yes_no_na': return !Object.keys(yesNoNa).includes(answer) && '请答是、否或者不适用。'
     case 'choice': return notListed([answer])
     case 'several': return notListed(chosen(answer))
-    case 'number': return wrongNumber(question, answer)
+    case 'number': return numberFault(question, answer)
     case 'day': return !isDay(answer) && '请填写日期。'
     case 'time': return !isClock(answer) && '请填写时刻。'
     case 'moment': return !isMoment(answer) && '请填写日期和时刻。'
-    case 'position': return !degrees(answer) && '请先写经度，再写纬度，如109.94,33.87。'
+    case 'position': return !parseDegrees(answer) && '请先写经度，再写纬度，如109.94,33.87。'
     case 'repeat': return answer !== '0' && !entries(answer) && `请填写0至${mostEntries}的整数。`
     default: return false
   }
 }
 
-/** Why the answer that was given cannot stand; undefined when it can, or there is none. `all` are the questions asked with it. */
+/** Why the given answer is invalid; undefined if it is valid or missing. `all` are the questions asked with it. */
 export function wrong(one: Asked, all: readonly Asked[]) {
   const [{ question }, answer] = [one, one.answer?.answer.trim()]
   if (!answer) return undefined
-  const unmet = question.constraint && !holds(question.constraint, id => id === question.id ? one : all.find(other => other.question.id === id))
-  return unreadable(question, answer) || (unmet ? question.constraintMessage ?? '答案不符合清单的要求，请核对。' : undefined)
+  const breaksConstraint = question.constraint
+    && !conditionHolds(question.constraint, id => id === question.id ? one : all.find(other => other.question.id === id))
+  return formatFault(question, answer) || (breaksConstraint ? question.constraintMessage ?? '答案不符合清单的要求，请核对。' : undefined)
 }
 
 /** A reading below the detection limit as laboratories write it: 未检出, ND, <0.05 or 0.05L. Undefined for any other; `limit` where it is named. */
@@ -184,7 +187,7 @@ export function answerText(question: FormQuestion, answer: string) {
   if (question.answerType === 'day' && isDay(answer)) return paperDate(answer)
   if (question.answerType === 'time' && isClock(answer)) return clock(answer)
   if (question.answerType === 'moment' && isMoment(answer)) return paperDate(answer.slice(0, 10)) + clock(answer.slice(11))
-  const place = question.answerType === 'position' && degrees(answer)
+  const place = question.answerType === 'position' && parseDegrees(answer)
   if (place) return `${place.east.replace(/^-?/, sign => sign ? '西经' : '东经')}°、${place.north.replace(/^-?/, sign => sign ? '南纬' : '北纬')}°`
   const below = isConcentration(question) && undetected(answer)
   if (below) return undetectedText(below, question.unit ?? '')

@@ -10,7 +10,7 @@ export interface ClockReading {
 }
 
 const HOUR = DAY / 24
-// Of a term of hours whose beginning is not known.
+// How long before its end a term of hours counts as near, when its beginning is not known.
 const LAST_HOURS = 3 * HOUR
 
 /** By how many days something was done after its last day; 0 when in time or when either day is not known. */
@@ -18,12 +18,12 @@ export const daysLate = (due: string | null | undefined, done: string | null | u
   due && done ? Math.max(0, Math.round((toMillis(done) - toMillis(due)) / DAY)) : 0
 
 // Terms of days are counted by the calendar, the same from morning to evening: on 24 December, 31 December is 7 days away.
-function span(before: string, now: number, end: number): Omit<ClockReading, 'state'> {
+function describeSpan(prefix: string, now: number, end: number): Omit<ClockReading, 'state'> {
   const size = Math.abs(end - now)
-  // Whole hours only: with 1 h 40 min left nobody is promised two.
-  if (size < 2 * DAY) return { word: `${before} ${spanText(size < HOUR ? size : size - size % HOUR)}` }
+  // Rounds down to whole hours, so that 1 h 40 min left is never shown as two hours.
+  if (size < 2 * DAY) return { word: `${prefix} ${spanText(size < HOUR ? size : size - size % HOUR)}` }
   const days = Math.abs(toMillis(dateText(end - 1)) - toMillis(dateText(now))) / DAY
-  return { word: `${before} ${days} 天`, day: dayText(end - 1).replace(/^\d+年/, '') }
+  return { word: `${prefix} ${days} 天`, day: dayText(end - 1).replace(/^\d+年/, '') }
 }
 
 /**
@@ -39,12 +39,12 @@ export function readClock(
   const dateOnly = typeof due === 'string' && /^\d{4}-\d{2}-\d{2}$/.test(due)
   const end = toMillis(due) + (dateOnly ? DAY : 0)
   if (Number.isNaN(end)) return { state: 'none', word: '无时限' }
-  const left = end - now
-  if (left < 0) return { state: 'overdue', ...span('逾期', now, end) }
-  const whole = how.since === null || how.since === undefined ? 0 : end - toMillis(how.since)
+  const millisLeft = end - now
+  if (millisLeft < 0) return { state: 'overdue', ...describeSpan('逾期', now, end) }
+  const termLength = how.since === null || how.since === undefined ? 0 : end - toMillis(how.since)
   const endsWithDay = dateText(end - 1000) !== dateText(end + 1000)
-  const near = whole > 0 ? Math.max(Math.min(DAY, whole / 4), whole / 10) : endsWithDay ? DAY : LAST_HOURS
-  return left <= near
-    ? { state: 'near', ...span('临近，剩', now, end) }
-    : { state: 'in-time', ...span('剩', now, end) }
+  const nearMillis = termLength > 0 ? Math.max(Math.min(DAY, termLength / 4), termLength / 10) : endsWithDay ? DAY : LAST_HOURS
+  return millisLeft <= nearMillis
+    ? { state: 'near', ...describeSpan('临近，剩', now, end) }
+    : { state: 'in-time', ...describeSpan('剩', now, end) }
 }

@@ -12,7 +12,7 @@ export function rowsOf(tree: readonly Division[], above: readonly { code: string
   return [...above.map(({ code, name }, depth) => ({ code, name, depth, within: '' })), ...walk(tree, above.length, '')]
 }
 
-/** What a picker draws: the first matches of what was typed, else as many whole levels as stay short, with the one that is chosen. */
+/** The rows that a picker shows: the first matches of the typed text, or else as many whole levels as fit in a short list, plus the chosen division. */
 export function offered(rows: readonly DivisionRow[], typed: string, chosen?: string | null): DivisionRow[] {
   const text = typed.replace(/\s/g, '')
   if (text) return rows.filter(one => one.name.includes(text) || one.code.startsWith(text) || (one.within + one.name).startsWith(text)).slice(0, most)

@@ -4,20 +4,20 @@ import 'element-plus/es/components/message/style/css'
 import 'element-plus/es/components/message-box/style/css'
 import { asProblem } from '@/api/problem'
 
-let kept = 0
+let pendingShownAt = 0
 
-/** It waits for a signature, or goes on in the background: until the page has had its say, nothing else is called done. */
+/** Reports that an action awaits a signature or continues in the background. Success messages are suppressed for the next second. */
 export function showPending(text: string) {
-  kept = Date.now()
+  pendingShownAt = Date.now()
   ElMessage({ type: 'success', message: text, grouping: true, duration: 6000 })
 }
 
-/** A short word that something was done. */
+/** Shows a brief success message. */
 export function showSuccess(text: string) {
-  if (Date.now() - kept > 1000) ElMessage({ type: 'success', message: text, grouping: true })
+  if (Date.now() - pendingShownAt > 1000) ElMessage({ type: 'success', message: text, grouping: true })
 }
 
-const showing = new Set<string>()
+const shownTexts = new Set<string>()
 
 /** Shows any thrown value: what, why, what next, and its code. */
 export function showProblem(thrown: unknown) {
@@ -27,10 +27,10 @@ export function showProblem(thrown: unknown) {
   const text = [...new Set([problem.title, problem.detail, ...fields].filter(Boolean).map(part => part.replace(/。$/, '')))].join('；')
   const link = (href: string, words: string) => h('a', { href, target: '_blank', rel: 'noopener' }, words)
   const message = h('span', [`${text}（`, link(`/help/${problem.code}`, '错误代码'), '）', problem.path && link(problem.path, '去补全 ›')])
-  // The same refusal is not said twice at a time.
-  if (showing.has(text)) return
-  showing.add(text)
-  ElMessage({ type: 'error', message, duration: 8000, showClose: true, onClose: () => showing.delete(text) })
+  // The same refusal is not shown twice at once.
+  if (shownTexts.has(text)) return
+  shownTexts.add(text)
+  ElMessage({ type: 'error', message, duration: 8000, showClose: true, onClose: () => shownTexts.delete(text) })
 }
 
 /** Runs an action; on a refusal, shows it and returns undefined. */
@@ -46,7 +46,7 @@ export async function perform<T>(work: () => Promise<T>, done?: string): Promise
   }
 }
 
-/** Asks before what cannot be undone. The text names the object. */
+/** Asks for confirmation before an action that cannot be undone. The text names the object. */
 export async function confirmAction(text: string, verb: string): Promise<boolean> {
   try {
     await ElMessageBox.confirm(text, `确认${verb}`, { confirmButtonText: verb, cancelButtonText: '取消', type: 'warning' })

@@ -10,13 +10,13 @@ export type Change = (before: FormAnswer) => Partial<FormAnswer>
 
 export const ended = (text: string) => /[。！？]$/.test(text.trim()) || !text.trim() ? text.trim() : `${text.trim()}。`
 
-const blank = /\{[^{}\s]{1,12}\}/g
-const finds = (question: FormQuestion, answer: string) => isFinding({ question, answer: { itemId: question.id, answer, note: '' } })
+const blankPattern = /\{[^{}\s]{1,12}\}/g
+const isFindingAnswer = (question: FormQuestion, answer: string) => isFinding({ question, answer: { itemId: question.id, answer, note: '' } })
 
-/** Of 是 and 否 the one that means that nothing is wrong; undefined where the question does not ask whether something is wrong. */
+/** Whichever of 是 and 否 means that nothing is wrong; undefined if the question does not ask whether something is wrong. */
 export function cleanAnswer(question: FormQuestion) {
-  if (question.answerType !== 'yes_no_na' || finds(question, 'yes') === finds(question, 'no')) return undefined
-  return finds(question, 'no') ? 'yes' : 'no'
+  if (question.answerType !== 'yes_no_na' || isFindingAnswer(question, 'yes') === isFindingAnswer(question, 'no')) return undefined
+  return isFindingAnswer(question, 'no') ? 'yes' : 'no'
 }
 
 export const isClean = ({ question, answer }: Asked) => !!answer && answer.answer === cleanAnswer(question)
@@ -31,15 +31,13 @@ export const nothingFound = (question: FormQuestion): Change => before => before
 export const nothingFoundText = (group: readonly Asked[]) =>
   group.some(one => one.answer?.answer && (cleanAnswer(one.question) || isFinding(one))) ? `其余 ${openChecks(group).length} 项未发现问题` : '本组未发现问题'
 
-/** What the officer said with an answer, which is less than 是 where he gave it for a whole group. */
+/** The answer as displayed. An answer given for a whole group claims less than 是, so it reads 未发现问题. */
 export const saidText = (one: Asked) => one.answer?.together && isClean(one) ? '未发现问题' : answerText(one.question, one.answer?.answer ?? '')
 
-/**
- * The facts that are offered after an answer. A checklist's sentence for 是 or 否 may say more than was asked, so it is offered like them.
- * One that only repeats the question, or says “this or that” of a finding, is not.
- */
+/** The facts offered after an answer. A checklist's sentence for 是 or 否 may say more than was asked, so it is offered as a fact too, unless it only repeats the
+ * question or describes a finding as “this or that”. */
 export function factsOffered(question: FormQuestion, answer: string): Schemas['FormFact'][] {
-  const finding = finds(question, answer)
+  const finding = isFindingAnswer(question, answer)
   if (finding && question.facts?.length) return question.facts
   const sentence = cleanAnswer(question) && (answer === 'yes' || answer === 'no') ? question.says?.[answer] : undefined
   if (!sentence || (finding ? sentence.includes('或') : sentence === ended(question.question.replace('是否', '')))) return []
@@ -50,7 +48,7 @@ const chosenFacts = (question: FormQuestion, answer: string, { facts }: Wording)
 
 /** The blanks of the chosen facts, each name once, with what was filled in. */
 export function blanksOf(question: FormQuestion, answer: string, wording: Wording) {
-  const names = chosenFacts(question, answer, wording).flatMap(one => one.sentence.match(blank) ?? []).map(name => name.slice(1, -1))
+  const names = chosenFacts(question, answer, wording).flatMap(one => one.sentence.match(blankPattern) ?? []).map(name => name.slice(1, -1))
   const filled = new Map(Object.entries(wording.blanks))
   return [...new Set(names)].map(name => ({ name, text: filled.get(name) ?? '' }))
 }
@@ -58,21 +56,21 @@ export function blanksOf(question: FormQuestion, answer: string, wording: Wordin
 /** The chosen sentences and the officer's own words. A blank that is still empty shows its name. */
 export function wordingText(question: FormQuestion, answer: string, wording: Wording) {
   const filled = new Map(blanksOf(question, answer, wording).map(({ name, text }) => [`{${name}}`, text.trim() || `〔${name}〕`]))
-  return chosenFacts(question, answer, wording).map(one => ended(one.sentence.replace(blank, name => filled.get(name)!))).join('') + wording.own
+  return chosenFacts(question, answer, wording).map(one => ended(one.sentence.replace(blankPattern, name => filled.get(name)!))).join('') + wording.own
 }
 
-// A sentence with a gap is no note yet, so no record can be sealed with it.
+// A sentence with an empty blank is not a note yet, so no record can be sealed with it.
 const noteOf = (question: FormQuestion, answer: string, wording: Wording) =>
   blanksOf(question, answer, wording).every(one => one.text.trim()) ? wordingText(question, answer, wording) : ''
 
-/** What the note was made of. A note that was written in another way is all the officer's own. */
+/** The wording from which the note was built. A note written in another way counts entirely as the officer's own words. */
 export const wordingOf = (question: FormQuestion, { answer, note, wording }: FormAnswer): Wording =>
   wording && noteOf(question, answer, wording) === note ? wording : { facts: [], blanks: {}, own: note }
 
 export const emptyBlanks = (question: FormQuestion, given: FormAnswer) =>
   blanksOf(question, given.answer, wordingOf(question, given)).filter(one => !one.text.trim()).map(one => one.name)
 
-function worded(question: FormQuestion, answer: string, wording: Wording) {
+function wordingFields(question: FormQuestion, answer: string, wording: Wording) {
   const facts = chosenFacts(question, answer, wording).map(one => one.label)
   return { note: noteOf(question, answer, wording), wording: facts.length > 0 ? { ...wording, facts } : undefined }
 }
@@ -80,13 +78,13 @@ function worded(question: FormQuestion, answer: string, wording: Wording) {
 function reword(question: FormQuestion, change: (was: Wording) => Partial<Wording>): Change {
   return before => {
     const was = wordingOf(question, before)
-    return worded(question, before.answer, { ...was, ...change(was) })
+    return wordingFields(question, before.answer, { ...was, ...change(was) })
   }
 }
 
-/** Gives an answer. Facts that were chosen for another answer go; the officer's own words stay. */
+/** Sets an answer. Facts chosen for another answer are removed; the officer's own words stay. */
 export const answering = (question: FormQuestion, answer: string): Change => before =>
-  ({ answer, together: undefined, ...worded(question, answer, wordingOf(question, before)) })
+  ({ answer, together: undefined, ...wordingFields(question, answer, wordingOf(question, before)) })
 
 export const togglingFact = (question: FormQuestion, label: string) =>
   reword(question, ({ facts }) => ({ facts: facts.includes(label) ? facts.filter(one => one !== label) : [...facts, label] }))

@@ -5,7 +5,7 @@ export type FieldErrors = Readonly<Record<string, readonly string[]>>
 
 export interface FormTie {
   errors: Readonly<Ref<FieldErrors>>
-  /** Each field tells its label, so that the list on top can speak Chinese. */
+  /** Each field registers its label, so that the error list on top can name the field in Chinese. */
   name: (field: string, label: string, id: string) => void
 }
 

@@ -6,46 +6,46 @@ import { today } from './format'
 /** The fields of what is sent to a path, as the server describes them; undefined where the page has a form of its own. */
 export function fieldsOf(path: string): readonly AskedField[] | undefined {
   const parts = path.split('/')
-  return Object.entries(forms).find(([known]) => {
-    const template = known.split('/')
+  return Object.entries(forms).find(([knownPath]) => {
+    const template = knownPath.split('/')
     return template.length === parts.length && template.every((part, at) => part === '{}' || part === parts[at])
   })?.[1]
 }
 
 /** Whether an action on the entity at this address asks for ticks. */
-export const isTicked = (thing: string) => Object.entries(forms).some(([known, fields]) =>
-  known.startsWith(`${thing.replace(/[^/]+$/, '{}')}/`) && fields.some(field => field.kind === 'ticks'))
+export const isTicked = (thing: string) => Object.entries(forms).some(([knownPath, fields]) =>
+  knownPath.startsWith(`${thing.replace(/[^/]+$/, '{}')}/`) && fields.some(field => field.kind === 'ticks'))
 
-/** What a form holds: by field, nothing where a person gave nothing. */
+/** The values of a form by field; empty where the user entered nothing. */
 export type FormValues = Record<string, unknown>
 
-/** A field with what only the page knows of it. */
+/** A field, with the additions that only the page knows. */
 export interface ShownField extends AskedField {
-  /** By the word that is sent. */
+  /** The labels of the choices, by the value that is sent. */
   choices?: Readonly<Record<string, string>>
   offers?: readonly string[]
-  /** It is asked only while this holds of what is entered. */
+  /** The field is shown only while this is true of the entered values. */
   when?: (filled: FormValues) => boolean
-  /** The assistant can draft it. */
+  /** Set if the assistant can draft this field. */
   draft?: DraftOf
   /** A control of the page: it takes `id` and `v-model`, and the props that `takes` gives. `fault` says what its value still lacks. */
   control?: { is: Component, takes?: (filled: FormValues) => object, fault?: (filled: FormValues) => string | undefined }
-  /** Of ticks: `<id of the thing>/<name of the act>`, where the path of the form does not end so. */
+  /** For a ticks field: `<id of the thing>/<name of the act>`, if the form's path does not end that way. */
   ticksOf?: string
 }
 
-/** Where the form of one reader differs from what the server describes for all: by field, `null` for one that is not his. */
+/** How one user's form differs from the server's general description, by field; `null` removes a field for that user. */
 export type FieldOverrides = Readonly<Record<string, Partial<ShownField> | null>>
 
 /** A form: where it is sent, and what the page knows beyond the server's description. */
 export interface FormOptions {
   /** Where it is sent, e.g. `/api/passes`. */
   path: string
-  /** What sending will do, said beside the button. */
+  /** A note beside the button on what sending will do. */
   next?: string
-  /** What has to be known to answer, above the fields. */
+  /** Information needed to fill in the form, shown above the fields. */
   about?: readonly (readonly [label: string, text: string])[]
-  /** What stands in the fields at first. */
+  /** The initial values of the fields. */
   given?: FormValues
   fit?: FieldOverrides
   /** The fields, where they are not those of the path. */
@@ -60,7 +60,7 @@ export interface FormOptions {
   preview?: string | null
   /** A control needs more room than a small dialog has. */
   wide?: boolean
-  /** Sends it, where that is more than one call. */
+  /** Sends the form, where that takes more than one call. */
   send?: (body: FormValues, filled: FormValues) => Promise<unknown>
 }
 
@@ -80,7 +80,7 @@ export function fieldsIn({ path, own, fit, adds = [], order = [] }: FormOptions)
   return [...overrideFields(own ?? fieldsOf(path) ?? [], fit), ...adds].sort((one, other) => place(one) - place(other))
 }
 
-/** Those that are asked with what is entered so far. */
+/** The fields that are shown, given the values entered so far. */
 export const shownOf = (fields: readonly ShownField[], filled: FormValues) => fields.filter(field => field.when?.(filled) !== false)
 
 const blankOf = (kind: AskedField['kind']) =>
@@ -99,8 +99,8 @@ const isEmpty = (value: unknown) => (typeof value === 'string' ? !value.trim() :
 function faultOf({ key, label, kind, required, picks, control }: ShownField, filled: FormValues) {
   if (kind === 'tick') return required && !filled[key] ? `请勾选“${label}”。` : undefined
   if (!required || !isEmpty(filled[key])) return control?.fault?.(filled)
-  const chosen = picks === 'colleagueId' || ['choice', 'radio', 'several', 'firm', 'county', 'day', 'moment'].includes(kind)
-  return `${kind === 'file' || kind === 'files' ? '请上传' : chosen ? '请选择' : '请填写'}${label}。`
+  const isChoice = picks === 'colleagueId' || ['choice', 'radio', 'several', 'firm', 'county', 'day', 'moment'].includes(kind)
+  return `${kind === 'file' || kind === 'files' ? '请上传' : isChoice ? '请选择' : '请填写'}${label}。`
 }
 
 /** Required fields that nobody filled in, and what the controls of the page lack. */
@@ -110,7 +110,7 @@ export const validateFields = (fields: readonly ShownField[], filled: FormValues
     return fault ? [[field.key, [fault]]] : []
   }))
 
-/** As it is sent: what is not asked, or optional and empty, is left out, so that the server takes its own value; a file by its id. */
+/** The values as they are sent. Hidden fields and empty optional fields are left out, so that the server uses its defaults; a file is sent as its id. */
 export const toSend = (fields: readonly ShownField[], filled: FormValues): FormValues =>
   Object.fromEntries(fields.flatMap(({ key, kind, required, empty, when }) => {
     if (when?.(filled) === false || (!required && isEmpty(filled[key]))) return empty === undefined ? [] : [[key, empty]]
@@ -118,8 +118,8 @@ export const toSend = (fields: readonly ShownField[], filled: FormValues): FormV
     return [[key, kind === 'files' ? ids() : kind === 'file' ? ids()[0] : filled[key]]]
   }))
 
-/** The body of a form that holds this. */
-export function bodyOf(asking: FormOptions, filled: FormValues): FormValues {
-  const entered = toSend(fieldsIn(asking), filled)
-  return { ...Object.fromEntries(Object.entries(entered).filter(([key]) => !asking.adds?.some(field => field.key === key))), ...asking.more?.(entered) }
+/** The request body for a form with these values. */
+export function bodyOf(options: FormOptions, filled: FormValues): FormValues {
+  const entered = toSend(fieldsIn(options), filled)
+  return { ...Object.fromEntries(Object.entries(entered).filter(([key]) => !options.adds?.some(field => field.key === key))), ...options.more?.(entered) }
 }

@@ -14,9 +14,9 @@ export function toMillis(value: Instant): number {
   return Date.parse(/(?:Z|[+-]\d{2}:?\d{2})$/i.test(value) ? value : `${value.replace(' ', 'T')}+08:00`)
 }
 
-const two = (n: number) => String(n).padStart(2, '0')
+const padTwo = (n: number) => String(n).padStart(2, '0')
 
-function wall(value: Instant) {
+function beijingParts(value: Instant) {
   const at = new Date(toMillis(value) + BEIJING)
   return {
     year: at.getUTCFullYear(), month: at.getUTCMonth() + 1, day: at.getUTCDate(),
@@ -26,8 +26,8 @@ function wall(value: Instant) {
 
 /** 2026-11-21 */
 export function dateText(value: Instant): string {
-  const t = wall(value)
-  return `${t.year}-${two(t.month)}-${two(t.day)}`
+  const t = beijingParts(value)
+  return `${t.year}-${padTwo(t.month)}-${padTwo(t.day)}`
 }
 
 /** The Beijing day of this moment, or that many days later, as `yyyy-MM-dd`. */
@@ -35,13 +35,13 @@ export const today = (later = 0) => dateText(Date.now() + later * DAY)
 
 /** 12月9日, never with a year, of a day given as `yyyy-MM-dd`. */
 export const monthAndDay = (day: string) => `${Number(day.slice(5, 7))}月${Number(day.slice(8))}日`
-/** 12月9日, with its year when it is another: a Beijing day as people say it. */
+/** A Beijing day as people say it: 12月9日, with the year if it is not the current year. */
 export const dayName = (day: string) =>
   `${day.slice(0, 4) === today().slice(0, 4) ? '' : `${day.slice(0, 4)}年`}${monthAndDay(day)}`
-export const thisYear = () => wall(Date.now()).year
+export const thisYear = () => beijingParts(Date.now()).year
 
 /** The day that a cell of a date picker stands for. Pickers count by the clock of the machine. */
-export const dayOfCell = (cell: Date) => `${cell.getFullYear()}-${two(cell.getMonth() + 1)}-${two(cell.getDate())}`
+export const dayOfCell = (cell: Date) => `${cell.getFullYear()}-${padTwo(cell.getMonth() + 1)}-${padTwo(cell.getDate())}`
 
 /** The cell of a date picker that stands for a day. */
 export const cellOfDay = (day: string) => new Date(`${day}T00:00:00`)
@@ -52,7 +52,7 @@ export const monthStart = (year: number, month: number) => new Date(Date.UTC(yea
 /** First and last day of the month of a day, as `yyyy-MM-dd`. */
 export function monthDays(day: string): [string, string] {
   const [year, month] = day.split('-').map(Number) as [number, number]
-  return [`${day.slice(0, 7)}-01`, `${day.slice(0, 7)}-${two(new Date(Date.UTC(year, month, 0)).getUTCDate())}`]
+  return [`${day.slice(0, 7)}-01`, `${day.slice(0, 7)}-${padTwo(new Date(Date.UTC(year, month, 0)).getUTCDate())}`]
 }
 
 /** Monday is 1, Sunday is 7. */
@@ -66,15 +66,15 @@ export const minuteText = (value: Instant) => fullText(value).slice(0, 16)
 
 /** 2026-11-21 14:05:09 */
 export function fullText(value: Instant): string {
-  const t = wall(value)
-  return `${dateText(value)} ${two(t.hour)}:${two(t.minute)}:${two(t.second)}`
+  const t = beijingParts(value)
+  return `${dateText(value)} ${padTwo(t.hour)}:${padTwo(t.minute)}:${padTwo(t.second)}`
 }
 
 /** 11月21日 14:05, with the year when it is not this one. */
 export function shortText(value: Instant, now: Instant = Date.now()): string {
-  const t = wall(value)
-  const year = t.year === wall(now).year ? '' : `${t.year}年`
-  return `${year}${t.month}月${t.day}日 ${two(t.hour)}:${two(t.minute)}`
+  const t = beijingParts(value)
+  const year = t.year === beijingParts(now).year ? '' : `${t.year}年`
+  return `${year}${t.month}月${t.day}日 ${padTwo(t.hour)}:${padTwo(t.minute)}`
 }
 
 /** 11月21日, with the year when it is not this one. */
@@ -86,14 +86,14 @@ export const dueText = (value?: Instant | null) =>
 
 /** From when to when; a day is said once: 11月21日 10:00 至 11:30. */
 export function stretchText(from: Instant, to: Instant): string {
-  const [begin, end] = [wall(from), wall(to)]
+  const [begin, end] = [beijingParts(from), beijingParts(to)]
   const sameDay = begin.year === end.year && begin.month === end.month && begin.day === end.day
-  return `${shortText(from)} 至 ${sameDay ? `${two(end.hour)}:${two(end.minute)}` : shortText(to)}`
+  return `${shortText(from)} 至 ${sameDay ? `${padTwo(end.hour)}:${padTwo(end.minute)}` : shortText(to)}`
 }
 
 /** 2026年11月21日, as in papers. */
 export function paperDate(value: Instant): string {
-  const t = wall(value)
+  const t = beijingParts(value)
   return `${t.year}年${t.month}月${t.day}日`
 }
 
@@ -105,7 +105,7 @@ export function spanText(millis: number): string {
   return `${Math.round(minutes / 1440)} 天`
 }
 
-/** Three digits, as much as a look needs: 5.55, 56.5, 168, 0.270. */
+/** A number with three significant digits, enough for a glance: 5.55, 56.5, 168, 0.270. */
 export function shortNumber(value: number): string {
   const size = Math.abs(value)
   if (size >= 99.95) return String(Math.round(value))
@@ -131,12 +131,12 @@ export function sizeText(bytes: number): string {
   return `${numberText(bytes / 1024 / 1024, 1)} MB`
 }
 
-// Signs that turn or hide text are shown, so that a name cannot pretend to be another.
-const hidden = /[\u200b-\u200f\u202a-\u202e\u2060-\u2064\u2066-\u2069\ufeff]/g
+// Characters that reverse or hide text. They are made visible, so that one name cannot pass for another.
+const invisibleChars = /[\u200b-\u200f\u202a-\u202e\u2060-\u2064\u2066-\u2069\ufeff]/g
 
 /** Text from people with bidi controls and zero-width characters made visible. */
 export const plainText = (text: string) =>
-  text.replace(hidden, sign => `⟦U+${sign.charCodeAt(0).toString(16).toUpperCase()}⟧`)
+  text.replace(invisibleChars, sign => `⟦U+${sign.charCodeAt(0).toString(16).toUpperCase()}⟧`)
 
 /** A unit as people write it: mg/m³, not mg/m3. */
 export const unitText = (unit?: string | null) => (unit ?? '').replace('m3', 'm³').replace('ug', 'μg').replace('count/', '个/')

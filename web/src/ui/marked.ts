@@ -1,4 +1,4 @@
-/** A line in pieces, those that belong to one of the words marked. */
+/** Splits a line into pieces, and marks those that match one of the words. */
 export function marked(line: string, words: readonly string[]) {
   if (!words.length) return [{ text: line, hit: false }]
   const [lower, marks] = [line.toLowerCase(), Array<boolean>(line.length).fill(false)]

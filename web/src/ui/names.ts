@@ -19,7 +19,7 @@ export function offersOf({ units, usual }: Answer<'/api/departments/offers'>, pi
   ]
 }
 
-/** Those that bear the typed text in a name; who is called exactly so comes first. */
+/** The offers whose name or group contains the typed text; exact matches of a name come first. */
 export function narrowed(offers: readonly Offer[], typed: string): Offer[] {
   const names = (one: Offer) => [one.name, ...one.others ?? []]
   const found = offers.filter(one => [...names(one), one.group].some(text => text.includes(typed)))

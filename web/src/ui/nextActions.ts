@@ -11,9 +11,9 @@ export interface PageAction {
   danger?: boolean
   /** Why it cannot be done now. */
   refused?: string
-  /** Address of the form in which that is mended. */
+  /** The path of the form in which the cause of the refusal is fixed. */
   mendPath?: string
-  /** Asked before what cannot be undone; names the object. */
+  /** The confirmation question for an action that cannot be undone; it names the object. */
   confirm?: string
 }
 

@@ -7,7 +7,7 @@ export function rememberFor(name: string) { owner = name }
 
 const keyOf = (key: string) => `qj.${owner}.${key}`
 
-/** Reads what this person left here; anything unreadable counts as nothing. */
+/** Reads a value stored for this person in this browser; an unreadable value counts as missing. */
 export function recall<T>(key: string): T | undefined {
   try {
     const text = localStorage.getItem(keyOf(key))
@@ -24,13 +24,13 @@ export function remember(key: string, value: unknown) {
     else localStorage.setItem(keyOf(key), JSON.stringify(value))
   }
   catch {
-    // Storage full or forbidden: the page works, it only forgets.
+    // Storage is full or forbidden: the page still works, but remembers nothing.
   }
 }
 
-/** A value that this person finds again next time, on this machine. */
-export function useRemembered<T>(key: string, first: T): Ref<T> {
-  const value = ref(recall<T>(key) ?? first) as Ref<T>
+/** A ref whose value is stored for this person on this machine, and restored next time. */
+export function useRemembered<T>(key: string, initial: T): Ref<T> {
+  const value = ref(recall<T>(key) ?? initial) as Ref<T>
   watch(value, now => remember(key, now), { deep: true })
   return value
 }

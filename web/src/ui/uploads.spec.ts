@@ -15,8 +15,8 @@ function find(node: Node, tag: string, above: Node[] = []): Node[][] {
 const template = (text: string) => parse(text).descriptor.template!.ast as unknown as Node
 
 // A control of its own, which stands in forms as the upload does.
-const controls = ['FileUpload', 'RequestInput']
-const forms = parts.filter(part => controls.some(tag => part.text.includes(`<${tag}`)) && part.path !== join('ui', 'RequestInput.vue'))
+const controls = ['FileUpload', 'RequestInput', 'RequestFields']
+const forms = parts.filter(part => controls.some(tag => part.text.includes(`<${tag}`)) && !controls.includes(basename(part.path, '.vue')))
 
 it('knows the forms that take files', () => expect(forms.length).toBeGreaterThanOrEqual(7))
 

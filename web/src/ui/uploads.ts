@@ -3,32 +3,32 @@ import { confirmAction } from './feedback'
 
 /** Files that the server or the form does not have yet. */
 export interface Pending {
-  /** On their way up. */
+  /** The number of files still uploading. */
   going: number
-  /** Refused or broken off; to be sent again or removed. */
+  /** The number of refused or interrupted files, to be sent again or removed. */
   failed: number
   /** Stored, but not yet added to what is being written. */
   unused?: number
-  /** Something was typed that no draft keeps. */
+  /** Non-zero if there is typed text that no draft stores. */
   typed?: number
 }
 
-const tie: InjectionKey<Set<Readonly<Ref<Pending>>>> = Symbol('uploads')
+const uploadsKey: InjectionKey<Set<Readonly<Ref<Pending>>>> = Symbol('uploads')
 
-/** A control that sends files tells the form, dialog and page around it what is still missing. */
+/** Reports a control's pending uploads to the form, dialog and page around it. */
 export function reportUploads(pending: Readonly<Ref<Pending>>) {
-  const above = inject(tie, undefined)
-  above?.add(pending)
-  onBeforeUnmount(() => above?.delete(pending))
+  const parentReports = inject(uploadsKey, undefined)
+  parentReports?.add(pending)
+  onBeforeUnmount(() => parentReports?.delete(pending))
 }
 
-/** All that the controls below the calling component still miss; told further up as well. */
+/** Sums the pending uploads of the controls below the calling component, and reports the sum to its ancestors too. */
 export function gatherUploads(): ComputedRef<Required<Pending>> {
-  const below = shallowReactive(new Set<Readonly<Ref<Pending>>>())
-  const sum = (what: keyof Pending) => [...below].reduce((all, one) => all + (one.value[what] ?? 0), 0)
+  const childReports = shallowReactive(new Set<Readonly<Ref<Pending>>>())
+  const sum = (what: keyof Pending) => [...childReports].reduce((all, one) => all + (one.value[what] ?? 0), 0)
   const pending = computed(() => ({ going: sum('going'), failed: sum('failed'), unused: sum('unused'), typed: sum('typed') }))
   reportUploads(pending)
-  provide(tie, below)
+  provide(uploadsKey, childReports)
   return pending
 }
 
@@ -37,7 +37,7 @@ export const heldBack = ({ going, failed, unused }: Pending) => [
   going ? `${going} 个文件还在上传` : '', failed ? `${failed} 个文件没有传上，请重传或者移除` : '', unused ? `${unused} 个文件已传好，尚未加入` : '',
 ].filter(Boolean).join('；')
 
-/** Asks before something is closed that files are still on their way to, or in which typed text would be lost. */
+/** Asks for confirmation before closing something that has running uploads or typed text that would be lost. */
 export async function mayClose({ going, typed }: Pending) {
   if (going > 0) return confirmAction(`${going} 个文件还在上传，现在关闭，这些文件不会保存。`, '关闭')
   return !typed || confirmAction('填写的内容尚未提交，现在关闭就会丢失。', '关闭')

@@ -3,35 +3,35 @@ import { byItself, justActed } from '@/api/client'
 import type { Topic } from '@/api/words'
 import type { Load } from './useLoad'
 
-type Hearer = (topic: string, ids?: string[]) => void
-const hearers = new Set<Hearer>()
+type Listener = (topic: string, ids?: string[]) => void
+const listeners = new Set<Listener>()
 const EVERYTHING = '*'
 let source: EventSource | undefined
-let retry = 2_000
-let broken = false
+let retryDelay = 2_000
+let wasInterrupted = false
 
 // One stream for the whole tab, open while anybody listens and the tab is shown: without HTTP/2 a browser has only six connections to a server, over all its
 // tabs.
-function open() {
-  if (source || hearers.size === 0 || document.visibilityState === 'hidden') return
+function openStream() {
+  if (source || listeners.size === 0 || document.visibilityState === 'hidden') return
   source = new EventSource('/api/live')
-  source.onopen = () => { retry = 2_000 }
+  source.onopen = () => { retryDelay = 2_000 }
   source.onmessage = event => {
-    const said: unknown = JSON.parse(String(event.data))
-    if (typeof said === 'object' && said !== null && 'topic' in said) {
-      const topic = String(said.topic)
-      const ids = 'ids' in said && Array.isArray(said.ids) ? said.ids.map(String) : undefined
-      // What changed while the line was down was not heard: look at all of it again.
-      hearers.forEach(hear => hear(topic === 'connected' && broken ? EVERYTHING : topic, ids))
-      if (topic === 'connected') broken = false
+    const signal: unknown = JSON.parse(String(event.data))
+    if (typeof signal === 'object' && signal !== null && 'topic' in signal) {
+      const topic = String(signal.topic)
+      const ids = 'ids' in signal && Array.isArray(signal.ids) ? signal.ids.map(String) : undefined
+      // Changes made while the connection was down were missed, so every listener reloads.
+      listeners.forEach(listener => listener(topic === 'connected' && wasInterrupted ? EVERYTHING : topic, ids))
+      if (topic === 'connected') wasInterrupted = false
     }
   }
   source.onerror = () => {
-    broken = true
+    wasInterrupted = true
     if (source?.readyState !== EventSource.CLOSED) return
     source = undefined
-    setTimeout(open, retry)
-    retry = Math.min(retry * 2, 60_000)
+    setTimeout(openStream, retryDelay)
+    retryDelay = Math.min(retryDelay * 2, 60_000)
   }
 }
 
@@ -44,79 +44,77 @@ export function closeLive() {
 /** The server chooses the signals by the post in which the stream was opened, so another post needs another stream. */
 export function reopenLive() {
   closeLive()
-  open()
+  openStream()
 }
 
 document.addEventListener('visibilitychange', () => {
   if (document.visibilityState === 'hidden') { closeLive(); return }
-  if (source || hearers.size === 0) return
-  broken = true
-  open()
+  if (source || listeners.size === 0) return
+  wasInterrupted = true
+  openStream()
 })
 
-// Whoever is on duty watches the board without touching it; alarms that nobody answers are told outside.
-const attended = () => location.pathname === '/duty' || justActed()
+// A user on duty watches the board without touching it; unanswered alarms are sent outside the system.
+const isAttended = () => location.pathname === '/duty' || justActed()
 
-const waiting = new Set<() => void>()
-let looking = false
+const refreshQueue = new Set<() => void>()
+let isRefreshing = false
 
-// A tab runs one refresh at a time, and none twice for one wait: so a busy server is asked no faster than it answers.
-async function inTurn(look: () => void) {
-  waiting.add(look)
-  if (looking) return
-  looking = true
+// A tab runs one refresh at a time and queues each only once, so a busy server is asked no faster than it answers.
+async function queueRefresh(refresh: () => void) {
+  refreshQueue.add(refresh)
+  if (isRefreshing) return
+  isRefreshing = true
   try {
-    for (const next of waiting) {
-      waiting.delete(next)
-      // A line that died without a word answers nothing for ever.
+    for (const next of refreshQueue) {
+      refreshQueue.delete(next)
+      // A connection that died silently never answers, so the wait is limited.
       await Promise.race([byItself(next), new Promise(resolve => setTimeout(resolve, 60_000))])
     }
   }
-  finally { looking = false }
+  finally { isRefreshing = false }
 }
 
-/**
- * Calls back when the server says "look again" about one of the topics (`orders` also hears `orders/…`).
- * Many events in half a second (or as many milliseconds as given) are one call; while the page is put aside the call waits until it is shown.
- */
-export function useLive(topics: Topic | readonly Topic[], lookAgain: () => void, within = 500) {
-  listen(topics, lookAgain, within, () => true)
+/** Calls back when the server signals a change in one of the topics (`orders` also matches `orders/…`). Many events within half a second (or the given
+ * milliseconds) cause one call; while the page is in the background, the call waits until it is shown. */
+export function useLive(topics: Topic | readonly Topic[], reload: () => void, delayMillis = 500) {
+  listen(topics, reload, delayMillis, () => true)
 }
 
-/** Live updates for the detail page of one entity. Where a signal says which entities changed, this calls back only if one of the answers names one of them. An
- * answer that is missing or on its way may name anything. */
-export function useLiveFor(shown: Load<unknown> | Load<unknown>[], topics: Topic | readonly Topic[], lookAgain: () => void) {
-  listen(topics, lookAgain, 500, ids => [shown].flat().some(({ data, loading, problem }) => {
+/** Live updates for the detail page of one entity. If a signal lists the changed entities, this calls back only if one of the loaded answers contains one of
+ * their ids. An answer that is missing or still loading counts as a match. */
+export function useLiveFor(shown: Load<unknown> | Load<unknown>[], topics: Topic | readonly Topic[], reload: () => void) {
+  listen(topics, reload, 500, ids => [shown].flat().some(({ data, loading, problem }) => {
     if (data.value === undefined || loading.value || problem.value) return true
     const text = JSON.stringify(data.value)
     return ids.some(id => text.includes(id))
   }))
 }
 
-function listen(topics: Topic | readonly Topic[], lookAgain: () => void, within: number, shows: (ids: string[]) => boolean) {
+function listen(topics: Topic | readonly Topic[], reload: () => void, delayMillis: number, shows: (ids: string[]) => boolean) {
   const names = [topics].flat()
   let shown = true
-  let missed = false
+  let missedSignal = false
   let timer: ReturnType<typeof setTimeout> | undefined
 
-  const hear: Hearer = (said, ids) => {
-    if (said !== EVERYTHING && !names.some(name => said === name || said.startsWith(`${name}/`))) return
+  const listener: Listener = (signal, ids) => {
+    if (signal !== EVERYTHING && !names.some(name => signal === name || signal.startsWith(`${name}/`))) return
     if (ids && !shows(ids)) return
-    if (!shown) { missed = true; return }
-    timer ??= setTimeout(() => { timer = undefined; if (attended()) lookAgain(); else void inTurn(lookAgain) }, within)
+    if (!shown) { missedSignal = true; return }
+    timer ??= setTimeout(() => { timer = undefined; if (isAttended()) reload(); else void queueRefresh(reload) }, delayMillis)
   }
-  hearers.add(hear)
-  open()
+  listeners.add(listener)
+  openStream()
 
   onActivated(() => {
     shown = true
-    if (missed) { missed = false; lookAgain() }
+    if (missedSignal) { missedSignal = false; reload() }
   })
   onDeactivated(() => { shown = false })
   onScopeDispose(() => {
-    hearers.delete(hear)
-    waiting.delete(lookAgain)
+    listeners.delete(listener)
+    refreshQueue.delete(reload)
     clearTimeout(timer)
-    if (hearers.size === 0) closeLive()
+    if (listeners.size === 0) closeLive()
   })
 }

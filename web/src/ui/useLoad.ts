@@ -1,7 +1,7 @@
 import { onActivated, ref, shallowRef, type InjectionKey, type Ref, type ShallowRef } from 'vue'
 import { asProblem, type Problem } from '@/api/problem'
 
-/** Something asked of the server: its answer, whether it is on the way, and what went wrong. */
+/** A request to the server: its answer, whether it is loading, and any error. */
 export interface Load<T> {
   data: ShallowRef<T | undefined>
   problem: ShallowRef<Problem | undefined>
@@ -10,32 +10,32 @@ export interface Load<T> {
   reload: () => Promise<void>
 }
 
-/** Tells what stands within a `LoadState` whether a newer answer is on the way. */
+/** Lets components inside a `LoadState` see whether a newer answer is loading. */
 export const renewing: InjectionKey<() => boolean> = Symbol('renewing')
 
 /** Asks at once, and again when the tab is opened again after more than a minute. */
-export function useLoad<T>(question: () => Promise<T>, atOnce = true): Load<T> {
+export function useLoad<T>(fetchData: () => Promise<T>, atOnce = true): Load<T> {
   const data = shallowRef<T>()
   const problem = shallowRef<Problem>()
   const loading = ref(false)
-  let turn = 0
+  let latestRequest = 0
   let askedAt = 0
 
   async function reload() {
-    const mine = ++turn
+    const requestNo = ++latestRequest
     loading.value = true
     askedAt = Date.now()
     try {
-      const answer = await question()
-      if (mine !== turn) return
+      const answer = await fetchData()
+      if (requestNo !== latestRequest) return
       data.value = answer
       problem.value = undefined
     }
     catch (thrown) {
-      if (mine === turn) problem.value = asProblem(thrown)
+      if (requestNo === latestRequest) problem.value = asProblem(thrown)
     }
     finally {
-      if (mine === turn) loading.value = false
+      if (requestNo === latestRequest) loading.value = false
     }
   }
 

@@ -3,13 +3,13 @@ import { asProblem, type Problem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
 
 type OfVerdict = Schemas['VerdictWhy']
-type Some<T, Must extends keyof T> = Pick<T, Must> & Partial<T>
+type WithRequired<T, Must extends keyof T> = Pick<T, Must> & Partial<T>
 
-/** The working behind a figure. That of a verdict has all parts, others have some. */
+/** The explanation of how a figure was calculated. A verdict's explanation has all parts; others have only some. */
 export type Why = Pick<OfVerdict, 'title' | 'lines'> & Partial<Pick<OfVerdict, 'notes' | 'digest'>> & {
   conclusion: Schemas['Why']['conclusion']
-  rules: Some<OfVerdict['rules'][number], 'name'>[]
-  inputs: Some<OfVerdict['inputs'][number], 'label' | 'value'>[]
+  rules: WithRequired<OfVerdict['rules'][number], 'name'>[]
+  inputs: WithRequired<OfVerdict['inputs'][number], 'label' | 'value'>[]
 }
 
 export const trustWords: Record<OfVerdict['rules'][number]['trust'], { word: string, tone: 'good' | 'near' | 'bad', meaning: string }> = {
@@ -20,7 +20,7 @@ export const trustWords: Record<OfVerdict['rules'][number]['trust'], { word: str
 
 export const shownWhy = shallowRef<{ why?: Why, problem?: Problem, open: boolean }>({ open: false })
 
-/** Opens the working in the drawer of the frame: given at hand, or still to be asked for. */
+/** Opens an explanation in the frame's drawer. It is given directly, or as a function that fetches it. */
 export async function openWhy(from: Why | (() => Promise<Why>)) {
   if (typeof from !== 'function') {
     shownWhy.value = { why: from, open: true }

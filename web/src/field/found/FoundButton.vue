@@ -6,9 +6,9 @@ import { beginSighting } from './sighting'
 
 const router = useRouter()
 const { busy, run } = useBusy()
-const begin = () => run(async () => router.push(`/found/${await beginSighting()}`))
+const startSighting = () => run(async () => router.push(`/found/${await beginSighting()}`))
 </script>
 
 <template>
-  <button type="button" class="button" :disabled="busy" @click="begin"><Icon name="plus" />现场发现</button>
+  <button type="button" class="button" :disabled="busy" @click="startSighting"><Icon name="plus" />现场发现</button>
 </template>

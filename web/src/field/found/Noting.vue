@@ -19,49 +19,50 @@ import { colleagues, inspectNow, keepAsClue, note, ownCard, type Seen } from './
 import { area } from './surroundings'
 import Where from './Where.vue'
 
-/** 现场发现: how do I keep this now? Each entry is on the disk as it is made. */
+/** 现场发现: the page for recording a sighting on the spot. Each entry is stored on the phone as soon as it is made. */
 const { book } = defineProps<{ book: Notebook }>()
 const { busy, run } = useBusy()
-const [seen, c] = [computed(() => book.visit.sighted!), computed(() => book.visit.content)]
-const saved = computed(() => notebooks.value.some(row => row.id === book.id))
+const [sighting, content] = [computed(() => book.visit.sighted!), computed(() => book.visit.content)]
+const isSaved = computed(() => notebooks.value.some(row => row.id === book.id))
 const unfinished = computed(() => files.value.filter(file => file.notebookId === book.id && isUnfinished(file) && !storing.has(file.id)))
-const alike = computed(() => seen.value.enterpriseId ? [] : byName(area.value?.sources ?? [], c.value.partyName, c.value.creditCode).slice(0, 3))
+const similarSources = computed(() => sighting.value.enterpriseId ? []
+  : byName(area.value?.sources ?? [], content.value.partyName, content.value.creditCode).slice(0, 3))
 const me = computed(() => reportsOnly.value ? undefined : ownCard())
 const urgencies = ['正在排放', '正在倾倒', '证据可能灭失', '当事人可能离开', '有环境安全隐患']
-const [second, crew] = [ref(''), ref<HTMLElement>()]
+const [secondId, crew] = [ref(''), ref<HTMLElement>()]
 
-const tell = (change: Partial<Seen>) => note(book, change).catch(complain)
+const noteChange = (change: Partial<Seen>) => note(book, change).catch(complain)
 const placeOf = (source: Source | undefined) => source?.party?.partyAddress || source?.name || ''
 
-// A place that came from the wrong source goes with it; one that was typed stays.
-function pick(source: Source | undefined) {
-  const typed = c.value.place !== placeOf(area.value?.sources.find(one => one.id === seen.value.enterpriseId))
-  const write = { ...source ? { partyName: source.name, ...source.party } : nobody, place: typed ? c.value.place : placeOf(source) }
+// A place copied from the previously picked source is replaced along with that source; a typed place stays.
+function pickSource(source: Source | undefined) {
+  const isPlaceTyped = content.value.place !== placeOf(area.value?.sources.find(one => one.id === sighting.value.enterpriseId))
+  const write = { ...source ? { partyName: source.name, ...source.party } : nobody, place: isPlaceTyped ? content.value.place : placeOf(source) }
   note(book, { enterpriseId: source?.id ?? null, division: source?.division ?? '' }, write).catch(complain)
 }
 
-function giveUp() {
+function abandon() {
   if (confirm('放弃这次记录？不会登记线索，已经记下的仍会传给服务器留存。')) void run(() => book.add(() => ({ closed: true, abandoned: '记录人放弃' })))
 }
 
-// A tap on a button does not leave a field on every phone, and the last words typed belong to it.
-const finish = (how: () => Promise<unknown>) => run(async () => {
+// On some phones, tapping a button does not blur the focused field, and the last words typed must be saved first.
+const finish = (action: () => Promise<unknown>) => run(async () => {
   (document.activeElement as HTMLElement | null)?.blur()
   await nextTick()
   if (storing.size > 0) throw new Hindrance('照片或录像还在存，请稍等再点。')
-  await how()
+  await action()
 })
 
 const inspect = () => finish(async () => {
-  if (seen.value.matter && (!second.value || !seen.value.urgency)) crew.value?.scrollIntoView({ block: 'center' })
-  await inspectNow(book, second.value)
+  if (sighting.value.matter && (!secondId.value || !sighting.value.urgency)) crew.value?.scrollIntoView({ block: 'center' })
+  await inspectNow(book, secondId.value)
 })
 </script>
 
 <template>
   <Screen title="现场发现" back="/" white>
-    <template #aside><span v-if="saved" class="hint">已存进手机</span></template>
-    <Where :book="book" @pick="pick" />
+    <template #aside><span v-if="isSaved" class="hint">已存进手机</span></template>
+    <Where :book="book" @pick="pickSource" />
     <section class="pad">
       <Unfinished v-for="row in unfinished" :key="row.id" :book="book" :row="row" />
       <div class="shots">
@@ -69,44 +70,45 @@ const inspect = () => finish(async () => {
           :aria-label="`看第 ${at + 1} 份`">
           <Glimpse :book="book" :exhibit="one" /><b v-if="one.left">不用</b>
         </RouterLink>
-        <Capture :book="book" medium="photo" word="拍照" subject="现场" proves="发现时的现场情况" @stored="tell({})" />
-        <Capture :book="book" medium="film" word="录像" subject="现场" proves="发现时的现场情况" @stored="tell({})" />
+        <Capture :book="book" medium="photo" word="拍照" subject="现场" proves="发现时的现场情况" @stored="noteChange({})" />
+        <Capture :book="book" medium="film" word="录像" subject="现场" proves="发现时的现场情况" @stored="noteChange({})" />
       </div>
       <h3>看到什么</h3>
       <div class="chips">
-        <button v-for="{ code, name } in area?.elements" :key="code" type="button" class="chip" :aria-pressed="seen.element === code"
-          @click="tell({ element: code })">{{ name }}</button>
+        <button v-for="{ code, name } in area?.elements" :key="code" type="button" class="chip" :aria-pressed="sighting.element === code"
+          @click="noteChange({ element: code })">{{ name }}</button>
       </div>
-      <Entry label="看到的情况" :value="seen.matter" :lines="2" :save="matter => note(book, { matter })" placeholder="什么东西，多少，排到哪里" />
+      <Entry label="看到的情况" :value="sighting.matter" :lines="2" :save="matter => note(book, { matter })" placeholder="什么东西，多少，排到哪里" />
     </section>
     <section class="pad">
       <h3>是谁的</h3>
-      <PartyEntries :party="c" :save="change => note(book, {}, change)">
-        <div v-if="alike.length" class="rows card">
-          <button v-for="one in alike" :key="one.id" type="button" class="row" @click="pick(one)">
+      <PartyEntries :party="content" :save="change => note(book, {}, change)">
+        <div v-if="similarSources.length" class="rows card">
+          <button v-for="one in similarSources" :key="one.id" type="button" class="row" @click="pickSource(one)">
             <span class="grow">{{ one.name }}<span class="hint">已经登记</span></span><b class="good">是这家</b>
           </button>
         </div>
       </PartyEntries>
-      <Capture v-if="!reportsOnly && c.partyForm !== 'naturalPerson'" :book="book" medium="photo" word="拍执照" subject="营业执照" proves="当事人的名称和登记情况" />
+      <Capture v-if="!reportsOnly && content.partyForm !== 'naturalPerson'" :book="book" medium="photo" word="拍执照" subject="营业执照" proves="当事人的名称和登记情况" />
     </section>
     <section v-if="me" ref="crew" class="pad">
       <h3>要当场做笔录的</h3>
       <label class="field">同行的执法人员
-        <select v-model="second">
+        <select v-model="secondId">
           <option value="">没有，只有我一人</option>
           <option v-for="one in colleagues()" :key="one.personId" :value="one.personId">{{ one.name }}（{{ one.unit }}）</option>
         </select>
       </label>
       <p class="hint">情况紧急才能先查，联网后自动报局领导补办审批。不能等的原因：</p>
       <div class="chips">
-        <button v-for="urgency in urgencies" :key="urgency" type="button" class="chip" :aria-pressed="seen.urgency === urgency" @click="tell({ urgency })">
+        <button v-for="urgency in urgencies" :key="urgency" type="button" class="chip" :aria-pressed="sighting.urgency === urgency"
+          @click="noteChange({ urgency })">
           {{ urgency }}
         </button>
       </div>
     </section>
     <p v-else-if="!reportsOnly" class="pad hint">手机里没有您今天有效的执法证，只能存线索。</p>
-    <p v-if="saved" class="pad"><button type="button" class="plain" @click="giveUp">看错了，放弃这次记录</button></p>
+    <p v-if="isSaved" class="pad"><button type="button" class="plain" @click="abandon">看错了，放弃这次记录</button></p>
     <template #actions>
       <button type="button" class="button" :class="{ filled: !me }" :disabled="busy" @click="finish(() => keepAsClue(book))">
         {{ reportsOnly ? '上报' : '只存线索' }}

@@ -5,12 +5,12 @@ import { useBusy } from '../ui/feedback'
 import Screen from '../ui/Screen.vue'
 import { colleagues, correctSecond } from './sighting'
 
-/** Puts the right second officer into a visit that has no task. */
+/** Corrects the second officer of a visit that has no task. */
 const { book } = defineProps<{ book: Notebook }>()
 const [router, back] = [useRouter(), `/visits/${book.id}/door`]
 const { busy, run } = useBusy()
-const others = book.visit.sighted ? colleagues().filter(one => one.personId !== book.colleague.personId) : []
-const choose = (card: typeof others[number]) => run(() => correctSecond(book, card).then(() => router.replace(back)))
+const otherOfficers = book.visit.sighted ? colleagues().filter(one => one.personId !== book.colleague.personId) : []
+const chooseOfficer = (card: typeof otherOfficers[number]) => run(() => correctSecond(book, card).then(() => router.replace(back)))
 </script>
 
 <template>
@@ -18,8 +18,8 @@ const choose = (card: typeof others[number]) => run(() => correctSecond(book, ca
     <div class="pad">
       <p>现在记的是{{ book.colleague.name }}。请选从检查开始就在场的那一位，再确认一次到场。</p>
       <p class="hint">检查中途才换人的，请作废这次记录，重新亮证检查。</p>
-      <div v-if="others.length" class="rows card">
-        <button v-for="one in others" :key="one.personId" type="button" class="row" :disabled="busy" @click="choose(one)">
+      <div v-if="otherOfficers.length" class="rows card">
+        <button v-for="one in otherOfficers" :key="one.personId" type="button" class="row" :disabled="busy" @click="chooseOfficer(one)">
           <span class="grow"><b>{{ one.name }}</b><span class="hint">{{ one.unit }}，{{ one.certificate }}</span></span>
         </button>
       </div>

@@ -7,34 +7,34 @@ import { complain } from '../ui/feedback'
 import { reportsOnly } from '../vault/vault'
 import { asKind, isWrongCode, partyKinds, type Party } from './party'
 
-/** The kind of party, and the fields that this kind has. A grid worker asks nobody for papers, so he gets the name alone. */
+/** The kind of party and the fields of that kind. A grid worker does not ask for identity documents, so is shown only the name field. */
 const props = defineProps<{
   party: Party
   save: (change: Partial<Party>) => Promise<unknown>
-  /** Where the record is made, which has to name the party. It is offered as the address. */
+  /** The place of the record, given when a record is being made, which must name the party. The place is offered as the address. */
   place?: string
 }>()
 const kind = computed(() => props.party.partyForm ? partyKinds[props.party.partyForm] : undefined)
-const choose = (form: Party['partyForm']) => props.save(asKind(form)).catch(complain)
-const code = (typed: string) => halfWidth(typed).replace(/\s/g, '').toUpperCase()
+const chooseKind = (form: Party['partyForm']) => props.save(asKind(form)).catch(complain)
+const normaliseCode = (typed: string) => halfWidth(typed).replace(/\s/g, '').toUpperCase()
 </script>
 
 <template>
   <div class="chips" role="group" aria-label="当事人类别">
-    <button v-for="(one, form) in partyKinds" :key="form" type="button" class="chip" :aria-pressed="party.partyForm === form" @click="choose(form)">
+    <button v-for="(one, form) in partyKinds" :key="form" type="button" class="chip" :aria-pressed="party.partyForm === form" @click="chooseKind(form)">
       {{ one.word }}
     </button>
-    <button type="button" class="chip" :aria-pressed="!party.partyForm" @click="choose(null)">不清楚</button>
+    <button type="button" class="chip" :aria-pressed="!party.partyForm" @click="chooseKind(null)">不清楚</button>
   </div>
   <Entry :label="kind?.name ?? (place === undefined ? '名称（知道的话）' : '名称或者姓名')" :value="party.partyName" :save="partyName => save({ partyName })" />
   <slot />
   <template v-if="kind && !reportsOnly">
     <template v-if="kind.representative">
       <Entry :label="kind.representative" :value="party.legalRepresentative" :save="legalRepresentative => save({ legalRepresentative })" />
-      <Entry label="统一社会信用代码" :value="party.creditCode" :save="typed => save({ creditCode: code(typed) })" />
+      <Entry label="统一社会信用代码" :value="party.creditCode" :save="typed => save({ creditCode: normaliseCode(typed) })" />
       <b v-if="isWrongCode(party.creditCode)" class="bad">信用代码不对，请对照营业执照核对。</b>
     </template>
-    <Entry v-if="kind.identity" :label="kind.identity" :value="party.partyIdentity" :save="typed => save({ partyIdentity: code(typed) || null })" />
+    <Entry v-if="kind.identity" :label="kind.identity" :value="party.partyIdentity" :save="typed => save({ partyIdentity: normaliseCode(typed) || null })" />
     <b v-if="isMistyped(party.partyIdentity ?? '')" class="bad">身份证号码校验不对，请对照证件核对。</b>
     <Entry :label="kind.address" :value="party.partyAddress" :save="partyAddress => save({ partyAddress })" />
     <button v-if="place && !party.partyAddress" type="button" class="plain" @click="save({ partyAddress: place }).catch(complain)">

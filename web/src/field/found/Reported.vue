@@ -11,10 +11,10 @@ import Screen from '../ui/Screen.vue'
 import Glimpse from '../visit/Glimpse.vue'
 import { outcomeOf } from './outcome'
 
-/** A clue that is finished on the phone, and what the server has of it. */
+/** Shows a clue that is finished on the phone, and how much of it the server has received. */
 const { book } = defineProps<{ book: Notebook }>()
 const row = computed(() => notebooks.value.find(one => one.id === book.id))
-const waiting = computed(() => filesText(unconfirmed.value.filter(file => file.notebookId === book.id)))
+const unsentFilesText = computed(() => filesText(unconfirmed.value.filter(file => file.notebookId === book.id)))
 askAgain([book])
 </script>
 
@@ -24,7 +24,7 @@ askAgain([book])
       <h2>{{ outcomeOf(row) }}</h2>
       <RefusedNotebook :row="row" />
       <b v-if="row.receipt && !row.refused" class="with-icon good"><Icon name="done" />全部传完，已有回执</b>
-      <p v-else-if="!row.refused" class="note">{{ waiting || '记录' }}还在手机里。到有信号的地方打开本应用，会自己接着传。关机也不会丢。</p>
+      <p v-else-if="!row.refused" class="note">{{ unsentFilesText || '记录' }}还在手机里。到有信号的地方打开本应用，会自己接着传。关机也不会丢。</p>
       <p><b v-if="book.visit.content.partyName !== book.visit.content.place">{{ book.visit.content.partyName }}</b> {{ book.visit.content.place }}</p>
       <p class="written">{{ book.visit.sighted!.matter }}</p>
       <div class="chips">

@@ -8,7 +8,7 @@ import FoundButton from './FoundButton.vue'
 import Sightings from './Sightings.vue'
 import { area } from './surroundings'
 
-/** Where a grid worker begins. He reports and never inspects. */
+/** The home page of a grid worker, who reports problems and never inspects. */
 findPlace()
 </script>
 

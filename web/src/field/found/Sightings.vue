@@ -7,7 +7,7 @@ import { askAgain } from '../sending/outbox'
 import Icon from '../ui/Icon.vue'
 import { outcomeOf } from './outcome'
 
-/** What this phone noted without a task, the latest first, and what has come of each. */
+/** Lists the sightings recorded on this phone without a task, the latest first, with the outcome of each. */
 const props = defineProps<{ /** Those that are not finished, instead of the others. */ open?: boolean }>()
 const rows = computed(() => notebooks.value.filter(row => row.found && isEnded(row) !== props.open && (!row.abandoned || row.standing?.sighting)).reverse())
 onMounted(() => askAgain(rows.value.filter(row => row.standing?.sighting?.state === 'unapproved')))

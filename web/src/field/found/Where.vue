@@ -8,42 +8,42 @@ import { byDistance, countyAt, nearMetres, type Source } from './near'
 import { note, pointOf, position, stillHere } from './sighting'
 import { area } from './surroundings'
 
-/** Where it is, and whether the register has something there. */
+/** Shows the location of the sighting and any registered sources nearby. */
 const { book } = defineProps<{ book: Notebook }>()
 defineEmits<{ pick: [source: Source | undefined] }>()
-const at = computed(() => pointOf(book.visit) ?? stillHere(book.visit))
-const around = computed(() => at.value && area.value ? byDistance(area.value.sources, at.value) : [])
-const near = computed(() => around.value.filter(one => one.away <= nearMetres))
-const picked = computed(() => area.value?.sources.find(one => one.id === book.visit.sighted!.enterpriseId))
-const county = computed(() => book.visit.sighted!.division.slice(0, 6) || countyAt(area.value?.counties ?? [], at.value, area.value?.sources))
-const moved = computed(() => !!here.value && (!at.value || metres(at.value, here.value) > 30))
+const point = computed(() => pointOf(book.visit) ?? stillHere(book.visit))
+const sortedSources = computed(() => point.value && area.value ? byDistance(area.value.sources, point.value) : [])
+const nearSources = computed(() => sortedSources.value.filter(one => one.away <= nearMetres))
+const pickedSource = computed(() => area.value?.sources.find(one => one.id === book.visit.sighted!.enterpriseId))
+const county = computed(() => book.visit.sighted!.division.slice(0, 6) || countyAt(area.value?.counties ?? [], point.value, area.value?.sources))
+const hasMoved = computed(() => !!here.value && (!point.value || metres(point.value, here.value) > 30))
 
 const headline = computed(() => {
-  if (picked.value) return picked.value.name
+  if (pickedSource.value) return pickedSource.value.name
   if (!area.value) return '污染源名单还没有下载'
-  return !at.value ? '还没有定位' : near.value.length > 0 ? `附近有 ${near.value.length} 家已登记` : '附近没有登记的污染源'
+  return !point.value ? '还没有定位' : nearSources.value.length > 0 ? `附近有 ${nearSources.value.length} 家已登记` : '附近没有登记的污染源'
 })
-const fixed = computed(() => !at.value ? '没有定位也能记，请把地点写清楚' : `已定位，误差 ${Math.round(book.visit.content.accuracy ?? here.value?.accuracy ?? 0)} 米`
-  + (near.value.length === 0 && around.value[0] ? `；最近一家在 ${distanceText(around.value[0].away)}外` : ''))
-const choose = (event: Event) => note(book, { division: (event.target as HTMLSelectElement).value }).catch(complain)
+const positionText = computed(() => !point.value ? '没有定位也能记，请把地点写清楚' : `已定位，误差 ${Math.round(book.visit.content.accuracy ?? here.value?.accuracy ?? 0)} 米`
+  + (nearSources.value.length === 0 && sortedSources.value[0] ? `；最近一家在 ${distanceText(sortedSources.value[0].away)}外` : ''))
+const chooseCounty = (event: Event) => note(book, { division: (event.target as HTMLSelectElement).value }).catch(complain)
 </script>
 
 <template>
   <section class="pad where">
     <h2>{{ headline }}</h2>
     <p class="line hint">
-      {{ fixed }}
-      <button v-if="picked" type="button" class="plain" @click="$emit('pick', undefined)">不是这家</button>
-      <button v-else-if="moved" type="button" class="plain" @click="note(book, { division: '' }, position()).catch(complain)">改用现在的位置</button>
+      {{ positionText }}
+      <button v-if="pickedSource" type="button" class="plain" @click="$emit('pick', undefined)">不是这家</button>
+      <button v-else-if="hasMoved" type="button" class="plain" @click="note(book, { division: '' }, position()).catch(complain)">改用现在的位置</button>
     </p>
-    <div v-if="!picked && near.length" class="rows card">
-      <button v-for="{ source, away } in near.slice(0, 5)" :key="source.id" type="button" class="row" @click="$emit('pick', source)">
+    <div v-if="!pickedSource && nearSources.length" class="rows card">
+      <button v-for="{ source, away } in nearSources.slice(0, 5)" :key="source.id" type="button" class="row" @click="$emit('pick', source)">
         <span class="grow">{{ source.name }}<span class="hint">{{ distanceText(away) }}</span></span><b class="good">是这家</b>
       </button>
     </div>
     <div class="pair">
-      <label v-if="!picked && area && area.counties.length > 1" class="field county">区县
-        <select :value="county" @change="choose">
+      <label v-if="!pickedSource && area && area.counties.length > 1" class="field county">区县
+        <select :value="county" @change="chooseCounty">
           <option value="" disabled>请选择</option>
           <option v-for="one in area.counties" :key="one.code" :value="one.code">{{ one.name }}</option>
         </select>

@@ -2,7 +2,7 @@ import type { Content } from '../notebook/notes'
 
 export type Party = Pick<Content, 'partyForm' | 'partyName' | 'creditCode' | 'legalRepresentative' | 'partyAddress' | 'partyIdentity'>
 
-/** The four kinds of party, each with the words that it has for its fields. One without a word has no such field. */
+/** The four kinds of party, each with the labels of its fields. An empty label means that the kind has no such field. */
 export const partyKinds = {
   legalPerson: { word: '法人', name: '单位名称', representative: '法定代表人', identity: '', address: '住所' },
   otherOrganisation: { word: '其他组织', name: '单位名称', representative: '负责人', identity: '', address: '住所' },
@@ -12,13 +12,13 @@ export const partyKinds = {
 
 export const nobody: Party = { partyForm: null, partyName: '', creditCode: '', legalRepresentative: '', partyAddress: '', partyIdentity: null }
 
-/** Another kind, without what that kind has no field for. */
+/** The change that switches a party to another kind, clearing the fields that the new kind does not have. */
 export const asKind = (partyForm: Party['partyForm']): Partial<Party> => ({
   partyForm,
   ...partyForm === 'naturalPerson' ? { creditCode: '', legalRepresentative: '' } : partyForm === 'individualBusiness' ? {} : { partyIdentity: null },
 })
 
-/** GB 32100: not the 18 symbols of a credit code with their check symbol. */
+/** GB 32100: whether a non-empty code is not a valid credit code of 18 symbols with a correct check symbol. */
 export function isWrongCode(code: string) {
   const symbols = '0123456789ABCDEFGHJKLMNPQRTUWXY'
   const values = [...code].map(symbol => symbols.indexOf(symbol))
@@ -26,7 +26,7 @@ export function isWrongCode(code: string) {
   return code !== '' && (values.length !== 18 || values.includes(-1) || sum % 31 !== 0)
 }
 
-/** What the head of a record says of the party, as rows of labels and values. What nobody entered is left out. */
+/** The party's details for the heading of a record, as rows of labels and values. Empty values are left out. */
 export function partyRows({ partyForm, partyName, creditCode, legalRepresentative, partyAddress, partyIdentity }: Party) {
   const kind = partyForm ? partyKinds[partyForm] : undefined
   return filledRows(kind ? [
@@ -40,7 +40,7 @@ export function partyRows({ partyForm, partyName, creditCode, legalRepresentativ
 /** Rows without their empty cells. */
 export const filledRows = (rows: string[][][]) => rows.map(row => row.filter(([, value]) => value!.trim())).filter(row => row.length > 0)
 
-/** Who speaks for the party in person, with the word for what he is; undefined while the kind or his name is not entered. */
+/** The person who represents the party, with the word for their role; undefined until the kind and the name are entered. */
 export function headOf({ partyForm, partyName, legalRepresentative, partyIdentity }: Party) {
   const name = partyForm === 'naturalPerson' ? partyName : legalRepresentative
   return partyForm && name ? { name, duty: partyKinds[partyForm].representative || '本人', identity: partyIdentity ?? '' } : undefined

@@ -21,35 +21,35 @@ type Card = Pack['cards'][number]
 
 export const unnamed = '现场发现'
 
-/** The officers whose certificates hold today. */
+/** The officers whose certificates are valid today. */
 export const cards = () => (pack.value?.cards ?? []).filter(card => !card.lapsed && card.until >= dateText(now()))
 export const ownCard = () => cards().find(card => card.personId === phone.value?.personId)
 
-/** The others, those of the own unit first. */
+/** The other officers, those of the user's own unit first. */
 export function colleagues() {
   const unit = ownCard()?.unit
   return cards().filter(card => card.personId !== phone.value?.personId).sort((one, other) => Number(other.unit === unit) - Number(one.unit === unit))
 }
 
-/** What stands for the task of a notebook without one. The server works out the same id, and makes the task when a head approves. */
+/** The placeholder task of a notebook that has no task. The server derives the same id, and creates the task when a head approves. */
 export const orderOf = async (writerId: string) =>
   ({ id: (await digest(utf8(`task:${writerId}`))).slice(0, 32), order: writerId, orderSeal: `found:${writerId}` })
 
-async function settingOf(writerId: string, crew: Card[] = [], more: Partial<Job> = {}): Promise<Setting> {
+async function settingOf(writerId: string, crew: Card[] = [], jobOverrides: Partial<Job> = {}): Promise<Setting> {
   const job: Job = {
     ...await orderOf(writerId), number: unnamed, state: 'onSite', version: 0, title: '', facts: '', instruction: null,
     target: unnamed, enterpriseId: null, longitude: null, latitude: null, visitOn: dateText(now()), dueAt: null, priority: 'normal',
     agency: area.value?.counties[0]?.agency ?? '生态环境局', crew: crew.map(({ personId, name, certificate, unit }) => ({ personId, name, certificate, unit })),
     form: null, known: {}, record: null, door: null, look: null, outlets: [], cause: null, outer: null,
-    recused: null, unsigned: null, ...more,
+    recused: null, unsigned: null, ...jobOverrides,
   }
   return { job, recordTitle: pack.value?.recordTitle ?? '', publicAddress: pack.value?.publicAddress ?? '', cards: crew, found: true }
 }
 
-/** Begins a notebook without a task, and answers its id. Those that were opened before and left empty go. */
+/** Begins a notebook without a task and returns its id. Notebooks that were opened earlier and left empty are deleted. */
 export async function beginSighting() {
   for (const row of await store.notebooks.filter(isBlank).toArray()) {
-    // Its first file was cut off, and the page offers to complete that.
+    // The notebook's first file was interrupted, and the page offers to complete it.
     if (row.vaultId === vault.value?.id && await store.files.where({ notebookId: row.id }).count() > 0) return row.id
     await remove(row.id)
   }
@@ -65,12 +65,12 @@ export async function joinSighting(writerId: string, personId: string) {
   return startNotebook(newId(), await settingOf(writerId, [first, me]), false, { arrival: { form: null } })
 }
 
-/** Where it was noted: it stays, however far the officer drives before he finishes. */
+/** The position where the sighting was noted. It does not change, however far the officer drives before finishing. */
 export const pointOf = ({ content: { longitude, latitude } }: Visit) => longitude === null || latitude === null ? undefined : { longitude, latitude }
 
 export const position = () => here.value ? { longitude: here.value.longitude, latitude: here.value.latitude, accuracy: here.value.accuracy } : {}
 
-/** Where the phone is, in the first minutes of a sighting. Later its writer may be at home, and has to ask for the position himself. */
+/** The phone's position, during the first minutes of a sighting only. Later the writer may be at home, and has to request the position explicitly. */
 export const stillHere = (visit: Visit) => now() - toMillis(visit.startedAt) < 5 * 60_000 ? here.value : undefined
 
 /** Notes a change. The first one that is made on site with a position also fixes position and county. */
@@ -80,7 +80,7 @@ export const note = (book: Notebook, seen: Partial<Seen>, write: Partial<Content
   return { sighted, write: { ...!at && stillHere(book.visit) ? position() : {}, ...write } }
 })
 
-/** What is still needed for a clue; undefined when nothing is. */
+/** A message saying what a clue still lacks; undefined when it is complete. */
 export function lackOfClue(visit: Visit) {
   const { content, sighted } = visit
   if (!content.place) return '请写明地点，让别人找得到。'
@@ -90,30 +90,30 @@ export function lackOfClue(visit: Visit) {
   return isMistyped(content.partyIdentity ?? '') ? '身份证号码校验不对，请对照证件改正，或者先空着。' : undefined
 }
 
-async function settle(book: Notebook, crew: Card[]) {
+async function finaliseSighting(book: Notebook, crew: Card[]) {
   await note(book, {})
   const lack = lackOfClue(book.visit)
   if (lack) throw new Hindrance(lack)
   const { content, sighted } = book.visit
   const agency = area.value?.counties.find(one => sighted!.division.startsWith(one.code))?.agency ?? book.setting.job.agency
-  const about = { target: content.partyName || content.place, enterpriseId: sighted!.enterpriseId, agency, ...pointOf(book.visit) }
-  await book.resettle(await settingOf(book.id, crew, about))
+  const jobDetails = { target: content.partyName || content.place, enterpriseId: sighted!.enterpriseId, agency, ...pointOf(book.visit) }
+  await book.resettle(await settingOf(book.id, crew, jobDetails))
 }
 
 /** 只存线索. */
 export async function keepAsClue(book: Notebook) {
-  await settle(book, [])
+  await finaliseSighting(book, [])
   await book.add(() => ({ closed: true }))
 }
 
-/** 现在做笔录: from here on it is a visit like any other, and what was typed stands in its record. */
+/** 现在做笔录: turns the sighting into an ordinary visit, and copies the typed text into its record. */
 export async function inspectNow(book: Notebook, secondId: string) {
   await book.settled()
   const [me, second, { matter, urgency }] = [ownCard(), cards().find(card => card.personId === secondId), book.visit.sighted!]
   if (!matter) throw new Hindrance('请先写一句看到了什么。')
   if (!me || !second) throw new Hindrance('做笔录须有两名持证的执法人员，请选择同行的人。一个人的，请只存线索。')
   if (!urgency) throw new Hindrance('没有批准就检查，须是情况紧急。请选择不能等的原因；可以等的，请只存线索。')
-  await settle(book, [me, second])
+  await finaliseSighting(book, [me, second])
   await book.add(() => ({
     arrival: { form: null },
     sighted: { ...book.visit.sighted!, secondId },
@@ -121,11 +121,11 @@ export async function inspectNow(book: Notebook, secondId: string) {
   }))
 }
 
-/** The wrong colleague was picked. The right one has to show that he is there, and all sign anew. */
+/** Replaces a colleague who was picked by mistake. The right colleague has to prove their presence, and everybody signs again. */
 export async function correctSecond(book: Notebook, second: Card) {
   await book.add(() => ({ sighted: { ...book.visit.sighted!, secondId: second.personId } }))
   // The officer may have declined to drop the signatures.
   if (book.visit.sighted!.secondId !== second.personId) return
-  const both = await settingOf(book.id, [book.setting.cards[0]!, second])
-  await book.resettle({ ...book.setting, cards: both.cards, job: { ...book.setting.job, crew: both.job.crew } })
+  const crewSetting = await settingOf(book.id, [book.setting.cards[0]!, second])
+  await book.resettle({ ...book.setting, cards: crewSetting.cards, job: { ...book.setting.job, crew: crewSetting.job.crew } })
 }

@@ -2,7 +2,7 @@
 import { marked } from '@/ui/marked'
 import { unitText } from '@/ui/format'
 
-/** The paragraphs of an article or the lines of a table, with what was looked for marked. */
+/** The paragraphs of an article or the lines of a table, with the search words highlighted. */
 withDefaults(defineProps<{ paragraphs: readonly string[], words?: readonly string[] }>(), { words: () => [] })
 </script>
 

@@ -10,7 +10,7 @@ import { handbook } from './handbook'
 import NoHandbook from './NoHandbook.vue'
 
 const calculators = { 超标倍数: Exceedance, 氧含量折算: Oxygen, 厂界噪声: Noise, 采样数量: SampleCount, 工作日: Workdays }
-const chosen = ref<keyof typeof calculators>('超标倍数')
+const chosenName = ref<keyof typeof calculators>('超标倍数')
 </script>
 
 <template>
@@ -18,11 +18,11 @@ const chosen = ref<keyof typeof calculators>('超标倍数')
     <NoHandbook v-if="!handbook" />
     <div v-else class="pad">
       <div class="chips which">
-        <button v-for="(_, name) in calculators" :key="name" type="button" class="chip" :aria-pressed="name === chosen" @click="chosen = name">
+        <button v-for="(_, name) in calculators" :key="name" type="button" class="chip" :aria-pressed="name === chosenName" @click="chosenName = name">
           {{ name }}
         </button>
       </div>
-      <KeepAlive><component :is="calculators[chosen]" :handbook="handbook" /></KeepAlive>
+      <KeepAlive><component :is="calculators[chosenName]" :handbook="handbook" /></KeepAlive>
     </div>
   </Screen>
 </template>

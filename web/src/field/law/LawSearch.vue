@@ -9,28 +9,28 @@ import LawShelf from './LawShelf.vue'
 import NoHandbook from './NoHandbook.vue'
 import { searchOf, type Hit } from './search'
 
-/** Laws and limits by their words or by article; `?q=` opens it asked. */
+/** Searches laws and limits by keyword or by article. `?q=` opens the page with that query. */
 const [route, router] = [useRoute(), useRouter()]
-const atOnce = 20
+const pageSize = 20
 const query = ref('')
-const most = ref(atOnce)
-watch(() => route.query.q, asked => { if (route.path === '/law') query.value = String(asked ?? '') }, { immediate: true })
-watch(query, asked => {
-  most.value = atOnce
-  void router.replace({ query: asked ? { q: asked } : {} })
+const shownCount = ref(pageSize)
+watch(() => route.query.q, queryValue => { if (route.path === '/law') query.value = String(queryValue ?? '') }, { immediate: true })
+watch(query, queryValue => {
+  shownCount.value = pageSize
+  void router.replace({ query: queryValue ? { q: queryValue } : {} })
 })
 
-// Whoever came from a question goes back to it: an app on the home screen has no button for that.
-const before = (history.state as { back?: string | null } | null)?.back
-const back = query.value && before && !before.startsWith('/law') ? before : undefined
+// A user who came from a question needs a link back to it, because an app on the home screen has no back button.
+const previousPath = (history.state as { back?: string | null } | null)?.back
+const back = query.value && previousPath && !previousPath.startsWith('/law') ? previousPath : undefined
 
 const search = computed(() => handbook.value && searchOf([...handbook.value.laws, ...handbook.value.standards], text => !notInForce(text), handbook.value))
-const found = computed(() => query.value.trim() ? search.value?.(query.value.slice(0, 200)) : undefined)
+const results = computed(() => query.value.trim() ? search.value?.(query.value.slice(0, 200)) : undefined)
 
-/** An article is read whole; of a table only the lines that were looked for. */
+/** An article is shown in full; a table shows only the lines that match. */
 function linesOf({ article }: Hit) {
-  const some = article.paragraphs.filter(line => found.value?.words.some(word => line.toLowerCase().includes(word)))
-  return article.number === null && some.length ? some : article.paragraphs
+  const matchingLines = article.paragraphs.filter(line => results.value?.words.some(word => line.toLowerCase().includes(word)))
+  return article.number === null && matchingLines.length ? matchingLines : article.paragraphs
 }
 </script>
 
@@ -43,26 +43,26 @@ function linesOf({ article }: Hit) {
       </div>
     </template>
     <NoHandbook v-if="!handbook" />
-    <LawShelf v-else-if="!found" :handbook="handbook" />
+    <LawShelf v-else-if="!results" :handbook="handbook" />
     <div v-else class="pad">
-      <p v-if="found.absent.length" class="note">
-        {{ found.how === 'cited' ? '' : '相关案由的处罚依据中，' }}手机里没有收录{{ found.absent.join('、') }}。请核对名称和条号，或查官方文本。
+      <p v-if="results.absent.length" class="note">
+        {{ results.how === 'cited' ? '' : '相关案由的处罚依据中，' }}手机里没有收录{{ results.absent.join('、') }}。请核对名称和条号，或查官方文本。
       </p>
-      <p v-else-if="!found.hits.length" class="note">收录的条文和限值里没有找到。没有收录的法规查不到，不等于没有规定。</p>
-      <p v-else-if="found.how !== 'cited'" class="hint" role="status">
-        {{ found.how === 'whole' ? `找到 ${found.hits.length} 条` : '没有全部相符的，下面是部分相符的' }}
+      <p v-else-if="!results.hits.length" class="note">收录的条文和限值里没有找到。没有收录的法规查不到，不等于没有规定。</p>
+      <p v-else-if="results.how !== 'cited'" class="hint" role="status">
+        {{ results.how === 'whole' ? `找到 ${results.hits.length} 条` : '没有全部相符的，下面是部分相符的' }}
       </p>
-      <article v-for="(hit, at) in found.hits.slice(0, most)" :key="at" class="card">
+      <article v-for="(hit, at) in results.hits.slice(0, shownCount)" :key="at" class="card">
         <RouterLink :to="{ path: pathOf(hit.text), query: { at: hit.text.articles.indexOf(hit.article) } }" class="line head">
           <h3>{{ hit.text.id }} {{ hit.article.label }}</h3><Icon name="next" />
         </RouterLink>
         <p v-if="notInForce(hit.text)" class="bad"><b>{{ notInForce(hit.text) }}</b></p>
         <p v-if="hit.article.number === null" class="hint">{{ hit.text.title }}{{ hit.article.heading && `；${hit.article.heading}` }}</p>
         <p v-if="hit.causes" class="hint">案由：{{ hit.causes.slice(0, 3).join('；') }}{{ hit.causes.length > 3 ? '等' : '' }}</p>
-        <ArticleText :paragraphs="linesOf(hit)" :words="found.words" />
+        <ArticleText :paragraphs="linesOf(hit)" :words="results.words" />
         <p v-if="hit.text.trust === 'memory'" class="near">{{ trustWords.memory }}</p>
       </article>
-      <button v-if="found.hits.length > most" type="button" class="button" @click="most += atOnce">再看更多</button>
+      <button v-if="results.hits.length > shownCount" type="button" class="button" @click="shownCount += pageSize">再看更多</button>
     </div>
   </Screen>
 </template>

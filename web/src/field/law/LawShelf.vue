@@ -2,7 +2,7 @@
 import Icon from '../ui/Icon.vue'
 import { notInForce, pathOf, type Handbook } from './handbook'
 
-/** What the phone holds, and what it does not. */
+/** Lists the laws and standards stored on the phone, and says what is not included. */
 defineProps<{ handbook: Handbook }>()
 </script>
 

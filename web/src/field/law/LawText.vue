@@ -7,18 +7,18 @@ import ArticleText from './ArticleText.vue'
 import { handbook, notInForce, trustWords } from './handbook'
 import NoHandbook from './NoHandbook.vue'
 
-/** One law or standard from its beginning; `?at=` is the place of the article to show. */
+/** Shows one law or standard in full. `?at=` is the index of the article to scroll to. */
 const { params, query } = useRoute()
 const text = computed(() => [...handbook.value?.laws ?? [], ...handbook.value?.standards ?? []]
   .find(each => each.id === params.id && each.inForceFrom === params.from))
-const before = (history.state as { back?: string | null } | null)?.back
+const previousPath = (history.state as { back?: string | null } | null)?.back
 const body = ref<HTMLElement>()
-// After the router has put the page to its top.
+// Scrolls to the article after the router has scrolled the page to the top.
 watch(body, shown => requestAnimationFrame(() => shown?.querySelector('.asked')?.scrollIntoView()))
 </script>
 
 <template>
-  <Screen :title="text?.id ?? '法规'" :back="before?.startsWith('/law') ? before : '/law'" white>
+  <Screen :title="text?.id ?? '法规'" :back="previousPath?.startsWith('/law') ? previousPath : '/law'" white>
     <template #below><p v-if="text && notInForce(text)" class="note bad"><b>{{ notInForce(text) }}</b></p></template>
     <NoHandbook v-if="!handbook" />
     <div v-else-if="!text" class="pad"><p class="note">手机里没有收录这个文本，请返回重新查找。</p></div>

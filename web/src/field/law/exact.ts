@@ -3,12 +3,12 @@ export type Exact = readonly [numerator: bigint, denominator: bigint]
 
 export type Typed = string | number
 
-/** Without an exponent, however small. */
-const plain = (value: number) => value && Math.abs(value) < 1e-6 ? value.toFixed(20).replace(/\.?0+$/, '') : String(value)
+/** Formats a number without an exponent, however small it is. */
+const toDecimalText = (value: number) => value && Math.abs(value) < 1e-6 ? value.toFixed(20).replace(/\.?0+$/, '') : String(value)
 
-/** A number from nought up as people type it, in full width too; undefined for anything else. */
+/** Parses a non-negative number as people type it, including full-width digits; undefined for anything else. */
 export function exact(typed: Typed): Exact | undefined {
-  const text = typeof typed === 'number' ? plain(typed) : typed
+  const text = typeof typed === 'number' ? toDecimalText(typed) : typed
   const [, whole = '', part = ''] = /^(\d{0,15})(?:[.。](\d{0,24}))?$/.exec(text.normalize('NFKC').trim()) ?? []
   return whole || part ? [BigInt(whole + part), 10n ** BigInt(part.length)] : undefined
 }
@@ -27,4 +27,4 @@ export function rounded([numerator, denominator]: Exact, places: number): number
   return Number(`${numerator < 0n ? -digits : digits}e-${places}`)
 }
 
-export const shown = (value: Exact, places = 12) => plain(rounded(value, places))
+export const shown = (value: Exact, places = 12) => toDecimalText(rounded(value, places))

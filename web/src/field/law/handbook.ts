@@ -15,25 +15,25 @@ type Edition = Schemas['HandbookModuleEdition']
 export const handbook = shallowRef<Handbook>()
 let digest: string | undefined
 
-function take(edition?: Edition) {
+function applyEdition(edition?: Edition) {
   if (edition?.content) [handbook.value, digest] = [edition.content, edition.digest]
 }
 
 watch([stage, online, signedOut], async () => {
   if (stage.value !== 'open' && stage.value !== 'leading') return
-  if (!handbook.value) take(await kept<Edition>('handbook'))
+  if (!handbook.value) applyEdition(await kept<Edition>('handbook'))
   if (!online.value || signedOut.value) return
-  // What is on the phone does until the next time.
-  const fresh = await get('/api/handbook', { have: digest }).catch(() => undefined)
-  take(fresh)
-  if (fresh?.content) await keep('handbook', fresh)
+  // If the request fails, the copy on the phone is used until the next attempt.
+  const freshEdition = await get('/api/handbook', { have: digest }).catch(() => undefined)
+  applyEdition(freshEdition)
+  if (freshEdition?.content) await keep('handbook', freshEdition)
 }, { immediate: true })
 
 export const trustWords = { 'text': '已核对原文', 'second-hand': '转引，未核对官方原文', 'memory': '待核对原文，使用前请查阅' }
 
 export const pathOf = (text: Statute) => `/law/texts/${encodeURIComponent(text.id)}/${text.inForceFrom}`
 
-/** Why it does not hold today; undefined while it does. */
+/** The reason why the statute is not in force today; undefined while it is in force. */
 export function notInForce(text: Statute, today = dateText(now())) {
   if (text.inForceFrom > today) return `${paperDate(text.inForceFrom)}起才施行`
   if (text.inForceUntil && text.inForceUntil < today) return `${paperDate(toMillis(text.inForceUntil) + DAY)}起废止`

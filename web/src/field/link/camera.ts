@@ -1,9 +1,9 @@
-/** A phone may end the browser while its camera is open. The page that opened it is noted, so that the officer comes back there. */
-const name = 'field.camera'
+/** A phone may kill the browser while its camera is open. The page that opened the camera is stored, so that the officer returns to it. */
+const storageKey = 'field.camera'
 
-export const leavingForCamera = (path: string) => localStorage.setItem(name, path)
-export const backFromCamera = () => localStorage.removeItem(name)
+export const leavingForCamera = (path: string) => localStorage.setItem(storageKey, path)
+export const backFromCamera = () => localStorage.removeItem(storageKey)
 
-/** The page that never got its picture. */
-export const lostToCamera = localStorage.getItem(name)
+/** The path of the page that opened the camera and never received its picture. */
+export const lostToCamera = localStorage.getItem(storageKey)
 backFromCamera()

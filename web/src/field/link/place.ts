@@ -4,22 +4,22 @@ export interface Point { longitude: number, latitude: number }
 
 /** Where the phone was last found: degrees, accuracy in metres, and the time of the fix in Unix milliseconds. */
 export const here = shallowRef<Point & { accuracy: number, at: number }>()
-let watching: number | undefined
+let watchId: number | undefined
 let foundAt = 0
 
-/** Begins to ask the phone where it is. Nothing leaves the phone by this. */
+/** Starts watching the phone's position. This sends nothing from the phone. */
 export function findPlace() {
-  watching ??= navigator.geolocation?.watchPosition(({ coords: { longitude, latitude, accuracy }, timestamp }) => {
+  watchId ??= navigator.geolocation?.watchPosition(({ coords: { longitude, latitude, accuracy }, timestamp }) => {
     here.value = { longitude, latitude, accuracy, at: timestamp }
     foundAt = Date.now()
   }, () => {}, { enableHighAccuracy: true, maximumAge: 10_000 })
 }
 
-// A phone that lies still is told no new place; one that was in a pocket for an hour must not use the old one.
+// A stationary phone receives no new position, but a phone that was in a pocket for an hour must not use its old position.
 document.addEventListener('visibilitychange', () => {
-  if (watching === undefined || document.hidden) return
-  navigator.geolocation.clearWatch(watching)
-  watching = undefined
+  if (watchId === undefined || document.hidden) return
+  navigator.geolocation.clearWatch(watchId)
+  watchId = undefined
   if (Date.now() - foundAt > 300_000) here.value = undefined
   findPlace()
 })

@@ -21,29 +21,29 @@ import { store } from '../vault/store'
 import { fieldPost, phone, session, stage, takePost, vault } from '../vault/vault'
 
 const card = computed(() => pack.value?.cards.find(one => one.personId === phone.value?.personId))
-const [room, lasting, asked] = [ref<number>(), ref(false), ref(0)]
+const [room, isPersistent, signOutTries] = [ref<number>(), ref(false), ref(0)]
 void roomLeft().then(left => { room.value = left })
-void navigator.storage?.persisted?.().then(is => { lasting.value = is })
+void navigator.storage?.persisted?.().then(is => { isPersistent.value = is })
 const { busy, run } = useBusy()
 
-/** Whether the phone is fit for a week without a network, point by point. */
+/** The checks of whether the phone is ready for a week without a network. */
 const checks = computed((): [boolean, string][] => {
-  const wrong = Math.abs(offset.value ?? Infinity) > (pack.value?.rules.clockSeconds ?? 60) * 1000
+  const clockOff = Math.abs(offset.value ?? Infinity) > (pack.value?.rules.clockSeconds ?? 60) * 1000
   return [
     [installed.value, installed.value ? '没有信号也能打开' : '应用尚未存进手机，离线打不开。请联网等一会儿；一直这样的，手机尚未信任本站的证书'],
     [onHomeScreen(), onHomeScreen() ? '已添加到主屏幕' : '尚未添加到主屏幕，久不打开数据可能被清除'],
-    [lasting.value, lasting.value ? '空间紧张时浏览器不会清除记录' : '浏览器没有答应长期保留数据，空间紧张时可能清除，请尽早联网传完'],
+    [isPersistent.value, isPersistent.value ? '空间紧张时浏览器不会清除记录' : '浏览器没有答应长期保留数据，空间紧张时可能清除，请尽早联网传完'],
     [(room.value ?? 0) > little, room.value === undefined ? '浏览器不告诉还剩多少空间' : `还能存约 ${sizeText(room.value)}`],
-    [!wrong, !wrong ? '时钟准确' : offset.value === null ? '时钟被调过，联网后自动校正' : `时钟${offset.value > 0 ? '慢' : '快'} ${spanText(offset.value)}，记录已按服务器校正`],
+    [!clockOff, !clockOff ? '时钟准确' : offset.value === null ? '时钟被调过，联网后自动校正' : `时钟${offset.value > 0 ? '慢' : '快'} ${spanText(offset.value)}，记录已按服务器校正`],
     [vault.value?.lock.way === 'passkey', vault.value?.lock.way === 'passkey' ? '资料用指纹或面容加密' : '资料用解锁口令加密，不如指纹安全'],
   ]
 })
 
-const toField = () => run(() => takePost(fieldPost()!.id).then(() => location.assign('/field/')))
+const useFieldPost = () => run(() => takePost(fieldPost()!.id).then(() => location.assign('/field/')))
 
-// With nothing left on it the phone is handed back clean; else all stays, sealed, for the next sign-in.
+// If no data is left on the phone, its database is deleted. Otherwise everything stays, encrypted, for the next sign-in.
 async function signOut() {
-  if ((anyWaits.value || besides.value.length > 0) && ++asked.value <= 2) return
+  if ((anyWaits.value || besides.value.length > 0) && ++signOutTries.value <= 2) return
   await call('DELETE', '/api/session')
   if (notebooks.value.length === 0 && besides.value.length === 0) await store.delete()
   location.assign('/field/')
@@ -68,13 +68,14 @@ async function signOut() {
         </ul>
         <a class="button" href="/field/">锁定</a>
       </template>
-      <button v-if="stage === 'leading' && fieldPost()" type="button" class="button" :disabled="busy" @click="toField">改用执法人员岗位，去现场检查</button>
+      <button v-if="stage === 'leading' && fieldPost()" type="button" class="button" :disabled="busy" @click="useFieldPost">改用执法人员岗位，去现场检查</button>
       <button type="button" class="button" :aria-pressed="night" @click="night = !night">夜间配色</button>
-      <template v-if="asked">
-        <p class="note bad">{{ asked === 1 ? '还有记录没有传完。退出后它们留在手机里，但不再上传。' : '再确认一次：建议先导出一份，再退出。' }}</p>
+      <template v-if="signOutTries">
+        <p class="note bad">{{ signOutTries === 1 ? '还有记录没有传完。退出后它们留在手机里，但不再上传。' : '再确认一次：建议先导出一份，再退出。' }}</p>
         <ExportButton />
       </template>
-      <button type="button" class="plain" :disabled="busy || !online" @click="run(signOut)">{{ !online ? '联网后才能退出登录' : asked ? '仍然退出' : '退出登录' }}</button>
+      <button type="button" class="plain" :disabled="busy || !online"
+        @click="run(signOut)">{{ !online ? '联网后才能退出登录' : signOutTries ? '仍然退出' : '退出登录' }}</button>
     </div>
   </Screen>
 </template>

@@ -11,43 +11,43 @@ import type { Said, Taken } from './notes'
 import { glimpseOf } from './opens'
 
 export const partSize = 4 << 20
-const largest = 4 * 2 ** 30
+const maxFileBytes = 4 * 2 ** 30
 
-/** Ids of files that are being stored now; any other without a hash was cut off. */
+/** The ids of files that are being stored now. Any other file without a hash was interrupted. */
 export const storing = reactive(new Set<string>())
 
-/** What is known of a file before its first byte. */
+/** The details of a file that are known before its first byte is stored. */
 export type About = Pick<Taken, 'medium' | 'name' | 'itemId' | 'madeAt'>
 
-/** All that it takes to seal and open the files of a notebook. */
-type Keyed = Pick<Notebook, 'id' | 'key'>
+/** The fields needed to encrypt and decrypt the files of a notebook. */
+type BookKey = Pick<Notebook, 'id' | 'key'>
 
-const placeOf = (book: Keyed, fileId: string, index: number | 'about' | 'note') => `${book.id}:${fileId}:${index}`
+const placeOf = (book: BookKey, fileId: string, index: number | 'about' | 'note') => `${book.id}:${fileId}:${index}`
 
-const another = () => new Hindrance('这不是上次存到一半的那个文件，请另选。')
+const wrongFileError = () => new Hindrance('这不是上次存到一半的那个文件，请另选。')
 
-// A signature is as small and as needed as a note.
+// A signature is as small and as essential as a note, so it gets the same storage guard.
 const guardOf = (medium: Medium) => medium === 'signature' ? asNote : asMedia
 
-async function sealPart(book: Keyed, fileId: string, index: number, bytes: Bytes) {
+async function sealPart(book: BookKey, fileId: string, index: number, bytes: Bytes) {
   return { fileId, index, sha256: await digest(bytes), sealed: await seal(book.key, bytes, placeOf(book, fileId, index)) }
 }
 
-async function readPart(book: Keyed, fileId: string, index: number) {
+async function readPart(book: BookKey, fileId: string, index: number) {
   const part = await store.parts.get([fileId, index])
   return part && unseal(book.key, part.sealed, placeOf(book, fileId, index))
 }
 
 export const aboutOf = async (book: Notebook, row: FileRow) => JSON.parse(textOf(await unseal(book.key, row.about, placeOf(book, row.id, 'about')))) as About
 
-/** A file that nothing is stored of yet. */
-export async function newFile(book: Keyed, about: About, size = 0): Promise<FileRow> {
+/** Creates the row of a file that has no stored parts yet. */
+export async function newFile(book: BookKey, about: About, size = 0): Promise<FileRow> {
   const id = newId()
   const sealed = await seal(book.key, utf8(JSON.stringify(about)), placeOf(book, id, 'about'))
   return { id, notebookId: book.id, medium: about.medium, size, parts: 0, sent: 0, about: sealed }
 }
 
-/** Stores the next part of a file, and with it how far the file is. */
+/** Stores the next part of a file together with the file's progress. */
 export async function addPart(book: Notebook, row: FileRow, bytes: Bytes) {
   const part = await sealPart(book, row.id, row.parts, bytes)
   await guardOf(row.medium)(() => store.transaction('rw', store.files, store.parts, () =>
@@ -55,26 +55,27 @@ export async function addPart(book: Notebook, row: FileRow, bytes: Bytes) {
   row.parts++
 }
 
-async function announce(book: Notebook, row: FileRow, whole: Pick<Taken, 'sha256' | 'size' | 'whole'>, glimpse?: Bytes) {
+async function noteExhibit(book: Notebook, row: FileRow, whole: Pick<Taken, 'sha256' | 'size' | 'whole'>, glimpse?: Bytes) {
   const exhibit = { ...await aboutOf(book, row), ...whole, fileId: row.id, parts: row.parts }
-  const small = glimpse && await sealPart(book, row.id, -1, glimpse)
-  await book.add(() => ({ exhibit }), () => Promise.all([store.files.put({ ...row, size: whole.size, sha256: whole.sha256 }), small && store.parts.put(small)]))
+  const glimpsePart = glimpse && await sealPart(book, row.id, -1, glimpse)
+  await book.add(() => ({ exhibit }), () =>
+    Promise.all([store.files.put({ ...row, size: whole.size, sha256: whole.sha256 }), glimpsePart && store.parts.put(glimpsePart)]))
 }
 
-/** Gives up what was stored of a file that no note speaks of. */
+/** Deletes the stored parts and the row of a file that no note refers to. */
 export const dropFile = (id: string) => store.transaction('rw', store.files, store.parts, () =>
   Promise.all([store.parts.where('[fileId+index]').between([id, -1], [id, Infinity]).delete(), store.files.delete(id)]))
 
-/** Says that all parts of a file were rescued, and holds the note that was to follow it, sealed. */
+/** Marks that all parts of a file were rescued, and holds the encrypted note that was to follow the file. */
 export interface RescuedFile { fileId: string, note?: Bytes }
 export const rescuedPrefix = 'rescued '
 
-/** Runs the storing of a file. If the database is lost meanwhile, those of its `pieces` (one for each part) that are not stored are rescued. */
+/** Runs `write` to store a file. If the database is lost meanwhile, the `pieces` (one for each part) that are not yet stored are rescued. */
 export function withFileRescue(book: Notebook, row: FileRow, pieces: Promise<Blob[]>, write: () => Promise<unknown>, note?: Said) {
   async function* rows(): AsyncIterable<RescuedRow> {
-    const all = await pieces
-    for (let index = row.parts; index < all.length; index++) {
-      yield { table: 'parts', value: await sealPart(book, row.id, index, new Uint8Array(await all[index]!.arrayBuffer())) }
+    const blobs = await pieces
+    for (let index = row.parts; index < blobs.length; index++) {
+      yield { table: 'parts', value: await sealPart(book, row.id, index, new Uint8Array(await blobs[index]!.arrayBuffer())) }
       yield { table: 'files', value: { ...row, parts: index + 1 } }
     }
     const sealed = note && await seal(book.key, utf8(JSON.stringify(note)), placeOf(book, row.id, 'note'))
@@ -91,26 +92,25 @@ export async function finishRescuedFile(book: Notebook, row: FileRow, { note }: 
       return
     }
     const file = new File([await original(book, { fileId: row.id, parts: row.parts })], (await aboutOf(book, row)).name)
-    await announce(book, row, { ...whole, whole: true }, await glimpseOf(file, row.medium).catch(() => undefined))
+    await noteExhibit(book, row, { ...whole, whole: true }, await glimpseOf(file, row.medium).catch(() => undefined))
   }
-  const said = note && JSON.parse(textOf(await unseal(book.key, note, placeOf(book, row.id, 'note')))) as Said
-  if (said) await book.add(() => said)
+  const rescuedNote = note && JSON.parse(textOf(await unseal(book.key, note, placeOf(book, row.id, 'note')))) as Said
+  if (rescuedNote) await book.add(() => rescuedNote)
 }
 
 type Progress = (done: number) => void
 
-/**
- * Hashes and stores a file, and notes it; only then is it saved. `begun` goes on with one whose storing was cut off, if this is the same file.
- * Memory does not grow with it. Returns its id.
- */
+/** Hashes and stores a file and adds its note; only then is it saved. `begun` resumes an interrupted file, provided that this is the same file. Memory use does
+ * not grow with the file's size. Returns the file's id. */
 export const storeFile = (book: Notebook, file: File, medium: Medium, itemId: string | null, progress?: Progress, begun?: FileRow) =>
   storeFileWithNote(book, file, medium, itemId, () => undefined, progress, begun)
 
-/** The same with the note that belongs to the file, such as its caption or whose signature it is. The two are rescued together. */
+/** Like `storeFile`, but also adds the note that belongs to the file, such as its caption or whose signature it is. The file and the note are rescued
+ * together. */
 export async function storeFileWithNote(book: Notebook, file: File, medium: Medium, itemId: string | null, noteOf: (fileId: string) => Said | undefined,
   progress?: Progress, begun?: FileRow) {
-  if (file.size > largest) throw new Hindrance('单个文件不能超过 4 GB。请分段录像。')
-  if (begun && begun.size !== file.size) throw another()
+  if (file.size > maxFileBytes) throw new Hindrance('单个文件不能超过 4 GB。请分段录像。')
+  if (begun && begun.size !== file.size) throw wrongFileError()
   if (medium !== 'signature') await makeRoom(file.size - (begun?.parts ?? 0) * partSize)
   const glimpse = await glimpseOf(file, medium)
   const row = begun ? { ...begun } : await newFile(book, { medium, name: file.name, itemId, madeAt: isoText(file.lastModified) }, file.size)
@@ -122,7 +122,7 @@ export async function storeFileWithNote(book: Notebook, file: File, medium: Medi
     if (note) await book.add(() => note)
   }
   try {
-    // A file that is chosen again lies in the album, and is not yet known to be the same one.
+    // A resumed file is not rescued: it is still in the album, and is not yet known to be the same file.
     await (begun ? write() : withFileRescue(book, row, Promise.resolve(pieces), write, note))
   } finally {
     storing.delete(row.id)
@@ -136,7 +136,7 @@ async function storeParts(book: Notebook, row: FileRow, file: File, glimpse: Byt
     const bytes = new Uint8Array(await file.slice(index * partSize, (index + 1) * partSize).arrayBuffer())
     hash.update(bytes)
     if (index >= row.parts) await addPart(book, row, bytes)
-    else if ((await store.parts.get([row.id, index]))?.sha256 !== await digest(bytes)) throw another()
+    else if ((await store.parts.get([row.id, index]))?.sha256 !== await digest(bytes)) throw wrongFileError()
     progress?.(Math.min(1, (index + 1) * partSize / file.size))
   }
   const whole = hex(hash.digest())
@@ -144,12 +144,12 @@ async function storeParts(book: Notebook, row: FileRow, file: File, glimpse: Byt
     await dropFile(row.id)
     throw new Hindrance('同一个文件已经在证据里了，不用再加。')
   }
-  await announce(book, row, { sha256: whole, size: file.size, whole: true }, glimpse)
+  await noteExhibit(book, row, { sha256: whole, size: file.size, whole: true }, glimpse)
 }
 
-/** Makes a file of the parts that are stored: a recording that has ended, or with `whole` false the beginning of what was cut off. */
+/** Completes a file from its stored parts: a recording that has ended, or, with `whole` false, the beginning of an interrupted file. */
 export async function finishFile(book: Notebook, row: FileRow, whole: boolean) {
-  await announce(book, row, { ...await hashOfParts(book, row), whole })
+  await noteExhibit(book, row, { ...await hashOfParts(book, row), whole })
 }
 
 async function hashOfParts(book: Notebook, row: FileRow) {
@@ -163,8 +163,8 @@ async function hashOfParts(book: Notebook, row: FileRow) {
   return { sha256: hex(hash.digest()), size }
 }
 
-/** Stores the parts of a file again for another notebook, and answers the row that is to name them. Undefined when one of them cannot be read. */
-export async function copyFile(from: Keyed, to: Keyed, { fileId, parts, size, sha256: whole, medium, name, itemId, madeAt }: Taken) {
+/** Copies the parts of a file to another notebook, and returns the file row for them. Undefined when a part cannot be read. */
+export async function copyFile(from: BookKey, to: BookKey, { fileId, parts, size, sha256: whole, medium, name, itemId, madeAt }: Taken) {
   await makeRoom(size)
   const row = await newFile(to, { medium, name, itemId, madeAt }, size)
   for (let index = -1; index < parts; index++) {
@@ -180,13 +180,13 @@ export async function copyFile(from: Keyed, to: Keyed, { fileId, parts, size, sh
   return { ...row, parts, sha256: whole }
 }
 
-/** The small picture of a file; undefined where it has none. */
+/** The thumbnail of a file; undefined if it has none. */
 export async function glimpse(book: Notebook, fileId: string) {
   const bytes = await readPart(book, fileId, -1)
   return bytes && new Blob([bytes], { type: 'image/jpeg' })
 }
 
-/** The original, to be played or looked at. */
+/** The original file, for playing or viewing. */
 export async function original(book: Notebook, { fileId, parts }: Pick<Taken, 'fileId' | 'parts'>, type = '') {
   const pieces: Blob[] = []
   for (let index = 0; index < parts; index++) pieces.push(new Blob([(await readPart(book, fileId, index))!]))

@@ -5,7 +5,7 @@ import { converted } from '../law/reckon'
 import type { Job } from '../tasks/pack'
 import type { Measurement } from './notes'
 
-/** Digits and point as papers print them, whichever keyboard typed them. */
+/** Normalises digits and the decimal point to the form that papers print, whichever keyboard typed them. */
 export const figures = (typed: string) => typed.normalize('NFKC').replace('。', '.').trim()
 
 /** A number as people type it, also in full width; undefined for anything else. */
@@ -14,23 +14,24 @@ export function numberOf(typed: string | null | undefined) {
   return /^-?\d+(\.\d+)?$/.test(text) ? Number(text) : undefined
 }
 
-/** Empty for what has no unit, however that is written. */
+/** The unit as displayed; empty for a dimensionless value, however that is written. */
 export const shownUnit = (unit: string | null | undefined) => unitText(unit).replace(/[（(]?无量纲[）)]?/, '').trim()
 
 export const boundText = ({ lower, upper }: Schemas['SiteDataBound']) => lower === null ? numberText(upper) : `${numberText(lower)}～${numberText(upper)}`
 
-/** Two decimals; all of them where two would look like a limit itself. */
+/** Formats a value with two decimals, or with all four where two would make it look equal to a limit. */
 export const heldText = (held: number, { lower, upper }: Schemas['SiteDataBound']) =>
   numberText(held, [lower, upper].some(limit => limit !== null && Math.abs(held - limit) < 0.01) ? 4 : 2)
 
-/** Why a value cannot bear a finding alone; undefined when it can. */
+/** The reason why a value cannot support a finding by itself; undefined when it can. */
 export function unfit({ gauging, at }: Measurement) {
   if (!gauging) return undefined
   if (!gauging.calibratedUntil) return '仪器检定有效期未登记，读数仅供参考'
   return gauging.calibratedUntil < dateText(at) ? `仪器检定已于${paperDate(gauging.calibratedUntil)}到期，读数仅供参考` : undefined
 }
 
-/** A measured value beside the limit of its outlet. `held` is what counts: converted where the outlet has a reference oxygen, and undefined until it can be. */
+/** Compares a measured value with the limit of its outlet. `held` is the value compared: it is converted where the outlet has a reference oxygen, and is
+ * undefined until it can be converted. */
 export function gauged(job: Job, { value, gauging }: Measurement) {
   const outlet = job.outlets.find(one => one.id === gauging?.outletId)
   const factor = outlet?.factors.find(one => one.code === gauging?.factor)
@@ -41,46 +42,47 @@ export function gauged(job: Job, { value, gauging }: Measurement) {
   return { outlet, factor, bound, reference, measured, oxygen, held, over }
 }
 
-/** The facts of a measurement as a sentence; whether they are a violation is not its business. */
+/** States the facts of a measurement as a sentence, without judging whether they are a violation. */
 export function gaugeText(job: Job, one: Measurement) {
   const { bound, reference, held, oxygen } = gauged(job, one)
   const unit = shownUnit(one.unit) && ` ${shownUnit(one.unit)}`
-  const below = undetected(one.value)
+  const nonDetect = undetected(one.value)
   return [
-    below ? `在${one.point}测定${one.item}，${undetectedText(below, unit)}` : `在${one.point}测得${one.item} ${one.value}${unit}`,
+    nonDetect ? `在${one.point}测定${one.item}，${undetectedText(nonDetect, unit)}` : `在${one.point}测得${one.item} ${one.value}${unit}`,
     ...reference !== undefined && held !== undefined ? [`氧含量 ${oxygen} %，按基准氧含量 ${reference} % 折算为 ${heldText(held, bound!)}${unit}`] : [],
     ...bound ? [`限值（${bound.period}）${boundText(bound)}${unit}`] : [],
   ].join('，') + `（${[one.method, unfit(one)].filter(Boolean).join('；')}）。${one.gauging?.monitor ?? ''}`
 }
 
-/** A measurement that is about to be made, with the instrument of the one before. */
+/** A new, empty measurement, with the instrument of the previous measurement. */
 export function blankMeasurement(before: Measurement[], at: string, what: Pick<Measurement, 'point' | 'item' | 'unit'>, of: Partial<Schemas['Gauging']>) {
   const { instrument = '', calibratedUntil = null } = before[before.length - 1]?.gauging ?? {}
   return { ...what, value: '', method: instrument, at,
     gauging: { itemId: null, outletId: null, factor: null, oxygen: null, instrument, calibratedUntil, ...of } }
 }
 
-/** The measurement that a question asks for at an outlet. A value asked in another unit than the limit's is not held against it. */
+/** The measurement that a question asks for at an outlet. A value asked for in a different unit from the limit's is not compared with the limit. */
 export function askedMeasurement(before: Measurement[], at: string, question: FormQuestion, outlet: Job['outlets'][number] | undefined) {
   const factor = outlet?.factors.find(one => one.code === question.factor)
-  const same = !!factor && shownUnit(factor.unit) === shownUnit(question.unit)
+  const sameUnit = !!factor && shownUnit(factor.unit) === shownUnit(question.unit)
   const what = { point: outlet?.name ?? '现场', item: factor?.name ?? question.question, unit: shownUnit(question.unit) }
-  return blankMeasurement(before, at, what, { itemId: question.id, outletId: same ? outlet!.id : null, factor: question.factor })
+  return blankMeasurement(before, at, what, { itemId: question.id, outletId: sameUnit ? outlet!.id : null, factor: question.factor })
 }
 
-/** A reading bears the time of its first value: mending a digit does not move it. What the monitor said of another time or outlet is dropped. */
-export function changed(was: Measurement, change: Partial<Measurement>, now: string): Measurement {
-  const is = { ...was, ...change, ...was.value ? {} : { at: now } }
-  const moved = is.at !== was.at || is.gauging?.outletId !== was.gauging?.outletId
-  return moved && is.gauging ? { ...is, gauging: { ...is.gauging, monitor: null } } : is
+/** Applies a change to a reading. The reading keeps the time of its first value, even if a digit is corrected. The monitor's data is dropped when the time or
+ * outlet changes. */
+export function changed(previous: Measurement, change: Partial<Measurement>, now: string): Measurement {
+  const updated = { ...previous, ...change, ...previous.value ? {} : { at: now } }
+  const hasMoved = updated.at !== previous.at || updated.gauging?.outletId !== previous.gauging?.outletId
+  return hasMoved && updated.gauging ? { ...updated, gauging: { ...updated.gauging, monitor: null } } : updated
 }
 
-/** What a measurement answers to its question. */
+/** The answer that a measurement gives to its question. */
 export function answerOf(job: Job, question: FormQuestion, one: Measurement) {
   const { reference, held, bound } = gauged(job, one)
   if (undetected(one.value) || reference === undefined || !question.question.includes('折算')) return one.value
   return held === undefined || !bound ? '' : heldText(held, bound).replace(/,/g, '')
 }
 
-/** Those that have a value. */
+/** The measurements that have a value. */
 export const made = (measurements: Measurement[]) => measurements.filter(one => one.value)

@@ -7,10 +7,10 @@ import { listed, type Content } from './notes'
 import { completed, drafted, parts } from './sentences'
 import type { Source } from './sheet'
 
-/** Something that the record needs before it is read, and the page below the visit where it is put in. The server checks the same again. */
+/** Something that the record needs before it is read, and the sub-page of the visit where it is entered. The server repeats these checks. */
 export interface Lack { page: string, text: string }
 
-/** GB 11643: the shape of a citizen's number with a wrong check sign. */
+/** GB 11643: whether the text has the format of a citizen's identity number but a wrong check digit. */
 export function isMistyped(identity: string) {
   if (!/^\d{17}[\dX]$/.test(identity)) return false
   return '10X98765432'[[...identity.slice(0, 17)].reduce((sum, digit, at) => sum + Number(digit) * (2 ** (17 - at) % 11), 0) % 11] !== identity[17]
@@ -23,13 +23,13 @@ export function lacksOfAnswer(question: FormQuestion, given: FormAnswer | undefi
   const why = wrong({ question, answer: given }, all)
   if (why) return [why.replace(/。$/, '')]
   if (!isFinding({ question, answer: given })) return []
-  const said = `答为${answerText(question, answer)}`
-  const empty = emptyBlanks(question, given!)
-  const unworded = empty.length > 0 ? `请填写${empty.join('、')}` : `${said}，请写明所见`
-  return [...given!.note.trim() ? [] : [unworded], ...question.evidenceOnNo && !pictured ? [`${said}，请拍照或录像`] : []]
+  const answerPhrase = `答为${answerText(question, answer)}`
+  const blanks = emptyBlanks(question, given!)
+  const notePrompt = blanks.length > 0 ? `请填写${blanks.join('、')}` : `${answerPhrase}，请写明所见`
+  return [...given!.note.trim() ? [] : [notePrompt], ...question.evidenceOnNo && !pictured ? [`${answerPhrase}，请拍照或录像`] : []]
 }
 
-/** A warning beside the last day of a permit that has passed; empty for any other answer. */
+/** A warning shown beside a permit's expiry date that has passed; empty for any other answer. */
 export const lapsedText = ({ question, answer }: Asked, now: number) =>
   question.answerType === 'day' && question.question.includes('有效期') && (answer?.answer || '9') < dateText(now)
     ? '这个日期已经过了。请核对，并回看前面是否持有有效许可证的回答。' : ''
@@ -37,7 +37,7 @@ export const lapsedText = ({ question, answer }: Asked, now: number) =>
 export const isPictured = ({ visit }: Pick<Source, 'visit'>, itemId: string) =>
   listed(visit).some(one => one.itemId === itemId && (one.medium === 'photo' || one.medium === 'film'))
 
-function atDoor({ visit, colleague, setting }: Source, c: Content) {
+function lacksAtDoor({ visit, colleague, setting }: Source, c: Content) {
   const digits = c.siteContactPhone.replace(/\D/g, '').length
   const present = visit.colleague && (visit.colleague.code ?? listed(visit).some(one => one.fileId === visit.colleague!.fileId))
   return [
@@ -50,14 +50,14 @@ function atDoor({ visit, colleague, setting }: Source, c: Content) {
   ]
 }
 
-function ofTalk(talk: Content['interviews'][number]) {
+function lacksOfTalk(talk: Content['interviews'][number]) {
   return [
     !talk.person.trim() && '填写被询问人', isMistyped(talk.identity) && '身份证号码校验不对', !talk.rightsTold && '告知权利义务', !talk.to && '询问尚未结束',
     (talk.rows.length === 0 || talk.rows.some(row => !row.asked.trim() || !row.answered.trim())) && '问答不全',
   ]
 }
 
-/** Whether a step at the door bears a time that has not come yet: the phone's clock was ahead, and has been corrected since. */
+/** Whether a step at the door has a time in the future, because the phone's clock was ahead and has since been corrected. */
 export const isAhead = ({ startedAt, content: c }: Source['visit'], now: number) =>
   [startedAt, c.certificateShownAt, c.rightsReadAt, c.withdrawalOfferedAt, c.noticeHandedAt].some(at => at && toMillis(at) > now + 5000)
 
@@ -65,20 +65,20 @@ export function lacksOf(book: Source, now: number): Lack[] {
   const { visit, form } = book
   const draft = drafted(book.setting.job, form, visit)
   const c = completed(visit.content, draft)
-  const on = (page: string, texts: (string | false)[], about = '') => texts.flatMap(text => text ? [{ page, text: about + text }] : [])
-  const shown = (sha256: string) => listed(visit).some(one => one.sha256 === sha256)
+  const toLacks = (page: string, texts: (string | false)[], about = '') => texts.flatMap(text => text ? [{ page, text: about + text }] : [])
+  const hasExhibit = (sha256: string) => listed(visit).some(one => one.sha256 === sha256)
   return [
-    ...on('door', [isAhead(visit, now) && '记下的时间晚于现在，请重新亮证和告知', ...atDoor(book, c)]),
+    ...toLacks('door', [isAhead(visit, now) && '记下的时间晚于现在，请重新亮证和告知', ...lacksAtDoor(book, c)]),
     ...(form ? asked(form, c.answers) : []).flatMap(({ question, answer }, _, all) =>
-      on(`groups/${question.id}`, lacksOfAnswer(question, answer, isPictured(book, question.id), all), `${question.question}：`)),
-    ...listed(visit).flatMap(one => on(`evidence/${one.fileId}`, [(!one.subject.trim() || !one.proves.trim()) && '写明这份证据是什么、证明什么'])),
-    ...c.interviews.flatMap((talk, at) => on(`talks/${at}`, ofTalk(talk), `第 ${at + 1} 份询问：`)),
-    ...on('extras', [
+      toLacks(`groups/${question.id}`, lacksOfAnswer(question, answer, isPictured(book, question.id), all), `${question.question}：`)),
+    ...listed(visit).flatMap(one => toLacks(`evidence/${one.fileId}`, [(!one.subject.trim() || !one.proves.trim()) && '写明这份证据是什么、证明什么'])),
+    ...c.interviews.flatMap((talk, at) => toLacks(`talks/${at}`, lacksOfTalk(talk), `第 ${at + 1} 份询问：`)),
+    ...toLacks('extras', [
       c.measurements.some(one => !one.point || !one.item || (!undetected(one.value) && numberOf(one.value) === undefined)) && '测量须有点位、项目和数值',
       (c.samples ?? []).some(one => !one.bottle || !one.seal || !one.point || !one.factors) && '样品须有编号、封条号、点位和测定项目',
-      (c.putRight ?? []).some(one => !one.what || !shown(one.before) || !shown(one.after)) && '当场改正须写明改了什么，前后照片须列入笔录',
+      (c.putRight ?? []).some(one => !one.what || !hasExhibit(one.before) || !hasExhibit(one.after)) && '当场改正须写明改了什么，前后照片须列入笔录',
     ]),
-    ...on('facts', [
+    ...toLacks('facts', [
       c.found === null && '选择是否发现违法行为',
       ...parts.map(([part, title]) => !c[part].trim() && part !== 'other' && (part !== 'measures' || c.found === true) && `填写${title}`),
       ...parts.map(([part, title]) => c[part].length > 20_000 && `${title}超过 20000 字`),
@@ -91,10 +91,10 @@ export function lacksOf(book: Source, now: number): Lack[] {
 export function evidenceLacking({ visit }: Pick<Source, 'visit'>, question: FormQuestion): string[] {
   const media = new Set(listed(visit).filter(one => one.itemId === question.id).map(one => one.medium))
   const { measurements, samples, interviews } = visit.content
-  const shown = media.has('paper') || media.has('photo')
+  const hasExhibit = media.has('paper') || media.has('photo')
   const has: Record<string, boolean> = {
-    photo: media.has('photo'), video: media.has('film'), copy: shown, sample: !!samples?.length, interview: interviews.length > 0,
-    data: shown || measurements.some(one => one.gauging?.itemId === question.id),
+    photo: media.has('photo'), video: media.has('film'), copy: hasExhibit, sample: !!samples?.length, interview: interviews.length > 0,
+    data: hasExhibit || measurements.some(one => one.gauging?.itemId === question.id),
   }
   return question.evidence.flatMap(kind => has[kind] ? [] : evidenceWords[kind] ?? [])
 }

@@ -13,17 +13,17 @@ import { isUnfinished, store, type NotebookRow } from '../vault/store'
 import { phone, signed, vault, vaultKey, wrapped } from '../vault/vault'
 import { readNotes, type Content, type Note, type Said } from './notes'
 
-/** The task as it stood at the arrival: a later pack may not have it any more. */
+/** The task as it was on arrival, because a later pack may no longer contain it. */
 export interface Setting {
   job: Job
   recordTitle: string
   publicAddress: string
   cards: Pack['cards']
-  /** It has no task, and `job` stands in for one. */
+  /** Set when the notebook has no task, and `job` is a placeholder. */
   found?: true
 }
 
-/** The next note of a notebook. One that is copied from another brings its own time and place along. */
+/** Builds and encrypts the next note of a notebook. A note copied from another notebook keeps its own time and place. */
 export async function sealNote(key: CryptoKey, { id, count, head }: Pick<NotebookRow, 'id' | 'count' | 'head'>, said: Said) {
   const fix = here.value ? { ...here.value, at: isoText(here.value.at) } : null
   const at = isoText(now())
@@ -32,7 +32,7 @@ export async function sealNote(key: CryptoKey, { id, count, head }: Pick<Noteboo
   return { note, hash: await digest(bytes), row: { notebookId: id, n: note.n, sealed: await seal(key, bytes, `${id}:${note.n}`) } }
 }
 
-/** What this phone notes on one visit. Notes are only ever added; each is on the disk before the page shows it. */
+/** The notes that this phone takes on one visit. Notes are only ever appended; each is on the disk before the page shows it. */
 export class Notebook {
   private readonly notes = shallowRef<Note[]>([])
   private queue: Promise<unknown> = Promise.resolve()
@@ -45,17 +45,17 @@ export class Notebook {
   get form() { return this.checklist ??= formOf(this.notes.value[0]!.arrival!.form) }
   get colleague() { return this.setting.job.crew.find(one => one.personId !== phone.value!.personId)! }
 
-  /** Reads the notes that it does not know yet: at first all, later those of another tab. */
+  /** Reads the notes that are not yet in memory: all of them at first, later those added by another tab. */
   async catchUp() {
     const rows = await store.notes.where('[notebookId+n]').between([this.id, this.notes.value.length + 1], [this.id, Infinity]).toArray()
-    const more = await Promise.all(rows.map(async row => JSON.parse(textOf(await unseal(this.key, row.sealed, `${this.id}:${row.n}`))) as Note))
-    if (more.length > 0) this.notes.value = [...this.notes.value, ...more]
+    const newNotes = await Promise.all(rows.map(async row => JSON.parse(textOf(await unseal(this.key, row.sealed, `${this.id}:${row.n}`))) as Note))
+    if (newNotes.length > 0) this.notes.value = [...this.notes.value, ...newNotes]
   }
 
-  /** Adds a note, made when the queue reaches it and so from all notes before it; undefined adds none. `along` is written in the same transaction, and `guard`
-   * says what a full phone does about the note. */
+  /** Adds a note. `make` runs when the queue reaches it, and so sees all earlier notes; if it returns undefined, nothing is added. `along` is written in the
+   * same transaction, and `guard` decides what happens to the note when the phone is full. */
   add(make: () => Said | undefined, along?: () => Promise<unknown>, guard = asNote): Promise<void> {
-    const turn = async () => {
+    const appendNote = async () => {
       await this.catchUp()
       const row = (await store.notebooks.get(this.id))!
       const said = make()
@@ -74,7 +74,7 @@ export class Notebook {
       }))
       this.notes.value = [...this.notes.value, next.note]
     }
-    const done = this.queue.then(async () => { await navigator.locks.request(`notebook ${this.id}`, turn) })
+    const done = this.queue.then(async () => { await navigator.locks.request(`notebook ${this.id}`, appendNote) })
     this.queue = done.catch(() => {})
     return done
   }
@@ -88,12 +88,12 @@ export class Notebook {
   /** Settles when every queued note has been processed. */
   settled() { return this.queue }
 
-  /** Changes fields of the record; those that stay the same leave no note. */
+  /** Changes fields of the record. Unchanged fields are not written to a note. */
   write(change: (content: Content) => Partial<Content>) {
     return this.add(() => {
       const { content } = this.visit
-      const changed = Object.entries(change(content)).filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(content[name as keyof Content]))
-      return changed.length > 0 ? { write: Object.fromEntries(changed) } : undefined
+      const changedFields = Object.entries(change(content)).filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(content[name as keyof Content]))
+      return changedFields.length > 0 ? { write: Object.fromEntries(changedFields) } : undefined
     })
   }
 
@@ -107,7 +107,7 @@ export class Notebook {
   }
 }
 
-const opened = new Map<string, Promise<Notebook>>()
+const openNotebooks = new Map<string, Promise<Notebook>>()
 
 async function load(id: string) {
   const row = await store.notebooks.get(id)
@@ -119,11 +119,11 @@ async function load(id: string) {
 }
 
 export function openNotebook(id: string) {
-  if (!opened.has(id)) opened.set(id, load(id).catch((thrown: unknown) => { opened.delete(id); throw thrown }))
-  return opened.get(id)!
+  if (!openNotebooks.has(id)) openNotebooks.set(id, load(id).catch((thrown: unknown) => { openNotebooks.delete(id); throw thrown }))
+  return openNotebooks.get(id)!
 }
 
-/** The notebook's own key is wrapped twice: for this vault, and for the server, which can thus open what a locked-out phone still holds. */
+/** The notebook's own key is wrapped twice: for this vault, and for the server, so that the server can decrypt the data left on a locked-out phone. */
 export async function emptyNotebook(id: string, setting: Setting, writes: boolean) {
   const [{ job }, secret, me] = [setting, random(32), phone.value!]
   const key = await wrapped(secret)

@@ -9,7 +9,7 @@ export type Caption = Schemas['FieldNoteExhibitCaption']
 
 type Stamp = 'n' | 'prev' | 'at' | 'clock' | 'fix'
 
-/** What a note says, without its place in the chain and its clocks. */
+/** The content of a note, without its position in the chain and its timestamps. */
 export type Said = Partial<Omit<Schemas['FieldNote'], Stamp | 'write'>> & { write?: Partial<Content> }
 
 /** One step taken on site, as the server reads it. */
@@ -17,10 +17,10 @@ export type Note = Pick<Schemas['FieldNote'], Stamp> & Said
 
 export type Exhibit = Taken & Omit<Caption, 'fileId'> & { at: string }
 
-/** The question of what is filmed because the party will not sign: it comes after the text, and changes nothing in it. */
+/** The item id for footage taken because the party refuses to sign. Such footage is taken after the text is read, and does not change the text. */
 export const refusalItem = 'refusal'
 
-const blank: Content = {
+const blankContent: Content = {
   place: '', longitude: null, latitude: null, accuracy: null, partyName: '', creditCode: '', partyAddress: '', legalRepresentative: '',
   siteContact: '', siteContactDuty: '', siteContactIdentity: '', siteContactPhone: '', certificateShownAt: null, rightsReadAt: null, partyConfirmed: null,
   confirmationNote: '', withdrawalOfferedAt: null, withdrawalAsked: false, withdrawalNote: '', production: '', permits: '', treatment: '', violation: '',
@@ -28,16 +28,16 @@ const blank: Content = {
   partyForm: null, partyIdentity: null, noticeHandedAt: null,
 }
 
-/** The telephone that came from the enterprise's file is its contact's: it goes when somebody else is named. */
+/** A telephone number from the enterprise's file belongs to the contact in that file, so it is cleared when somebody else is named. */
 export const contactNamed = (siteContact: string, was: Pick<Content, 'siteContactPhone'>, known: Partial<Content>) =>
   ({ siteContact, siteContactPhone: siteContact !== known.siteContact && was.siteContactPhone === known.siteContactPhone ? '' : was.siteContactPhone })
 
-/** Tells the signers of a record apart. */
+/** A key that identifies a signer of a record. */
 export const signerOf = ({ role, personId, name }: Pick<Signing, 'role' | 'personId' | 'name'>) => `${role}:${role === 'interviewee' ? name : personId}`
 
 /** The state of a visit after these notes. A text that was read stays valid until the next note; its signatures lapse with it. */
 export function readNotes(notes: readonly Note[]) {
-  let [content, startedAt] = [blank, notes[0]!.at]
+  let [content, startedAt] = [blankContent, notes[0]!.at]
   const answers = new Map<string, FormAnswer>()
   const exhibits = new Map<string, Exhibit>()
   const signatures = new Map<string, Signing & { at: string }>()
@@ -52,14 +52,15 @@ export function readNotes(notes: readonly Note[]) {
     if (exhibit && exhibit.medium !== 'signature') exhibits.set(exhibit.fileId, { ...exhibit, at: note.at, subject: '', proves: '', place: '', left: false })
     if (caption) exhibits.set(caption.fileId, { ...exhibits.get(caption.fileId)!, ...caption })
     if (note.arrival) [startedAt, colleague] = [note.at, undefined]
-    const replaced = !!note.sighted && note.sighted.secondId !== sighted?.secondId
-    if (replaced) colleague = tally = undefined
+    const secondChanged = !!note.sighted && note.sighted.secondId !== sighted?.secondId
+    if (secondChanged) colleague = tally = undefined
     sighted = note.sighted ?? sighted
     if (note.colleague) colleague = note
     tally = note.tally ?? tally
     if (signed) signatures.set(signerOf(signed), { ...signed, at: note.at })
-    const about = exhibits.get(exhibit?.fileId ?? caption?.fileId ?? '')
-    if (note.read || replaced || write || answer || note.colleague || note.tally || note.abandoned || (about && about.itemId !== refusalItem)) {
+    const notedExhibit = exhibits.get(exhibit?.fileId ?? caption?.fileId ?? '')
+    if (note.read || secondChanged || write || answer || note.colleague || note.tally || note.abandoned
+      || (notedExhibit && notedExhibit.itemId !== refusalItem)) {
       sheet = note.read ?? undefined
       signatures.clear()
     }
@@ -79,7 +80,7 @@ export function readNotes(notes: readonly Note[]) {
 
 export type Visit = ReturnType<typeof readNotes>
 
-/** Those that stand in the record. */
+/** The exhibits that appear in the record. */
 export const listed = (visit: Visit) => visit.exhibits.filter(one => !one.left && one.itemId !== refusalItem)
 
 export const mediumWords = { photo: '照片', film: '录像', sound: '录音', paper: '书证', signature: '签名' }

@@ -4,7 +4,8 @@ import { vault } from '../vault/vault'
 import { finishRescuedFile, rescuedPrefix, type RescuedFile } from './files'
 import { openNotebook } from './notebook'
 
-/** After unlocking, notes the files that were rescued from a lost connection. One under a lost key is sent as it is, like any unfinished file. */
+/** After unlocking, adds notes for the files that were rescued from a lost database connection. A file encrypted with a lost key is sent as it is, like any
+ * unfinished file. */
 export async function noteRescuedFiles() {
   for (const rescued of await store.plain.where(':id').startsWith(rescuedPrefix).toArray() as RescuedFile[]) {
     const row = await store.files.get(rescued.fileId)

@@ -4,7 +4,7 @@ import type { Load } from '@/ui/useLoad'
 import { online, signedOut } from '../link/link'
 import { stage } from '../vault/vault'
 
-/** What was asked of the server. Nothing of a review is kept on the phone, so without a network it says so. */
+/** Shows the state and result of a request to the server. No review data is stored on the phone, so without a network a notice is shown. */
 const props = defineProps<{ load: Load<T> }>()
 defineSlots<{ default(props: { data: T }): unknown }>()
 watch(online, () => { if (online.value && props.load.problem.value) void props.load.reload() })

@@ -9,7 +9,7 @@ import Screen from '../ui/Screen.vue'
 import PaperText from './PaperText.vue'
 import type { Offer, Sheet } from './things'
 
-/** One action: its fields, then the papers it would issue, and below their last line the button that takes it. */
+/** The page for one action: first its fields, then the papers that it would issue, with the confirm button below their last line. */
 const props = defineProps<{ offer: Offer, about: string, version: number, back: string }>()
 const emit = defineEmits<{ done: [] }>()
 const { busy, run } = useBusy()
@@ -17,22 +17,22 @@ const { busy, run } = useBusy()
 const form = props.offer.form!
 const fields = fieldsIn(form)
 const values = ref(blank(fields, form.given) as Record<string, string | number | null>)
-const shown = computed(() => shownOf(fields, values.value))
+const shownFields = computed(() => shownOf(fields, values.value))
 const papers = shallowRef<Sheet[]>()
-const reading = computed(() => !!form.preview && !papers.value)
+const needsPreview = computed(() => !!form.preview && !papers.value)
 
-function body() {
+function buildBody() {
   const [fault] = Object.values(validateFields(fields, values.value)).flat()
   if (fault) throw new Hindrance(fault)
   return { ...bodyOf(form, values.value), version: props.version }
 }
 
-const read = () => run(async () => {
-  papers.value = await post(form.preview!, body()) as Sheet[]
+const previewPapers = () => run(async () => {
+  papers.value = await post(form.preview!, buildBody()) as Sheet[]
   scrollTo(0, 0)
 })
-const take = () => run(async () => {
-  await post(form.path, body())
+const submitAction = () => run(async () => {
+  await post(form.path, buildBody())
   say(`已${props.offer.word}`)
   emit('done')
 })
@@ -45,10 +45,10 @@ const take = () => run(async () => {
       <template v-if="papers">
         <p class="note">请读完文书，按钮在文末。{{ offer.word }}后编文号、定稿，不能再改。</p>
         <PaperText v-for="(sheet, at) in papers" :key="at" :sheet="sheet" />
-        <button v-if="shown.length" type="button" class="plain" @click="papers = undefined">返回修改</button>
+        <button v-if="shownFields.length" type="button" class="plain" @click="papers = undefined">返回修改</button>
       </template>
       <template v-else>
-        <label v-for="field in shown" :key="field.key" class="field">
+        <label v-for="field in shownFields" :key="field.key" class="field">
           {{ field.label }}{{ field.required ? '' : '（可不填）' }}
           <textarea v-if="field.kind === 'long'" v-model="values[field.key]" rows="4" :maxlength="field.most" />
           <input v-else-if="field.kind === 'money'" v-model.number="values[field.key]" data-number inputmode="decimal" min="0">
@@ -58,8 +58,8 @@ const take = () => run(async () => {
       </template>
       <p class="hint">{{ form.next }}以您的名义记入办理记录。</p>
       <p v-if="!online" class="note" role="alert">现在没有网络，联网后才能{{ offer.word }}。</p>
-      <button type="button" class="button filled" :disabled="busy || !online" @click="reading ? read() : take()">
-        {{ reading ? '先看文书' : `确认${offer.word}` }}
+      <button type="button" class="button filled" :disabled="busy || !online" @click="needsPreview ? previewPapers() : submitAction()">
+        {{ needsPreview ? '先看文书' : `确认${offer.word}` }}
       </button>
     </div>
   </Screen>

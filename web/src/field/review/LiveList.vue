@@ -16,7 +16,7 @@ const load = useLoad(() => get('/api/outings'))
 // Each viewing of positions is recorded in the audit log.
 useLive(['outings', 'tasks'], () => void load.reload(), 10_000)
 const tick = useNow()
-const watches = session.value?.duties.includes('watchCrews')
+const mayWatchCrews = session.value?.duties.includes('watchCrews')
 </script>
 
 <template>
@@ -24,7 +24,7 @@ const watches = session.value?.duties.includes('watchCrews')
     <Asked v-slot="{ data }" :load="load">
       <h2>在外和今天要去的 {{ data.count }} 项</h2>
       <p v-if="!data.count" class="hint">现在没有人在现场，也没有安排在今天的检查。</p>
-      <p v-else-if="watches" class="hint">位置只在本人开启轨迹时才有；查看记入审计。</p>
+      <p v-else-if="mayWatchCrews" class="hint">位置只在本人开启轨迹时才有；查看记入审计。</p>
       <div v-if="data.count" class="rows card">
         <RouterLink v-for="one in data.outings" :key="one.id" :to="`/review/live/${one.id}`" class="row">
           <span class="grow">
@@ -33,7 +33,7 @@ const watches = session.value?.duties.includes('watchCrews')
               {{ words.TaskState[one.state].word }}{{ one.arrivedAt ? `，${shortText(one.arrivedAt)} 到达` : '' }}
             </span>
             <span v-for="member in one.crew" :key="member.personId">
-              {{ plainText(member.name) }} <span v-if="watches" class="hint">{{ placeText(member.last, tick + (offset ?? 0)) }}</span>
+              {{ plainText(member.name) }} <span v-if="mayWatchCrews" class="hint">{{ placeText(member.last, tick + (offset ?? 0)) }}</span>
             </span>
             <span v-if="one.lastMessage" class="hint">{{ plainText(`${one.lastMessage.personName}：${one.lastMessage.text}`) }}</span>
           </span>

@@ -21,34 +21,34 @@ import Progress from '../visit/Progress.vue'
 import Asked from './Asked.vue'
 
 const id = String(useRoute().params.id)
-const at = `/api/tasks/${id}` as const
+const taskPath = `/api/tasks/${id}` as const
 const load = useLoad(async () => {
-  const [task, { outing }] = await Promise.all([get(at), get(`${at}/outing`)])
+  const [task, { outing }] = await Promise.all([get(taskPath), get(`${taskPath}/outing`)])
   return { task, outing }
 })
-const track = useLoad(() => get(`${at}/track`))
+const track = useLoad(() => get(`${taskPath}/track`))
 useLive('tasks', () => void load.reload(), 2000)
 useLive('outings', () => void track.reload(), 10_000)
 const tick = useNow()
 const { busy, run } = useBusy()
 
-const tracks = computed(() => (track.data.value?.tracks ?? []).map(his => ({ ...his, last: his.track.lines.flat().pop() })))
+const tracks = computed(() => (track.data.value?.tracks ?? []).map(trail => ({ ...trail, last: trail.track.lines.flat().pop() })))
 
-/** The link that the server handed out last, with an entry in the log. */
-const handed = ref<{ href: string, word: string }>()
+/** The link that the server last issued, which the server also logs. */
+const issuedLink = ref<{ href: string, word: string }>()
 const dial = (personId: string) => run(async () => {
-  const { phone } = await call('POST', `${at}/calls`, { id: newId(), personId })
-  handed.value = { href: `tel:${phone}`, word: `拨打 ${phone}` }
+  const { phone } = await call('POST', `${taskPath}/calls`, { id: newId(), personId })
+  issuedLink.value = { href: `tel:${phone}`, word: `拨打 ${phone}` }
 })
 const watchStream = () => run(async () => {
-  handed.value = { href: (await call('POST', `${at}/stream/open`)).address, word: '在视频平台打开' }
+  issuedLink.value = { href: (await call('POST', `${taskPath}/stream/open`)).address, word: '在视频平台打开' }
 })
 
-// The same words sent again after a failure are the same message.
+// The same text sent again after a failure keeps its id, and so counts as the same message.
 let draft = { id: newId(), text: '' }
-async function write(text: string) {
+async function sendMessage(text: string) {
   if (draft.text !== text) draft = { id: newId(), text }
-  await call('POST', `${at}/messages`, draft)
+  await call('POST', `${taskPath}/messages`, draft)
   draft = { id: newId(), text: '' }
   await load.reload()
   scrollTo(0, document.body.scrollHeight)
@@ -86,14 +86,15 @@ async function write(text: string) {
               <Icon name="call" />{{ plainText(one.name) }}
             </button>
           </div>
-          <a v-if="handed" :href="handed.href" :target="handed.href.startsWith('http') ? '_blank' : undefined" rel="noopener noreferrer" class="plain">
-            {{ handed.word }}
+          <a v-if="issuedLink" :href="issuedLink.href" :target="issuedLink.href.startsWith('http') ? '_blank' : undefined" rel="noopener noreferrer"
+            class="plain">
+            {{ issuedLink.word }}
           </a>
         </section>
         <Progress :task-id="id" />
         <Bubbles :messages="outing.messages" :side="outing.side" />
       </template>
     </Asked>
-    <template v-if="load.data.value?.outing?.open" #actions><Writer :send="write" /></template>
+    <template v-if="load.data.value?.outing?.open" #actions><Writer :send="sendMessage" /></template>
   </Screen>
 </template>

@@ -2,7 +2,7 @@
 import { plainText } from '@/ui/format'
 import type { Sheet } from './things'
 
-/** A paper whole, as running text: the cells of a form stand one below the other. */
+/** Shows a whole paper as running text, with the cells of a form stacked one below the other. */
 defineProps<{ sheet: Sheet }>()
 </script>
 

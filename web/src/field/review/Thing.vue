@@ -11,28 +11,28 @@ import PaperText from './PaperText.vue'
 import { readers } from './things'
 
 const [route, router] = [useRoute(), useRouter()]
-const [kind, id, self] = [route.params.kind as keyof typeof readers, String(route.params.id), route.path]
+const [kind, id, ownPath] = [route.params.kind as keyof typeof readers, String(route.params.id), route.path]
 
 // Not reloaded while the page is open: an action is taken on the version that was read, and the server refuses it on another.
 const load = useLoad(() => readers[kind](id))
-const acting = computed(() => load.data.value?.offers.find(one => one.act === route.query.act && one.form && !one.blocked))
-const opened = computed(() => load.data.value?.papers.find(one => one.id === route.query.paper))
-const paper = useLoad(async () => opened.value?.read(), false)
-watch(opened, () => {
+const activeOffer = computed(() => load.data.value?.offers.find(one => one.act === route.query.act && one.form && !one.blocked))
+const openedPaper = computed(() => load.data.value?.papers.find(one => one.id === route.query.paper))
+const paper = useLoad(async () => openedPaper.value?.read(), false)
+watch(openedPaper, () => {
   paper.data.value = undefined
   void paper.reload()
 })
-watch(() => route.query.act, act => { if (!act && route.path === self) void load.reload() })
+watch(() => route.query.act, act => { if (!act && route.path === ownPath) void load.reload() })
 
 const offers = computed(() => load.data.value?.offers ?? [])
-const onPhone = computed(() => offers.value.filter(one => one.form && !one.blocked))
-const inOffice = computed(() => offers.value.filter(one => !one.form && !one.blocked))
+const phoneOffers = computed(() => offers.value.filter(one => one.form && !one.blocked))
+const officeOffers = computed(() => offers.value.filter(one => !one.form && !one.blocked))
 </script>
 
 <template>
-  <Decide v-if="acting" :key="acting.act" :offer="acting" :about="load.data.value!.title" :version="load.data.value!.version" :back="self"
-    @done="router.replace(self)" />
-  <Screen v-else-if="opened" :title="opened.title" :back="self">
+  <Decide v-if="activeOffer" :key="activeOffer.act" :offer="activeOffer" :about="load.data.value!.title" :version="load.data.value!.version" :back="ownPath"
+    @done="router.replace(ownPath)" />
+  <Screen v-else-if="openedPaper" :title="openedPaper.title" :back="ownPath">
     <Asked v-slot="{ data }" :load="paper"><PaperText v-if="data" :sheet="data" /></Asked>
   </Screen>
   <Screen v-else :title="load.data.value?.head ?? '审批'" back="/review">
@@ -52,9 +52,9 @@ const inOffice = computed(() => offers.value.filter(one => !one.form && !one.blo
           <span class="grow">{{ plainText(link.word) }}</span><Icon name="next" />
         </component>
       </div>
-      <RouterLink v-for="one in onPhone" :key="one.act" :to="{ query: { act: one.act } }" class="button">{{ one.word }}</RouterLink>
+      <RouterLink v-for="one in phoneOffers" :key="one.act" :to="{ query: { act: one.act } }" class="button">{{ one.word }}</RouterLink>
       <p v-for="one in offers.filter(each => each.blocked)" :key="one.act" class="hint">还不能{{ one.word }}：{{ one.blocked }}</p>
-      <a :href="`/${kind}/${id}`" class="plain">{{ inOffice.length ? `到办公页面：${inOffice.map(one => one.word).join('、')}` : '在办公页面打开' }}</a>
+      <a :href="`/${kind}/${id}`" class="plain">{{ officeOffers.length ? `到办公页面：${officeOffers.map(one => one.word).join('、')}` : '在办公页面打开' }}</a>
       <h3>办理记录</h3>
       <ol class="rows card">
         <li v-for="(step, at) in data.steps" :key="at" class="row">

@@ -2,7 +2,7 @@
 import { ref, watch } from 'vue'
 
 const boxes = { todo: '待办', urged: '督办', filing: '立案期限', done: '已办' }
-// Outlives the page, so that the way back leads to the same list.
+// Outlives the page, so that going back returns to the same list.
 const box = ref<keyof typeof boxes>('todo')
 </script>
 
@@ -20,8 +20,8 @@ import Asked from './Asked.vue'
 const page = ref(1)
 const size = 50
 
-// Nobody applies for more time to file, so no inbox holds it: the clues whose clock runs are listed by their last day.
-async function read() {
+// Nobody applies for more time to file, so no inbox lists these. Clues with a running filing deadline are listed by that deadline instead.
+async function readBox() {
   if (box.value === 'filing') {
     const { items, total } = await get('/api/clues', { undecided: true, sort: 'filingDue', page: page.value, size })
     const rows = items.map(clue => ({
@@ -37,7 +37,7 @@ async function read() {
   })
   return { total, rows }
 }
-const load = useLoad(read)
+const load = useLoad(readBox)
 useLive('inbox', () => void load.reload(), 3000)
 useLive('clues', () => { if (box.value === 'filing') void load.reload() }, 3000)
 watch(box, () => { page.value = 1 })

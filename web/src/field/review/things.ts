@@ -25,7 +25,7 @@ export interface Thing {
   offers: Offer[]
 }
 
-/** Only texts and amounts are asked for on the phone, and no action is taken whose papers cannot be shown before. */
+/** The phone offers a form only if its fields are texts and amounts, and if any papers that the action issues can be previewed first. */
 export function offerOf(next: Schemas['NextAction'], form?: FormOptions): Offer {
   const fits = form && fieldsIn(form).every(({ kind, picks, control }) => ['text', 'long', 'money'].includes(kind) && !picks && !control)
   return fits && (form.preview || !next.previews) ? { ...next, form } : next
@@ -40,10 +40,10 @@ const recordOf = (id: string, number = '') => ({ id, title: `现场检查笔录 
 const recordsOf = (records: readonly { id: string, number: string, state: string }[]) =>
   records.filter(one => one.state === 'sealed').map(one => recordOf(one.id, one.number))
 
-async function task(id: string): Promise<Thing> {
+async function readTask(id: string): Promise<Thing> {
   const at = `/api/tasks/${id}` as const
   const it = await get(at)
-  const own = [ownField('remark', '意见', 'long', { required: false, most: 8000 })]
+  const remarkFields = [ownField('remark', '意见', 'long', { required: false, most: 8000 })]
   return {
     title: it.title, head: `${it.number} · ${words.TaskState[it.state].word}`, version: it.version, steps: it.steps,
     facts: [
@@ -57,7 +57,8 @@ async function task(id: string): Promise<Thing> {
       ...it.clues.map(clue => ({ word: `线索 ${clue.number}`, to: `/review/clues/${clue.id}` })),
       ...it.caseId ? [{ word: '案件', to: `/review/cases/${it.caseId}` }] : [],
     ],
-    offers: it.next.map(next => offerOf(next, ['verify', 'close'].includes(next.act) ? { path: pathOf(at, next.act), own } : plainForm(at, next))),
+    offers: it.next.map(next =>
+      offerOf(next, ['verify', 'close'].includes(next.act) ? { path: pathOf(at, next.act), own: remarkFields } : plainForm(at, next))),
   }
 }
 
@@ -80,7 +81,7 @@ async function clue(id: string): Promise<Thing> {
   }
 }
 
-async function penalty(id: string): Promise<Thing> {
+async function readCase(id: string): Promise<Thing> {
   const [file, choices] = await Promise.all([get(`/api/cases/${id}`), get(`/api/cases/${id}/choices`)])
   const it = file.case
   return {
@@ -104,5 +105,5 @@ async function penalty(id: string): Promise<Thing> {
   }
 }
 
-/** By the first part of the entity's address. */
-export const readers = { tasks: task, clues: clue, cases: penalty }
+/** The readers, keyed by the first segment of the entity's path. */
+export const readers = { tasks: readTask, clues: clue, cases: readCase }

@@ -15,14 +15,14 @@ import { handOver, waiting } from './handovers'
 import ReceiverPicker from './ReceiverPicker.vue'
 import Waiting from './Waiting.vue'
 
-/** One bottle: where it has been, and giving it to somebody. */
+/** Shows a bottle's chain of custody, and records its handover to somebody. */
 const bottle = bottleOf(String(useRoute().params.bottle))
-const bearers = shallowRef<Sample[]>()
+const samples = shallowRef<Sample[]>()
 const fault = ref('')
 watch([online, signedOut, () => waiting.value.length], async () => {
   if (!online.value || signedOut.value) return
   try {
-    [bearers.value, fault.value] = [await get('/api/samples/of-bottle', { code: bottle }), '']
+    [samples.value, fault.value] = [await get('/api/samples/of-bottle', { code: bottle }), '']
   } catch (thrown) {
     fault.value = wordsOf(thrown)
   }
@@ -30,10 +30,10 @@ watch([online, signedOut, () => waiting.value.length], async () => {
 
 const form = reactive({ to: '', note: '', earlier: '' })
 const { busy, run } = useBusy()
-const onItsWay = (sample: Sample) => sample.state === 'taken' || sample.state === 'handedOver'
-const regardless = ref(false)
+const isInTransit = (sample: Sample) => sample.state === 'taken' || sample.state === 'handedOver'
+const forceForm = ref(false)
 
-async function give() {
+async function saveHandover() {
   if (!form.to.trim()) throw new Hindrance('请点选接收人。')
   const at = form.earlier ? toMillis(`${form.earlier.slice(0, 16)}:00+08:00`) : now()
   if (at > now()) throw new Hindrance('交接时间不能晚于现在。')
@@ -47,11 +47,11 @@ async function give() {
   <Screen :title="`样品 ${bottle}`" back="/samples">
     <div class="pad">
       <p v-if="isMistyped(bottle)" class="note bad">这个瓶号的校验位不对。是本系统打印的标签，请再核对一遍。</p>
-      <p v-if="!online || signedOut" class="hint">现在连不上服务器，{{ bearers ? '下面是刚才查到的' : '看不到以前的交接' }}；照样可以登记交接。</p>
+      <p v-if="!online || signedOut" class="hint">现在连不上服务器，{{ samples ? '下面是刚才查到的' : '看不到以前的交接' }}；照样可以登记交接。</p>
       <p v-else-if="fault" class="note bad">{{ fault }}</p>
-      <p v-else-if="bearers?.length === 0" class="note">服务器上暂无这个瓶号。笔录封存后才有；现在登记的交接，到时自动补上。</p>
+      <p v-else-if="samples?.length === 0" class="note">服务器上暂无这个瓶号。笔录封存后才有；现在登记的交接，到时自动补上。</p>
       <Waiting :bottle="bottle" />
-      <section v-for="sample in bearers" :key="sample.id" class="card">
+      <section v-for="sample in samples" :key="sample.id" class="card">
         <h3>{{ words.FieldSampleState[sample.state].word }}</h3>
         <p v-if="doubtsOf(sample)" class="bad"><b>{{ doubtsOf(sample) }}</b></p>
         <p>{{ plainText(`${sample.target}，${sample.point}`) }}</p>
@@ -61,13 +61,13 @@ async function give() {
         </ol>
       </section>
       <template v-if="stage === 'open'">
-        <form v-if="regardless || !bearers?.length || bearers.some(onItsWay)" class="card" @submit.prevent="run(give)">
+        <form v-if="forceForm || !samples?.length || samples.some(isInTransit)" class="card" @submit.prevent="run(saveHandover)">
           <ReceiverPicker v-model="form.to" />
           <label class="field">说明，可不填<input v-model="form.note" maxlength="200" placeholder="例如：冷藏，封条完好"></label>
           <label class="field">交接时间，就是现在的不填<input v-model="form.earlier" type="datetime-local"></label>
           <button class="button filled" :disabled="busy">登记交接</button>
         </form>
-        <button v-else type="button" class="button" @click="regardless = true">补记交接，或这是新采的一瓶</button>
+        <button v-else type="button" class="button" @click="forceForm = true">补记交接，或这是新采的一瓶</button>
       </template>
     </div>
   </Screen>

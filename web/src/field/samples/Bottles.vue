@@ -5,16 +5,16 @@ import { bottleOf } from '@/features/matters/samples/labels'
 import Screen from '../ui/Screen.vue'
 import Waiting from './Waiting.vue'
 
-/** For a label that cannot be scanned, and for what is still to be sent. */
+/** Finds a bottle whose label cannot be scanned, and lists the handovers that are still to be sent. */
 const router = useRouter()
-const typed = ref('')
+const bottleText = ref('')
 </script>
 
 <template>
   <Screen title="样品交接" back="/">
     <div class="pad">
-      <form class="card" @submit.prevent="bottleOf(typed) && router.push(`/samples/${encodeURIComponent(bottleOf(typed))}`)">
-        <label class="field">标签上的瓶号<input v-model="typed" autocapitalize="characters" autocomplete="off" maxlength="100" required></label>
+      <form class="card" @submit.prevent="bottleOf(bottleText) && router.push(`/samples/${encodeURIComponent(bottleOf(bottleText))}`)">
+        <label class="field">标签上的瓶号<input v-model="bottleText" autocapitalize="characters" autocomplete="off" maxlength="100" required></label>
         <button class="button filled">查找</button>
       </form>
       <Waiting />

@@ -12,15 +12,15 @@ const { handover } = defineProps<{ handover: Handover }>()
 const { busy, run } = useBusy()
 const form = ref<{ bottle: string, to: string, at: string }>()
 const shownTime = () => minuteText(handover.at).replace(' ', 'T')
-const correct = () => { form.value = { bottle: handover.bottle, to: handover.to, at: shownTime() } }
-const drop = () => confirm('删除后无法找回，确定删除这条交接吗？') && discard(handover.id)
+const beginCorrection = () => { form.value = { bottle: handover.bottle, to: handover.to, at: shownTime() } }
+const deleteHandover = () => confirm('删除后无法找回，确定删除这条交接吗？') && discard(handover.id)
 
 async function save() {
-  const typed = form.value!
-  const at = typed.at === shownTime() ? handover.at : toMillis(`${typed.at.slice(0, 16)}:00+08:00`)
+  const entered = form.value!
+  const at = entered.at === shownTime() ? handover.at : toMillis(`${entered.at.slice(0, 16)}:00+08:00`)
   if (!(at <= now())) throw new Hindrance('交接时间不能晚于现在。')
   form.value = undefined
-  await sendAgain(handover.id, { bottle: bottleOf(typed.bottle), to: typed.to, at })
+  await sendAgain(handover.id, { bottle: bottleOf(entered.bottle), to: entered.to, at })
 }
 </script>
 
@@ -34,8 +34,8 @@ async function save() {
       <button class="button" :disabled="busy">保存并上传</button>
     </form>
     <NotTaken v-else-if="handover.refused" :some="[handover]">
-      <button type="button" class="plain" @click="correct">更正</button>
-      <button type="button" class="plain" @click="drop">删除</button>
+      <button type="button" class="plain" @click="beginCorrection">更正</button>
+      <button type="button" class="plain" @click="deleteHandover">删除</button>
     </NotTaken>
     <p v-else class="note">已存在手机里，联网后自动上传。</p>
   </div>

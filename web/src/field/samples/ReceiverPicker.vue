@@ -4,15 +4,15 @@ import { narrowed } from '@/ui/names'
 import { plainText } from '@/ui/format'
 import { receivers } from './receivers'
 
-/** Chooses who gets a sample from the registers on the phone. Somebody who is in none of them, such as a driver, is written in. */
+/** Chooses the receiver of a sample from the registers on the phone. Somebody who is in no register, such as a driver, is typed in. */
 const name = defineModel<string>({ required: true })
-const MOST = 4
-const typed = ref('')
-const whole = ref(false)
-const found = computed(() => narrowed(receivers.value ?? [], typed.value))
-const shown = computed(() => (whole.value ? found.value : found.value.slice(0, MOST)))
+const MAX_SHOWN = 4
+const searchText = ref('')
+const showsAll = ref(false)
+const matches = computed(() => narrowed(receivers.value ?? [], searchText.value))
+const shownMatches = computed(() => (showsAll.value ? matches.value : matches.value.slice(0, MAX_SHOWN)))
 
-function choose(chosen: string) { [name.value, typed.value, whole.value] = [chosen, '', false] }
+function choose(chosen: string) { [name.value, searchText.value, showsAll.value] = [chosen, '', false] }
 </script>
 
 <template>
@@ -21,14 +21,14 @@ function choose(chosen: string) { [name.value, typed.value, whole.value] = [chos
     <button type="button" class="plain" @click="name = ''">重选</button>
   </p>
   <template v-else>
-    <label class="field">接收人<input v-model.trim="typed" maxlength="60" placeholder="点选，或者按姓名、单位查找" @keydown.enter.prevent></label>
+    <label class="field">接收人<input v-model.trim="searchText" maxlength="60" placeholder="点选，或者按姓名、单位查找" @keydown.enter.prevent></label>
     <p v-if="!receivers" class="hint">名录还没有存到手机里，联网后自动下载。现在请输入单位和姓名。</p>
-    <div v-if="typed || found.length" class="rows card">
-      <button v-for="(one, at) in shown" :key="at" type="button" class="row" @click="choose(one.name)">
+    <div v-if="searchText || matches.length" class="rows card">
+      <button v-for="(one, at) in shownMatches" :key="at" type="button" class="row" @click="choose(one.name)">
         <b class="grow">{{ plainText(one.name) }}</b><span class="hint">{{ plainText(one.group) }}</span>
       </button>
-      <button v-if="shown.length < found.length" type="button" class="row" @click="whole = true">更多人员和单位</button>
-      <button v-if="typed && found[0]?.name !== typed" type="button" class="row" @click="choose(typed)">不在名录里，记为“{{ typed }}”</button>
+      <button v-if="shownMatches.length < matches.length" type="button" class="row" @click="showsAll = true">更多人员和单位</button>
+      <button v-if="searchText && matches[0]?.name !== searchText" type="button" class="row" @click="choose(searchText)">不在名录里，记为“{{ searchText }}”</button>
     </div>
   </template>
 </template>

@@ -7,17 +7,17 @@ import { kept } from '../vault/shelf'
 import { store } from '../vault/store'
 import { stage } from '../vault/vault'
 
-/** What the server has not taken yet. */
+/** The handovers that the server has not accepted yet. */
 export const waiting = computed(() => letters.now.value.filter(one => one.kind === 'handover'))
 
-/** It is on the disk when this returns, and is sent as soon as it can be. */
+/** Records a handover. It is on the disk when this returns, and is sent as soon as possible. */
 export async function handOver(handover: Pick<Handover, 'bottle' | 'to' | 'note' | 'at'>) {
   if (stage.value !== 'open') throw new Hindrance('只有执法人员的手机能登记交接，请在电脑上登记。')
   await put({ ...handover, kind: 'handover', id: newId() })
   void send()
 }
 
-/** As earlier editions kept one, in a queue of its own. */
+/** A handover as earlier versions stored it, in a separate queue. */
 export type EarlierHandover = Pick<Handover, 'bottle' | 'to' | 'note'> & { key: string, at: string }
 
 export const fromEarlier = ({ key, bottle, to, note, at }: EarlierHandover): Handover => ({ kind: 'handover', id: key, bottle, to, note, at: toMillis(at) })

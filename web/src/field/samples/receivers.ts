@@ -22,6 +22,6 @@ watch([stage, online, signedOut], async () => {
   if (stage.value !== 'open' || reportsOnly.value) return
   const stored = await kept<Offer[]>('receivers')
   receivers.value ??= stored
-  // What is on the phone does until the next time.
+  // If the request fails, the copy on the phone is used until the next attempt.
   if (online.value && !signedOut.value) await refresh().catch(() => {})
 }, { immediate: true })

@@ -13,31 +13,31 @@ import Screen from '../ui/Screen.vue'
 import { readCode, type Code } from './codes'
 import Scanner from './Scanner.vue'
 
-/** Whatever is scanned: a colleague's phone, an enterprise, an instrument, a bottle, an officer's card. */
+/** Handles any scanned code: a colleague's phone, an enterprise, an instrument, a bottle or an officer's card. */
 const router = useRouter()
 const code = shallowRef<Code>()
 const { run } = useBusy()
 const card = computed(() => pack.value?.cards.find(one => code.value?.kind === 'officer' && one.certificate === code.value.certificate))
-const lapsed = (day: string) => day < dateText(now())
+const isPast = (day: string) => day < dateText(now())
 
-async function beside({ taskId, notebookId, personId }: { taskId: string, notebookId?: string, personId?: string }) {
-  const open = notebooks.value.find(row => row.taskId === taskId && !row.writes && !isEnded(row))
+async function joinNotebook({ taskId, notebookId, personId }: { taskId: string, notebookId?: string, personId?: string }) {
+  const openBook = notebooks.value.find(row => row.taskId === taskId && !row.writes && !isEnded(row))
   const job = pack.value?.tasks.find(one => one.id === taskId)
   findPlace()
-  if (!open && notebookId && personId) return joinSighting(notebookId, personId)
-  if (!open && !job) throw new Hindrance('这项任务不在您的手机里。请联网更新任务；没有信号的，在同事的手机上确认和签字。')
-  return open?.id ?? beginNotebook(pack.value!, job!, false)
+  if (!openBook && notebookId && personId) return joinSighting(notebookId, personId)
+  if (!openBook && !job) throw new Hindrance('这项任务不在您的手机里。请联网更新任务；没有信号的，在同事的手机上确认和签字。')
+  return openBook?.id ?? beginNotebook(pack.value!, job!, false)
 }
 
-async function take(read: Code) {
-  const job = read.kind === 'enterprise'
-    ? pack.value?.tasks.find(one => read.id ? one.enterpriseId === read.id : one.known.creditCode === read.creditCode)
+async function handleCode(scan: Code) {
+  const job = scan.kind === 'enterprise'
+    ? pack.value?.tasks.find(one => scan.id ? one.enterpriseId === scan.id : one.known.creditCode === scan.creditCode)
     : undefined
-  if (read.kind === 'join') await router.push(`/visits/${await beside(read)}/vouch?about=${read.notebookId}`)
-  else if (read.kind === 'sign') await router.push(`/visits/${await beside(read)}/cosign?sheet=${read.digest}`)
-  else if (read.kind === 'bottle') await router.push(`/samples/${encodeURIComponent(read.bottle)}`)
+  if (scan.kind === 'join') await router.push(`/visits/${await joinNotebook(scan)}/vouch?about=${scan.notebookId}`)
+  else if (scan.kind === 'sign') await router.push(`/visits/${await joinNotebook(scan)}/cosign?sheet=${scan.digest}`)
+  else if (scan.kind === 'bottle') await router.push(`/samples/${encodeURIComponent(scan.bottle)}`)
   else if (job) await router.push(`/tasks/${job.id}`)
-  else code.value = read
+  else code.value = scan
 }
 </script>
 
@@ -51,14 +51,14 @@ async function take(read: Code) {
           <template v-else>
             <p>{{ card.name }}，{{ card.unit }}</p>
             <b v-if="card.lapsed" class="bad">未复训失效</b>
-            <b v-else :class="lapsed(card.until) ? 'bad' : 'good'">{{ lapsed(card.until) ? '已经过期，有效期到' : '有效到' }} {{ paperDate(card.until) }}</b>
+            <b v-else :class="isPast(card.until) ? 'bad' : 'good'">{{ isPast(card.until) ? '已经过期，有效期到' : '有效到' }} {{ paperDate(card.until) }}</b>
           </template>
         </template>
         <template v-else-if="code.kind === 'instrument'">
           <h3>{{ code.name }} {{ code.number }}</h3>
           <a v-if="code.archive" class="button" :href="`/public/equipment/${code.archive}`">联网查看检定和使用说明</a>
           <b v-else-if="!code.calibratedUntil" class="near">标签上没有检定有效期</b>
-          <b v-else-if="lapsed(code.calibratedUntil)" class="bad">检定已于 {{ paperDate(code.calibratedUntil) }} 到期，读数仅供参考</b>
+          <b v-else-if="isPast(code.calibratedUntil)" class="bad">检定已于 {{ paperDate(code.calibratedUntil) }} 到期，读数仅供参考</b>
           <b v-else class="good">检定有效到 {{ paperDate(code.calibratedUntil) }}</b>
         </template>
         <template v-else-if="code.kind === 'enterprise'">
@@ -76,7 +76,7 @@ async function take(read: Code) {
           <p class="written">{{ code.text }}</p>
         </template>
       </div>
-      <Scanner @read="text => run(() => take(readCode(text)))" />
+      <Scanner @read="text => run(() => handleCode(readCode(text)))" />
       <p class="hint">同事手机上的码、企业的码或营业执照、仪器标签、样品瓶、执法人员的码，没有信号也能扫。</p>
     </div>
   </Screen>

@@ -3,31 +3,31 @@ import jsQR from 'jsqr'
 import { onBeforeUnmount, onMounted, ref } from 'vue'
 import { say } from '../ui/feedback'
 
-/** The one scanner: the camera, or a picture of a code. It needs no network. */
+/** The app's only scanner. It reads a code from the camera or from a picture, and needs no network. */
 const emit = defineEmits<{ read: [text: string] }>()
 const video = ref<HTMLVideoElement>()
-const blind = ref(false)
+const noCamera = ref(false)
 const canvas = document.createElement('canvas')
 let stream: MediaStream | undefined
 let timer: ReturnType<typeof setInterval> | undefined
-let [last, gone] = ['', false]
+let [lastText, isUnmounted] = ['', false]
 
-function decode(picture: CanvasImageSource, width: number, height: number, widest: number) {
-  const scale = Math.min(1, widest / Math.max(width, height))
+function decode(picture: CanvasImageSource, width: number, height: number, maxSide: number) {
+  const scale = Math.min(1, maxSide / Math.max(width, height))
   Object.assign(canvas, { width: Math.round(width * scale), height: Math.round(height * scale) })
-  const pen = canvas.getContext('2d', { willReadFrequently: true })!
-  pen.drawImage(picture, 0, 0, canvas.width, canvas.height)
-  return jsQR(pen.getImageData(0, 0, canvas.width, canvas.height).data, canvas.width, canvas.height, { inversionAttempts: 'dontInvert' })?.data
+  const context = canvas.getContext('2d', { willReadFrequently: true })!
+  context.drawImage(picture, 0, 0, canvas.width, canvas.height)
+  return jsQR(context.getImageData(0, 0, canvas.width, canvas.height).data, canvas.width, canvas.height, { inversionAttempts: 'dontInvert' })?.data
 }
 
-function look() {
+function scanFrame() {
   const text = video.value?.videoWidth ? decode(video.value, video.value.videoWidth, video.value.videoHeight, 800) : undefined
-  if (!text || text === last) return
+  if (!text || text === lastText) return
   navigator.vibrate?.(60)
-  emit('read', last = text)
+  emit('read', lastText = text)
 }
 
-async function fromPicture(event: Event) {
+async function scanPicture(event: Event) {
   const input = event.target as HTMLInputElement
   const picture = input.files?.[0] && await createImageBitmap(input.files[0]).catch(() => undefined)
   input.value = ''
@@ -36,23 +36,23 @@ async function fromPicture(event: Event) {
   else say('这张图里没有认出二维码。请靠近一些，让码占满画面再拍。', true)
 }
 
-const stop = () => stream?.getTracks().forEach(track => track.stop())
+const stopCamera = () => stream?.getTracks().forEach(track => track.stop())
 
 onMounted(async () => {
   stream = await navigator.mediaDevices?.getUserMedia({ video: { facingMode: 'environment', width: { ideal: 1280 } } }).catch(() => undefined)
-  blind.value = !stream
-  if (gone) stop()
-  if (!stream || gone) return
+  noCamera.value = !stream
+  if (isUnmounted) stopCamera()
+  if (!stream || isUnmounted) return
   video.value!.srcObject = stream
-  timer = setInterval(look, 250)
+  timer = setInterval(scanFrame, 250)
 })
-onBeforeUnmount(() => { gone = true; clearInterval(timer); stop() })
+onBeforeUnmount(() => { isUnmounted = true; clearInterval(timer); stopCamera() })
 </script>
 
 <template>
-  <p v-if="blind" class="note">相机打不开。请在手机设置里允许本应用使用相机，或者拍一张照片来识别。</p>
+  <p v-if="noCamera" class="note">相机打不开。请在手机设置里允许本应用使用相机，或者拍一张照片来识别。</p>
   <video v-else ref="video" autoplay muted playsinline aria-label="取景框" />
-  <label class="button">从照片识别<input type="file" accept="image/*" hidden @change="fromPicture"></label>
+  <label class="button">从照片识别<input type="file" accept="image/*" hidden @change="scanPicture"></label>
 </template>
 
 <style scoped>

@@ -1,24 +1,24 @@
-/** What a scanned text is. Ours begin with `QJ:`; the two phones of a visit speak through three of them, without any network. */
+/** A parsed scanned text. This system's codes begin with `QJ:`; the two phones of a visit communicate through three kinds of them, without any network. */
 export type Code =
   /** The writing phone asks the second to join its notebook. */
   | { kind: 'join', taskId: string, notebookId: string, /** Its officer, where no task names him. */ personId?: string }
-  /** It asks the second to sign the sheet of this digest. */
+  /** The writing phone asks the second phone to sign the sheet with this digest. */
   | { kind: 'sign', taskId: string, digest: string }
-  /** The second phone's answer to either, with its last note and its signature. */
+  /** The second phone's answer to either request, with its last note and its signature. */
   | { kind: 'vouch', about: string, personId: string, notebookId: string, notes: number, files: number, head: string }
   | { kind: 'officer', certificate: string }
   | { kind: 'bottle', bottle: string }
-  /** The label of a registered device outlives its calibrations: it names no day, but the code of its archive. */
+  /** The label of a registered device outlasts its calibrations, so it carries the code of the device's archive instead of a date. */
   | { kind: 'instrument', number: string, calibratedUntil: string | null, name: string, archive?: string }
   | { kind: 'enterprise', id?: string, creditCode?: string }
-  /** The check of a paper or of a visit; only the path is taken, so that a code leads to no other site. */
+  /** The verification page of a paper or a visit. Only the path is used, so that a code cannot lead to another site. */
   | { kind: 'page', path: string }
   | { kind: 'other', text: string }
 
 export function readCode(scanned: string): Code {
   const text = scanned.trim()
-  const [ours, letter, first = '', second = '', ...rest] = text.split(':')
-  if (ours === 'QJ' && first) {
+  const [prefix, letter, first = '', second = '', ...rest] = text.split(':')
+  if (prefix === 'QJ' && first) {
     if (letter === 'J' && second) return { kind: 'join', taskId: first, notebookId: second, personId: rest[0] }
     if (letter === 'S' && second.length === 64) return { kind: 'sign', taskId: first, digest: second }
     if (letter === 'V' && rest.length === 6)
@@ -32,7 +32,7 @@ export function readCode(scanned: string): Code {
   const path = /^https?:\/\/[^/]+(\/public\/(?:paper\?|visit\/)\S+)$/.exec(text)?.[1]
   if (path) return { kind: 'page', path }
   const id = /^https?:.*\/sources\/([\w-]+)/.exec(text)?.[1]
-  // Business licences and discharge permits bear the credit code.
+  // Business licences and discharge permits contain the credit code.
   const creditCode = /(?:^|[^0-9A-Za-z])([1-9ANY][1-9]\d{6}[0-9A-HJ-NPQRTUWXY]{10})(?:\d{3}[A-Z])?(?![0-9A-Za-z])/.exec(text)?.[1]
   return id || creditCode ? { kind: 'enterprise', id, creditCode } : { kind: 'other', text }
 }

@@ -5,7 +5,7 @@ import Icon from '../ui/Icon.vue'
 import { files } from './held'
 import { going } from './outbox'
 
-/** Where a file is, in words. */
+/** Shows the upload status of a file. */
 const props = defineProps<{ id: string }>()
 const file = computed(() => files.value.find(one => one.id === props.id))
 </script>

@@ -2,7 +2,7 @@
 import { useBusy } from '../ui/feedback'
 import { isRefused, sendAgain, type Letter } from './letters'
 
-/** Why the server has not taken some letters, which share one reason. The slot has the ways to put right what it has refused. */
+/** Shows why the server has not accepted some letters, which share one reason. The slot holds the actions for correcting refused letters. */
 const { some } = defineProps<{ some: Letter[] }>()
 const { busy, run } = useBusy()
 const retry = () => run(() => Promise.all(some.map(one => sendAgain(one.id))))

@@ -19,9 +19,9 @@ import RefusedLetters from './RefusedLetters.vue'
 import RefusedNotebook from './RefusedNotebook.vue'
 import Stranded from './Stranded.vue'
 
-/** Every notebook on the phone, and what of it the server has. */
+/** Lists every notebook on the phone, and how much of each the server has received. */
 const back = (history.state as { back?: string } | null)?.back ?? '/'
-const waiting = (row: NotebookRow) => [notesWait(row) ? `${row.count - (row.standing?.have ?? 0)} 条记录` : '',
+const unsentText = (row: NotebookRow) => [notesWait(row) ? `${row.count - (row.standing?.have ?? 0)} 条记录` : '',
   filesText(unconfirmed.value.filter(file => file.notebookId === row.id))].filter(Boolean).join('、')
 const remnantsOf = (row: NotebookRow) => files.value.filter(file => file.notebookId === row.id && isRemnant(file))
 
@@ -55,7 +55,7 @@ function remnantText({ medium, size, parts, confirmed, refused }: FileRow) {
           <p v-if="row.vaultId !== vault?.id" class="hint">用旧钥匙加密，手机上看不了，照常传给服务器。</p>
           <p v-for="file in remnantsOf(row)" :key="file.id" class="note" :class="{ bad: file.refused }">{{ remnantText(file) }}</p>
           <p v-if="row.standing?.obstacle && !row.abandoned && !row.refused" class="note">{{ row.standing.obstacle }}记录不会丢，由负责人处理。</p>
-          <b v-if="waiting(row)" class="with-icon near"><Icon name="phone" />{{ waiting(row) }}只在这部手机</b>
+          <b v-if="unsentText(row)" class="with-icon near"><Icon name="phone" />{{ unsentText(row) }}只在这部手机</b>
           <b v-else-if="row.receipt" class="with-icon good"><Icon name="done" />已有回执，手机里留到 {{ dayText(keptUntil(row.receipt)) }}</b>
           <b v-else class="with-icon good"><Icon name="done" />到现在记的，服务器都有</b>
         </RouterLink>

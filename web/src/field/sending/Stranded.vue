@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { forget, stranded, waitingWords } from '../vault/stranded'
 
-/** What waited outside any notebook when the key was lost, and what becomes of it. */
+/** Lists the data outside any notebook that was unsent when the key was lost, and says what happens to it. */
 </script>
 
 <template>

@@ -11,20 +11,20 @@ import { anyWaits, files, filesText, notebooks, unconfirmed } from './held'
 import { letters } from './letters'
 import { going } from './outbox'
 
-/** On every page: whether there is a line, and what waits for it. Never red: being offline is no fault. */
+/** A strip on every page that shows whether the phone is online and what is waiting to be sent. It is never red, because being offline is not an error. */
 const flowing = computed(() => online.value && !signedOut.value)
 const text = computed(() => {
   if (clockHeld.value) return '服务器日期待系统管理员确认，暂停上传'
-  const line = online.value ? signedOut.value ? '登录已过期' : '在线' : '离线'
-  if (stage.value === 'leading') return line
+  const linkText = online.value ? signedOut.value ? '登录已过期' : '在线' : '离线'
+  if (stage.value === 'leading') return linkText
   const file = files.value.find(one => one.id === going.value)
-  if (flowing.value && file) return `${line} · 正在传${mediumWords[file.medium]}${file.parts > 1 ? ` ${Math.floor(file.sent * 100 / file.parts)} %` : ''}`
-  if ([...notebooks.value, ...unconfirmed.value, ...letters.now.value].some(one => one.refused)) return `${line} · 有记录未被接收`
-  if (stranded.value.some(one => !one.key)) return `${line} · 有内容读不出来`
+  if (flowing.value && file) return `${linkText} · 正在传${mediumWords[file.medium]}${file.parts > 1 ? ` ${Math.floor(file.sent * 100 / file.parts)} %` : ''}`
+  if ([...notebooks.value, ...unconfirmed.value, ...letters.now.value].some(one => one.refused)) return `${linkText} · 有记录未被接收`
+  if (stranded.value.some(one => !one.key)) return `${linkText} · 有内容读不出来`
   const exhibits = unconfirmed.value.filter(one => one.medium !== 'signature')
-  const noted = new Set(exhibits.map(one => one.medium)).size > 2 ? `${exhibits.length} 份证据` : filesText(exhibits) || '记录'
-  const waits = [...anyWaits.value ? [noted] : [], ...besides.value.map(one => one.word)]
-  return `${line} · ${waits.length > 0 ? `${waits.join('、')}待传` : '没有待传的'}`
+  const notebookText = new Set(exhibits.map(one => one.medium)).size > 2 ? `${exhibits.length} 份证据` : filesText(exhibits) || '记录'
+  const pendingItems = [...anyWaits.value ? [notebookText] : [], ...besides.value.map(one => one.word)]
+  return `${linkText} · ${pendingItems.length > 0 ? `${pendingItems.join('、')}待传` : '没有待传的'}`
 })
 </script>
 

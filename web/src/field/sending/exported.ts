@@ -8,35 +8,35 @@ export type Exported = Parcel & { taskNumber: string, ended: boolean, files: Att
 /** A receipt, or an order with its receipt, that only the server can open. */
 export type SealedReceipt = Schemas['ReceiveExportedRequest']
 
-type Listed = Pick<Exported, 'id' | 'cover' | 'count' | 'head' | 'taskNumber' | 'ended'> & { notes: string[], files: (Attachment & { sizes: number[] })[] }
+type BookEntry = Pick<Exported, 'id' | 'cover' | 'count' | 'head' | 'taskNumber' | 'ended'> & { notes: string[], files: (Attachment & { sizes: number[] })[] }
 
-// The mark, the length of the list in ten digits, the list of notebooks and receipts as JSON, then all parts as they were sealed.
-const mark = 'qingjian-field-export 1\n'
+// The file format: this magic line, the length of the list in ten digits, the list of notebooks and receipts as JSON, then all parts in their encrypted form.
+const magic = 'qingjian-field-export 1\n'
 const digits = 10
 
-/** Writes all these into one file. It is sealed as on the phone: only the server can read it. */
+/** Writes the notebooks and receipts into one file. They stay encrypted as on the phone, so only the server can read them. */
 export async function writeExport(books: Exported[], receipts: SealedReceipt[]) {
-  const [list, parts] = [[] as Listed[], [] as Blob[]]
+  const [list, parts] = [[] as BookEntry[], [] as Blob[]]
   for (const { id, cover, count, head, taskNumber, ended, files, ...book } of books) {
-    const listed: Listed = { id, cover, count, head, taskNumber, ended, notes: (await book.notes(1, count)).map(note => base64(note.sealed)), files: [] }
+    const entry: BookEntry = { id, cover, count, head, taskNumber, ended, notes: (await book.notes(1, count)).map(note => base64(note.sealed)), files: [] }
     for (const file of files) {
-      const own: Blob[] = []
-      for (let index = 0; index < file.parts; index++) own.push(new Blob([await book.part(file.id, index)]))
-      listed.files.push({ ...file, sizes: own.map(part => part.size) })
-      parts.push(new Blob(own))
+      const fileParts: Blob[] = []
+      for (let index = 0; index < file.parts; index++) fileParts.push(new Blob([await book.part(file.id, index)]))
+      entry.files.push({ ...file, sizes: fileParts.map(part => part.size) })
+      parts.push(new Blob(fileParts))
     }
-    list.push(listed)
+    list.push(entry)
   }
   const text = new Blob([JSON.stringify([...list, ...receipts])])
-  return new Blob([mark, String(text.size).padStart(digits, '0'), text, ...parts], { type: 'application/octet-stream' })
+  return new Blob([magic, String(text.size).padStart(digits, '0'), text, ...parts], { type: 'application/octet-stream' })
 }
 
-/** Undefined for a file that is no export, or not all of one. */
+/** Parses an export. Undefined if the file is not an export or is incomplete. */
 export async function readExport(file: Blob): Promise<{ books: Exported[], receipts: SealedReceipt[] } | undefined> {
-  const begin = await file.slice(0, mark.length + digits).text()
-  if (!begin.startsWith(mark)) return undefined
-  let at = begin.length + Number(begin.slice(mark.length))
-  const list = await file.slice(begin.length, at).text().then(text => JSON.parse(text) as (Listed | SealedReceipt)[]).catch(() => undefined)
+  const header = await file.slice(0, magic.length + digits).text()
+  if (!header.startsWith(magic)) return undefined
+  let at = header.length + Number(header.slice(magic.length))
+  const list = await file.slice(header.length, at).text().then(text => JSON.parse(text) as (BookEntry | SealedReceipt)[]).catch(() => undefined)
   if (!list) return undefined
   const books = list.filter(one => 'cover' in one).map(({ notes, ...book }): Exported => {
     const parts = new Map(book.files.map(one => [one.id, one.sizes.map(size => file.slice(at, at += size))]))

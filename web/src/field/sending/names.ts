@@ -12,5 +12,5 @@ watch([notebooks, stage], async () => {
     if (!names.has(id) || names.get(id) === taskNumber) names.set(id, (await kept<Setting>(`setting ${id}`))?.job.target)
 }, { immediate: true })
 
-/** Whose visit a notebook is of, also when its task has left the pack; under a lost key only the number. */
+/** The name of the party that a notebook's visit concerns, even after its task has left the pack. Under a lost key, only the task number. */
 export const nameOf = (row: NotebookRow) => names.get(row.id) ?? row.taskNumber

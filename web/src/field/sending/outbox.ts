@@ -13,14 +13,14 @@ import { failureOf } from './failure'
 import { files, fileWaits, isEnded, notebooks, notesWait } from './held'
 import { attachmentOf, sendFile, sendNotes, submit, type Parcel } from './send'
 
-/** Id of the file that is going up. */
+/** The id of the file that is being uploaded. */
 export const going = ref<string>()
 
-// Each notebook is shown to the server once a start, receipt or not: one that was restored from a backup may lack it again.
-const shown = new Set<string>()
-// How often in a row a notebook or a file got no answer.
-const unanswered = new Map<string, number>()
-let wanted = false
+// Each notebook is checked with the server once per app start, even if it has a receipt, because a server restored from a backup may lack it again.
+const checkedIds = new Set<string>()
+// The number of consecutive unanswered attempts for each notebook or file.
+const unansweredTries = new Map<string, number>()
+let isRoundWanted = false
 let running = false
 let failures = 0
 let timer: ReturnType<typeof setTimeout> | undefined
@@ -38,22 +38,22 @@ export const parcelOf = ({ id, cover, count, head }: NotebookRow): Parcel => ({
 /** Until when the phone keeps a notebook that has its receipt, in Unix milliseconds. */
 export const keptUntil = (receipt: Schemas['SubmitNotebookReceipt']) => toMillis(receipt.at) + Math.max(7, pack.value?.rules.keepDays ?? 7) * DAY
 
-async function isTrue({ notebookId, last, logIndex, at, signature }: Schemas['SubmitNotebookReceipt'], row: NotebookRow) {
+async function isValidReceipt({ notebookId, last, logIndex, at, signature }: Schemas['SubmitNotebookReceipt'], row: NotebookRow) {
   const key = await crypto.subtle.importKey('spki', fromBase64(phone.value!.receiptKey), { name: 'RSASSA-PKCS1-v1_5', hash: 'SHA-256' }, false, ['verify'])
   const text = ['qingjian-receipt', notebookId, last, logIndex, toMillis(at)].join('\n')
   return notebookId === row.id && last === row.head && crypto.subtle.verify('RSASSA-PKCS1-v1_5', key, fromBase64(signature), utf8(text))
 }
 
-async function hear(row: NotebookRow, { confirmed, ...standing }: Schemas['IntakeNotebookStatus']) {
-  // A remnant has no hash but the server's.
-  const isThere = ({ id, sha256 }: FileRow) => sha256 ? confirmed[id] === sha256 : id in confirmed
+async function storeStatus(row: NotebookRow, { confirmed, ...standing }: Schemas['IntakeNotebookStatus']) {
+  // A remnant has no hash on the phone, only on the server.
+  const isOnServer = ({ id, sha256 }: FileRow) => sha256 ? confirmed[id] === sha256 : id in confirmed
   await store.transaction('rw', store.notebooks, store.files, async () => {
     await store.notebooks.update(row.id, { standing, refused: undefined, temporary: undefined })
-    await store.files.where({ notebookId: row.id }).filter(file => isThere(file) !== !!file.confirmed).modify(file => { file.confirmed = !file.confirmed })
+    await store.files.where({ notebookId: row.id }).filter(file => isOnServer(file) !== !!file.confirmed).modify(file => { file.confirmed = !file.confirmed })
   })
 }
 
-/** Takes a notebook off the phone with all that it holds. */
+/** Deletes a notebook from the phone with all its contents. */
 export async function remove(id: string) {
   await store.transaction('rw', [store.notebooks, store.notes, store.files, store.parts, store.shelf], async () => {
     for (const file of await store.files.where({ notebookId: id }).primaryKeys()) await dropFile(file)
@@ -63,38 +63,39 @@ export async function remove(id: string) {
   })
 }
 
-/** True when the receipt is still to come. */
-async function conclude(row: NotebookRow) {
+/** Submits a notebook. Returns true when the receipt is still to come. */
+async function submitNotebook(row: NotebookRow) {
   const { standing, receipt, missing } = await submit(parcelOf(row))
-  await hear(row, standing)
-  const good = receipt && await isTrue(receipt, row) ? receipt : undefined
-  await store.notebooks.update(row.id, { receipt: good, refused: receipt && !good ? '回执的签名对不上，手机里的记录继续保留。' : undefined })
-  if (good && row.replaces && row.closed && !row.abandoned && !await store.shelf.get(`unserved ${row.replaces}`)) await remove(row.replaces)
-  const left = await store.files.where({ notebookId: row.id }).filter(file => fileWaits(file, [row])).count()
-  if (good && now() > keptUntil(good) && left === 0 && !await store.shelf.get(`unserved ${row.id}`)) await remove(row.id)
+  await storeStatus(row, standing)
+  const validReceipt = receipt && await isValidReceipt(receipt, row) ? receipt : undefined
+  await store.notebooks.update(row.id, { receipt: validReceipt, refused: receipt && !validReceipt ? '回执的签名对不上，手机里的记录继续保留。' : undefined })
+  if (validReceipt && row.replaces && row.closed && !row.abandoned && !await store.shelf.get(`unserved ${row.replaces}`)) await remove(row.replaces)
+  const unsentCount = await store.files.where({ notebookId: row.id }).filter(file => fileWaits(file, [row])).count()
+  if (validReceipt && now() > keptUntil(validReceipt) && unsentCount === 0 && !await store.shelf.get(`unserved ${row.id}`)) await remove(row.id)
   return !receipt && missing.length === 0
 }
 
-/** Whether it is this very notebook or file that never gets through: it got no answer three times, and the server answers other requests. */
+/** Whether this particular notebook or file never gets through: it was unanswered three times, although the server answers other requests. */
 async function isStuck(id: string, status: number) {
   if (status === 401 || status === 429) return false
-  unanswered.set(id, (unanswered.get(id) ?? 0) + 1)
-  if (unanswered.get(id)! < 3) return false
+  unansweredTries.set(id, (unansweredTries.get(id) ?? 0) + 1)
+  if (unansweredTries.get(id)! < 3) return false
   await probe()
   return online.value
 }
 
 type Failure = Pick<NotebookRow, 'refused' | 'temporary'>
 
-/** Notes of all notebooks first, then the smallest files; a new note interrupts a film. True when something is to be asked again soon. */
-async function round() {
-  let again = false
+/** Sends the notes of all notebooks first, then the files, smallest first; a new note interrupts a video upload. Returns true when something should be retried
+ * soon. */
+async function sendRound() {
+  let retrySoon = false
   const temporary: unknown[] = []
-  // What the server does not take holds up nothing else.
+  // An item that the server does not accept does not block the others.
   async function unlessRefused(id: string, work: () => Promise<unknown>, note: (failure: Failure) => Promise<unknown>) {
     try {
       await work()
-      unanswered.delete(id)
+      unansweredTries.delete(id)
     } catch (thrown) {
       const { kind, status, reason } = failureOf(thrown)
       if (kind === 'unanswered' && !await isStuck(id, status)) throw thrown
@@ -102,47 +103,48 @@ async function round() {
       await note({ refused: reason, temporary: kind !== 'refused' })
     }
   }
-  const close = async (row: NotebookRow) => { if (isEnded(row) && await conclude(row)) again = true }
+  const submitIfEnded = async (row: NotebookRow) => { if (isEnded(row) && await submitNotebook(row)) retrySoon = true }
   const rows = (await store.notebooks.toArray()).filter(row => !isBlank(row)).sort((one, other) => one.begunAt - other.begunAt)
-  const refusedBook = (row: NotebookRow) => (failure: Failure) => { rows.splice(rows.indexOf(row), 1); return store.notebooks.update(row.id, failure) }
+  const onBookFailure = (row: NotebookRow) => (failure: Failure) => { rows.splice(rows.indexOf(row), 1); return store.notebooks.update(row.id, failure) }
   for (const row of [...rows]) {
-    if (shown.has(row.id) && !notesWait(row) && !(isEnded(row) && !row.receipt)) continue
+    if (checkedIds.has(row.id) && !notesWait(row) && !(isEnded(row) && !row.receipt)) continue
     await unlessRefused(row.id, async () => {
-      await hear(row, await sendNotes(parcelOf(row)))
-      await close(row)
-      shown.add(row.id)
-    }, refusedBook(row))
+      await storeStatus(row, await sendNotes(parcelOf(row)))
+      await submitIfEnded(row)
+      checkedIds.add(row.id)
+    }, onBookFailure(row))
   }
-  const waiting = await store.files.filter(file => fileWaits(file, rows)).toArray()
-  for (const file of waiting.sort((one, other) => one.size - other.size)) {
+  const unsentFiles = await store.files.filter(file => fileWaits(file, rows)).toArray()
+  for (const file of unsentFiles.sort((one, other) => one.size - other.size)) {
     const row = rows.find(one => one.id === file.notebookId)
-    // Its note may be younger than the notes that were sent.
+    // The file's note may be newer than the notes that were sent.
     if (!row || (await store.notebooks.get(row.id))?.count !== row.count) continue
     going.value = file.id
     await unlessRefused(file.id, async () => {
-      const goOn = async (sent: number) => { await store.files.update(file.id, { sent }); failures = 0; unanswered.delete(file.id); return !wanted }
-      if (!await sendFile(parcelOf(row), attachmentOf(file), goOn)) { again = true; return }
+      const onProgress = async (sent: number) => { await store.files.update(file.id,
+        { sent }); failures = 0; unansweredTries.delete(file.id); return !isRoundWanted }
+      if (!await sendFile(parcelOf(row), attachmentOf(file), onProgress)) { retrySoon = true; return }
       await store.files.update(file.id, { confirmed: true, refused: undefined })
-      if (!waiting.slice(waiting.indexOf(file) + 1).some(one => one.notebookId === row.id)) await close(row)
+      if (!unsentFiles.slice(unsentFiles.indexOf(file) + 1).some(one => one.notebookId === row.id)) await submitIfEnded(row)
     }, failure => store.files.where({ id: file.id }).filter(one => !one.confirmed).modify({ ...failure, sent: 0 }))
-    if (wanted) break
+    if (isRoundWanted) break
   }
-  // It is tried again after a growing pause.
+  // Throwing makes the caller retry after a growing pause.
   if (temporary.length > 0) throw temporary[0]
-  return again
+  return retrySoon
 }
 
-/** Sends what waits, as long as the app is open. It needs no key, so it goes on while the app is locked. */
+/** Sends all unsent data, as long as the app is open. It needs no key, so it continues while the app is locked. */
 export async function sendNow() {
-  wanted = true
+  isRoundWanted = true
   if (running || !phone.value || !vault.value || !online.value || signedOut.value) return
   running = true
   clearTimeout(timer)
   let pause = 60_000
   try {
-    while (wanted) {
-      wanted = false
-      pause = await (navigator.locks ? navigator.locks.request('sending', round) : round()) ? 1000 : 60_000
+    while (isRoundWanted) {
+      isRoundWanted = false
+      pause = await (navigator.locks ? navigator.locks.request('sending', sendRound) : sendRound()) ? 1000 : 60_000
     }
     failures = 0
   } catch (thrown) {
@@ -156,11 +158,11 @@ export async function sendNow() {
   }
 }
 
-/** Asks the server once more how some notebooks stand. */
-export function askAgain(some: { id: string }[]) {
-  for (const { id } of some) shown.delete(id)
-  if (some.length > 0) void sendNow()
+/** Asks the server again for the status of these notebooks. */
+export function askAgain(books: { id: string }[]) {
+  for (const { id } of books) checkedIds.delete(id)
+  if (books.length > 0) void sendNow()
 }
 
-const noted = () => `${notebooks.value.map(row => row.count).join()} ${files.value.filter(file => file.sha256).length}`
-watch([online, signedOut, () => vault.value?.id, noted], () => void sendNow())
+const changeKey = () => `${notebooks.value.map(row => row.count).join()} ${files.value.filter(file => file.sha256).length}`
+watch([online, signedOut, () => vault.value?.id, changeKey], () => void sendNow())

@@ -18,7 +18,7 @@ function lettersIn(name: Stranded['name'], text: string): Letter[] {
 
 let recovering = false
 
-/** Has the server open what waited under a lost key, and puts it into the queue under the new key. Nothing is deleted before it is in the queue. */
+/** Asks the server to decrypt unsent data stored under a lost key, and queues it under the new key. Nothing is deleted before it is in the queue. */
 export async function recover() {
   if (recovering || !linked()) return
   recovering = true

@@ -16,29 +16,27 @@ async function readableNotes({ id, count }: NotebookRow, key: CryptoKey) {
   return notes.filter(note => note !== undefined)
 }
 
-// The order that came with the task may be what the server refuses, so the present one is taken if it has the same checklist.
+// The server may be refusing the order that came with the task, so the current order is used if it has the same checklist.
 async function settingFor(id: string, row: NotebookRow): Promise<Setting> {
   const setting = (await kept<Setting>(`setting ${row.id}`))!
-  const present = pack.value?.tasks.find(job => job.id === row.taskId && job.form === setting.job.form)
-  const order = row.found ? await orderOf(id) : present && { order: present.order, orderSeal: present.orderSeal }
+  const currentJob = pack.value?.tasks.find(job => job.id === row.taskId && job.form === setting.job.form)
+  const order = row.found ? await orderOf(id) : currentJob && { order: currentJob.order, orderSeal: currentJob.orderSeal }
   return { ...setting, job: { ...setting.job, ...order } }
 }
 
-// Signatures and the codes of the colleague's phone hold for one notebook only.
+// Signatures and the codes from the colleague's phone are valid for one notebook only.
 const isBoundToBook = (note: Note) => !!(note.read || note.signed || note.closed || note.abandoned || note.tally || note.colleague?.code)
   || note.exhibit?.medium === 'signature'
 
-/**
- * Copies a notebook that the server refuses into a new one that is open for changes, because notes are chained and signed and cannot be changed.
- * The original stays on the phone until the copy has its receipt. Answers the copy's id, and how many notes and files could not be read.
- */
+/** Copies a notebook that the server refuses into a new, editable notebook, because notes are chained and signed and cannot be changed. The original stays on
+ * the phone until the copy has its receipt. Returns the copy's id, and how many notes and files could not be read. */
 export async function reopen(old: NotebookRow) {
   const from = { id: old.id, key: await keyOf(await unseal(vaultKey(), old.key, old.id)) }
   const notes = await readableNotes(old, from.key)
   if (notes[0]?.n !== 1) throw new Hindrance('到场记录已损坏，无法更正。请导出加密文件交给负责人，并重新检查。')
   const id = newId()
   const { row, key } = await emptyNotebook(id, await settingFor(id, old), old.writes)
-  const [files, copied]: [Map<string, FileRow>, NoteRow[]] = [new Map(), []]
+  const [files, copiedNotes]: [Map<string, FileRow>, NoteRow[]] = [new Map(), []]
   let lost = old.count - notes.length
   try {
     for (const note of notes.filter(one => !isBoundToBook(one))) {
@@ -47,17 +45,17 @@ export async function reopen(old: NotebookRow) {
         if (file) files.set(note.exhibit.fileId, file)
         else lost++
       }
-      const named = note.exhibit?.fileId ?? note.caption?.fileId ?? note.colleague?.fileId
-      if (named && !files.has(named)) continue
+      const namedFileId = note.exhibit?.fileId ?? note.caption?.fileId ?? note.colleague?.fileId
+      if (namedFileId && !files.has(namedFileId)) continue
       const text = JSON.stringify({ ...note, n: undefined, prev: undefined }).replace(/\b[0-9a-f]{32}\b/g, word => files.get(word)?.id ?? word)
       const next = await sealNote(key, row, JSON.parse(text) as Said)
-      copied.push(next.row)
+      copiedNotes.push(next.row)
       Object.assign(row, { count: next.note.n, head: next.hash })
     }
     await asNote(() => store.transaction('rw', store.notebooks, store.notes, store.files, () => Promise.all([
       store.notebooks.update(old.id, { closed: true }),
       store.notebooks.add({ ...row, found: old.found, begunAt: old.begunAt + 1, replaces: old.id }),
-      store.notes.bulkAdd(copied),
+      store.notes.bulkAdd(copiedNotes),
       store.files.bulkAdd([...files.values()]),
     ])))
   } catch (thrown) {

@@ -4,7 +4,7 @@ import type { Schemas } from '@/api/served'
 import { base64, type Bytes } from '../vault/seal'
 import type { FileRow } from '../vault/store'
 
-/** A notebook as it is sent, from the phone or from an export. It is sealed throughout: the server opens it, so no key is needed here. */
+/** A notebook as it is sent, from the phone or from an export. It stays encrypted throughout: the server decrypts it, so no key is needed here. */
 export interface Parcel {
   id: string
   cover: Schemas['OpenNotebookCover']
@@ -14,14 +14,14 @@ export interface Parcel {
   part(fileId: string, index: number): Promise<Bytes | Blob>
 }
 
-/** A file that a note announced has its hash; a remnant has, in base64, what the phone sealed about it. */
+/** A file announced by a note has its hash. A remnant instead has the details that the phone encrypted, in base64. */
 export interface Attachment { id: string, parts: number, sha256?: string, about?: string }
 
 export const attachmentOf = ({ id, parts, sha256, about }: FileRow): Attachment => sha256 ? { id, parts, sha256 } : { id, parts, about: base64(about) }
 
 const minute = 60_000
 
-// A line that died without a word answers nothing for ever.
+// Rejects after `limit` milliseconds, because a connection that drops silently never responds.
 export function within<T>(limit: number, answer: Promise<T>) {
   return new Promise<T>((done, failed) => {
     const timer = setTimeout(() => failed(toProblem(0, undefined)), limit)
@@ -38,8 +38,8 @@ export async function sendNotes(parcel: Parcel) {
     let bytes = 0
     const notes = (await parcel.notes(standing.have + 1, 50)).filter((note, at) => (bytes += note.sealed.length) < 500_000 || at === 0)
     if (notes[0]?.n !== standing.have + 1) throw refusal(`第 ${standing.have + 1} 条记录在手机里找不到了。`)
-    const sent = { notes: notes.map(({ n, sealed }) => ({ n, sealed: base64(sealed) })) }
-    const answer = await within(2 * minute, call('POST', `/api/notebooks/${parcel.id}/notes`, sent))
+    const batch = { notes: notes.map(({ n, sealed }) => ({ n, sealed: base64(sealed) })) }
+    const answer = await within(2 * minute, call('POST', `/api/notebooks/${parcel.id}/notes`, batch))
     const refused = answer.replies.find(reply => reply.fate === 'refused')
     if (refused) throw refusal(`第 ${refused.n} 条没有收下：${refused.reason}`)
     standing = answer.standing
@@ -47,23 +47,24 @@ export async function sendNotes(parcel: Parcel) {
   return standing
 }
 
-/** Sends the parts that the server lacks. True once it has a file of the same hash; false when `goOn`, which hears of each part, said to stop. */
+/** Sends the parts that the server lacks. Returns true once the server has a file with the same hash, and false when `goOn`, which is called after each part,
+ * says to stop. */
 export async function sendFile(parcel: Parcel, file: Attachment, goOn: (sent: number) => Promise<boolean> | boolean) {
-  const ask = () => within(10 * minute, call('PUT', `/api/notebooks/${parcel.id}/files/${file.id}`))
+  const fetchStatus = () => within(10 * minute, call('PUT', `/api/notebooks/${parcel.id}/files/${file.id}`))
   if (file.about) await within(minute, call('PUT', `/api/notebooks/${parcel.id}/files/${file.id}/remnant`, { about: file.about, parts: file.parts }))
-  let there = await ask()
-  if (!there.sha256) {
-    const have = new Set(there.have)
+  let status = await fetchStatus()
+  if (!status.sha256) {
+    const have = new Set(status.have)
     for (let index = 0; index < file.parts; index++) {
       if (have.has(index)) continue
       await putBytes(`/api/notebooks/${parcel.id}/files/${file.id}/parts/${index}`, new Blob([await parcel.part(file.id, index)]))
       if (!await goOn(have.add(index).size) && have.size < file.parts) return false
     }
-    there = await ask()
+    status = await fetchStatus()
   }
-  if (file.sha256 && there.sha256 && there.sha256 !== file.sha256) throw refusal('服务器上的文件与手机里的不一样。')
-  return there.sha256 !== null
+  if (file.sha256 && status.sha256 && status.sha256 !== file.sha256) throw refusal('服务器上的文件与手机里的不一样。')
+  return status.sha256 !== null
 }
 
-/** Says that these notes are all. The receipt comes once every file is there. */
+/** Tells the server that the notes are complete. The receipt is issued once the server has every file. */
 export const submit = (parcel: Parcel) => within(2 * minute, call('PUT', `/api/notebooks/${parcel.id}/submission`, { notes: parcel.count, last: parcel.head }))

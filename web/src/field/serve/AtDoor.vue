@@ -10,27 +10,28 @@ import { base64 } from '../vault/seal'
 import { phone } from '../vault/vault'
 import { capacities, detailWord, type Serving, type Signing } from './signing'
 
-/** Who takes the paper, in what capacity and where; for 留置, why not and who saw it. */
+/** Records who receives the paper, in what capacity and where; for 留置, also why it was refused and who witnessed this. */
 const { paper, signing, change } = defineProps<{ paper: Serving, signing: Signing, change: (to: Partial<Signing>) => Promise<void> }>()
 const route = useRoute()
 const { busy, run } = useBusy()
-const all = capacities(paper.form)
+const capacityList = capacities(paper.form)
 const colleagues = (pack.value?.cards ?? []).filter(card => card.personId !== phone.value!.personId)
 
-// The name of the party's own signer goes and comes with his capacity.
-const choose = (capacity: string) => change({
-  capacity, ...capacity === all[0] && paper.signer ? { receiver: paper.signer } : paper.signer && signing.receiver === paper.signer ? { receiver: '' } : {},
+// The name of the party's own signer is filled in when that capacity is chosen, and cleared when another is chosen.
+const chooseCapacity = (capacity: string) => change({
+  capacity, ...capacity === capacityList[0] && paper.signer ? { receiver: paper.signer } : paper.signer && signing.receiver === paper.signer ? { receiver: '' }
+    : {},
 })
 
-const shoot = (event: Event) => run(async () => {
+const addPhoto = (event: Event) => run(async () => {
   backFromCamera()
   const input = event.target as HTMLInputElement
   const file = input.files?.[0]
   input.value = ''
   if (!file) return
-  const small = await glimpseOf(file, 'photo')
-  if (!small) throw new Hindrance('这种格式的照片排不进回证。请把相机设为 JPEG（兼容）格式后重拍。')
-  await change({ photos: [...signing.photos, `data:image/jpeg;base64,${base64(small)}`] })
+  const thumbnail = await glimpseOf(file, 'photo')
+  if (!thumbnail) throw new Hindrance('这种格式的照片排不进回证。请把相机设为 JPEG（兼容）格式后重拍。')
+  await change({ photos: [...signing.photos, `data:image/jpeg;base64,${base64(thumbnail)}`] })
 })
 </script>
 
@@ -38,9 +39,10 @@ const shoot = (event: Event) => run(async () => {
   <div class="pad">
     <h3>{{ signing.left ? '谁拒收' : '谁签收' }}</h3>
     <div class="chips">
-      <button v-for="one in all" :key="one" type="button" class="chip" :aria-pressed="signing.capacity === one" @click="choose(one)">{{ one }}</button>
+      <button v-for="one in capacityList" :key="one" type="button" class="chip" :aria-pressed="signing.capacity === one"
+        @click="chooseCapacity(one)">{{ one }}</button>
     </div>
-    <p class="hint">请核对证件。{{ all.includes('同住成年家属') ? '本人不在，才交家属。' : '' }}邻居、未成年人和不负责收件的工人不能代收；没有人在，不能留置。</p>
+    <p class="hint">请核对证件。{{ capacityList.includes('同住成年家属') ? '本人不在，才交家属。' : '' }}邻居、未成年人和不负责收件的工人不能代收；没有人在，不能留置。</p>
     <Entry label="收件人姓名" :value="signing.receiver" :save="receiver => change({ receiver })" />
     <Entry v-if="detailWord(signing.capacity)" :label="detailWord(signing.capacity)!" :value="signing.detail" :save="detail => change({ detail })" />
     <Entry :label="signing.left ? '送达地点（须是受送达人的住所或者经营场所）' : '送达地点'" :value="signing.place" :save="place => change({ place })" />
@@ -63,7 +65,7 @@ const shoot = (event: Event) => run(async () => {
       <label v-if="signing.photos.length < 2" class="button shoot">
         <Icon name="camera" />拍下文书、门牌和在场的人
         <input type="file" accept="image/*" capture="environment" :disabled="busy" @click="leavingForCamera(route.fullPath)" @cancel="backFromCamera"
-          @change="shoot">
+          @change="addPhoto">
       </label>
     </template>
     <button type="button" class="plain" @click="change({ left: !signing.left })">{{ signing.left ? '对方同意签收' : '对方拒收，改为留置送达' }}</button>

@@ -11,15 +11,15 @@ import ServedState from './ServedState.vue'
 
 /** A paper that was issued in the office and taken along. */
 const about = String(useRoute().params.paper)
-const held = computed(() => carried.now.value.papers.find(one => one.id === about))
+const carriedPaper = computed(() => carried.now.value.papers.find(one => one.id === about))
 const paper = computed(() => {
-  if (!held.value?.sheet) return undefined
-  const { matter, party, form, representative, address } = held.value.owner
-  return { about, sheet: held.value.sheet, matter, party, form, signer: representative ?? '', place: address }
+  if (!carriedPaper.value?.sheet) return undefined
+  const { matter, party, form, representative, address } = carriedPaper.value.owner
+  return { about, sheet: carriedPaper.value.sheet, matter, party, form, signer: representative ?? '', place: address }
 })
 onMounted(() => { if (linked()) refreshPapers().catch(() => {}) })
 
-async function giveUp() {
+async function dropPaper() {
   await store.shelf.delete(`signing ${about}`)
   await carried.change(was => ({ ...was, papers: was.papers.filter(one => one.id !== about) }))
 }
@@ -27,7 +27,7 @@ async function giveUp() {
 
 <template>
   <Serve v-if="paper && !isServed(about)" :paper="paper" back="/serve">
-    <p v-if="held?.gone" class="note bad">这份文书已经作废，或者已有人登记送达。<button type="button" class="plain" @click="giveUp">不再送达</button></p>
+    <p v-if="carriedPaper?.gone" class="note bad">这份文书已经作废，或者已有人登记送达。<button type="button" class="plain" @click="dropPaper">不再送达</button></p>
     <p v-else-if="!linked() && carried.now.value.at" class="hint">{{ shortText(carried.now.value.at) }} 联网时，这份文书仍待送达。</p>
   </Serve>
   <Screen v-else title="当场送达" back="/serve">

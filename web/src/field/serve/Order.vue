@@ -28,26 +28,28 @@ import { wording } from './wording'
 const { book } = defineProps<{ book: Notebook }>()
 const { busy, run } = useBusy()
 const [back, { job, recordTitle }] = [`/visits/${book.id}/done`, book.setting]
-const c = book.visit.sheet ? (JSON.parse(book.visit.sheet) as Sheet).content : book.visit.content
-const wasThere = c.siteContact === (c.partyForm === 'naturalPerson' ? c.partyName : c.legalRepresentative)
+const content = book.visit.sheet ? (JSON.parse(book.visit.sheet) as Sheet).content : book.visit.content
+const isHeadPresent = content.siteContact === (content.partyForm === 'naturalPerson' ? content.partyName : content.legalRepresentative)
 // `before` counts the orders of this visit that were served earlier, and `given` is the number that the server gave for this one.
-const kept = shelved<{ draft: Draft, made?: MadeOrder, handing?: boolean, before?: number, given?: string }>(`order ${book.id}`, {
+const storedOrder = shelved<{ draft: Draft, made?: MadeOrder, handing?: boolean, before?: number, given?: string }>(`order ${book.id}`, {
   draft: {
-    form: c.partyForm ?? formProposed({ creditCode: c.creditCode, name: c.partyName }) ?? null, name: c.partyName, creditCode: c.creditCode,
-    representative: c.legalRepresentative, idNumber: c.partyIdentity || (wasThere ? c.siteContactIdentity : ''), address: c.partyAddress,
-    acts: [], demand: demandOf(c.measures), mendBy: '', number: '',
+    form: content.partyForm ?? formProposed({ creditCode: content.creditCode, name: content.partyName }) ?? null, name: content.partyName,
+      creditCode: content.creditCode,
+    representative: content.legalRepresentative, idNumber: content.partyIdentity || (isHeadPresent ? content.siteContactIdentity : ''),
+      address: content.partyAddress,
+    acts: [], demand: demandOf(content.measures), mendBy: '', number: '',
   },
 })
-const [state, loaded] = [kept.now, ref(false)]
-onMounted(async () => { await Promise.all([kept.change(), wording.change()]); loaded.value = true })
+const [state, loaded] = [storedOrder.now, ref(false)]
+onMounted(async () => { await Promise.all([storedOrder.change(), wording.change()]); loaded.value = true })
 
 const law = computed(() => wording.now.value?.content)
 const issuer = computed(() => law.value && issuerOf(law.value, job.agency))
-const barred = computed(() => !book.visit.closedAt || !book.visit.sheet || !c.found ? '笔录记有违法行为并且封存以后，才能责令改正。'
+const blockReason = computed(() => !book.visit.closedAt || !book.visit.sheet || !content.found ? '笔录记有违法行为并且封存以后，才能责令改正。'
   : withoutCard(book).length > 0 ? '须两名执法人员都有有效的执法证，才能责令改正。'
     : issuer.value ? '' : '责令改正的条文和机关信息尚未下载。请到有信号的地方，在任务页点“更新”。')
-const served = computed(() => !!state.value.made && isServed(state.value.made.id))
-watch(served, () => { if (served.value) void markUnserved(book.id, false) })
+const isOrderServed = computed(() => !!state.value.made && isServed(state.value.made.id))
+watch(isOrderServed, () => { if (isOrderServed.value) void markUnserved(book.id, false) })
 
 const paper = computed((): Serving | undefined => {
   const [{ made, draft }, agency] = [state.value, issuer.value?.name ?? job.agency]
@@ -58,72 +60,74 @@ const paper = computed((): Serving | undefined => {
   return {
     about: made.id, sheet: { agency, title: '责令改正违法行为决定书', number: made.number, lines, head: null, margins: null },
     matter: made.cause, party: made.partyName,
-    form: draft.form, signer: head === c.siteContact ? head : '', place: c.place, colleague: book.colleague.name,
+    form: draft.form, signer: head === content.siteContact ? head : '', place: content.place, colleague: book.colleague.name,
   }
 })
 
-function visited(): Visited {
+function describeVisit(): Visited {
   const kinds = listed(book.visit).filter(one => one.fileId !== book.visit.colleague?.fileId)
     .map(one => one.itemId === sketchItem ? one.subject : mediumWords[one.medium])
   const annexes = [...new Set(kinds)].map(kind => `${kind}${kinds.filter(one => one === kind).length}份`).join('、')
   return {
     notebookId: book.id, agency: job.agency, crew: [job.crew.find(one => one !== book.colleague)!, book.colleague], startedAt: book.visit.startedAt,
-    place: c.place,
+    place: content.place,
     evidence: [
       `《${recordTitle}》，证明上述事实`,
       ...annexes ? [`该笔录所列的${annexes}${book.visit.colleague?.fileId ? '（不含亮证照片）' : ''}，证明检查时的现场情况`] : [],
-      ...c.interviews.map(talk => `对${talk.person}的询问记录，证明其陈述的情况`),
+      ...content.interviews.map(talk => `对${talk.person}的询问记录，证明其陈述的情况`),
     ],
   }
 }
 
-const change = (to: (was: Draft) => Partial<Draft>) => kept.change(({ draft, before, given }) => ({ draft: { ...draft, ...to(draft) }, before, given }))
+const changeDraft = (to: (was: Draft) => Partial<Draft>) =>
+  storedOrder.change(({ draft, before, given }) => ({ draft: { ...draft, ...to(draft) }, before, given }))
 
-/** The next of the bureau's series; empty where the server does not answer soon. */
-async function ownNumber() {
+/** Fetches the next number in the bureau's series; empty if the server does not answer soon. */
+async function fetchNumber() {
   if (!linked()) return ''
-  const asked = call('POST', '/api/field/order-number', { notebookId: book.id, served: state.value.before ?? 0 }).then(given => given.number, () => '')
-  return Promise.race([asked, new Promise<string>(late => setTimeout(() => late(''), 8000))])
+  const numberRequest = call('POST', '/api/field/order-number', { notebookId: book.id, served: state.value.before ?? 0 }).then(given => given.number, () => '')
+  return Promise.race([numberRequest, new Promise<string>(late => setTimeout(() => late(''), 8000))])
 }
 
-const make = () => run(async () => {
+const makeOrder = () => run(async () => {
   (document.activeElement as HTMLElement | null)?.blur()
-  await kept.change()
+  await storedOrder.change()
   const { draft } = state.value
   const lack = lackOf(draft, law.value!, dateText(now()))
   if (lack) throw new Hindrance(lack)
   if (!doubtsOf(draft).every(doubt => confirm(doubt))) throw new Hindrance('没有生成决定书，请修改后再试。')
-  const given = state.value.given || (draft.number ? '' : await ownNumber())
-  const made = orderOf(newId(), { ...draft, number: draft.number || given }, visited(), law.value!, now())
-  await kept.change(({ before }) => ({ draft, before, given, made }))
+  const given = state.value.given || (draft.number ? '' : await fetchNumber())
+  const made = orderOf(newId(), { ...draft, number: draft.number || given }, describeVisit(), law.value!, now())
+  await storedOrder.change(({ before }) => ({ draft, before, given, made }))
   await markUnserved(book.id, true)
   scrollTo(0, 0)
 })
 
-const hand = (handing: boolean) => run(async () => {
+const setHanding = (handing: boolean) => run(async () => {
   const { mendBy, madeAt } = state.value.made!
   if (handing && mendBy !== dateText(madeAt) && mendBy < dateText(now())) throw new Hindrance('这份决定书的改正期限已过。请点“修改”，重新生成并打印。')
-  await kept.change(was => ({ ...was, handing }))
+  await storedOrder.change(was => ({ ...was, handing }))
   scrollTo(0, 0)
 })
 
 const rewrite = () => run(async () => {
-  if (served.value && !confirm('已经送达的那一份仍然有效，须请局领导在电脑上撤销。要另作一份吗？')) return
+  if (isOrderServed.value && !confirm('已经送达的那一份仍然有效，须请局领导在电脑上撤销。要另作一份吗？')) return
   await store.shelf.delete(`signing ${state.value.made!.id}`)
-  await kept.change(({ draft, before = 0, given }) => served.value ? { draft: { ...draft, number: '' }, before: before + 1 } : { draft, before, given })
+  await storedOrder.change(({ draft, before = 0, given }) => isOrderServed.value ? { draft: { ...draft, number: '' }, before: before + 1 }
+    : { draft, before, given })
   await markUnserved(book.id, false)
 })
 const print = () => window.print()
 </script>
 
 <template>
-  <Serve v-if="paper && state.handing && !served" :paper="paper" :order="state.made" :back="back">
-    <template #beside><button type="button" class="plain" @click="hand(false)">打印或修改</button></template>
+  <Serve v-if="paper && state.handing && !isOrderServed" :paper="paper" :order="state.made" :back="back">
+    <template #beside><button type="button" class="plain" @click="setHanding(false)">打印或修改</button></template>
   </Serve>
   <Screen v-else-if="paper" title="责令改正决定书" :back="back" white>
-    <template #aside><button type="button" class="plain" @click="rewrite">{{ served ? '另作一份' : '修改' }}</button></template>
+    <template #aside><button type="button" class="plain" @click="rewrite">{{ isOrderServed ? '另作一份' : '修改' }}</button></template>
     <div class="pad unprinted">
-      <ServedState v-if="served" :about="paper.about" />
+      <ServedState v-if="isOrderServed" :about="paper.about" />
       <p v-else class="note">当事人须拿到盖有本局印章的纸质件：打印，或者照此填写带来的文书。现在给不了的，回局盖章后再从这里送达。</p>
     </div>
     <article>
@@ -133,14 +137,15 @@ const print = () => window.print()
     </article>
     <template #actions>
       <button type="button" class="button" @click="print"><Icon name="print" />打印</button>
-      <RouterLink v-if="served" :to="back" class="button filled">好了</RouterLink>
-      <button v-else type="button" class="button filled" :disabled="busy" @click="hand(true)">交给对方签收<Icon name="onward" /></button>
+      <RouterLink v-if="isOrderServed" :to="back" class="button filled">好了</RouterLink>
+      <button v-else type="button" class="button filled" :disabled="busy" @click="setHanding(true)">交给对方签收<Icon name="onward" /></button>
     </template>
   </Screen>
   <Screen v-else-if="loaded" title="当场责令改正" :back="back">
-    <div v-if="barred || !law" class="pad"><p class="note">{{ barred }}</p></div>
-    <OrderForm v-else :book="book" :facts="c.violation" :draft="state.draft" :wording="law" :change="change" />
-    <template v-if="!barred" #actions><button type="button" class="button filled" :disabled="busy" @click="make">生成决定书<Icon name="onward" /></button></template>
+    <div v-if="blockReason || !law" class="pad"><p class="note">{{ blockReason }}</p></div>
+    <OrderForm v-else :book="book" :facts="content.violation" :draft="state.draft" :wording="law" :change="changeDraft" />
+    <template v-if="!blockReason" #actions><button type="button" class="button filled" :disabled="busy" @click="makeOrder">生成决定书<Icon
+      name="onward" /></button></template>
   </Screen>
 </template>
 

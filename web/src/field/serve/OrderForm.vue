@@ -8,31 +8,31 @@ import type { Notebook } from '../notebook/notebook'
 import Entry from '../ui/Entry.vue'
 import { holding, numerals, offered, sentencesOf, toggled, type Draft, type Wording } from './order'
 
-/** Against whom, for what, and what is to be done by when. `facts` are those of the sealed record. */
+/** The form for an order: against whom, for which violations, and what must be done by when. `facts` are the facts in the sealed record. */
 const { book, facts, draft, wording, change } =
   defineProps<{ book: Notebook, facts: string, draft: Draft, wording: Wording, change: (to: (was: Draft) => Partial<Draft>) => Promise<void> }>()
-const [typed, adding] = [ref(''), ref(false)]
+const [searchText, isAdding] = [ref(''), ref(false)]
 const words = computed(() => draft.form && partyWords[draft.form])
 const codes = (book.form ? asked(book.form, book.visit.content.answers) : []).filter(isFinding).flatMap(one => one.question.violationCodes)
-const hits = computed(() => offered(holding(wording, draft.form, dateText(now())), typed.value, codes, facts)
-  .filter(one => draft.acts.every(act => act.key !== one.key)).slice(0, typed.value ? 20 : 5))
+const hits = computed(() => offered(holding(wording, draft.form, dateText(now())), searchText.value, codes, facts)
+  .filter(one => draft.acts.every(act => act.key !== one.key)).slice(0, searchText.value ? 20 : 5))
 const acts = computed(() => draft.acts.map(act => ({ ...act, ground: wording.grounds.find(one => one.key === act.key) })))
-const terms = [0, 3, 7, 15].map(days => ({ word: days ? `${days} 日` : '立即', day: days ? dateText(now() + days * DAY) : '' }))
-const text = (field: keyof Draft, clean = (entered: string) => entered) => (entered: string) => change(() => ({ [field]: clean(entered) }))
-const tell = (key: string, told: string) => change(was => ({ acts: was.acts.map(one => one.key === key ? { key, facts: told } : one) }))
+const deadlines = [0, 3, 7, 15].map(days => ({ word: days ? `${days} 日` : '立即', day: days ? dateText(now() + days * DAY) : '' }))
+const saver = (field: keyof Draft, clean = (entered: string) => entered) => (entered: string) => change(() => ({ [field]: clean(entered) }))
+const setFacts = (key: string, newFacts: string) => change(was => ({ acts: was.acts.map(one => one.key === key ? { key, facts: newFacts } : one) }))
 const sentences = computed(() => sentencesOf(facts))
 
 async function toggle(key: string, sentence: string) {
-  // On an iPhone a tap leaves the cursor in the field, which would then go on showing its old text.
+  // On an iPhone a tap leaves the focus in the field, which would then keep showing its old text.
   if (document.activeElement instanceof HTMLTextAreaElement) document.activeElement.blur()
   await change(was => ({ acts: was.acts.map(one => one.key === key ? { key, facts: toggled(one.facts, sentence) } : one) }))
 }
 
-async function choose(key: string) {
-  const only = sentences.value.length === 1 ? facts : ''
-  await change(was => ({ acts: [...was.acts.filter(one => one.key !== key), { key, facts: was.acts.length === 0 ? only : '' }] }))
-  typed.value = ''
-  adding.value = false
+async function addAct(key: string) {
+  const soleFacts = sentences.value.length === 1 ? facts : ''
+  await change(was => ({ acts: [...was.acts.filter(one => one.key !== key), { key, facts: was.acts.length === 0 ? soleFacts : '' }] }))
+  searchText.value = ''
+  isAdding.value = false
 }
 </script>
 
@@ -47,14 +47,14 @@ async function choose(key: string) {
       </div>
       <p class="hint">{{ words ? words.what : '请对照营业执照选择；没有执照的，选自然人。' }}</p>
       <template v-if="words">
-        <Entry :label="words.name" :value="draft.name" :save="text('name')" />
+        <Entry :label="words.name" :value="draft.name" :save="saver('name')" />
         <template v-if="words.representative">
-          <Entry label="统一社会信用代码" :value="draft.creditCode" :save="text('creditCode', halfWidth)" />
-          <Entry :label="words.representative" :value="draft.representative" :save="text('representative')" />
+          <Entry label="统一社会信用代码" :value="draft.creditCode" :save="saver('creditCode', halfWidth)" />
+          <Entry :label="words.representative" :value="draft.representative" :save="saver('representative')" />
         </template>
         <Entry v-if="draft.form === 'naturalPerson' || draft.form === 'individualBusiness'" label="身份证件号码" :value="draft.idNumber"
-          :save="text('idNumber', halfWidth)" />
-        <Entry :label="words.address" :value="draft.address" :save="text('address')" />
+          :save="saver('idNumber', halfWidth)" />
+        <Entry :label="words.address" :value="draft.address" :save="saver('address')" />
       </template>
     </section>
     <section v-for="act in acts" :key="act.key" class="card">
@@ -69,27 +69,27 @@ async function choose(key: string) {
           {{ one }}
         </button>
       </div>
-      <Entry label="这一项的事实" :value="act.facts" :lines="3" :save="told => tell(act.key, told)" />
+      <Entry label="这一项的事实" :value="act.facts" :lines="3" :save="told => setFacts(act.key, told)" />
       <button type="button" class="plain" @click="change(was => ({ acts: was.acts.filter(one => one.key !== act.key) }))">去掉这一项</button>
     </section>
-    <section v-if="adding || acts.length === 0" class="card">
-      <label class="field"><h3>违法行为</h3><input v-model="typed" type="search" placeholder="例如：危废、未批先建、扬尘"></label>
-      <button v-for="one in hits" :key="one.key" type="button" class="row ground" @click="choose(one.key)">
+    <section v-if="isAdding || acts.length === 0" class="card">
+      <label class="field"><h3>违法行为</h3><input v-model="searchText" type="search" placeholder="例如：危废、未批先建、扬尘"></label>
+      <button v-for="one in hits" :key="one.key" type="button" class="row ground" @click="addAct(one.key)">
         <span class="grow"><b>{{ one.name }}</b><span class="hint">{{ one.penalty }}</span></span>
       </button>
-      <p v-if="typed && !hits.length" class="hint">没有找到，请换个说法。案由库里没有的，请立案后在案件里责令改正。</p>
+      <p v-if="searchText && !hits.length" class="hint">没有找到，请换个说法。案由库里没有的，请立案后在案件里责令改正。</p>
     </section>
-    <button v-else-if="acts.length < numerals.length" type="button" class="plain" @click="adding = true">还有别的违法行为</button>
+    <button v-else-if="acts.length < numerals.length" type="button" class="plain" @click="isAdding = true">还有别的违法行为</button>
     <section class="card">
-      <Entry label="改正内容" placeholder="写明做什么、做到什么程度" :value="draft.demand" :lines="3" :save="text('demand')" />
+      <Entry label="改正内容" placeholder="写明做什么、做到什么程度" :value="draft.demand" :lines="3" :save="saver('demand')" />
       <p class="hint">停产、限产、关闭和查封须经审批，不能写在这里。</p>
       <div class="chips">
-        <button v-for="one in terms" :key="one.word" type="button" class="chip" :aria-pressed="draft.mendBy === one.day" @click="text('mendBy')(one.day)">
+        <button v-for="one in deadlines" :key="one.word" type="button" class="chip" :aria-pressed="draft.mendBy === one.day" @click="saver('mendBy')(one.day)">
           {{ one.word }}
         </button>
       </div>
-      <Entry v-if="draft.mendBy" label="改正期限" type="date" :value="draft.mendBy" :save="text('mendBy')" />
-      <Entry label="文号" placeholder="自动取号；纸质文书另印有编号时才填" :value="draft.number" :save="text('number')" />
+      <Entry v-if="draft.mendBy" label="改正期限" type="date" :value="draft.mendBy" :save="saver('mendBy')" />
+      <Entry label="文号" placeholder="自动取号；纸质文书另印有编号时才填" :value="draft.number" :save="saver('number')" />
     </section>
   </div>
 </template>

@@ -4,7 +4,7 @@ import { nameOf } from '../sending/names'
 import Icon from '../ui/Icon.vue'
 import { toServe, unserved } from './carried'
 
-/** The way to the papers that the officer carries, and to the orders that he has still to serve. */
+/** Links to the papers that the officer carries, and to the orders that are still to be served. */
 const count = computed(() => toServe.value.filter(one => one.sheet).length)
 </script>
 

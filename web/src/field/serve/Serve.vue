@@ -19,26 +19,26 @@ import type { MadeOrder } from './delivery'
 import { receiptOf } from './receipt'
 import { capacities, gistOf, lackOf, relationOf, signersOf, type Serving, type Signing } from './signing'
 
-/** 当场送达: is the paper served, and can we prove it? Each entry and signature is on the disk at once. */
+/** 当场送达: serves a paper on the spot and records the proof of service. Each entry and signature is stored on the phone at once. */
 const { paper, order } = defineProps<{ paper: Serving, back: string, order?: MadeOrder }>()
 const { busy, run } = useBusy()
-const [me, shelf, gist] = [phone.value!.personName, `signing ${paper.about}`, gistOf(paper.sheet)]
-const kept = shelved<Signing>(shelf, {
+const [me, shelfKey, gist] = [phone.value!.personName, `signing ${paper.about}`, gistOf(paper.sheet)]
+const storedSigning = shelved<Signing>(shelfKey, {
   id: newId(), receiver: paper.signer, capacity: paper.signer ? capacities(paper.form)[0]! : '', detail: '', place: paper.place,
   colleague: paper.colleague ?? '', left: false, reason: '', witness: '', witnessOf: '', photos: [], marks: [],
 })
-const signing = kept.now
-const [step, reading] = [ref<'door' | 'sign'>(), ref(false)]
+const signing = storedSigning.now
+const [step, isReading] = [ref<'door' | 'sign'>(), ref(false)]
 const [pad, strokes] = [ref<InstanceType<typeof Pad>>(), ref<number[][]>([])]
 const signers = computed(() => signersOf(signing.value, me))
-const turn = computed(() => signers.value[signing.value.marks.length]!)
-const last = computed(() => signing.value.marks.length === signers.value.length - 1)
-const change = (to: Partial<Signing>) => kept.change(was => ({ ...was, ...to }))
+const signer = computed(() => signers.value[signing.value.marks.length]!)
+const isLastSigner = computed(() => signing.value.marks.length === signers.value.length - 1)
+const change = (to: Partial<Signing>) => storedSigning.change(was => ({ ...was, ...to }))
 
 onMounted(async () => {
   findPlace()
-  await kept.change()
-  // The place of a paper from the office is only the party's address, until the officer has seen it.
+  await storedSigning.change()
+  // For a paper from the office, the place of service is merely the party's address until the officer has checked it.
   step.value = lackOf(signing.value, me) || ((signing.value.left || !order) && signing.value.marks.length === 0) ? 'door' : 'sign'
 })
 
@@ -51,7 +51,7 @@ const toDoor = (to: Partial<Signing>) => run(async () => {
 
 const toSigning = () => run(async () => {
   (document.activeElement as HTMLElement | null)?.blur()
-  await kept.change()
+  await storedSigning.change()
   const lack = lackOf(signing.value, me)
   if (lack) throw new Hindrance(lack)
   step.value = 'sign'
@@ -60,11 +60,11 @@ const toSigning = () => run(async () => {
 const sign = () => run(async () => {
   if (strokes.value.flat().length < 24) throw new Hindrance('笔画太少，请写下姓名。')
   const [was, place] = [signing.value, here.value]
-  const marks = [...was.marks, `data:image/png;base64,${base64(await (await pad.value!.picture(turn.value.name)).arrayBuffer())}`]
-  if (last.value) {
+  const marks = [...was.marks, `data:image/png;base64,${base64(await (await pad.value!.picture(signer.value.name)).arrayBuffer())}`]
+  if (isLastSigner.value) {
     const receipt = await receiptOf(paper, { ...was, marks }, me, name => pack.value?.cards.find(card => card.name === name)?.certificate)
     await put({ kind: 'served', id: was.id, at: now(), about: paper.about, word: `${paper.party}，${paper.sheet.title}`, receipt, order })
-    await store.shelf.delete(shelf)
+    await store.shelf.delete(shelfKey)
     return void send()
   }
   const fix = place && `东经 ${place.longitude.toFixed(5)}，北纬 ${place.latitude.toFixed(5)}，误差 ${Math.round(place.accuracy)} 米`
@@ -75,13 +75,13 @@ const sign = () => run(async () => {
 
 <template>
   <Screen :title="signing.left ? '留置送达' : '当场送达'" :back="back" white>
-    <template #aside><button type="button" class="plain" @click="reading = !reading">{{ reading ? '回到签收' : '看全文' }}</button></template>
-    <div v-if="reading" class="pad"><PaperText :sheet="paper.sheet" /></div>
+    <template #aside><button type="button" class="plain" @click="isReading = !isReading">{{ isReading ? '回到签收' : '看全文' }}</button></template>
+    <div v-if="isReading" class="pad"><PaperText :sheet="paper.sheet" /></div>
     <template v-else>
       <div class="pad head">
         <div><h3>{{ paper.sheet.title }}</h3><p class="hint">{{ paper.sheet.number }}</p></div>
         <p class="line party"><span>{{ paper.party }}</span><slot v-if="signing.marks.length === 0" name="beside" /></p>
-        <p v-if="gist && step === 'sign' && turn.role === '收件人'" class="gist">{{ gist }}</p>
+        <p v-if="gist && step === 'sign' && signer.role === '收件人'" class="gist">{{ gist }}</p>
         <slot v-if="signing.marks.length === 0" />
       </div>
       <AtDoor v-if="step === 'door'" :paper="paper" :signing="signing" :change="change" />
@@ -91,22 +91,23 @@ const sign = () => run(async () => {
           <b class="with-icon good"><Icon name="check" />已签</b>
         </p>
         <p class="row turn">
-          <span class="grow"><span><b>{{ turn.name }}</b> <span class="hint">{{ turn.role === '收件人' ? relationOf(signing) : turn.role }}</span></span></span>
-          <button type="button" class="plain" @click="toDoor({})">{{ turn.role === '收件人' ? '别人代收' : '修改' }}</button>
+          <span class="grow"><span><b>{{ signer.name }}</b> <span
+            class="hint">{{ signer.role === '收件人' ? relationOf(signing) : signer.role }}</span></span></span>
+          <button type="button" class="plain" @click="toDoor({})">{{ signer.role === '收件人' ? '别人代收' : '修改' }}</button>
         </p>
         <div class="pad signs">
-          <p>{{ turn.says }}</p>
+          <p>{{ signer.says }}</p>
           <Pad ref="pad" v-model="strokes" :caption="`${shortText(signing.at ?? now())}，${signing.place}`" />
-          <button v-if="turn.role === '收件人'" type="button" class="plain" @click="toDoor({ left: true })">对方拒收，改为留置送达</button>
+          <button v-if="signer.role === '收件人'" type="button" class="plain" @click="toDoor({ left: true })">对方拒收，改为留置送达</button>
         </div>
       </template>
     </template>
-    <template v-if="step && !reading" #actions>
+    <template v-if="step && !isReading" #actions>
       <button v-if="step === 'door'" type="button" class="button filled" :disabled="busy" @click="toSigning"><Icon name="pen" />去签名</button>
       <template v-else>
         <button type="button" class="button" @click="pad?.clear()">重写</button>
         <button type="button" class="button filled" :disabled="busy || !strokes.length" @click="sign">
-          <Icon name="check" />{{ last ? '签好了，生成回证' : '签好了' }}
+          <Icon name="check" />{{ isLastSigner ? '签好了，生成回证' : '签好了' }}
         </button>
       </template>
     </template>

@@ -7,14 +7,14 @@ import Icon from '../ui/Icon.vue'
 import { markUnserved, unsent } from './carried'
 import { taken } from './delivery'
 
-/** Where the receipt of a served paper is. */
+/** Shows whether the receipt of a served paper is still on the phone or has reached the server. */
 const { about } = defineProps<{ about: string, pictured?: boolean }>()
 const letter = computed(() => unsent.value.find(one => one.about === about))
-const there = computed(() => taken.now.value.find(one => one.about === about))
+const accepted = computed(() => taken.now.value.find(one => one.about === about))
 const sheet = computed(() => `data:image/jpeg;base64,${letter.value?.receipt.sheet}`)
 
-/** The paper is then among those that wait for their service again. */
-async function drop() {
+/** Deletes the receipt, so that the paper is listed as awaiting service again. */
+async function discardReceipt() {
   const { id, order } = letter.value!
   if (!confirm('回证的图片已经存下，并交给承办人了吗？删除以后找不回来。')) return
   if (order) await markUnserved(order.notebookId, true)
@@ -23,15 +23,15 @@ async function drop() {
 </script>
 
 <template>
-  <div v-if="letter || there" class="card unprinted">
-    <b>{{ (letter ?? there)!.word }}</b>
-    <b class="with-icon good"><Icon name="done" />{{ shortText(letter?.receipt.at ?? there!.at) }} 已送达</b>
+  <div v-if="letter || accepted" class="card unprinted">
+    <b>{{ (letter ?? accepted)!.word }}</b>
+    <b class="with-icon good"><Icon name="done" />{{ shortText(letter?.receipt.at ?? accepted!.at) }} 已送达</b>
     <NotTaken v-if="letter?.refused" :some="[letter]">
       <a :href="sheet" download="送达回证.jpg" class="plain">存下回证</a>
-      <button type="button" class="plain" @click="drop">{{ letter.order ? '删除后重新制作' : '删除后重新送达' }}</button>
+      <button type="button" class="plain" @click="discardReceipt">{{ letter.order ? '删除后重新制作' : '删除后重新送达' }}</button>
     </NotTaken>
     <p v-else-if="letter" class="note">回证已存在手机里，联网后自动上传。期限从送达之日算。</p>
-    <p v-else-if="there?.obstacle" class="note">回证已交给服务器，请在电脑上的待办里核对：{{ there.obstacle }}</p>
+    <p v-else-if="accepted?.obstacle" class="note">回证已交给服务器，请在电脑上的待办里核对：{{ accepted.obstacle }}</p>
     <p v-else>回证已入卷。记错的，请在电脑上“更正”。</p>
     <img v-if="letter && pictured" :src="sheet" alt="送达回证">
   </div>

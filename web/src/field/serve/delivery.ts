@@ -9,7 +9,7 @@ import { phone, signed, wrapped } from '../vault/vault'
 export type Served = { kind: 'served', about: string, word: string, receipt: Schemas['SignedReceipt'], order?: MadeOrder }
 export type MadeOrder = Omit<Schemas['ReceiveSiteOrderRequest'], 'receipt'>
 
-/** The last that the server has taken, the latest first, each with why it waits for a person there. */
+/** The receipts that the server accepted most recently, the latest first, each with any reason why it needs manual handling there. */
 export const taken = shelved<{ about: string, word: string, at: string, obstacle: string | null }[]>('served', [])
 
 export async function deliverServed(id: string, { about, word, receipt, order }: Served) {
@@ -19,7 +19,7 @@ export async function deliverServed(id: string, { about, word, receipt, order }:
   await taken.change(all => [{ about, word, at: receipt.at, obstacle }, ...all.filter(one => one.about !== about)].slice(0, 300))
 }
 
-/** The same for an export: encrypted for the server, and signed by this phone. */
+/** Prepares a served paper for an export: encrypted for the server, and signed by this phone. */
 export async function sealServed(id: string, { about, receipt, order }: Served): Promise<SealedReceipt> {
   const [secret, text] = [random(32), utf8(JSON.stringify(order ? { order: { ...order, receipt } } : { service: { id, paperId: about, receipt } }))]
   return {

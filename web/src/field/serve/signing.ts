@@ -1,12 +1,12 @@
 import type { PartyForm } from '@/features/cases/ordinary/party'
 import type { Sheet } from '../review/things'
 
-/** A paper as it is served. `colleague` is the second officer, where the visit has settled that. */
+/** A paper as it is served. `colleague` is the second officer, if the visit has already determined who that is. */
 export interface Serving {
   about: string, sheet: Sheet, matter: string, party: string, form: PartyForm | null, signer: string, place: string, colleague?: string
 }
 
-/** What happens at the door. Pictures are data addresses; the first signature fixes `at` and `fix`, and all that stands above it. */
+/** The details entered at the door. Pictures are data URLs. The first signature fixes `at`, `fix` and everything above the signature. */
 export interface Signing {
   id: string, receiver: string, capacity: string, detail: string, place: string, colleague: string
   left: boolean, reason: string, witness: string, witnessOf: string, photos: string[], marks: string[], at?: string, fix?: string
@@ -26,7 +26,7 @@ export const capacities = (form: PartyForm | null) => [
   ...agents,
 ]
 
-/** What has to be noted of somebody who takes it for the party. */
+/** The label of the detail that must be recorded about somebody who receives the paper for the party. */
 export const detailWord = (capacity: string) =>
   capacity === clerk ? '部门和职务' : capacity === family ? '与受送达人的关系' : agents.includes(capacity) ? '委托书或者指定的凭据' : undefined
 
@@ -49,17 +49,17 @@ export const lackOf = (it: Signing, me: string) => [
   [it.place, it.reason].some(text => text.length > 200) && '地点和拒收理由都不超过 200 字。',
 ].find(Boolean) || undefined
 
-/** In the order in which they sign: the officers last, since they attest what has happened. */
+/** The signers in signing order. The officers come last, since they attest what has happened. */
 export function signersOf(it: Signing, me: string): Signer[] {
-  const done = it.left ? '收件人拒绝签收，文书已留在送达地点。' : '文书已当面交给收件人。'
+  const outcomeText = it.left ? '收件人拒绝签收，文书已留在送达地点。' : '文书已当面交给收件人。'
   return [
     ...!it.left ? [{ role: '收件人', name: it.receiver, says: '我已收到这份文书的纸质件。签字只表示收到，不表示同意。' }]
-      : it.witness ? [{ role: '见证人', name: it.witness, says: `我在场见证：${done}` }] : [],
-    ...[me, it.colleague].map(name => ({ role: '送达人', name, says: done })),
+      : it.witness ? [{ role: '见证人', name: it.witness, says: `我在场见证：${outcomeText}` }] : [],
+    ...[me, it.colleague].map(name => ({ role: '送达人', name, says: outcomeText })),
   ]
 }
 
-/** What a paper demands, in its own words; nothing where it has no such passage. */
+/** The passage of a paper that states its demand, verbatim; empty if it has no such passage. */
 export function gistOf({ lines }: Sheet) {
   const texts = lines.map(line => line.text ?? '')
   const at = texts.findIndex(text => /(以下改正|如下行政处罚)：$/.test(text))

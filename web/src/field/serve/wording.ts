@@ -5,7 +5,7 @@ import { linked } from '../site/trips'
 import { pack } from '../tasks/pack'
 import { shelved } from '../vault/shelved'
 
-/** What an order to rectify says of the law; null until the phone was online once. */
+/** The legal wording for orders to rectify; null until the phone has been online once. */
 export const wording = shelved<Schemas['OrderWordingEdition'] | null>('order wording', null)
 
 const hour = 3_600_000
@@ -16,10 +16,10 @@ watch(pack, async () => {
   if (!linked() || performance.now() - askedAt < hour) return
   askedAt = performance.now()
   try {
-    const fresh = await get('/api/field/order-wording', { have: wording.now.value?.digest })
-    if (fresh.content) await wording.change(() => fresh)
+    const freshEdition = await get('/api/field/order-wording', { have: wording.now.value?.digest })
+    if (freshEdition.content) await wording.change(() => freshEdition)
   } catch {
-    // What is on the phone does until the next pack.
+    // If the request fails, the copy on the phone is used until the next pack arrives.
     askedAt = -hour
   }
 })

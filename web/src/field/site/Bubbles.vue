@@ -3,7 +3,7 @@ import type { Schemas } from '@/api/served'
 import { lateText } from '@/features/matters/tracks/outing'
 import { plainText, shortText } from '@/ui/format'
 
-/** The messages of a task; those of one's own side stand right. The slot takes further lines. */
+/** The messages of a task, with those of the user's own side on the right. The slot takes further lines. */
 defineProps<{ messages: readonly Schemas['ReadOutingMessage'][], side: Schemas['OutingSide'] }>()
 </script>
 

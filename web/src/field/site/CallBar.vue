@@ -2,7 +2,7 @@
 import { useBusy } from '../ui/feedback'
 import { camera, current, flowing, hangUp, mark, resume, status, taken } from './videoCall'
 
-/** On every page while the camera is on, so that the officer never sends without knowing it. */
+/** Shown on every page while the camera is on, so that the officer never transmits without knowing it. */
 const { busy, run } = useBusy()
 </script>
 

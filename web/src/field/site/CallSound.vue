@@ -7,27 +7,27 @@ import LivePlayer from '@/ui/video/LivePlayer.vue'
 import { complain } from '../ui/feedback'
 import { camera, hangUp, known, refresh, resume } from './videoCall'
 
-/** Stays beside all pages while a call lasts: plays the voice from the office, follows the call, and keeps the screen on. */
+/** Mounted on all pages while a call lasts: plays the voice from the office, tracks the call's state, and keeps the screen on. */
 const props = defineProps<{ taskId: string, id: string }>()
 const signal: Signal = offer => call('POST', `/api/tasks/${props.taskId}/video-calls/${props.id}/receive`, offer)
 
 useLive('video-calls', () => void refresh(), 50)
-const asking = setInterval(() => void refresh(), 5000)
+const pollTimer = setInterval(() => void refresh(), 5000)
 
-let awake: Promise<WakeLockSentinel | undefined> | undefined
-function shown() {
+let wakeLock: Promise<WakeLockSentinel | undefined> | undefined
+function onVisible() {
   if (document.hidden) return
-  if ('wakeLock' in navigator) awake = navigator.wakeLock.request('screen').catch(() => undefined)
+  if ('wakeLock' in navigator) wakeLock = navigator.wakeLock.request('screen').catch(() => undefined)
   // Taking a photo gives the camera to another app.
   if (camera.value?.getTracks().some(track => track.readyState === 'ended')) resume().catch(complain)
 }
-shown()
-document.addEventListener('visibilitychange', shown)
+onVisible()
+document.addEventListener('visibilitychange', onVisible)
 
 onBeforeUnmount(() => {
-  clearInterval(asking)
-  document.removeEventListener('visibilitychange', shown)
-  void awake?.then(lock => lock?.release())
+  clearInterval(pollTimer)
+  document.removeEventListener('visibilitychange', onVisible)
+  void wakeLock?.then(lock => lock?.release())
   hangUp()
 })
 </script>

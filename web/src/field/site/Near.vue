@@ -19,7 +19,7 @@ function stateOf(otherId: string) {
   const letter = lettersOf(id).find(one => one.kind === 'along' && one.otherTaskId === otherId)
   return letter && (isRefused(letter) ? '没有受理' : '申请待发')
 }
-const ask = (other: Schemas['ReadTripsNearTask']) =>
+const requestTask = (other: Schemas['ReadTripsNearTask']) =>
   run(() => write(id, { kind: 'along', otherTaskId: other.id, text: `申请顺路办理 ${other.number} ${other.target}` }))
 </script>
 
@@ -36,7 +36,7 @@ const ask = (other: Schemas['ReadTripsNearTask']) =>
             <span class="hint">{{ plainText(one.title) }}</span>
           </span>
           <span v-if="stateOf(one.id)" class="hint">{{ stateOf(one.id) }}</span>
-          <button v-else type="button" class="plain" :disabled="busy" @click="ask(one)">申请顺路</button>
+          <button v-else type="button" class="plain" :disabled="busy" @click="requestTask(one)">申请顺路</button>
         </li>
       </ul>
       <h3>企业</h3>

@@ -1,8 +1,8 @@
 <script lang="ts">
 import { computed, ref } from 'vue'
 
-// Outlives the page, so that the way back from the messages leads to the same task.
-const chosen = ref<string>()
+// Outlives the page, so that going back from the messages returns to the same task.
+const chosenId = ref<string>()
 </script>
 
 <script setup lang="ts">
@@ -23,23 +23,23 @@ findPlace()
 if (linked()) refreshTrips().catch(() => {})
 const { busy, run } = useBusy()
 
-const open = computed(() => trips.value.filter(one => !isOver(one)))
+const openTrips = computed(() => trips.value.filter(one => !isOver(one)))
 const stops = computed(() => {
-  const placed = open.value.flatMap(one => (isDue(one) && one.fence ? [{ ...one.fence, trip: one }] : []))
-  const order = here.value ? routeOrder(here.value, placed) : placed
+  const placedTrips = openTrips.value.flatMap(one => (isDue(one) && one.fence ? [{ ...one.fence, trip: one }] : []))
+  const order = here.value ? routeOrder(here.value, placedTrips) : placedTrips
   return order.map((stop, at) => ({ trip: stop.trip, leg: here.value && metres(order[at - 1] ?? here.value, stop) }))
 })
-const others = computed(() => open.value.filter(one => !stops.value.some(stop => stop.trip === one)))
-const trip = computed(() => open.value.find(one => one.id === chosen.value) ?? open.value.find(one => one.id === recording.value)
-  ?? open.value.find(one => one.state === 'onSite') ?? stops.value[0]?.trip ?? open.value[0])
+const otherTrips = computed(() => openTrips.value.filter(one => !stops.value.some(stop => stop.trip === one)))
+const trip = computed(() => openTrips.value.find(one => one.id === chosenId.value) ?? openTrips.value.find(one => one.id === recording.value)
+  ?? openTrips.value.find(one => one.state === 'onSite') ?? stops.value[0]?.trip ?? openTrips.value[0])
 
-const on = computed(() => recording.value === trip.value?.id)
+const tracking = computed(() => recording.value === trip.value?.id)
 const lines = computed(() => sketchOf(trip.value!.id))
-const waiting = computed(() => lettersOf(trip.value!.id).filter(one => one.kind !== 'track'))
-const lastSaid = computed(() => messagesOf(trip.value!.id).slice(-1)[0])
-const leftAt = computed(() => waiting.value.filter(one => one.kind === 'leaving' && !isRefused(one)).pop()?.at
+const unsentLetters = computed(() => lettersOf(trip.value!.id).filter(one => one.kind !== 'track'))
+const lastMessage = computed(() => messagesOf(trip.value!.id).slice(-1)[0])
+const leftAt = computed(() => unsentLetters.value.filter(one => one.kind === 'leaving' && !isRefused(one)).pop()?.at
   ?? messagesOf(trip.value!.id).filter(one => one.kind === 'leaving').pop()?.writtenAt)
-const where = computed(() => {
+const positionText = computed(() => {
   const fence = trip.value?.fence
   if (!fence) return '检查对象没有坐标'
   if (!here.value) return '尚未定位：请允许使用位置，到开阔处'
@@ -52,8 +52,8 @@ const leave = () => run(async () => {
   await write(trip.value!.id, { kind: 'leaving', text: '离开现场' })
   say('已记下离开的时间')
 })
-function choose(id: string) {
-  chosen.value = id
+function chooseTrip(id: string) {
+  chosenId.value = id
   scrollTo(0, 0)
 }
 </script>
@@ -64,13 +64,14 @@ function choose(id: string) {
     <div v-else class="pad">
       <section class="card">
         <h2>{{ plainText(trip.target) }}</h2>
-        <p>{{ where }}</p>
+        <p>{{ positionText }}</p>
         <Sketch :lines="lines" :fence="trip.fence" :places="here ? [here] : []" />
-        <p v-if="on" class="good" role="status"><b>正在记录轨迹</b>{{ lines.length > 1 ? `，中断 ${lines.length - 1} 次` : '' }}</p>
-        <p class="hint">{{ on ? '锁屏或者切到别的应用时不记录，图上断开。' : `由您开启。只有您、负责派发的人员和局领导能看，${rules?.trackDays} 天后删除。` }}</p>
+        <p v-if="tracking" class="good" role="status"><b>正在记录轨迹</b>{{ lines.length > 1 ? `，中断 ${lines.length - 1} 次` : '' }}</p>
+        <p class="hint">{{ tracking ? '锁屏或者切到别的应用时不记录，图上断开。' : `由您开启。只有您、负责派发的人员和局领导能看，${rules?.trackDays} 天后删除。` }}</p>
         <div class="pair">
           <button type="button" class="button" :disabled="busy" @click="leave">离开现场</button>
-          <button type="button" class="button filled" :disabled="busy" @click="run(() => record(on ? undefined : trip!.id))">{{ on ? '关闭轨迹' : '开启轨迹' }}</button>
+          <button type="button" class="button filled" :disabled="busy"
+            @click="run(() => record(tracking ? undefined : trip!.id))">{{ tracking ? '关闭轨迹' : '开启轨迹' }}</button>
         </div>
         <p v-if="leftAt" class="hint">{{ shortText(leftAt) }} 离开现场</p>
       </section>
@@ -80,9 +81,9 @@ function choose(id: string) {
           <Icon name="message" />
           <span class="grow">
             <b>消息和电话</b>
-            <span v-if="waiting.some(isRefused)" class="bad">有没能送达的消息</span>
-            <span v-else-if="waiting.length" class="near">{{ waiting.length }} 条待发</span>
-            <span v-else class="hint one">{{ lastSaid ? plainText(`${lastSaid.personName}：${lastSaid.text}`) : '暂无消息' }}</span>
+            <span v-if="unsentLetters.some(isRefused)" class="bad">有没能送达的消息</span>
+            <span v-else-if="unsentLetters.length" class="near">{{ unsentLetters.length }} 条待发</span>
+            <span v-else class="hint one">{{ lastMessage ? plainText(`${lastMessage.personName}：${lastMessage.text}`) : '暂无消息' }}</span>
           </span>
           <Icon name="next" />
         </RouterLink>
@@ -94,20 +95,20 @@ function choose(id: string) {
         </RouterLink>
       </div>
 
-      <template v-if="open.length > 1">
+      <template v-if="openTrips.length > 1">
         <template v-if="stops.length">
           <h3>今天的顺序</h3>
           <p class="hint">{{ here ? `从这里出发共 ${metresText(stops.reduce((sum, stop) => sum + stop.leg!, 0))}。按直线距离排，不看道路和期限。` : '定位后按远近排列。' }}</p>
           <div class="rows card">
-            <button v-for="({ trip: one, leg }, at) in stops" :key="one.id" type="button" class="row" :aria-current="one === trip" @click="choose(one.id)">
+            <button v-for="({ trip: one, leg }, at) in stops" :key="one.id" type="button" class="row" :aria-current="one === trip" @click="chooseTrip(one.id)">
               <b>{{ at + 1 }}</b>
               <span class="grow"><b>{{ plainText(one.target) }}</b><span v-if="one.dueAt" class="hint">期限 {{ shortText(one.dueAt) }}</span></span>
               <span v-if="leg !== undefined">{{ metresText(leg) }}</span>
             </button>
           </div>
         </template>
-        <div v-if="others.length" class="rows card">
-          <button v-for="one in others" :key="one.id" type="button" class="row" :aria-current="one === trip" @click="choose(one.id)">
+        <div v-if="otherTrips.length" class="rows card">
+          <button v-for="one in otherTrips" :key="one.id" type="button" class="row" :aria-current="one === trip" @click="chooseTrip(one.id)">
             <span class="grow">
               <b>{{ plainText(one.target) }}</b><span class="hint">{{ one.endsAt ? '已反馈，返程中' : isDue(one) ? '没有坐标，不排入顺序' : `安排在 ${one.visitOn}` }}</span>
             </span>

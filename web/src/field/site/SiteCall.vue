@@ -18,21 +18,21 @@ import { camera, current, muted, refresh, ring, start, trouble, unanswered } fro
 const id = String(useRoute().params.id)
 const back = String(useRouter().options.history.state.back ?? '/site')
 const trip = computed(() => trips.value.find(one => one.id === id))
-const on = computed(() => current.value?.taskId === id)
+const isInCall = computed(() => current.value?.taskId === id)
 const { busy, run } = useBusy()
 findPlace()
 
 const media = useLoad(() => get('/api/media'), false)
-const past = useLoad(() => get(`/api/tasks/${id}/video-calls`), false)
-watch(online, (linked) => { if (linked) void Promise.all([media.reload(), past.reload()]) }, { immediate: true })
-useLive('video-calls', () => void past.reload())
-const marks = computed(() => past.data.value?.calls.flatMap(one => [...one.marks].reverse()) ?? [])
-const barred = computed(() => {
+const pastCalls = useLoad(() => get(`/api/tasks/${id}/video-calls`), false)
+watch(online, (linked) => { if (linked) void Promise.all([media.reload(), pastCalls.reload()]) }, { immediate: true })
+useLive('video-calls', () => void pastCalls.reload())
+const marks = computed(() => pastCalls.data.value?.calls.flatMap(one => [...one.marks].reverse()) ?? [])
+const blockReason = computed(() => {
   if (current.value) return '您正在另一项任务上连线，请先挂断。'
   return online.value ? media.data.value?.missing : '现在离线，不能视频连线。可以打电话；拍照和录像照常保存在手机里。'
 })
 
-const begin = () => run(() => start(id))
+const startCall = () => run(() => start(id))
 </script>
 
 <template>
@@ -42,12 +42,12 @@ const begin = () => run(() => start(id))
     </template>
     <div class="pad">
       <h2 v-if="trip">{{ plainText(trip.target) }}</h2>
-      <template v-if="on">
+      <template v-if="isInCall">
         <video :srcObject.prop="camera" autoplay muted playsinline aria-label="正在传送的画面" />
         <p v-if="trouble" class="note">{{ trouble }}</p>
         <p v-else-if="unanswered" class="note">指挥台无人接听。画面仍在传送，标记照常留存。</p>
       </template>
-      <p v-else-if="barred" class="note">{{ barred }}</p>
+      <p v-else-if="blockReason" class="note">{{ blockReason }}</p>
       <p v-else>把画面和声音传给指挥台，并听到对方说话。只有您能开启；请先告知在场的人正在录音录像。</p>
       <p class="hint">连线时可以继续填写检查记录。按“标记”，前 30 秒和后 15 秒留作证据；其余的一天后删除。</p>
       <div v-if="marks.length" class="rows card">
@@ -59,7 +59,7 @@ const begin = () => run(() => start(id))
       </div>
     </div>
     <template #actions>
-      <button v-if="!on" type="button" class="button filled" :disabled="busy || !!barred" @click="begin">呼叫指挥台</button>
+      <button v-if="!isInCall" type="button" class="button filled" :disabled="busy || !!blockReason" @click="startCall">呼叫指挥台</button>
       <template v-else>
         <button type="button" class="button" :aria-pressed="muted" @click="muted = !muted">{{ muted ? '已静音' : '静音' }}</button>
         <button v-if="unanswered" type="button" class="button filled" :disabled="busy" @click="run(() => ring(id).then(refresh))">再呼一次</button>

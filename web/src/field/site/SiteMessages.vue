@@ -15,12 +15,12 @@ import Writer from './Writer.vue'
 const id = String(useRoute().params.id)
 const trip = computed(() => trips.value.find(one => one.id === id))
 const messages = computed(() => messagesOf(id))
-const waiting = computed(() => lettersOf(id).flatMap(one => (one.kind !== 'track' && !messages.value.some(there => there.id === one.id) ? [one] : [])))
+const unsentLetters = computed(() => lettersOf(id).flatMap(one => (one.kind !== 'track' && !messages.value.some(there => there.id === one.id) ? [one] : [])))
 
-const listen = () => { if (linked()) hear(id).catch(() => {}) }
-listen()
-useLive('outings', listen, 2000)
-watch(() => messages.value.length + waiting.value.length, () => nextTick(() => scrollTo(0, document.body.scrollHeight)), { immediate: true })
+const fetchMessages = () => { if (linked()) hear(id).catch(() => {}) }
+fetchMessages()
+useLive('outings', fetchMessages, 2000)
+watch(() => messages.value.length + unsentLetters.value.length, () => nextTick(() => scrollTo(0, document.body.scrollHeight)), { immediate: true })
 </script>
 
 <template>
@@ -29,9 +29,9 @@ watch(() => messages.value.length + waiting.value.length, () => nextTick(() => s
       <a v-if="trip?.officePhone" :href="`tel:${trip.officePhone}`" class="plain" @click="write(id, { kind: 'call', text: '呼叫单位' })"><Icon name="call" />单位</a>
     </template>
     <div class="pad">
-      <p v-if="!messages.length && !waiting.length" class="hint">暂无消息。这里的消息和拨出的电话都记入任务的办理记录。</p>
+      <p v-if="!messages.length && !unsentLetters.length" class="hint">暂无消息。这里的消息和拨出的电话都记入任务的办理记录。</p>
       <Bubbles :messages="messages" side="crew">
-        <li v-for="one in waiting" :key="one.id" class="own">
+        <li v-for="one in unsentLetters" :key="one.id" class="own">
           <p :class="isRefused(one) ? 'bad' : 'near'">{{ shortText(one.at) }} {{ isRefused(one) ? '没有送达' : '待发' }}</p>
           <p class="written">{{ plainText(one.text) }}</p>
           <NotTaken :some="[one]"><button type="button" class="plain" @click="discard(one.id)">删除</button></NotTaken>

@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { useBusy } from '../ui/feedback'
 
-/** The line in which a message is typed; it is emptied once `send` has taken it. */
+/** The input for typing a message. It is cleared once `send` has succeeded. */
 const props = defineProps<{ send: (text: string) => Promise<unknown> }>()
 const text = ref('')
 const { busy, run } = useBusy()

@@ -1,4 +1,4 @@
-// The officer's video call. It belongs to no page, so it goes on while he fills in the visit.
+// The officer's video call. It belongs to no page, so it continues while the officer fills in the visit.
 import { computed, ref, shallowRef, watch, watchEffect } from 'vue'
 import { call, getUnattended, Problem } from '@/api/client'
 import type { Schemas } from '@/api/served'
@@ -14,13 +14,13 @@ export const known = shallowRef<Schemas['ReadCallsRow']>()
 export const camera = shallowRef<MediaStream>()
 export const muted = ref(false)
 
-/** Another app, or another page of this one, has taken the camera or the microphone. */
+/** Another app, or another page of this app, has taken the camera or the microphone. */
 export const taken = ref(false)
-const sending = shallowRef<Connection>()
+const connection = shallowRef<Connection>()
 
 export const unanswered = computed(() => !!known.value && !known.value.rings && !known.value.answererName)
-export const flowing = computed(() => sending.value?.state.value === 'live' && online.value && !taken.value)
-export const trouble = computed(() => (online.value ? sending.value?.trouble.value : '网络断了。恢复后自动接上；这期间的画面传不出去，也不会留存。'))
+export const flowing = computed(() => connection.value?.state.value === 'live' && online.value && !taken.value)
+export const trouble = computed(() => (online.value ? connection.value?.trouble.value : '网络断了。恢复后自动接上；这期间的画面传不出去，也不会留存。'))
 export const status = computed(() => {
   if (taken.value) return '画面已暂停'
   if (!flowing.value) return trouble.value ? '已中断，正在重连' : '正在连接'
@@ -29,7 +29,7 @@ export const status = computed(() => {
 })
 
 watchEffect(() => camera.value?.getAudioTracks().forEach((track) => { track.enabled = !muted.value }))
-watch(() => sending.value?.state.value, (state) => { if (state === 'refused') hangUp(sending.value!.trouble.value) })
+watch(() => connection.value?.state.value, (state) => { if (state === 'refused') hangUp(connection.value!.trouble.value) })
 watch(unanswered, (nobody) => { if (nobody) say('指挥台无人接听。画面仍在传送，可以再呼一次，或者挂断后打电话。', true) })
 
 async function openCamera() {
@@ -40,15 +40,15 @@ async function openCamera() {
   }
 }
 
-function send(stream: MediaStream) {
+function publishStream(stream: MediaStream) {
   const { taskId, id } = current.value!
   const check = () => { taken.value = stream.getTracks().some(track => track.muted || track.readyState === 'ended') }
   for (const track of stream.getTracks()) track.onended = track.onmute = track.onunmute = check
   check()
-  sending.value?.close()
+  connection.value?.close()
   release(camera.value)
   camera.value = stream
-  sending.value = publish(offer => call('POST', `/api/tasks/${taskId}/video-calls/${id}/send`, offer), stream)
+  connection.value = publish(offer => call('POST', `/api/tasks/${taskId}/video-calls/${id}/send`, offer), stream)
 }
 
 export const ring = (taskId: string) =>
@@ -58,31 +58,31 @@ export const ring = (taskId: string) =>
 export async function start(taskId: string) {
   const stream = await openCamera()
   try {
-    await tellEnded()
+    await reportEnded()
     current.value = { taskId, id: (await ring(taskId)).id }
   } catch (fault) {
     release(stream)
     throw fault
   }
-  untold = undefined
+  unreportedCall = undefined
   muted.value = false
-  send(stream)
+  publishStream(stream)
 }
 
-/** Takes the camera back. */
+/** Reopens the camera and resumes sending. */
 export async function resume() {
   release(camera.value)
   const stream = await openCamera()
-  if (current.value) send(stream)
+  if (current.value) publishStream(stream)
   else release(stream)
 }
 
-/** Asks what has become of the call. This also keeps the officer signed in while he only talks. */
+/** Fetches the state of the call. This also keeps the officer signed in while only talking. */
 export async function refresh() {
-  const asked = current.value
-  const answer = asked && await getUnattended(`/api/tasks/${asked.taskId}/video-calls`).catch(() => undefined)
-  if (!answer || asked !== current.value) return
-  known.value = answer.calls.find(one => one.id === asked.id)
+  const polledCall = current.value
+  const answer = polledCall && await getUnattended(`/api/tasks/${polledCall.taskId}/video-calls`).catch(() => undefined)
+  if (!answer || polledCall !== current.value) return
+  known.value = answer.calls.find(one => one.id === polledCall.id)
   if (known.value?.ending) hangUp(`连线已经结束：${plainText(known.value.ending)}。`)
 }
 
@@ -94,20 +94,21 @@ export async function mark() {
   say('已标记，请再对准 15 秒')
 }
 
-let untold: typeof current.value
+let unreportedCall: typeof current.value
 
-async function tellEnded() {
-  if (untold) await call('POST', `/api/tasks/${untold.taskId}/video-calls/${untold.id}/end`).then(() => { untold = undefined }, () => {})
+async function reportEnded() {
+  if (unreportedCall) await call('POST', `/api/tasks/${unreportedCall.taskId}/video-calls/${unreportedCall.id}/end`).then(() => { unreportedCall = undefined },
+    () => {})
 }
-watch(online, (back) => { if (back) void tellEnded() })
+watch(online, (back) => { if (back) void reportEnded() })
 
 /** The camera goes off at once, also without a network. */
 export function hangUp(why?: string) {
   if (!current.value) return
-  untold = current.value
-  sending.value?.close()
+  unreportedCall = current.value
+  connection.value?.close()
   release(camera.value)
-  current.value = known.value = camera.value = sending.value = undefined
+  current.value = known.value = camera.value = connection.value = undefined
   say(why ?? '已挂断，摄像头已关闭', !!why)
-  void tellEnded()
+  void reportEnded()
 }

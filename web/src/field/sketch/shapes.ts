@@ -1,4 +1,4 @@
-/** A sketch is the exhibit of this question; the server knows it by that. */
+/** The question id under which a sketch is stored as an exhibit; the server recognises a sketch by this id. */
 export const sketchItem = 'sketch'
 export const sketchTitle = '现场勘查示意图'
 
@@ -14,21 +14,21 @@ export interface Shape { tool: Tool, points: Point[], label: string }
 const signs: Partial<Record<Tool, string>> = { outlet: '◎', sample: '▲', problem: '★', arrow: '→' }
 export const isDragged = (tool: Tool) => tool === 'box' || tool === 'line' || tool === 'arrow'
 
-function stroke(pen: CanvasRenderingContext2D, points: Point[]) {
+function drawLine(pen: CanvasRenderingContext2D, points: Point[]) {
   pen.beginPath()
   for (const point of points) pen.lineTo(...point)
   pen.stroke()
 }
 
-function arrow(pen: CanvasRenderingContext2D, from: Point, to: Point) {
+function drawArrow(pen: CanvasRenderingContext2D, from: Point, to: Point) {
   const angle = Math.atan2(to[1] - from[1], to[0] - from[0])
   const barb = (turn: number): Point => [to[0] - 30 * Math.cos(angle + turn), to[1] - 30 * Math.sin(angle + turn)]
-  stroke(pen, [from, to])
-  stroke(pen, [barb(0.45), to, barb(-0.45)])
+  drawLine(pen, [from, to])
+  drawLine(pen, [barb(0.45), to, barb(-0.45)])
 }
 
-// Words stay within the frame, and can be read where they cross a line.
-function write(pen: CanvasRenderingContext2D, text: string, x: number, y: number) {
+// Draws a label inside the frame, with a white outline so that it stays legible where it crosses a line.
+function drawLabel(pen: CanvasRenderingContext2D, text: string, x: number, y: number) {
   const half = Math.min(pen.measureText(text).width, side - 20) / 2
   const at: Point = [Math.min(side - half - 10, Math.max(half + 10, x)), Math.min(side - 30, Math.max(30, y))]
   pen.save()
@@ -41,11 +41,11 @@ function paintShape(pen: CanvasRenderingContext2D, { tool, points, label }: Shap
   const [from, to] = [points[0]!, points[points.length - 1]!]
   const [x, y] = tool === 'line' ? points[points.length >> 1]! : [(from[0] + to[0]) / 2, (from[1] + to[1]) / 2] as Point
   if (tool === 'box') pen.strokeRect(...from, to[0] - from[0], to[1] - from[1])
-  else if (tool === 'line') stroke(pen, points)
-  else if (tool === 'arrow') arrow(pen, from, to)
+  else if (tool === 'line') drawLine(pen, points)
+  else if (tool === 'arrow') drawArrow(pen, from, to)
   else if (tool !== 'text') pen.fillText(signs[tool]!, x, y)
-  // The name of an area stands at its upper edge, which leaves room for what lies in it.
-  write(pen, label, x, tool === 'box' ? Math.min(from[1], to[1]) + 36 : tool === 'text' ? y : y + (y > side - 90 ? -48 : 48))
+  // The label of an area is drawn at its upper edge, which leaves room for the shapes inside the area.
+  drawLabel(pen, label, x, tool === 'box' ? Math.min(from[1], to[1]) + 36 : tool === 'text' ? y : y + (y > side - 90 ? -48 : 48))
 }
 
 /** Draws the whole sheet in black, so that a copy of the file loses nothing. */
@@ -54,7 +54,7 @@ export function paint(pen: CanvasRenderingContext2D, shapes: readonly Shape[]) {
   Object.assign(pen, { fillStyle: '#000', strokeStyle: '#000', lineWidth: 4, lineJoin: 'round' })
   Object.assign(pen, { font: '44px "PingFang SC", "Noto Sans CJK SC", sans-serif', textAlign: 'center', textBaseline: 'middle' })
   pen.strokeRect(2, 2, side - 4, side - 4)
-  arrow(pen, [side - 60, 160], [side - 60, 76])
+  drawArrow(pen, [side - 60, 160], [side - 60, 76])
   pen.fillText('北', side - 60, 44)
   for (const shape of shapes) paintShape(pen, shape)
   const legend = [...new Set(shapes.map(one => one.tool))].flatMap(tool => signs[tool] ? `${signs[tool]} ${tools[tool]}` : [])

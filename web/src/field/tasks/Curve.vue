@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { minuteText, shortNumber, toMillis } from '@/ui/format'
 import type { Series } from './sights'
 
-/** 72 hours against the limit; red only beyond it, and a gap where there is no value. */
+/** Charts 72 hourly values against the limit. The curve is red only beyond the limit, and has a gap where a value is missing. */
 const props = withDefaults(defineProps<{ series: Series, height?: number }>(), { height: 150 })
 const [width, left] = [340, 46]
 const id = `beyond-${Math.random().toString(36).slice(2)}`

@@ -18,28 +18,29 @@ import Curve from './Curve.vue'
 import { pack, refreshPack } from './pack'
 import { headline, seriesOf } from './sights'
 
-/** Why this firm, and what to check there. */
+/** Shows why this enterprise is to be inspected, and what to check there. */
 const [id, router] = [String(useRoute().params.id), useRouter()]
 const { busy, run } = useBusy()
 findPlace()
 const job = computed(() => pack.value?.tasks.find(one => one.id === id))
-const all = computed(() => job.value ? seriesOf(job.value) : [])
-const chosen = ref(0)
-const series = computed(() => all.value[chosen.value])
-const empty = computed(() => series.value?.factor.hours.filter(hour => hour === null).length)
-const begun = computed(() => notebooks.value.find(row => row.taskId === id && !isEnded(row)))
-const leads = computed(() => job.value?.crew[0]?.personId === phone.value?.personId)
-const early = computed(() => !!job.value && job.value.visitOn > dateText(now()))
+const allSeries = computed(() => job.value ? seriesOf(job.value) : [])
+const chosenIndex = ref(0)
+const series = computed(() => allSeries.value[chosenIndex.value])
+const missingHours = computed(() => series.value?.factor.hours.filter(hour => hour === null).length)
+const openNotebook = computed(() => notebooks.value.find(row => row.taskId === id && !isEnded(row)))
+const isLeader = computed(() => job.value?.crew[0]?.personId === phone.value?.personId)
+const isEarly = computed(() => !!job.value && job.value.visitOn > dateText(now()))
 
-const sights = computed(() => {
+const checkPoints = computed(() => {
   const { look, facts, title, instruction, target } = job.value!
-  const short = title.replace(`${target}：`, '')
+  const shortTitle = title.replace(`${target}：`, '')
   const complaints = look?.complaints ?? []
   return [
     ...look?.over.length ? [{
       title: `近七天有 ${look.over.length} 天高于限值`, text: look.over.slice(-3).map(one => `${dayText(one.day)}，${one.say}`).join('\n'), late: '',
     }] : [],
-    ...short ? [{ title: short, text: [facts !== short && facts, instruction && `要求：${instruction}`].filter(Boolean).join('\n'), late: '' }] : [],
+    ...shortTitle ? [{ title: shortTitle, text: [facts !== shortTitle && facts, instruction && `要求：${instruction}`].filter(Boolean).join('\n'), late: '' }]
+      : [],
     ...(look?.doubts ?? []).filter(one => !facts.includes(one.text)).map(one => ({ title: one.title, text: one.text, late: '' })),
     ...(look?.problems ?? []).map(one => ({
       title: `上次的问题，${one.state}`, text: `${one.matter}${one.demand ? `\n要求：${one.demand}` : ''}`,
@@ -71,16 +72,16 @@ const accept = () => run(async () => { await call('POST', `/api/tasks/${id}/acce
             {{ shortText(toMillis(series.outlet.from) + 72 * 3_600_000) }}
           </p>
           <Curve :series="series" :height="180" />
-          <p class="hint">{{ series.factor.bound!.period }}限值；自动监测的原始小时值，未经审核{{ empty ? `，${empty} 个小时没有有效数据` : '' }}。</p>
-          <div v-if="all.length > 1" class="chips factors">
-            <button v-for="(one, at) in all" :key="at" type="button" class="chip" :aria-pressed="at === chosen" @click="chosen = at">
+          <p class="hint">{{ series.factor.bound!.period }}限值；自动监测的原始小时值，未经审核{{ missingHours ? `，${missingHours} 个小时没有有效数据` : '' }}。</p>
+          <div v-if="allSeries.length > 1" class="chips factors">
+            <button v-for="(one, at) in allSeries" :key="at" type="button" class="chip" :aria-pressed="at === chosenIndex" @click="chosenIndex = at">
               {{ job.outlets.length > 1 ? one.outlet.name.split(' ')[0] : '' }} {{ one.factor.name }}{{ one.over ? ` ${one.over}` : '' }}
             </button>
           </div>
         </template>
       </div>
       <ol class="rows">
-        <li v-for="(one, at) in sights" :key="at" class="row">
+        <li v-for="(one, at) in checkPoints" :key="at" class="row">
           <b class="number">{{ at + 1 }}</b>
           <span class="grow"><b>{{ one.title }}</b><span class="hint written">{{ one.text }} <b class="bad">{{ one.late }}</b></span></span>
         </li>
@@ -112,15 +113,15 @@ const accept = () => run(async () => { await call('POST', `/api/tasks/${id}/acce
       </ol>
     </template>
     <template v-if="job" #actions>
-      <RouterLink v-if="begun" :to="`/visits/${begun.id}`" class="button filled">继续检查<Icon name="onward" /></RouterLink>
+      <RouterLink v-if="openNotebook" :to="`/visits/${openNotebook.id}`" class="button filled">继续检查<Icon name="onward" /></RouterLink>
       <p v-else-if="job.recused" class="bad">{{ job.recused }}已申报对这家企业回避，不能参加检查。请派发人改派，再更新任务。</p>
       <template v-else>
         <p v-if="job.unsigned" class="near">{{ job.unsigned }}</p>
-        <p v-if="early" class="near">批准的检查日期是{{ dayText(job.visitOn) }}。今天查的，笔录须负责人同意才能入卷。</p>
+        <p v-if="isEarly" class="near">批准的检查日期是{{ dayText(job.visitOn) }}。今天查的，笔录须负责人同意才能入卷。</p>
         <p v-if="job.record" class="hint">笔录 {{ job.record }} 已在别处开始。</p>
-        <button v-if="job.record || !leads" type="button" class="button" :disabled="busy" @click="begin(true)">{{ job.record ? '另起笔录' : '我写笔录' }}</button>
+        <button v-if="job.record || !isLeader" type="button" class="button" :disabled="busy" @click="begin(true)">{{ job.record ? '另起笔录' : '我写笔录' }}</button>
         <button v-if="job.record" type="button" class="button filled" :disabled="busy" @click="begin(false)">我来拍照协助</button>
-        <RouterLink v-else-if="!leads" to="/scan" class="button filled"><Icon name="scan" />扫同事的码</RouterLink>
+        <RouterLink v-else-if="!isLeader" to="/scan" class="button filled"><Icon name="scan" />扫同事的码</RouterLink>
         <button v-else type="button" class="button filled" :disabled="busy" @click="begin(true)"><Icon name="place" />我到了，开始检查</button>
       </template>
     </template>

@@ -19,7 +19,7 @@ import Curve from './Curve.vue'
 import { pack, refreshPack, type Job } from './pack'
 import { headline, seriesOf } from './sights'
 
-/** Where do I go now? What is begun first, then the nearest of today, then the rest by their clocks. */
+/** Shows the officer where to go next: inspections already begun, then the nearest task due today, then the other tasks by deadline. */
 const { busy, run } = useBusy()
 onMounted(() => {
   findPlace()
@@ -29,24 +29,25 @@ onMounted(() => {
 const update = () => run(() => refreshPack().then(refreshArea).then(() => say('任务和资料已更新')))
 
 const today = dateText(now())
-const begun = computed(() => notebooks.value.filter(row => !isEnded(row) && !row.found))
+const openNotebooks = computed(() => notebooks.value.filter(row => !isEnded(row) && !row.found))
 // A task that came back for rework after its notebook was filed is open again.
 const isDone = (job: Job) => notebooks.value.some(row => row.taskId === job.id && row.closed && !row.abandoned
   && (!row.receipt || toMillis(row.receipt.at) > toMillis(pack.value!.madeAt)))
 const jobs = computed(() => (pack.value?.tasks ?? []).filter(job => !isDone(job) && !notebooks.value.some(row => row.taskId === job.id && !isEnded(row))))
-const away = ({ longitude, latitude }: Job) => here.value && longitude !== null && latitude !== null ? metres(here.value, { longitude, latitude }) : undefined
-const due = computed(() => jobs.value.filter(job => job.visitOn <= today && !job.recused))
-const first = computed(() => begun.value.length > 0 ? undefined
-  : [...due.value].sort((one, other) => (away(one) ?? 1e9) - (away(other) ?? 1e9))[0] ?? jobs.value.find(job => !job.recused))
-const series = computed(() => first.value && seriesOf(first.value)[0])
-const rest = computed(() => {
+const distanceTo = ({ longitude, latitude }: Job) => here.value && longitude !== null && latitude !== null ? metres(here.value, { longitude, latitude })
+  : undefined
+const dueJobs = computed(() => jobs.value.filter(job => job.visitOn <= today && !job.recused))
+const firstJob = computed(() => openNotebooks.value.length > 0 ? undefined
+  : [...dueJobs.value].sort((one, other) => (distanceTo(one) ?? 1e9) - (distanceTo(other) ?? 1e9))[0] ?? jobs.value.find(job => !job.recused))
+const series = computed(() => firstJob.value && seriesOf(firstJob.value)[0])
+const otherJobs = computed(() => {
   const moment = now()
-  return jobs.value.filter(job => job !== first.value).map(job => ({ job, clock: readClock(job.dueAt, moment), about: about(job) }))
+  return jobs.value.filter(job => job !== firstJob.value).map(job => ({ job, clock: readClock(job.dueAt, moment), about: describeJob(job) }))
 })
 const tones: Record<string, string> = { 'in-time': 'good', near: 'near', overdue: 'bad' }
-const about = (job: Job) => [
+const describeJob = (job: Job) => [
   job.recused && `${job.recused}回避，待改派`,
-  job.visitOn > today ? `${dayText(job.visitOn)}去` : '', job.outer, away(job) === undefined ? job.number : distanceText(away(job)!),
+  job.visitOn > today ? `${dayText(job.visitOn)}去` : '', job.outer, distanceTo(job) === undefined ? job.number : distanceText(distanceTo(job)!),
 ]
   .filter(Boolean).join('，')
 </script>
@@ -55,39 +56,40 @@ const about = (job: Job) => [
   <Screen>
     <div class="pad">
       <div class="line">
-        <h2>{{ !pack ? '任务' : due.length + begun.length ? `今天 ${due.length + begun.length} 件` : '今天没有任务' }}</h2>
+        <h2>{{ !pack ? '任务' : dueJobs.length + openNotebooks.length ? `今天 ${dueJobs.length + openNotebooks.length} 件` : '今天没有任务' }}</h2>
         <button v-if="online" type="button" class="plain" :disabled="busy" @click="update">更新</button>
       </div>
       <RouterLink v-if="online && signedOut" to="/outbox" class="note">登录已过期，任务没有更新。点这里重新登录。</RouterLink>
       <p v-if="!pack" class="hint">{{ online ? '正在下载任务和资料…' : '任务尚未下载。请到有信号的地方打开一次。' }}</p>
 
       <Sightings open />
-      <div v-for="row in begun" :key="row.id" class="card">
+      <div v-for="row in openNotebooks" :key="row.id" class="card">
         <p class="hint">{{ row.writes ? '正在检查' : '协同检查' }}，{{ shortText(row.begunAt) }} 到场</p>
         <h3>{{ nameOf(row) }}</h3>
         <p v-if="row.standing?.obstacle" class="near">{{ row.standing.obstacle }}</p>
         <RouterLink :to="`/visits/${row.id}`" class="button filled">继续检查<Icon name="onward" /></RouterLink>
       </div>
 
-      <div v-if="first" class="card">
+      <div v-if="firstJob" class="card">
         <p class="line hint">
-          <span>先去，{{ about(first) }}</span>
-          <b :class="tones[readClock(first.dueAt, now()).state]">{{ readClock(first.dueAt, now()).word }}</b>
+          <span>先去，{{ describeJob(firstJob) }}</span>
+          <b :class="tones[readClock(firstJob.dueAt, now()).state]">{{ readClock(firstJob.dueAt, now()).word }}</b>
         </p>
-        <h3 class="target">{{ first.target }}</h3>
+        <h3 class="target">{{ firstJob.target }}</h3>
         <p v-if="series?.worst !== undefined">
           {{ series.factor.name }} <b class="bad">{{ shortNumber(series.worst) }}</b>，限值 {{ series.factor.bound!.upper }} {{ unitText(series.factor.unit) }}
         </p>
-        <p v-else>{{ headline(first) }}</p>
+        <p v-else>{{ headline(firstJob) }}</p>
         <Curve v-if="series" :series="series" :height="130" />
         <div class="pair">
-          <Directions :longitude="first.longitude" :latitude="first.latitude" :name="first.target" />
-          <RouterLink :to="`/tasks/${first.id}`" class="button filled look">检查要点<Icon name="onward" /></RouterLink>
+          <Directions :longitude="firstJob.longitude" :latitude="firstJob.latitude" :name="firstJob.target" />
+          <RouterLink :to="`/tasks/${firstJob.id}`" class="button filled look">检查要点<Icon name="onward" /></RouterLink>
         </div>
       </div>
 
-      <div v-if="rest.length" class="rows card">
-        <a v-for="one in rest" :key="one.job.id" :href="`/field/tasks/${one.job.id}`" class="row job" @click.prevent="$router.push(`/tasks/${one.job.id}`)">
+      <div v-if="otherJobs.length" class="rows card">
+        <a v-for="one in otherJobs" :key="one.job.id" :href="`/field/tasks/${one.job.id}`" class="row job"
+          @click.prevent="$router.push(`/tasks/${one.job.id}`)">
           <span class="grow">
             <b>{{ one.job.target }}</b>
             <span class="line hint">{{ one.about }}<b :class="tones[one.clock.state]">{{ one.clock.word }}</b></span>

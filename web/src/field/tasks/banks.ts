@@ -4,7 +4,7 @@ import type { Answer } from '@/api/served'
 import { keep, kept } from '../vault/shelf'
 import { pack } from './pack'
 
-/** Questions for interviews by violation; they come with each pack. */
+/** Interview questions by violation. They are downloaded again with each pack. */
 export const banks = shallowRef<Answer<'/api/question-banks'>>([])
 
 watch(pack, async () => {

@@ -15,22 +15,22 @@ export const pack = shallowRef<Pack>()
 
 export const formOf = (text: string | null | undefined) => text ? JSON.parse(text) as FormDefinition : undefined
 
-// What is kept unlocked, so that an officer who lost his key can go on recording: orders and checklists, and nothing of any enterprise.
-const bare = (whole: Pack): Pack => ({
-  ...whole,
-  tasks: whole.tasks.map(({ id, number, state, version, visitOn, dueAt, priority, agency, crew, order, orderSeal, form, record }) => ({
+// The part of the pack stored unencrypted, so that an officer who lost the key can go on recording: orders and checklists, but no enterprise data.
+const redactPack = (fullPack: Pack): Pack => ({
+  ...fullPack,
+  tasks: fullPack.tasks.map(({ id, number, state, version, visitOn, dueAt, priority, agency, crew, order, orderSeal, form, record }) => ({
     id, number, state, version, visitOn, dueAt, priority, agency, crew, order, orderSeal, form, record,
     target: number, title: '', facts: '', instruction: null, enterpriseId: null, longitude: null, latitude: null, known: {}, door: null, look: null,
     outlets: [], cause: null, outer: null, recused: null, unsigned: null,
   })),
 })
 
-/** Fetches it anew and keeps it. */
+/** Downloads the pack again and stores it on the phone. */
 export async function refreshPack() {
   const fresh = await get('/api/field/pack')
   await followOwner(fresh.personId)
   await keep('pack', fresh)
-  await store.plain.put(bare(fresh), 'pack')
+  await store.plain.put(redactPack(fresh), 'pack')
   pack.value = fresh
 }
 
@@ -38,6 +38,6 @@ watch([stage, online, signedOut], async () => {
   if (stage.value !== 'open' || reportsOnly.value) return
   const stored = await kept<Pack>('pack') ?? await store.plain.get('pack') as Pack | undefined
   pack.value ??= stored
-  // What is on the phone does until the next time.
+  // If the download fails, the pack on the phone is used until the next attempt.
   if (online.value && !signedOut.value) await refreshPack().catch(() => {})
 }, { immediate: true })

@@ -2,7 +2,7 @@
 import { encode } from 'uqr'
 import { computed } from 'vue'
 
-/** A text as a QR code; black on white by night too. */
+/** Shows a text as a QR code, black on white even in night mode. */
 const props = defineProps<{ text: string, label: string }>()
 const code = computed(() => {
   const { size, data } = encode(props.text, { border: 3 })

@@ -5,20 +5,20 @@ import Icon from './Icon.vue'
 
 /** 导航 to a place in CGCS2000. A page cannot see which map programs are installed, so the officer chooses. */
 defineProps<{ longitude: number | null, latitude: number | null, name: string }>()
-const open = ref(false)
+const isOpen = ref(false)
 </script>
 
 <template>
   <template v-if="longitude !== null && latitude !== null">
-    <button type="button" class="button" @click="open = true"><Icon name="way" />导航</button>
-    <Teleport v-if="open" to="body">
-      <div class="shade" @click.self="open = false">
+    <button type="button" class="button" @click="isOpen = true"><Icon name="way" />导航</button>
+    <Teleport v-if="isOpen" to="body">
+      <div class="shade" @click.self="isOpen = false">
         <div class="pad" role="dialog" aria-modal="true" aria-label="选择地图">
           <h3>去{{ name }}</h3>
           <a v-for="{ program, link } in directions({ longitude, latitude }, name)" :key="program" :href="link" class="button" rel="noreferrer"
             :target="link.startsWith('https') ? '_blank' : undefined">{{ program }}</a>
           <p class="hint">点了没有反应，是手机没装这个地图，请换一个。</p>
-          <button type="button" class="plain" @click="open = false">关闭</button>
+          <button type="button" class="plain" @click="isOpen = false">关闭</button>
         </div>
       </div>
     </Teleport>

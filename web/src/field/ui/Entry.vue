@@ -2,7 +2,7 @@
 import { nextTick, onBeforeUnmount, onMounted, ref, watch } from 'vue'
 import { complain } from './feedback'
 
-/** A field that saves itself: after a pause in typing, and whenever it is left. What could not be saved stays in it. */
+/** A field that saves itself after a pause in typing and when it loses focus. Text that could not be saved stays in the field. */
 const props = defineProps<{
   label: string
   value: string | null | undefined
@@ -17,9 +17,9 @@ const box = ref<HTMLTextAreaElement>()
 const element = ref<HTMLElement>()
 let timer: ReturnType<typeof setTimeout> | undefined
 let dirty = false
-let saving = 0
+let pendingSaves = 0
 
-function grow() {
+function fitHeight() {
   if (box.value && box.value.scrollHeight > box.value.clientHeight) box.value.style.height = `${box.value.scrollHeight + 4}px`
 }
 
@@ -27,38 +27,38 @@ function flush() {
   clearTimeout(timer)
   if (!dirty) return
   dirty = false
-  saving++
-  props.save(text.value.trim()).catch((thrown: unknown) => { dirty = true; complain(thrown) }).finally(() => { saving--; void nextTick(follow) })
+  pendingSaves++
+  props.save(text.value.trim()).catch((thrown: unknown) => { dirty = true; complain(thrown) }).finally(() => { pendingSaves--; void nextTick(showSaved) })
 }
 
-function typed() {
+function onInput() {
   dirty = true
   clearTimeout(timer)
   timer = setTimeout(flush, 400)
-  grow()
+  fitHeight()
 }
 
-// It shows what is kept, unless somebody is writing in it.
-function follow() {
-  if (dirty || saving > 0 || element.value?.contains(document.activeElement)) return
+// Shows the stored value, unless the user is editing the field.
+function showSaved() {
+  if (dirty || pendingSaves > 0 || element.value?.contains(document.activeElement)) return
   text.value = props.value ?? ''
-  void nextTick(grow)
+  void nextTick(fitHeight)
 }
 
-function left() {
+function onBlur() {
   flush()
-  follow()
+  showSaved()
 }
 
-watch(() => props.value, follow)
-onMounted(() => { grow(); document.addEventListener('visibilitychange', flush) })
+watch(() => props.value, showSaved)
+onMounted(() => { fitHeight(); document.addEventListener('visibilitychange', flush) })
 onBeforeUnmount(() => { flush(); document.removeEventListener('visibilitychange', flush) })
 </script>
 
 <template>
   <label ref="element" class="field">
     {{ label }}
-    <textarea v-if="lines" ref="box" v-model="text" :rows="lines" :placeholder="placeholder" @input="typed" @blur="left" />
-    <input v-else v-model="text" :type="type ?? 'text'" :inputmode="mode" :placeholder="placeholder" autocomplete="off" @input="typed" @blur="left">
+    <textarea v-if="lines" ref="box" v-model="text" :rows="lines" :placeholder="placeholder" @input="onInput" @blur="onBlur" />
+    <input v-else v-model="text" :type="type ?? 'text'" :inputmode="mode" :placeholder="placeholder" autocomplete="off" @input="onInput" @blur="onBlur">
   </label>
 </template>

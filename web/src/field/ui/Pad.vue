@@ -6,15 +6,15 @@ defineProps<{ caption: string }>()
 const strokes = defineModel<number[][]>({ required: true })
 const canvas = ref<HTMLCanvasElement>()
 const scale = 2
-// A stroke for each finger: the hand that rests on the glass is not joined to the one that writes.
-const going = new Map<number, number[]>()
-let begun = 0
+// The unfinished stroke of each pointer, so that a hand resting on the glass is not joined to the finger that writes.
+const activeStrokes = new Map<number, number[]>()
+let startedAt = 0
 let zoom = 1
-let sizes: ResizeObserver | undefined
+let resizeObserver: ResizeObserver | undefined
 
-const along = (axis: number, all = strokes.value) => all.flatMap(points => points.filter((_, at) => at % 3 === axis))
+const coordinatesOn = (axis: number, all = strokes.value) => all.flatMap(points => points.filter((_, at) => at % 3 === axis))
 
-function ink(points: number[]) {
+function drawStroke(points: number[]) {
   const pen = Object.assign(canvas.value!.getContext('2d')!, { lineCap: 'round', lineJoin: 'round', lineWidth: 4, strokeStyle: '#111' })
   pen.setTransform(scale * zoom, 0, 0, scale * zoom, 0, 0)
   pen.beginPath()
@@ -23,53 +23,53 @@ function ink(points: number[]) {
   pen.stroke()
 }
 
-// A phone that is handed over turns. What stands there keeps its shape, and gets smaller where the pad is now too small for it.
-function fit(all: number[][]) {
+// A phone may rotate when it is handed over. The signature keeps its shape, and is scaled down if the pad is now too small for it.
+function fitCanvas(all: number[][]) {
   const { clientWidth, clientHeight } = canvas.value!
   Object.assign(canvas.value!, { width: clientWidth * scale, height: clientHeight * scale })
-  zoom = Math.min(1, ...[clientWidth, clientHeight].map((room, axis) => room / (Math.max(0, ...along(axis, all)) + 8)))
-  all.forEach(ink)
+  zoom = Math.min(1, ...[clientWidth, clientHeight].map((room, axis) => room / (Math.max(0, ...coordinatesOn(axis, all)) + 8)))
+  all.forEach(drawStroke)
 }
 
 onMounted(() => {
-  sizes = new ResizeObserver(() => fit([...strokes.value, ...going.values()]))
-  sizes.observe(canvas.value!)
+  resizeObserver = new ResizeObserver(() => fitCanvas([...strokes.value, ...activeStrokes.values()]))
+  resizeObserver.observe(canvas.value!)
 })
-onBeforeUnmount(() => sizes?.disconnect())
+onBeforeUnmount(() => resizeObserver?.disconnect())
 
 function draw(event: PointerEvent) {
-  const stroke = going.get(event.pointerId)
+  const stroke = activeStrokes.get(event.pointerId)
   if (!stroke) return
-  stroke.push(Math.round(event.offsetX / zoom), Math.round(event.offsetY / zoom), Math.round(event.timeStamp - begun))
-  ink(stroke.slice(-6))
+  stroke.push(Math.round(event.offsetX / zoom), Math.round(event.offsetY / zoom), Math.round(event.timeStamp - startedAt))
+  drawStroke(stroke.slice(-6))
 }
 
-function down(event: PointerEvent) {
+function startStroke(event: PointerEvent) {
   canvas.value!.setPointerCapture(event.pointerId)
-  if (strokes.value.length + going.size === 0) begun = event.timeStamp
-  going.set(event.pointerId, [])
+  if (strokes.value.length + activeStrokes.size === 0) startedAt = event.timeStamp
+  activeStrokes.set(event.pointerId, [])
   draw(event)
 }
 
-function up({ pointerId }: PointerEvent) {
-  const stroke = going.get(pointerId)
+function endStroke({ pointerId }: PointerEvent) {
+  const stroke = activeStrokes.get(pointerId)
   if (stroke) strokes.value = [...strokes.value, stroke]
-  going.delete(pointerId)
+  activeStrokes.delete(pointerId)
 }
 
 function clear() {
-  going.clear()
-  fit([])
+  activeStrokes.clear()
+  fitCanvas([])
   strokes.value = []
 }
 
-/** What was drawn, without the empty margins, as a PNG. */
+/** Returns the signature as a PNG, without the empty margins. */
 async function picture(name: string) {
-  const [left, top] = [Math.min(...along(0)) - 8, Math.min(...along(1)) - 8]
-  const [width, height] = [Math.max(...along(0)) + 8 - left, Math.max(...along(1)) + 8 - top]
-  const cut = Object.assign(document.createElement('canvas'), { width: width * scale, height: height * scale })
-  cut.getContext('2d')!.drawImage(canvas.value!, -left * scale, -top * scale, canvas.value!.width / zoom, canvas.value!.height / zoom)
-  return new File([(await new Promise<Blob | null>(done => cut.toBlob(done, 'image/png')))!], `${name}的签名.png`, { type: 'image/png' })
+  const [left, top] = [Math.min(...coordinatesOn(0)) - 8, Math.min(...coordinatesOn(1)) - 8]
+  const [width, height] = [Math.max(...coordinatesOn(0)) + 8 - left, Math.max(...coordinatesOn(1)) + 8 - top]
+  const cropped = Object.assign(document.createElement('canvas'), { width: width * scale, height: height * scale })
+  cropped.getContext('2d')!.drawImage(canvas.value!, -left * scale, -top * scale, canvas.value!.width / zoom, canvas.value!.height / zoom)
+  return new File([(await new Promise<Blob | null>(done => cropped.toBlob(done, 'image/png')))!], `${name}的签名.png`, { type: 'image/png' })
 }
 
 defineExpose({ clear, picture })
@@ -77,7 +77,7 @@ defineExpose({ clear, picture })
 
 <template>
   <div class="field-of-signature">
-    <canvas ref="canvas" role="img" aria-label="签名区" @pointerdown="down" @pointermove="draw" @pointerup="up" @pointercancel="up" />
+    <canvas ref="canvas" role="img" aria-label="签名区" @pointerdown="startStroke" @pointermove="draw" @pointerup="endStroke" @pointercancel="endStroke" />
     <span>{{ caption }}</span>
   </div>
 </template>

@@ -6,9 +6,9 @@ import CallBar from '../site/CallBar.vue'
 import { reportsOnly, stage } from '../vault/vault'
 import Icon from './Icon.vue'
 
-/** One page: the strip, a title with the way back, and at the bottom the buttons for the thumb or, without a way back, the tabs. */
+/** The layout of a page: the status strip, a title with a back link, and at the bottom the action buttons or, without a back link, the tabs. */
 defineProps<{ title?: string, back?: string, white?: boolean }>()
-const bar = computed(() => tabs.filter(tab => !tab.of || tab.of === (stage.value !== 'open' ? 'leader' : reportsOnly.value ? 'reporter' : 'officer')))
+const shownTabs = computed(() => tabs.filter(tab => !tab.of || tab.of === (stage.value !== 'open' ? 'leader' : reportsOnly.value ? 'reporter' : 'officer')))
 
 // The second tap of a double one would press whatever the next page has in the same place.
 function dropSecondTap(event: MouseEvent) {
@@ -34,7 +34,7 @@ function dropSecondTap(event: MouseEvent) {
     <footer class="unprinted">
       <div v-if="$slots.actions" class="actions" @click.capture="dropSecondTap"><slot name="actions" /></div>
       <nav v-if="!back" aria-label="主菜单">
-        <RouterLink v-for="tab in bar" :key="tab.path" :to="tab.path"><Icon :name="tab.icon" />{{ tab.word }}</RouterLink>
+        <RouterLink v-for="tab in shownTabs" :key="tab.path" :to="tab.path"><Icon :name="tab.icon" />{{ tab.word }}</RouterLink>
       </nav>
     </footer>
   </div>

@@ -1,20 +1,20 @@
 import { ref, shallowRef } from 'vue'
 import { asProblem } from '@/api/problem'
 
-/** What the officer can do something about, in words that say what. */
+/** An error that the officer can resolve, with a message that says how. */
 export class Hindrance extends Error {}
 
 export const said = shallowRef<{ text: string, bad: boolean }>()
 let timer: ReturnType<typeof setTimeout> | undefined
 
-/** A line above the page. What went wrong stays longer. */
+/** Shows a one-line message above the page. An error message stays longer. */
 export function say(text: string, bad = false) {
   said.value = { text, bad }
   clearTimeout(timer)
   timer = setTimeout(() => { said.value = undefined }, bad ? 12_000 : 2500)
 }
 
-/** What went wrong is over once the officer goes on. */
+/** Clears an error message when the officer continues. */
 export function unsay() {
   if (said.value?.bad) said.value = undefined
 }
@@ -23,7 +23,7 @@ export const wordsOf = (thrown: unknown) => thrown instanceof Hindrance ? thrown
 
 export const complain = (thrown: unknown) => say(wordsOf(thrown), true)
 
-/** `run` does one thing at a time, so that a second tap does nothing, and says what went wrong. */
+/** `run` performs one action at a time, so that a second tap does nothing, and shows any error. */
 export function useBusy() {
   const busy = ref(false)
   async function run(work: () => Promise<unknown>) {

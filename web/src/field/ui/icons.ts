@@ -1,4 +1,4 @@
-/** Strokes on a square of 24. */
+/** SVG stroke paths on a 24 by 24 grid. */
 export const icons = {
   back: 'M15 5l-7 7 7 7',
   next: 'M9 5l7 7-7 7',

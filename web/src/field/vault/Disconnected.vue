@@ -3,16 +3,16 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import { rescue, unsaved } from './rescue'
 
 /** Covers the app when only a reload helps. An app on the home screen has no reload button of its own. */
-const slow = ref(false)
-setTimeout(() => { slow.value = true }, 15_000)
-const open = computed(() => [...unsaved].filter(([, state]) => state !== 'rescued'))
-const failed = computed(() => open.value.some(([, state]) => state === 'failed'))
+const isSlow = ref(false)
+setTimeout(() => { isSlow.value = true }, 15_000)
+const pendingWrites = computed(() => [...unsaved].filter(([, state]) => state !== 'rescued'))
+const hasFailed = computed(() => pendingWrites.value.some(([, state]) => state === 'failed'))
 const copies = shallowRef<{ name: string, address: string }[]>([])
-watch(open, async now => {
-  const files = await Promise.all(now.flatMap(([one]) => one.file?.() ?? []))
+watch(pendingWrites, async writes => {
+  const files = await Promise.all(writes.flatMap(([one]) => one.file?.() ?? []))
   copies.value = files.map(file => ({ name: file.name, address: URL.createObjectURL(file) }))
 }, { immediate: true })
-const sure = ref(false)
+const isConfirming = ref(false)
 const reload = () => location.reload()
 </script>
 
@@ -21,19 +21,19 @@ const reload = () => location.reload()
     <div class="pad">
       <h2 id="disconnected">需要重新打开应用</h2>
       <p>手机断开了本应用的存储。以前记的都在，重新打开不需要信号。</p>
-      <template v-if="!open.length">
+      <template v-if="!pendingWrites.length">
         <p v-if="[...unsaved.keys()].some(one => one.file)" class="good">刚才的照片、录音录像或签名已经另外存好，解锁后自动补进记录。</p>
         <p class="hint">打开后请看一下最后填的一项还在不在。</p>
         <button type="button" class="button filled" @click="reload">重新打开</button>
       </template>
       <template v-else>
-        <p v-if="failed" class="note bad">刚才的内容还没有存上。</p>
+        <p v-if="hasFailed" class="note bad">刚才的内容还没有存上。</p>
         <p v-else class="note" role="status">正在另存刚才的内容，请不要关闭…</p>
-        <template v-if="failed || slow">
+        <template v-if="hasFailed || isSlow">
           <p v-if="copies.length">请先把文件存到手机，重新打开后在“证据”里加入；签名需要重签。</p>
           <a v-for="copy in copies" :key="copy.address" :href="copy.address" :download="copy.name" class="button">存到手机：{{ copy.name }}</a>
-          <button v-if="failed" type="button" class="button filled" @click="rescue">再试一次</button>
-          <button type="button" class="plain" @click="sure ? reload() : sure = true">{{ sure ? '没存的会丢失，再点一次重新打开' : '重新打开' }}</button>
+          <button v-if="hasFailed" type="button" class="button filled" @click="rescue">再试一次</button>
+          <button type="button" class="plain" @click="isConfirming ? reload() : isConfirming = true">{{ isConfirming ? '没存的会丢失，再点一次重新打开' : '重新打开' }}</button>
         </template>
       </template>
     </div>

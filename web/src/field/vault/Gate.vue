@@ -6,7 +6,7 @@ import NewLock from './NewLock.vue'
 import SignIn from './SignIn.vue'
 import { barred, barredWords, phone, stage, unlock, vault } from './vault'
 
-/** What stands before the app: signing in and choosing a lock once, then unlocking. */
+/** The screen shown before the app: the first time, signing in and choosing a lock; afterwards, unlocking. */
 const pin = ref('')
 const lockedOut = ref(false)
 const { busy, run } = useBusy()

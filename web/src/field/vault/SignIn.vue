@@ -8,9 +8,9 @@ import { changePassword, signIn } from './vault'
 
 const [name, password, code] = [ref(''), ref(''), ref('')]
 const { busy, run } = useBusy()
-/** What is said beside the field for the code; it shows once the server wants one, or one might open a locked account. */
-const about = ref('')
-const [due, chosen, again] = [ref(false), ref(''), ref('')]
+/** The hint beside the one-time code field. The field appears once the server asks for a code, or when a code might open a locked account. */
+const codeHint = ref('')
+const [isPasswordDue, newPassword, repeatedPassword] = [ref(false), ref(''), ref('')]
 
 /** Only a demo city lists its accounts. */
 const demo = ref<Schemas['DemoAccountsView']>()
@@ -20,43 +20,43 @@ async function enterDemo() {
   if (!demo.value) return
   name.value = demo.value.name
   password.value = demo.value.password
-  await enter()
+  await submitSignIn()
 }
 
-async function change() {
-  if (chosen.value !== again.value) throw new Hindrance('两次输入的新口令不一样，请重新输入。')
-  await changePassword(password.value, chosen.value).catch((thrown: unknown) => {
+async function submitPassword() {
+  if (newPassword.value !== repeatedPassword.value) throw new Hindrance('两次输入的新口令不一样，请重新输入。')
+  await changePassword(password.value, newPassword.value).catch((thrown: unknown) => {
     const fault = thrown instanceof Problem && Object.values(thrown.errors).flat()[0]
     throw fault ? new Hindrance(fault) : thrown
   })
 }
 
-async function enter() {
+async function submitSignIn() {
   try {
-    due.value = !await signIn(name.value, password.value, code.value)
+    isPasswordDue.value = !await signIn(name.value, password.value, code.value)
   } catch (thrown) {
     code.value = ''
-    if (thrown instanceof Problem && thrown.code === 'code-wanted') { about.value = thrown.title; return }
-    if (thrown instanceof Problem && thrown.code === 'sign-in-failed') about.value ||= '没有设置动态码的不用填。'
+    if (thrown instanceof Problem && thrown.code === 'code-wanted') { codeHint.value = thrown.title; return }
+    if (thrown instanceof Problem && thrown.code === 'sign-in-failed') codeHint.value ||= '没有设置动态码的不用填。'
     throw thrown
   }
 }
 </script>
 
 <template>
-  <form v-if="due" class="card" @submit.prevent="run(change)">
+  <form v-if="isPasswordDue" class="card" @submit.prevent="run(submitPassword)">
     <p>首次登录或者口令到期，请设一个新的登录口令。在电脑上登录也用它。</p>
-    <label class="field">新口令<input v-model="chosen" type="password" autocomplete="new-password" required></label>
-    <label class="field">再填一次新口令<input v-model="again" type="password" autocomplete="new-password" required></label>
+    <label class="field">新口令<input v-model="newPassword" type="password" autocomplete="new-password" required></label>
+    <label class="field">再填一次新口令<input v-model="repeatedPassword" type="password" autocomplete="new-password" required></label>
     <button class="button filled" :disabled="busy">修改并登录</button>
-    <button type="button" class="plain" @click="due = false">回到登录</button>
+    <button type="button" class="plain" @click="isPasswordDue = false">回到登录</button>
   </form>
-  <form v-else class="card" @submit.prevent="run(enter)">
+  <form v-else class="card" @submit.prevent="run(submitSignIn)">
     <label class="field">账号<input v-model="name" autocomplete="username" autocapitalize="none" required></label>
     <label class="field">口令<input v-model="password" type="password" autocomplete="current-password" required></label>
-    <template v-if="about">
+    <template v-if="codeHint">
       <label class="field">动态码或恢复码<input v-model="code" autocomplete="one-time-code" autocapitalize="characters" maxlength="40"></label>
-      <p class="hint" role="status">{{ about }}</p>
+      <p class="hint" role="status">{{ codeHint }}</p>
     </template>
     <button class="button filled" :disabled="busy">{{ busy ? '正在登录…' : '登录' }}</button>
     <button v-if="demo" type="button" class="button" :disabled="busy" @click="run(enterDemo)">演示：以执法人员{{ demo.person }}的身份进入</button>

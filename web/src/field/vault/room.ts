@@ -2,11 +2,11 @@ import { sizeText } from '@/ui/format'
 import { Hindrance } from '../ui/feedback'
 import { random } from './seal'
 
-// Space held back for notes and signatures. It lies in a cache: data deleted in the database free their space only some time later.
+// Space reserved for notes and signatures. It is stored in a cache, because data deleted from the database free their space only later.
 const reserve = { name: 'reserve', address: '/field/reserve', pieces: 128, piece: 1 << 16 }
-const spare = 32 << 20
+const spareBytes = 32 << 20
 
-/** Below this the officer is warned. */
+/** The officer is warned when fewer bytes than this are free. */
 export const little = 500 << 20
 
 function isFull(thrown: unknown): boolean {
@@ -14,13 +14,13 @@ function isFull(thrown: unknown): boolean {
   return name === 'QuotaExceededError' || (!!inner && isFull(inner))
 }
 
-/** Bytes that the browser says are left; undefined where it does not say. */
+/** The free bytes as the browser reports them; undefined if it reports none. */
 export async function roomLeft() {
   const { quota, usage } = await navigator.storage?.estimate?.().catch(() => undefined) ?? {}
   return quota === undefined ? undefined : quota - (usage ?? 0)
 }
 
-async function holdBack() {
+async function reserveSpace() {
   const cache = await caches.open(reserve.name)
   if (!await cache.match(reserve.address))
     await cache.put(reserve.address, new Response(new Blob(Array.from({ length: reserve.pieces }, () => random(reserve.piece)))))
@@ -29,9 +29,9 @@ async function holdBack() {
 /** Refuses a photo or film that would take the space of the notes. */
 export async function makeRoom(size: number) {
   const left = await roomLeft()
-  if (left !== undefined && size + spare > left)
-    throw new Hindrance(`手机空间不够：这个文件 ${sizeText(size)}，可用 ${sizeText(Math.max(0, left - spare))}。请清理手机后再加；文字记录不受影响。`)
-  await asMedia(() => holdBack().catch((thrown: unknown) => { if (isFull(thrown)) throw thrown }))
+  if (left !== undefined && size + spareBytes > left)
+    throw new Hindrance(`手机空间不够：这个文件 ${sizeText(size)}，可用 ${sizeText(Math.max(0, left - spareBytes))}。请清理手机后再加；文字记录不受影响。`)
+  await asMedia(() => reserveSpace().catch((thrown: unknown) => { if (isFull(thrown)) throw thrown }))
 }
 
 /** Writes a piece of a photo or film. */
@@ -43,7 +43,7 @@ export async function asMedia(write: () => Promise<unknown>) {
   }
 }
 
-/** Writes a note; on a full phone the reserve makes way for it. */
+/** Writes a note. If the phone is full, deletes the reserve and tries again. */
 export async function asNote(write: () => Promise<unknown>) {
   try {
     await write()
@@ -52,6 +52,6 @@ export async function asNote(write: () => Promise<unknown>) {
     await (await caches.open(reserve.name)).delete(reserve.address)
     // The browser recounts its free space a moment later.
     await new Promise(counted => setTimeout(counted, 1000))
-    await write().catch((again: unknown) => { throw isFull(again) ? new Hindrance('手机空间满了，这一条没有存上。请先清理手机，再填一次。') : again })
+    await write().catch((retryError: unknown) => { throw isFull(retryError) ? new Hindrance('手机空间满了，这一条没有存上。请先清理手机，再填一次。') : retryError })
   }
 }

@@ -17,16 +17,16 @@ export function base64(bytes: Bytes | ArrayBuffer) {
 
 export const keyOf = (secret: Bytes) => crypto.subtle.importKey('raw', secret, 'AES-GCM', false, ['encrypt', 'decrypt'])
 
-/** AES-GCM with a fresh IV in front. `place` is bound to it: what is moved to another file or position does not open. */
+/** Encrypts with AES-GCM and prepends a fresh IV. `place` is authenticated too, so data moved to another file or position cannot be decrypted. */
 export async function seal(key: CryptoKey, bytes: Bytes, place: string): Promise<Bytes> {
   const iv = random(12)
-  const locked = await crypto.subtle.encrypt({ name: 'AES-GCM', iv, additionalData: utf8(place) }, key, bytes)
-  const sealed = new Uint8Array(12 + locked.byteLength)
+  const ciphertext = await crypto.subtle.encrypt({ name: 'AES-GCM', iv, additionalData: utf8(place) }, key, bytes)
+  const sealed = new Uint8Array(12 + ciphertext.byteLength)
   sealed.set(iv)
-  sealed.set(new Uint8Array(locked), 12)
+  sealed.set(new Uint8Array(ciphertext), 12)
   return sealed
 }
 
-/** Throws with another key, at another place, or after any change. */
+/** Decrypts the data. Throws if the key or the place differs, or if the data were changed. */
 export const unseal = async (key: CryptoKey, sealed: Bytes, place: string): Promise<Bytes> =>
   new Uint8Array(await crypto.subtle.decrypt({ name: 'AES-GCM', iv: sealed.subarray(0, 12), additionalData: utf8(place) }, key, sealed.subarray(12)))

@@ -2,29 +2,29 @@ import { shallowRef } from 'vue'
 import { withRescue } from './rescue'
 import { keep, kept, shelfRow } from './shelf'
 
-/** A value on the encrypted shelf. Changes come one after the other, each on what is on the disk: a second window loses nothing of the first. */
+/** A value on the encrypted shelf. Changes run in sequence, each on the value on disk, so a second window does not overwrite the changes of the first. */
 export function shelved<T>(name: string, empty: T) {
   const now = shallowRef(empty)
   let latest = empty
-  let last: Promise<unknown> = Promise.resolve()
+  let queue: Promise<unknown> = Promise.resolve()
 
-  /** Without `how` it is only read. */
-  function change(how: (before: T) => T | Promise<T> = before => before) {
-    let made: T | Promise<T> | undefined
-    const work = async () => {
+  /** Changes the value. Without `update`, the value is only read. */
+  function change(update: (before: T) => T | Promise<T> = before => before) {
+    let newValue: T | Promise<T> | undefined
+    const applyChange = async () => {
       const before = latest = await kept<T>(name) ?? empty
-      const after = await (made = how(before))
-      made = after
+      const after = await (newValue = update(before))
+      newValue = after
       if (after !== before) await keep(name, after, { rescuedByCaller: true })
       now.value = latest = after
     }
-    // Without the database the change is made on the latest value that is known. One that awaits something may be waiting for the database.
+    // Without the database, the change is applied to the latest known value. An asynchronous change is skipped, as it may be waiting for the database.
     async function* rows() {
-      const after = made ?? how(latest)
+      const after = newValue ?? update(latest)
       if (!(after instanceof Promise) && after !== latest) yield await shelfRow(name, latest = after)
     }
-    const done = last.then(async () => { await (navigator.locks ? navigator.locks.request(name, work) : work()) })
-    last = done.catch(() => {})
+    const done = queue.then(async () => { await (navigator.locks ? navigator.locks.request(name, applyChange) : applyChange()) })
+    queue = done.catch(() => {})
     return withRescue({ rows }, () => done)
   }
   return { now, change }

@@ -3,19 +3,19 @@ import type { Schemas } from '@/api/served'
 import { reconnecting } from './connection'
 import type { Bytes } from './seal'
 
-/** A notebook as it lies on the phone. Nothing here is secret: it is what sending needs, and sending needs no key. */
+/** A notebook as stored on the phone. Nothing here is secret: the row holds what sending needs, and sending needs no key. */
 export interface NotebookRow {
   id: string
   taskId: string
   taskNumber: string
-  /** Whether it writes the record, or goes along beside the one that does. */
+  /** Whether this notebook writes the record, or only assists the notebook that does. */
   writes: boolean
-  /** It was begun without a task (现场发现). */
+  /** Whether the notebook was begun without a task (现场发现). */
   found?: boolean
   begunAt: number
-  /** What the server is sent first: order, the key wrapped for the server, the phone's signature. */
+  /** The data sent to the server first: the order, the key wrapped for the server, and the phone's signature. */
   cover: Schemas['OpenNotebookCover']
-  /** Its key, sealed by that of this vault. */
+  /** The notebook's key is encrypted with the key of the vault that has this id. */
   vaultId: string
   key: Bytes
   /** Notes written, and the hash of the last. */
@@ -25,13 +25,13 @@ export interface NotebookRow {
   /** Closed without a record: the visit is still to be made. */
   abandoned?: boolean
   standing?: Omit<Schemas['IntakeNotebookStatus'], 'confirmed'>
-  /** Why the server does not take it. */
+  /** The reason why the server refuses the file. */
   refused?: string
-  /** That was no fault of the notebook. */
+  /** Whether the refusal was not caused by the notebook itself. */
   temporary?: boolean
-  /** The refused notebook of which it is the corrected copy. */
+  /** The id of the refused notebook of which this notebook is the corrected copy. */
   replaces?: string
-  /** Checked against the installation's key before it was stored here. */
+  /** The server's receipt, verified against the installation's key before it was stored here. */
   receipt?: Schemas['SubmitNotebookReceipt']
 }
 
@@ -46,33 +46,31 @@ export interface FileRow {
   id: string
   notebookId: string
   medium: Medium
-  /** Bytes of the whole file; while a recording runs, so far. */
+  /** The size of the whole file in bytes; during a recording, the size so far. */
   size: number
-  /** Parts that lie on the phone, and how many of them the server has. */
+  /** The number of parts stored on the phone, and how many of them the server has. */
   parts: number
   sent: number
   /** Set once the last part is stored. */
   sha256?: string
   /** The server has a file of the same hash. */
   confirmed?: boolean
-  /** Why the server does not take it. */
+  /** The reason why the server refuses the file. */
   refused?: string
-  /** That was no fault of the file. */
+  /** Whether the refusal was not caused by the file itself. */
   temporary?: boolean
-  /** What its note will say, sealed. */
+  /** The encrypted content of the file's future note. */
   about: Bytes
 }
 
 /** A signature that was cut off is simply drawn again. */
 export const isUnfinished = (file: FileRow) => !file.sha256 && file.medium !== 'signature'
 
-/** The part with index -1 is a small picture of the file, for the phone alone. */
+/** The part with index -1 is a thumbnail of the file, used only on the phone. */
 export interface PartRow { fileId: string, index: number, sha256: string, sealed: Bytes }
 
-/**
- * Everything that the phone keeps. Each write waits for the disk: as browsers write by default, a power cut takes what was called saved.
- * Tables and keys never change, so that a page of the edition before can go on writing beside a new one.
- */
+/** The phone's database. Each write waits for the disk, because with the browsers' default a power cut loses data reported as saved. Tables and keys never
+ * change, so that a page of the previous version can go on writing beside a new one. */
 export const store = new Dexie('qingjian-field', { chromeTransactionDurability: 'strict', cache: 'disabled', addons: [reconnecting] }) as Dexie & {
   plain: Table<unknown, string>
   shelf: Table<Bytes, string>

@@ -8,11 +8,11 @@ import { here } from '../link/place'
 import { figures } from '../notebook/gauge'
 import Entry from '../ui/Entry.vue'
 
-/** Where one question is answered. The editor of checklists shows it too, so it has no styles but those of field.css. */
+/** The input for one question. The checklist editor shows it too, so it uses only the styles of field.css. */
 const { question, answer = '', save } = defineProps<{
   question: FormQuestion
   answer?: string
-  /** A tap on one of its choices. */
+  /** Called when one of the question's choices is tapped. */
   choose: (choice: string) => Promise<unknown>
   save: (answer: string) => Promise<unknown>
 }>()
@@ -21,8 +21,8 @@ const inputs: Record<string, 'date' | 'time' | 'datetime-local' | undefined> = {
 const label = computed(() => [question.range && rangeText(question.range), unitText(question.unit)].filter(Boolean).join('，') || '填写')
 
 // The keypad for decimals has no minus sign.
-const keypad = computed(() => takesNumber(question) && !isConcentration(question) && (question.range?.least ?? 0) >= 0)
-const count = (by: number) => save(String(entries(answer) + by))
+const usesKeypad = computed(() => takesNumber(question) && !isConcentration(question) && (question.range?.least ?? 0) >= 0)
+const changeCount = (by: number) => save(String(entries(answer) + by))
 </script>
 
 <template>
@@ -36,8 +36,9 @@ const count = (by: number) => save(String(entries(answer) + by))
   <template v-else-if="kind === 'repeat'">
     <p><b>{{ answer ? answerText(question, answer) : '有几项？' }}</b><span class="hint">　每一项各答一遍</span></p>
     <div class="pair">
-      <button type="button" class="button" :disabled="answer === '0'" @click="count(entries(answer) ? -1 : 0)">{{ entries(answer) ? '去掉最后一项' : '没有' }}</button>
-      <button type="button" class="button" :disabled="entries(answer) >= mostEntries" @click="count(1)">加一项</button>
+      <button type="button" class="button" :disabled="answer === '0'"
+        @click="changeCount(entries(answer) ? -1 : 0)">{{ entries(answer) ? '去掉最后一项' : '没有' }}</button>
+      <button type="button" class="button" :disabled="entries(answer) >= mostEntries" @click="changeCount(1)">加一项</button>
     </div>
   </template>
   <template v-else-if="kind === 'position'">
@@ -46,7 +47,7 @@ const count = (by: number) => save(String(entries(answer) + by))
     </button>
     <Entry label="经度,纬度" :value="answer" placeholder="定不到位的，可以照仪器填写" :save="typed => save(typedPosition(typed))" />
   </template>
-  <Entry v-else-if="kind !== 'photo' && kind !== 'note'" :label="label" :value="answer" :type="inputs[kind]" :mode="keypad ? 'decimal' : undefined"
+  <Entry v-else-if="kind !== 'photo' && kind !== 'note'" :label="label" :value="answer" :type="inputs[kind]" :mode="usesKeypad ? 'decimal' : undefined"
     :lines="kind === 'text' ? 3 : undefined" :save="typed => save(takesNumber(question) ? figures(typed) : typed)" />
   <button v-if="question.default && !answer" type="button" class="chip" @click="save(question.default)">
     填入：{{ answerText(question, question.default) }}

@@ -14,12 +14,12 @@ import { useBusy } from '../ui/feedback'
 import Screen from '../ui/Screen.vue'
 import { useLacks } from './useLacks'
 
-/** 目录: every step of the visit with how it stands, and the next one under the thumb. */
+/** 目录: lists every step of the visit with its status; the bottom button leads to the next step. */
 const { book } = defineProps<{ book: Notebook }>()
-const here = `/visits/${book.id}`
+const visitPath = `/visits/${book.id}`
 const { busy, run } = useBusy()
 const lacks = useLacks(book)
-const lacking = (page: string) => lacks.value.filter(one => one.page === page || one.page.startsWith(`${page}/`)).length
+const countLacks = (page: string) => lacks.value.filter(one => one.page === page || one.page.startsWith(`${page}/`)).length
 const questions = computed(() => book.form ? asked(book.form, book.visit.content.answers) : [])
 const standing = computed(() => notebooks.value.find(row => row.id === book.id)?.standing)
 const steps = computed(() => {
@@ -37,7 +37,7 @@ const steps = computed(() => {
 })
 const reason = ref('')
 const giveUp = () => run(() => book.add(() => ({ closed: true, abandoned: reason.value.trim() })))
-const next = computed(() => lacks.value[0]?.page ?? (book.visit.sheet ? 'sign' : 'read'))
+const nextPage = computed(() => lacks.value[0]?.page ?? (book.visit.sheet ? 'sign' : 'read'))
 </script>
 
 <template>
@@ -50,18 +50,18 @@ const next = computed(() => lacks.value[0]?.page ?? (book.visit.sheet ? 'sign' :
       <p v-for="one in withoutCard(book)" :key="one.personId" class="note bad">{{ one.name }}今天没有有效的执法证，这份笔录不能入卷。请联系派发人换人。</p>
     </div>
     <div class="rows">
-      <RouterLink v-for="step in steps" :key="step.page" :to="`${here}/${step.page}`" class="row">
+      <RouterLink v-for="step in steps" :key="step.page" :to="`${visitPath}/${step.page}`" class="row">
         <b class="grow">{{ step.title }}</b>
-        <b v-if="lacking(step.page)" class="near">差 {{ lacking(step.page) }} 处</b><span v-else class="hint">{{ step.text }}</span>
+        <b v-if="countLacks(step.page)" class="near">差 {{ countLacks(step.page) }} 处</b><span v-else class="hint">{{ step.text }}</span>
         <Icon name="next" :size="18" />
       </RouterLink>
       <CallEntry v-if="!book.setting.found || standing?.record" :task-id="book.setting.job.id" />
       <RouterLink v-if="!book.writes" to="/scan" class="row"><b class="grow">扫同事的码：到场、并入记录、签字</b><Icon name="scan" /></RouterLink>
       <template v-for="({ question, answer }, at) in questions" :key="question.id">
         <h3 v-if="question.group !== questions[at - 1]?.question.group">{{ question.group }}</h3>
-        <RouterLink :to="`${here}/groups/${question.id}`" class="row">
+        <RouterLink :to="`${visitPath}/groups/${question.id}`" class="row">
           <span class="grow">{{ at + 1 }}．{{ question.question }}</span>
-          <b v-if="lacking(`groups/${question.id}`)" class="near">{{ answer?.answer ? '没写完' : '必答' }}</b>
+          <b v-if="countLacks(`groups/${question.id}`)" class="near">{{ answer?.answer ? '没写完' : '必答' }}</b>
           <b v-else-if="answer?.answer" class="answer" :class="isFinding({ question, answer }) ? 'bad' : 'good'">
             {{ saidText({ question, answer }) }}
           </b>
@@ -74,8 +74,8 @@ const next = computed(() => lacks.value[0]?.page ?? (book.visit.sheet ? 'sign' :
       <button type="button" class="button" :disabled="busy || !reason.trim()" @click="giveUp">作废这次记录</button>
     </details>
     <template #actions>
-      <RouterLink v-if="book.writes" :to="`${here}/${next}`" class="button filled">
-        {{ lacks.length ? `接着做，还差 ${lacks.length} 处` : next === 'sign' ? '去签字' : '读全文，签字' }}<Icon name="onward" />
+      <RouterLink v-if="book.writes" :to="`${visitPath}/${nextPage}`" class="button filled">
+        {{ lacks.length ? `接着做，还差 ${lacks.length} 处` : nextPage === 'sign' ? '去签字' : '读全文，签字' }}<Icon name="onward" />
       </RouterLink>
       <button v-else type="button" class="button" :disabled="busy" @click="run(() => book.add(() => ({ closed: true })))">结束我的记录</button>
     </template>

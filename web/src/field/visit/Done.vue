@@ -13,12 +13,12 @@ import Icon from '../ui/Icon.vue'
 import Screen from '../ui/Screen.vue'
 import { useSealed } from './useSealed'
 
-/** Am I finished? What is sealed, what the server has, and what waits. */
+/** Shows whether the visit is finished: what is sealed, what the server has received, and what is still to be sent. */
 const { book } = defineProps<{ book: Notebook }>()
 const { row, check, sheetDigest } = useSealed(book)
-const waiting = computed(() => unconfirmed.value.filter(file => file.notebookId === book.id))
-const sum = (of: (file: typeof waiting.value[number]) => number) => waiting.value.reduce((all, file) => all + of(file), 0)
-const why = computed(() => !online.value ? '等信号' : signedOut.value ? '等重新登录' : '正在传')
+const waitingFiles = computed(() => unconfirmed.value.filter(file => file.notebookId === book.id))
+const sum = (of: (file: typeof waitingFiles.value[number]) => number) => waitingFiles.value.reduce((all, file) => all + of(file), 0)
+const waitReason = computed(() => !online.value ? '等信号' : signedOut.value ? '等重新登录' : '正在传')
 </script>
 
 <template>
@@ -41,10 +41,10 @@ const why = computed(() => !online.value ? '等信号' : signedOut.value ? '等�
         <p class="hint">存证日志第 {{ row.receipt.logIndex }} 条。原件在手机里留到 {{ dayText(keptUntil(row.receipt)) }}。</p>
       </template>
       <div v-else class="note waits">
-        <h3>{{ notesWait(row) ? '还没交给服务器' : waiting.length ? `还差 ${waiting.length} 份没传完` : '等服务器的回执' }}</h3>
-        <p v-if="notesWait(row)" class="line"><span>{{ sheetDigest ? '笔录和签名' : '记录' }}</span><b>{{ why }}</b></p>
-        <template v-if="waiting.length">
-          <p class="line"><span>{{ filesText(waiting) }}，{{ sizeText(sum(file => file.size)) }}</span><b>{{ why }}</b></p>
+        <h3>{{ notesWait(row) ? '还没交给服务器' : waitingFiles.length ? `还差 ${waitingFiles.length} 份没传完` : '等服务器的回执' }}</h3>
+        <p v-if="notesWait(row)" class="line"><span>{{ sheetDigest ? '笔录和签名' : '记录' }}</span><b>{{ waitReason }}</b></p>
+        <template v-if="waitingFiles.length">
+          <p class="line"><span>{{ filesText(waitingFiles) }}，{{ sizeText(sum(file => file.size)) }}</span><b>{{ waitReason }}</b></p>
           <progress v-if="sum(file => file.sent)" :value="sum(file => file.sent)" :max="sum(file => file.parts)" />
         </template>
         <p class="hint">到有信号的地方打开本应用，会自己接着传。关机也不会丢。</p>

@@ -17,39 +17,40 @@ import Screen from '../ui/Screen.vue'
 import Capture from './Capture.vue'
 import Step from './Step.vue'
 
-/** At the door: two officers, their cards, the notice, the party's rights, withdrawal; each with the time of the touch (处罚法 art 42, 43; 办法30 art 23, 28).
- *  The party is entered here once, for the record and all later papers. */
+/** The steps at the door: two officers, their cards, the notice, the party's rights and the offer of withdrawal, each with the time of the tap (处罚法 art 42, 43;
+ * 办法30 art 23, 28). The party is entered here once, for the record and all later papers. */
 const { book } = defineProps<{ book: Notebook }>()
 const c = computed(() => book.visit.content)
 const { job } = book.setting
 const showsDoor = ref(false)
-const first = book.form?.items[0]
+const firstQuestion = book.form?.items[0]
 const moment = () => isoText(now())
-const text = (field: keyof Content, clean = (typed: string) => typed) => (typed: string) => book.write(() => ({ [field]: clean(typed) }))
-const shown = () => ({
+const saverFor = (field: keyof Content, clean = (typed: string) => typed) => (typed: string) => book.write(() => ({ [field]: clean(typed) }))
+const certificateFields = () => ({
   certificateShownAt: moment(), longitude: here.value?.longitude ?? null, latitude: here.value?.latitude ?? null, accuracy: here.value?.accuracy ?? null,
 })
-const showCards = () => book.write(shown)
+const showCards = () => book.write(certificateFields)
 // A visit without a task has no notice.
 const hasNotice = !book.setting.found
 const unsigned = computed(() => pack.value?.tasks.find(one => one.id === job.id)?.unsigned)
-const hand = () => book.write(was => ({ noticeHandedAt: was.noticeHandedAt ? null : moment() }))
-const untouched = computed(() => !c.value.rightsReadAt && !c.value.withdrawalOfferedAt)
+const toggleNotice = () => book.write(was => ({ noticeHandedAt: was.noticeHandedAt ? null : moment() }))
+const isUntouched = computed(() => !c.value.rightsReadAt && !c.value.withdrawalOfferedAt)
 const doAll = () => book.write(was => ({
-  ...was.certificateShownAt ? {} : shown(), noticeHandedAt: was.noticeHandedAt ?? (hasNotice ? moment() : null), rightsReadAt: moment(), partyConfirmed: true,
+  ...was.certificateShownAt ? {} : certificateFields(), noticeHandedAt: was.noticeHandedAt ?? (hasNotice ? moment() : null), rightsReadAt: moment(),
+    partyConfirmed: true,
   withdrawalOfferedAt: moment(), withdrawalAsked: false,
 }))
 const head = computed(() => headOf(c.value))
-const isHead = () => book.write(was => {
+const useHeadAsContact = () => book.write(was => {
   const { name, duty, identity } = headOf(was)!
   return { ...contactNamed(name, was, job.known), siteContactDuty: duty, siteContactIdentity: identity }
 })
-const tell = (partyConfirmed: boolean) => book.write(was => ({ rightsReadAt: was.rightsReadAt ?? moment(), partyConfirmed }))
-const offer = (withdrawalAsked: boolean) => book.write(was => ({ withdrawalOfferedAt: was.withdrawalOfferedAt ?? moment(), withdrawalAsked }))
-const anew = () => book.add(() => ({
+const noteRightsRead = (partyConfirmed: boolean) => book.write(was => ({ rightsReadAt: was.rightsReadAt ?? moment(), partyConfirmed }))
+const noteOffer = (withdrawalAsked: boolean) => book.write(was => ({ withdrawalOfferedAt: was.withdrawalOfferedAt ?? moment(), withdrawalAsked }))
+const restartArrival = () => book.add(() => ({
   arrival: { form: null }, write: { certificateShownAt: null, rightsReadAt: null, partyConfirmed: null, withdrawalOfferedAt: null, noticeHandedAt: null },
 }))
-const pictured = (fileId: string) => book.add(() => ({ colleague: { code: null, fileId } }))
+const onCrewPhoto = (fileId: string) => book.add(() => ({ colleague: { code: null, fileId } }))
 </script>
 
 <template>
@@ -57,13 +58,13 @@ const pictured = (fileId: string) => book.add(() => ({ colleague: { code: null, 
     <div class="pad">
       <div v-if="isAhead(book.visit, now())" class="note bad">
         手机的时钟曾经走快，记下的时间晚于现在。答题和证据都保留，服务器会标注它们的时间。
-        <button type="button" class="plain" @click="anew">从现在起，重新亮证和告知</button>
+        <button type="button" class="plain" @click="restartArrival">从现在起，重新亮证和告知</button>
       </div>
       <p v-if="unsigned" class="note">{{ unsigned }}检查须事先批准，请先联系签批。</p>
       <Step :title="`1　${book.colleague.name}到场`" :at="book.visit.colleague?.at">
         <template v-if="!book.visit.colleague">
           <RouterLink :to="`/visits/${book.id}/colleague`" class="button"><Icon name="scan" />两部手机互相扫码</RouterLink>
-          <Capture :book="book" medium="photo" word="没带手机：拍两人亮证" subject="两名检查人出示执法证件" proves="两名执法人员到场并亮证" @stored="pictured" />
+          <Capture :book="book" medium="photo" word="没带手机：拍两人亮证" subject="两名检查人出示执法证件" proves="两名执法人员到场并亮证" @stored="onCrewPhoto" />
         </template>
         <RouterLink v-if="book.visit.sighted" :to="`/visits/${book.id}/other-colleague`" class="plain">选错了人，更正</RouterLink>
       </Step>
@@ -73,7 +74,7 @@ const pictured = (fileId: string) => book.add(() => ({ colleague: { code: null, 
         <button v-else-if="job.door" type="button" class="plain" @click="showsDoor = true">给企业看入企检查码</button>
         <button v-if="!c.certificateShownAt" type="button" class="button" @click="showCards">已经出示</button>
         <template v-if="hasNotice">
-          <button type="button" class="button" :aria-pressed="!!c.noticeHandedAt" @click="hand">
+          <button type="button" class="button" :aria-pressed="!!c.noticeHandedAt" @click="toggleNotice">
             <Icon v-if="c.noticeHandedAt" name="check" />通知书已当面交给对方
           </button>
           <p class="hint">记入笔录，对方在笔录上签名即为签收。拒收的，请在任务页的“送达文书”里留置。</p>
@@ -82,19 +83,19 @@ const pictured = (fileId: string) => book.add(() => ({ colleague: { code: null, 
       <Step title="3　告知权利义务" :at="c.rightsReadAt">
         <p>{{ rightsText }}</p>
         <div class="pair">
-          <button type="button" class="button" :aria-pressed="c.partyConfirmed === true" @click="tell(true)">对方已确认</button>
-          <button type="button" class="button" :aria-pressed="c.partyConfirmed === false" @click="tell(false)">对方不确认</button>
+          <button type="button" class="button" :aria-pressed="c.partyConfirmed === true" @click="noteRightsRead(true)">对方已确认</button>
+          <button type="button" class="button" :aria-pressed="c.partyConfirmed === false" @click="noteRightsRead(false)">对方不确认</button>
         </div>
-        <Entry v-if="c.partyConfirmed === false" label="当时的情况" :value="c.confirmationNote" :save="text('confirmationNote')" :lines="2" />
+        <Entry v-if="c.partyConfirmed === false" label="当时的情况" :value="c.confirmationNote" :save="saverFor('confirmationNote')" :lines="2" />
       </Step>
       <Step title="4　问：是否申请回避" :at="c.withdrawalOfferedAt">
         <div class="pair">
-          <button type="button" class="button" :aria-pressed="!!c.withdrawalOfferedAt && !c.withdrawalAsked" @click="offer(false)">不申请</button>
-          <button type="button" class="button" :aria-pressed="c.withdrawalAsked" @click="offer(true)">申请回避</button>
+          <button type="button" class="button" :aria-pressed="!!c.withdrawalOfferedAt && !c.withdrawalAsked" @click="noteOffer(false)">不申请</button>
+          <button type="button" class="button" :aria-pressed="c.withdrawalAsked" @click="noteOffer(true)">申请回避</button>
         </div>
-        <Entry v-if="c.withdrawalAsked" label="申请的理由和处理情况" :value="c.withdrawalNote" :save="text('withdrawalNote')" :lines="2" />
+        <Entry v-if="c.withdrawalAsked" label="申请的理由和处理情况" :value="c.withdrawalNote" :save="saverFor('withdrawalNote')" :lines="2" />
       </Step>
-      <button v-if="untouched" type="button" class="button" @click="doAll"><Icon name="check" />2 至 4 都已做到，对方确认，无回避申请</button>
+      <button v-if="isUntouched" type="button" class="button" @click="doAll"><Icon name="check" />2 至 4 都已做到，对方确认，无回避申请</button>
       <Step title="5　被检查人">
         <p class="hint">照营业执照或者身份证填一次，笔录、责令改正和立案都用它。</p>
         <PartyEntries :party="c" :place="c.place" :save="change => book.write(() => change)" />
@@ -102,18 +103,18 @@ const pictured = (fileId: string) => book.add(() => ({ colleague: { code: null, 
           proves="当事人的身份和基本情况" />
       </Step>
       <Step title="6　登记现场人员">
-        <button v-if="head && head.name !== c.siteContact" type="button" class="button" @click="isHead">在场的就是{{ head.name }}（{{ head.duty }}）</button>
+        <button v-if="head && head.name !== c.siteContact" type="button" class="button" @click="useHeadAsContact">在场的就是{{ head.name }}（{{ head.duty }}）</button>
         <Entry label="现场负责人" :value="c.siteContact" :save="name => book.write(was => contactNamed(name, was, job.known))" />
-        <Entry label="职务" :value="c.siteContactDuty" :save="text('siteContactDuty')" />
-        <Entry label="身份证件号码" :value="c.siteContactIdentity" :save="text('siteContactIdentity', halfWidth)" />
+        <Entry label="职务" :value="c.siteContactDuty" :save="saverFor('siteContactDuty')" />
+        <Entry label="身份证件号码" :value="c.siteContactIdentity" :save="saverFor('siteContactIdentity', halfWidth)" />
         <b v-if="isMistyped(c.siteContactIdentity)" class="bad">身份证号码校验不对，请对照证件核对。</b>
-        <Entry label="电话" :value="c.siteContactPhone" :save="text('siteContactPhone', halfWidth)" mode="tel" />
-        <Entry label="检查地点" :value="c.place" :save="text('place')" />
+        <Entry label="电话" :value="c.siteContactPhone" :save="saverFor('siteContactPhone', halfWidth)" mode="tel" />
+        <Entry label="检查地点" :value="c.place" :save="saverFor('place')" />
       </Step>
     </div>
     <template #actions>
-      <RouterLink :to="`/visits/${book.id}/${first ? `groups/${first.id}` : 'evidence'}`" class="button filled">
-        {{ first ? '按清单查' : '去取证' }}<Icon name="onward" />
+      <RouterLink :to="`/visits/${book.id}/${firstQuestion ? `groups/${firstQuestion.id}` : 'evidence'}`" class="button filled">
+        {{ firstQuestion ? '按清单查' : '去取证' }}<Icon name="onward" />
       </RouterLink>
     </template>
   </Screen>

@@ -14,24 +14,24 @@ import ExhibitCard from './ExhibitCard.vue'
 import Recorder from './Recorder.vue'
 import Unfinished from './Unfinished.vue'
 
-/** Is anything lost? Each exhibit with what it shows and where it is. */
+/** Lists each exhibit with what it shows and where it is stored, so that the officer can see that nothing is lost. */
 const { book } = defineProps<{ book: Notebook }>()
 const router = useRouter()
 const { outlets } = book.setting.job
-const [shown, recording, room] = [ref<'all' | 'waiting' | 'confirmed'>('all'), ref<string>(), ref<number>()]
-void roomLeft().then(left => { room.value = left })
+const [shownGroup, recording, freeBytes] = [ref<'all' | 'waiting' | 'confirmed'>('all'), ref<string>(), ref<number>()]
+void roomLeft().then(left => { freeBytes.value = left })
 const { busy, run } = useBusy()
-const confirmed = computed(() => new Set(files.value.filter(file => file.confirmed).map(file => file.id)))
+const confirmedIds = computed(() => new Set(files.value.filter(file => file.confirmed).map(file => file.id)))
 const groups = computed(() => {
   const all = [...book.visit.exhibits].reverse()
-  return { all, waiting: all.filter(one => !confirmed.value.has(one.fileId)), confirmed: all.filter(one => confirmed.value.has(one.fileId)) }
+  return { all, waiting: all.filter(one => !confirmedIds.value.has(one.fileId)), confirmed: all.filter(one => confirmedIds.value.has(one.fileId)) }
 })
 const words = { all: '全部', waiting: '待传', confirmed: '已确认' }
-const unfinished = computed(() => files.value.filter(file => file.notebookId === book.id && isUnfinished(file)
+const unfinishedFiles = computed(() => files.value.filter(file => file.notebookId === book.id && isUnfinished(file)
   && file.id !== recording.value && !storing.has(file.id)))
-const describe = (fileId: string) => router.push(`/visits/${book.id}/evidence/${fileId}`)
+const openExhibit = (fileId: string) => router.push(`/visits/${book.id}/evidence/${fileId}`)
 
-const snapshot = () => run(async () => {
+const saveHourlyData = () => run(async () => {
   const cell = (text: string) => `"${/^[=+\-@]/.test(text) ? "'" : ''}${text.replace(/"/g, '""')}"`
   const rows = outlets.flatMap(outlet => outlet.factors.flatMap(factor => factor.hours.map((value, at) =>
     [cell(outlet.name), cell(factor.name), minuteText(toMillis(outlet.from) + at * 3_600_000), value ?? '无有效数据', cell(factor.unit)].join())))
@@ -44,22 +44,22 @@ const snapshot = () => run(async () => {
   <Screen :title="`证据 ${groups.all.length} 份`" :back="`/visits/${book.id}`">
     <div class="pad">
       <div class="chips">
-        <button v-for="(word, key) in words" :key="key" type="button" class="chip" :aria-pressed="shown === key" @click="shown = key">
+        <button v-for="(word, key) in words" :key="key" type="button" class="chip" :aria-pressed="shownGroup === key" @click="shownGroup = key">
           {{ word }} {{ groups[key].length }}
         </button>
       </div>
-      <p v-if="room !== undefined && room < little" class="note">手机只剩约 {{ sizeText(room) }}，长录像可能存不下。</p>
-      <template v-if="!book.visit.closedAt"><Unfinished v-for="row in unfinished" :key="row.id" :book="book" :row="row" /></template>
-      <ExhibitCard v-for="one in groups[shown]" :key="one.fileId" :book="book" :exhibit="one" />
+      <p v-if="freeBytes !== undefined && freeBytes < little" class="note">手机只剩约 {{ sizeText(freeBytes) }}，长录像可能存不下。</p>
+      <template v-if="!book.visit.closedAt"><Unfinished v-for="row in unfinishedFiles" :key="row.id" :book="book" :row="row" /></template>
+      <ExhibitCard v-for="one in groups[shownGroup]" :key="one.fileId" :book="book" :exhibit="one" />
       <template v-if="!book.visit.closedAt">
         <Capture :book="book" word="从相册或文件加入" />
-        <button v-if="outlets.length" type="button" class="plain" :disabled="busy" @click="snapshot">把近 72 小时的监测数据存为证据</button>
+        <button v-if="outlets.length" type="button" class="plain" :disabled="busy" @click="saveHourlyData">把近 72 小时的监测数据存为证据</button>
       </template>
     </div>
     <template v-if="!book.visit.closedAt" #actions>
-      <Capture :book="book" medium="film" word="录像" @stored="describe" />
-      <Capture :book="book" medium="photo" word="拍照" filled @stored="describe" />
-      <Recorder v-model="recording" :book="book" @stored="describe" />
+      <Capture :book="book" medium="film" word="录像" @stored="openExhibit" />
+      <Capture :book="book" medium="photo" word="拍照" filled @stored="openExhibit" />
+      <Recorder v-model="recording" :book="book" @stored="openExhibit" />
     </template>
   </Screen>
 </template>

@@ -8,14 +8,14 @@ import Icon from '../ui/Icon.vue'
 import { Hindrance, useBusy } from '../ui/feedback'
 import Screen from '../ui/Screen.vue'
 
-/** A code out and a code back between the two phones. What comes back must be the colleague's, and about this. */
+/** An exchange of codes between the two phones. The reply must come from the colleague's phone and refer to `about`. */
 const props = defineProps<{
   book: Notebook, title: string, back: string, code: string, about: string, does: string, take: (code: string) => Promise<unknown>
 }>()
 const scanning = ref(false)
 const { run } = useBusy()
 
-const read = (text: string) => run(async () => {
+const onScanned = (text: string) => run(async () => {
   const code = readCode(text)
   if (code.kind !== 'vouch' || code.personId !== props.book.colleague.personId) throw new Hindrance(`这不是${props.book.colleague.name}的手机回的码。`)
   if (code.about !== props.about) throw new Hindrance('这个码回的不是现在这一步。请让对方重新扫您的码。')
@@ -25,7 +25,7 @@ const read = (text: string) => run(async () => {
 
 <template>
   <Screen :title="title" :back="back" white>
-    <div v-if="scanning" class="pad"><Scanner @read="read" /></div>
+    <div v-if="scanning" class="pad"><Scanner @read="onScanned" /></div>
     <template v-else>
       <div class="pad"><h2>请{{ book.colleague.name }}扫这个码</h2><Code :text="code" label="给同事扫的码" /></div>
       <ol class="rows">

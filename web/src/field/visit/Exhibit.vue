@@ -14,17 +14,18 @@ import Glimpse from './Glimpse.vue'
 /** What an exhibit shows and proves (评查细则 item 5). The file itself never changes. */
 const { book } = defineProps<{ book: Notebook }>()
 const fileId = String(useRoute().params.file)
-const from = (history.state as { back?: string } | null)?.back
+const previousPath = (history.state as { back?: string } | null)?.back
 const isClue = book.visit.sighted?.secondId === null
-const [leave, retake] = isClue ? ['不用这一份', '仍用这一份'] : ['不列入笔录', '重新列入笔录']
-const back = isClue ? `/found/${book.id}` : from?.startsWith(`/visits/${book.id}`) && !from.includes('/evidence/') ? from : `/visits/${book.id}/evidence`
+const [excludeLabel, includeLabel] = isClue ? ['不用这一份', '仍用这一份'] : ['不列入笔录', '重新列入笔录']
+const back = isClue ? `/found/${book.id}` : previousPath?.startsWith(`/visits/${book.id}`) && !previousPath.includes('/evidence/') ? previousPath
+  : `/visits/${book.id}/evidence`
 const exhibit = computed(() => book.visit.exhibits.find(one => one.fileId === fileId))
-// Without a checklist the interview is what follows the photos.
-const goesOn = book.writes && !isClue && !book.form && !book.visit.closedAt && book.visit.content.interviews.length === 0
+// Without a checklist, the interview follows the photos.
+const offersInterview = book.writes && !isClue && !book.form && !book.visit.closedAt && book.visit.content.interviews.length === 0
 const address = ref('')
 const { busy, run } = useBusy()
 
-const caption = (change: Partial<Caption>) => book.add(() => {
+const saveCaption = (change: Partial<Caption>) => book.add(() => {
   const { subject, proves, place, left } = exhibit.value!
   return { caption: { fileId, subject, proves, place, left, ...change } }
 })
@@ -49,15 +50,15 @@ onBeforeUnmount(() => URL.revokeObjectURL(address.value))
       <p v-if="book.visit.closedAt">{{ exhibit.subject }}：{{ exhibit.proves }}</p>
       <template v-else>
         <Entry :label="exhibit.medium === 'sound' ? '录音的摘要' : exhibit.medium === 'paper' ? '是什么，谁提供的' : '拍摄对象'" :value="exhibit.subject"
-          :lines="exhibit.medium === 'sound' ? 3 : undefined" :save="subject => caption({ subject })" />
-        <Entry label="证明内容" :value="exhibit.proves" :lines="2" :save="proves => caption({ proves })" />
-        <Entry label="地点" :value="exhibit.place" :placeholder="book.visit.content.place" :save="place => caption({ place })" />
-        <button type="button" class="plain" @click="caption({ left: !exhibit.left })">{{ exhibit.left ? retake : `${leave}（原件仍然保留）` }}</button>
+          :lines="exhibit.medium === 'sound' ? 3 : undefined" :save="subject => saveCaption({ subject })" />
+        <Entry label="证明内容" :value="exhibit.proves" :lines="2" :save="proves => saveCaption({ proves })" />
+        <Entry label="地点" :value="exhibit.place" :placeholder="book.visit.content.place" :save="place => saveCaption({ place })" />
+        <button type="button" class="plain" @click="saveCaption({ left: !exhibit.left })">{{ exhibit.left ? includeLabel : `${excludeLabel}（原件仍然保留）` }}</button>
       </template>
       <p class="hint">{{ fullText(exhibit.at) }}，{{ exhibit.name }}，{{ sizeText(exhibit.size) }}<br>SHA-256 {{ exhibit.sha256 }}</p>
     </div>
     <template #actions>
-      <RouterLink v-if="goesOn" :to="`/visits/${book.id}/talks/0`" class="button" replace>取证完毕，去询问</RouterLink>
+      <RouterLink v-if="offersInterview" :to="`/visits/${book.id}/talks/0`" class="button" replace>取证完毕，去询问</RouterLink>
       <RouterLink :to="back" class="button filled" replace>好了</RouterLink>
     </template>
   </Screen>

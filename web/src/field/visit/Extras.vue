@@ -16,7 +16,7 @@ import Capture from './Capture.vue'
 import Gauge from './Gauge.vue'
 import Glimpse from './Glimpse.vue'
 
-/** What no question asked for: further measurements, samples, and what the party puts right on the spot. */
+/** Entries outside the checklist: further measurements, samples, and corrections that the party makes on the spot. */
 const { book } = defineProps<{ book: Notebook }>()
 type List = 'measurements' | 'samples' | 'putRight'
 type Item<L extends List> = NonNullable<Content[L]>[number]
@@ -27,27 +27,27 @@ const moment = () => isoText(now())
 const add = <L extends List>(list: L, item: Item<L>) => book.write(was => ({ [list]: [...was[list] ?? [], item] }))
 const change = <L extends List>(list: L, at: number, to: (was: Item<L>) => Partial<Item<L>>) =>
   book.write(was => ({ [list]: was[list]!.map((one, index) => index === at ? { ...one, ...to(one) } : one) }))
-// The note that brought it stays in the notebook.
-const strike = (list: List, at: number) => book.write(was => ({ [list]: (was[list] as unknown[]).filter((_, index) => index !== at) }))
+// Removes an item from a list. The note that added the item stays in the notebook.
+const removeItem = (list: List, at: number) => book.write(was => ({ [list]: (was[list] as unknown[]).filter((_, index) => index !== at) }))
 
-const measurable = book.setting.job.outlets.flatMap(outlet => outlet.factors.filter(factor => factor.bound).map(factor => ({ outlet, factor })))
-function measure(event: Event) {
+const limitedFactors = book.setting.job.outlets.flatMap(outlet => outlet.factors.filter(factor => factor.bound).map(factor => ({ outlet, factor })))
+function addMeasurement(event: Event) {
   const select = event.target as HTMLSelectElement
-  const { outlet, factor } = measurable[Number(select.value)] ?? {}
+  const { outlet, factor } = limitedFactors[Number(select.value)] ?? {}
   select.value = ''
   const what = { point: outlet?.name ?? '', item: factor?.name ?? '', unit: factor?.unit ?? '' }
   return add('measurements', blankMeasurement(c.value.measurements, moment(), what, { outletId: outlet?.id ?? null, factor: factor?.code ?? null }))
 }
 
-function sample(bottle: string) {
+function addSample(bottle: string) {
   if (bottle && c.value.samples?.some(one => one.bottle === bottle)) throw new Hindrance('这个样品瓶已经登记过了。')
   scanning.value = false
   return add('samples', { bottle, seal: '', point: c.value.samples?.slice(-1)[0]?.point ?? '', factors: '', at: moment() })
 }
-function scanned(text: string) {
+function onScanned(text: string) {
   const code = readCode(text)
   if (code.kind !== 'bottle') throw new Hindrance('这不是样品瓶的标签。')
-  return sample(code.bottle)
+  return addSample(code.bottle)
 }
 const sampleFields = { bottle: '样品编号', seal: '封条号', point: '采样点位', factors: '监测项目' }
 const code = (field: string, typed: string) => field === 'bottle' || field === 'seal' ? halfWidth(typed) : typed
@@ -55,7 +55,7 @@ const code = (field: string, typed: string) => field === 'bottle' || field === '
 const photos = computed(() => listed(book.visit).filter(one => one.medium === 'photo'))
 const photoOf = (sha256: string) => photos.value.find(one => one.sha256 === sha256)
 const hashOf = (fileId: string) => book.visit.exhibits.find(one => one.fileId === fileId)!.sha256
-const mend = (at: number, to: Partial<Schemas['PutRight']>) => change('putRight', at, () => to)
+const updateCorrection = (at: number, to: Partial<Schemas['PutRight']>) => change('putRight', at, () => to)
 </script>
 
 <template>
@@ -66,7 +66,7 @@ const mend = (at: number, to: Partial<Schemas['PutRight']>) => change('putRight'
           {{ one.point }}，{{ one.item }} {{ one.value }} {{ unitText(one.unit) }}
         </RouterLink>
         <section v-else class="card">
-          <div class="line"><h3>测量 {{ one.point }}</h3><button type="button" class="plain" @click="strike('measurements', at)">划掉</button></div>
+          <div class="line"><h3>测量 {{ one.point }}</h3><button type="button" class="plain" @click="removeItem('measurements', at)">划掉</button></div>
           <template v-if="!one.gauging?.outletId">
             <Entry label="点位" :value="one.point" :save="point => change('measurements', at, () => ({ point }))" />
             <div class="pair">
@@ -79,39 +79,40 @@ const mend = (at: number, to: Partial<Schemas['PutRight']>) => change('putRight'
       </template>
       <label class="field">
         加一项测量
-        <select @change="measure">
+        <select @change="addMeasurement">
           <option value="">选排放口和项目</option>
-          <option v-for="({ outlet, factor }, at) in measurable" :key="at" :value="at">{{ outlet.name }}，{{ factor.name }}</option>
+          <option v-for="({ outlet, factor }, at) in limitedFactors" :key="at" :value="at">{{ outlet.name }}，{{ factor.name }}</option>
           <option :value="-1">其他点位或项目</option>
         </select>
       </label>
 
       <section v-for="(one, at) in c.samples" :key="one.at" class="card">
-        <div class="line"><h3>样品，{{ minuteText(one.at).slice(11) }} 采</h3><button type="button" class="plain" @click="strike('samples', at)">划掉</button></div>
+        <div class="line"><h3>样品，{{ minuteText(one.at).slice(11) }} 采</h3><button type="button" class="plain"
+          @click="removeItem('samples', at)">划掉</button></div>
         <Entry v-for="(label, field) in sampleFields" :key="field" :label="label" :value="one[field]"
           :save="typed => change('samples', at, () => ({ [field]: code(field, typed) }))" />
       </section>
-      <Scanner v-if="scanning" @read="scanned" />
+      <Scanner v-if="scanning" @read="onScanned" />
       <div class="pair">
         <button type="button" class="button" @click="scanning = !scanning"><Icon name="scan" />扫样品瓶</button>
-        <button type="button" class="button" @click="sample('')">手填样品</button>
+        <button type="button" class="button" @click="addSample('')">手填样品</button>
       </div>
 
       <section v-for="(one, at) in c.putRight" :key="`${at} ${c.putRight?.length}`" class="card">
-        <div class="line"><h3>当场改正</h3><button type="button" class="plain" @click="strike('putRight', at)">划掉</button></div>
-        <Entry label="改正内容" :value="one.what" :lines="2" :save="what => mend(at, { what })" />
+        <div class="line"><h3>当场改正</h3><button type="button" class="plain" @click="removeItem('putRight', at)">划掉</button></div>
+        <Entry label="改正内容" :value="one.what" :lines="2" :save="what => updateCorrection(at, { what })" />
         <div v-if="photoOf(one.before)" class="line"><Glimpse :book="book" :exhibit="photoOf(one.before)!" /><span class="hint">改正前</span></div>
         <template v-else>
           <Capture :book="book" medium="photo" word="拍改正前" subject="改正前的情况" :proves="one.what || '检查时存在的问题'"
-            @stored="id => mend(at, { before: hashOf(id) })" />
+            @stored="id => updateCorrection(at, { before: hashOf(id) })" />
           <div class="chips earlier">
             <button v-for="photo in photos" :key="photo.fileId" type="button" class="plain" :aria-label="`用已拍的：${photo.subject}`"
-              @click="mend(at, { before: photo.sha256 })"><Glimpse :book="book" :exhibit="photo" /></button>
+              @click="updateCorrection(at, { before: photo.sha256 })"><Glimpse :book="book" :exhibit="photo" /></button>
           </div>
         </template>
         <div v-if="photoOf(one.after)" class="line"><Glimpse :book="book" :exhibit="photoOf(one.after)!" /><span class="hint">改正后</span></div>
         <Capture v-else :book="book" medium="photo" word="拍改正后" subject="改正后的情况" proves="被检查人当场改正"
-          @stored="id => mend(at, { after: hashOf(id), at: moment() })" />
+          @stored="id => updateCorrection(at, { after: hashOf(id), at: moment() })" />
       </section>
       <button type="button" class="button" @click="add('putRight', { what: '', before: '', after: '', at: moment() })"><Icon name="plus" />对方已当场改正</button>
     </div>

@@ -8,26 +8,26 @@ import Entry from '../ui/Entry.vue'
 import Icon from '../ui/Icon.vue'
 import Screen from '../ui/Screen.vue'
 
-/** The parts of the record as the answers wrote them. The officer rewrites; what the answers had written is kept beside it. */
+/** The parts of the record, drafted from the answers. The officer may rewrite a part; the draft is stored beside the new text. */
 const { book } = defineProps<{ book: Notebook }>()
 const draft = computed(() => drafted(book.setting.job, book.form, book.visit))
 const c = computed(() => completed(book.visit.content, draft.value))
-const signs = computed(() => drafted(book.setting.job, book.form, { ...book.visit, content: { ...book.visit.content, found: true } }).violation !== ''
+const hasSigns = computed(() => drafted(book.setting.job, book.form, { ...book.visit, content: { ...book.visit.content, found: true } }).violation !== ''
   || (!!book.form && asked(book.form, book.visit.content.answers).some(isFinding)))
-const without = (was: Record<string, string> | null, part: Part) => Object.fromEntries(Object.entries(was ?? {}).filter(([name]) => name !== part))
+const omitPart = (was: Record<string, string> | null, part: Part) => Object.fromEntries(Object.entries(was ?? {}).filter(([name]) => name !== part))
 
-const write = (part: Part, text: string) => book.write(was =>
-  ({ [part]: text, drafted: text === draft.value[part] ? without(was.drafted, part) : { ...was.drafted, [part]: draft.value[part] } }))
+const savePart = (part: Part, text: string) => book.write(was =>
+  ({ [part]: text, drafted: text === draft.value[part] ? omitPart(was.drafted, part) : { ...was.drafted, [part]: draft.value[part] } }))
 
-// Where nothing points to a violation, the conclusion and the step to the reading are one tap.
+// Where nothing points to a violation, one tap records the conclusion and opens the text for reading.
 const router = useRouter()
-const clean = computed(() => c.value.found === null && !signs.value && !c.value.violation && !c.value.putRight?.length)
+const isClean = computed(() => c.value.found === null && !hasSigns.value && !c.value.violation && !c.value.putRight?.length)
 async function findNothing() {
   await book.write(() => ({ found: false }))
   await router.push(`/visits/${book.id}/read`)
 }
 
-// So that the office has the sentences too, should this phone never be heard of again.
+// Saves the sentences now, so that the office has them even if this phone never connects again.
 onMounted(() => book.visit.sheet ? undefined : book.write(() => Object.fromEntries(parts.map(([part]) => [part, c.value[part]]))))
 </script>
 
@@ -38,21 +38,21 @@ onMounted(() => book.visit.sheet ? undefined : book.write(() => Object.fromEntri
         <button type="button" class="button" :aria-pressed="c.found === true" @click="book.write(() => ({ found: true }))">发现违法行为</button>
         <button type="button" class="button" :aria-pressed="c.found === false" @click="book.write(() => ({ found: false }))">没有发现</button>
       </div>
-      <p v-if="c.found === false && signs" class="note">有答“否”的题，或者超出限值的读数。确实不构成违法的，请在“其他”里写明理由。</p>
+      <p v-if="c.found === false && hasSigns" class="note">有答“否”的题，或者超出限值的读数。确实不构成违法的，请在“其他”里写明理由。</p>
       <template v-for="[part, title] in parts" :key="part">
-        <Entry :label="title" :value="c[part]" :lines="2" :save="text => write(part, text)"
-          :placeholder="part === 'other' || (part === 'measures' && !c.found) ? '可以不写' : part === 'violation' && clean ? '没有发现的不用写' : '必填'" />
+        <Entry :label="title" :value="c[part]" :lines="2" :save="text => savePart(part, text)"
+          :placeholder="part === 'other' || (part === 'measures' && !c.found) ? '可以不写' : part === 'violation' && isClean ? '没有发现的不用写' : '必填'" />
         <div v-if="(c.drafted?.[part] ?? draft[part]) !== draft[part]" class="note">
           <p>您改写之后，答题或证据变了。按现在的答题是：{{ draft[part] || '（没有内容）' }}</p>
           <div class="pair">
-            <button type="button" class="plain" @click="write(part, draft[part])">改用这段</button>
-            <button type="button" class="plain" @click="write(part, c[part])">保留我的修改</button>
+            <button type="button" class="plain" @click="savePart(part, draft[part])">改用这段</button>
+            <button type="button" class="plain" @click="savePart(part, c[part])">保留我的修改</button>
           </div>
         </div>
       </template>
     </div>
     <template #actions>
-      <button v-if="clean" type="button" class="button filled" @click="findNothing">没有发现违法，读全文<Icon name="onward" /></button>
+      <button v-if="isClean" type="button" class="button filled" @click="findNothing">没有发现违法，读全文<Icon name="onward" /></button>
       <RouterLink v-else :to="`/visits/${book.id}/read`" class="button filled">结束检查，读全文<Icon name="onward" /></RouterLink>
     </template>
   </Screen>

@@ -16,67 +16,68 @@ import Entry from '../ui/Entry.vue'
 import Icon from '../ui/Icon.vue'
 import { Hindrance } from '../ui/feedback'
 
-/** Is this reading over the limit, and does the monitor agree? The limit is on the phone; the monitor's value is asked for, never guessed. */
+/** Shows whether a reading exceeds the limit, and whether the monitor agrees. The limit is on the phone; the monitor's value is fetched, never guessed. */
 const props = defineProps<{ book: Notebook, measurement: Measurement, change: (change: (was: Measurement) => Partial<Measurement>) => Promise<unknown> }>()
 const state = computed(() => gauged(props.book.setting.job, props.measurement))
-const gauging = (change: Partial<Schemas['Gauging']>) => props.change(was =>
+const saveGauging = (change: Partial<Schemas['Gauging']>) => props.change(was =>
   ({ gauging: { ...was.gauging!, ...change }, method: change.instrument ?? was.method }))
 const scanning = ref(false)
 
-// A keypad for numbers has neither L nor <, so a switch writes the sign.
-const below = computed(() => undetected(props.measurement.value))
-const mayBeUndetected = computed(() => !!below.value || ((!props.measurement.value || (state.value.measured ?? 0) > 0) && !state.value.bound?.lower))
+// A numeric keypad has neither L nor <, so a toggle adds the sign for a value below the detection limit.
+const belowDetection = computed(() => undetected(props.measurement.value))
+const mayBeUndetected = computed(() => !!belowDetection.value || ((!props.measurement.value || (state.value.measured ?? 0) > 0) && !state.value.bound?.lower))
 const switchUndetected = () => props.change(({ value }) => ({ value: undetected(value) ? undetected(value)?.limit ?? '' : value ? `${value}L` : '未检出' }))
 
-async function scanned(text: string) {
+async function onScanned(text: string) {
   const code = readCode(text)
   if (code.kind !== 'instrument') throw new Hindrance('这不是仪器的标签。')
   scanning.value = false
-  await gauging({ instrument: `${code.name} ${code.number}`, calibratedUntil: code.calibratedUntil })
-  // Without a network the officer types the day.
-  const known = code.archive && online.value ? await get(`/api/public/equipment/${code.archive}`).catch(() => undefined) : undefined
-  if (known) await gauging({ instrument: `${known.kindName} ${known.number}`, calibratedUntil: known.calibratedUntil })
+  await saveGauging({ instrument: `${code.name} ${code.number}`, calibratedUntil: code.calibratedUntil })
+  // Without a network, the officer types the calibration's expiry date.
+  const equipment = code.archive && online.value ? await get(`/api/public/equipment/${code.archive}`).catch(() => undefined) : undefined
+  if (equipment) await saveGauging({ instrument: `${equipment.kindName} ${equipment.number}`, calibratedUntil: equipment.calibratedUntil })
 }
 
-/** Null when the monitor said nothing then; undefined while it has not been asked. */
+/** The monitor's reading: null if it has none for that time; undefined until it has been fetched. */
 const monitor = shallowRef<Schemas['SiteDataMoment'] | null>()
 watch([online, () => props.measurement.at, () => state.value.outlet?.id, () => state.value.measured !== undefined], async (_now, _was, onStale) => {
   const { outlet, factor, measured } = state.value
   let stale = false
   onStale(() => { stale = true })
-  const said = online.value && outlet && factor && measured !== undefined
+  const reading = online.value && outlet && factor && measured !== undefined
     ? await get(`/api/field/outlets/${outlet.id}/minute`, { factor: factor.code, at: props.measurement.at }).then(answer => answer.monitor, () => undefined)
     : undefined
-  if (!stale) monitor.value = said
+  if (!stale) monitor.value = reading
 }, { immediate: true })
 
-// The record says it too, unless its text was read already.
-watch(monitor, said => said && !props.book.visit.sheet ? gauging({ monitor: monitorText(said, props.measurement.unit) }) : undefined)
-const again = () => props.change(() => ({ at: isoText(now()) }))
+// The monitor's reading also goes into the record, unless the record's text has already been read.
+watch(monitor, reading => reading && !props.book.visit.sheet ? saveGauging({ monitor: monitorText(reading, props.measurement.unit) }) : undefined)
+const noteRemeasured = () => props.change(() => ({ at: isoText(now()) }))
 
-const told = computed(() => state.value.reference === undefined ? monitor.value?.value : monitor.value?.converted ?? undefined)
+const monitored = computed(() => state.value.reference === undefined ? monitor.value?.value : monitor.value?.converted ?? undefined)
 const verdict = computed(() => {
   const { held, bound, over } = state.value
   if (!over) return '没有超出限值'
-  if (told.value !== undefined && told.value <= bound!.upper && told.value >= (bound!.lower ?? -Infinity)) return '您测的超限，自动监测没超'
+  if (monitored.value !== undefined && monitored.value <= bound!.upper && monitored.value >= (bound!.lower ?? -Infinity)) return '您测的超限，自动监测没超'
   return bound!.lower === null && bound!.upper > 0 ? `超过限值 ${numberText((held! / bound!.upper - 1) * 100, 1)} %` : '超出限值范围'
 })
 const x = (value: number) =>
-  12 + 316 * Math.max(0, value) / (Math.max(state.value.bound!.upper * 1.5, (state.value.held ?? 0) * 1.15, (told.value ?? 0) * 1.15) || 1)
-const inside = (at: number) => Math.min(266, Math.max(74, at))
+  12 + 316 * Math.max(0, value) / (Math.max(state.value.bound!.upper * 1.5, (state.value.held ?? 0) * 1.15, (monitored.value ?? 0) * 1.15) || 1)
+const clampX = (at: number) => Math.min(266, Math.max(74, at))
 </script>
 
 <template>
   <div class="pair figures">
     <Entry :label="`${measurement.item}${state.reference === undefined ? '' : '实测'} ${shownUnit(measurement.unit)}`" :value="measurement.value" mode="decimal"
       :save="typed => change(() => ({ value: figures(typed) }))" />
-    <Entry v-if="state.reference !== undefined" label="氧含量，%" :value="measurement.gauging?.oxygen" mode="decimal" :save="oxygen => gauging({ oxygen })" />
+    <Entry v-if="state.reference !== undefined" label="氧含量，%" :value="measurement.gauging?.oxygen" mode="decimal" :save="oxygen => saveGauging({ oxygen })" />
   </div>
   <div v-if="mayBeUndetected" class="chips">
-    <button type="button" class="chip" :aria-pressed="!!below" @click="switchUndetected">{{ below?.limit ?? state.measured ? '未检出，这是检出限' : '未检出' }}</button>
+    <button type="button" class="chip" :aria-pressed="!!belowDetection"
+      @click="switchUndetected">{{ belowDetection?.limit ?? state.measured ? '未检出，这是检出限' : '未检出' }}</button>
   </div>
   <template v-if="measurement.value">
-    <p v-if="below" class="hint">{{ below.limit ? '笔录写“未检出”和检出限，不与限值比较。' : '笔录写“未检出”，不与限值比较。知道检出限的，先填检出限，再点“未检出”。' }}</p>
+    <p v-if="belowDetection" class="hint">{{ belowDetection.limit ? '笔录写“未检出”和检出限，不与限值比较。' : '笔录写“未检出”，不与限值比较。知道检出限的，先填检出限，再点“未检出”。' }}</p>
     <p v-else-if="state.measured === undefined" class="note">请只填数值。低于检出限的，写 0.05L、&lt;0.05、ND 或者未检出。</p>
     <p v-else-if="!state.bound" class="hint">手机里没有这个排放口这一项的限值，没有比对。</p>
     <p v-else-if="state.held === undefined" class="note">
@@ -90,11 +91,11 @@ const inside = (at: number) => Math.min(266, Math.max(74, at))
         <template v-if="state.bound.lower !== null">
           <path class="beyond" :d="`M12 52H${x(state.bound.lower)}`" /><path class="limit" :d="`M${x(state.bound.lower)} 36v34`" />
         </template>
-        <text class="red" :x="inside(x(state.bound.upper))" y="86">限值 {{ boundText(state.bound) }}</text>
-        <template v-if="told !== undefined">
-          <circle class="told" :cx="x(told)" cy="52" r="9" /><text :x="inside(x(told))" y="108">自动监测 {{ numberText(told, 2) }}</text>
+        <text class="red" :x="clampX(x(state.bound.upper))" y="86">限值 {{ boundText(state.bound) }}</text>
+        <template v-if="monitored !== undefined">
+          <circle class="told" :cx="x(monitored)" cy="52" r="9" /><text :x="clampX(x(monitored))" y="108">自动监测 {{ numberText(monitored, 2) }}</text>
         </template>
-        <circle class="own" :cx="x(state.held)" cy="52" r="9" /><text class="figure" :x="inside(x(state.held))"
+        <circle class="own" :cx="x(state.held)" cy="52" r="9" /><text class="figure" :x="clampX(x(state.held))"
           y="28">您测的 {{ heldText(state.held, state.bound) }}</text>
       </svg>
       <p class="hint">{{ state.reference === undefined ? '' : `按氧含量 ${state.reference} % 折算；` }}{{ state.bound.period }}限值，{{ state.bound.source }}</p>
@@ -104,14 +105,14 @@ const inside = (at: number) => Math.min(266, Math.max(74, at))
       </p>
       <p v-else>{{ monitor === null ? '前后十分钟自动监测没有数据。' : '没信号，联网后自动比对。请拍下站房屏幕。' }}</p>
     </div>
-    <p class="line hint">{{ minuteText(measurement.at).slice(11) }} 测得<button type="button" class="plain" @click="again">这是刚才重测的</button></p>
-    <Scanner v-if="scanning" @read="scanned" />
+    <p class="line hint">{{ minuteText(measurement.at).slice(11) }} 测得<button type="button" class="plain" @click="noteRemeasured">这是刚才重测的</button></p>
+    <Scanner v-if="scanning" @read="onScanned" />
     <div class="line instrument">
-      <Entry label="仪器和编号" :value="measurement.gauging?.instrument" :save="instrument => gauging({ instrument })" />
+      <Entry label="仪器和编号" :value="measurement.gauging?.instrument" :save="instrument => saveGauging({ instrument })" />
       <button type="button" class="plain" aria-label="扫仪器的标签" @click="scanning = !scanning"><Icon name="scan" :size="28" /></button>
     </div>
     <Entry label="检定有效到" type="date" :value="measurement.gauging?.calibratedUntil"
-      :save="day => gauging({ calibratedUntil: /^\d{4}-\d\d-\d\d$/.test(day) ? day : null })" />
+      :save="day => saveGauging({ calibratedUntil: /^\d{4}-\d\d-\d\d$/.test(day) ? day : null })" />
     <p v-if="unfit(measurement)" class="note">{{ unfit(measurement) }}，笔录里会写明。</p>
   </template>
 </template>

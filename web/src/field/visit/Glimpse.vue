@@ -5,26 +5,26 @@ import type { Notebook } from '../notebook/notebook'
 import type { Taken } from '../notebook/notes'
 import Icon from '../ui/Icon.vue'
 
-/** The small picture of an exhibit. It is opened once it comes near the screen, or at once for printing. */
+/** The thumbnail of an exhibit. It is loaded when it comes near the viewport, or at once for printing. */
 const props = defineProps<{ book: Notebook, exhibit: Taken, atOnce?: boolean }>()
-const [box, address, opened] = [ref<HTMLElement>(), ref(''), ref(false)]
-const near = new IntersectionObserver(seen => { if (seen.some(one => one.isIntersecting)) void show() }, { rootMargin: '400px' })
+const [box, address, isLoaded] = [ref<HTMLElement>(), ref(''), ref(false)]
+const observer = new IntersectionObserver(seen => { if (seen.some(one => one.isIntersecting)) void loadThumbnail() }, { rootMargin: '400px' })
 
-async function show() {
-  near.disconnect()
+async function loadThumbnail() {
+  observer.disconnect()
   const picture = await glimpse(props.book, props.exhibit.fileId)
   if (picture) address.value = URL.createObjectURL(picture)
-  opened.value = true
+  isLoaded.value = true
 }
 
-onMounted(() => props.atOnce ? show() : near.observe(box.value!))
-onBeforeUnmount(() => { near.disconnect(); URL.revokeObjectURL(address.value) })
+onMounted(() => props.atOnce ? loadThumbnail() : observer.observe(box.value!))
+onBeforeUnmount(() => { observer.disconnect(); URL.revokeObjectURL(address.value) })
 </script>
 
 <template>
   <span ref="box" class="glimpse">
     <img v-if="address" :src="address" alt="">
-    <span v-else-if="atOnce && opened">这种格式在手机上显示不了，原件已保存，请在办公室看</span>
+    <span v-else-if="atOnce && isLoaded">这种格式在手机上显示不了，原件已保存，请在办公室看</span>
     <Icon v-else :name="exhibit.medium === 'photo' || exhibit.medium === 'signature' ? 'camera' : exhibit.medium" :size="32" />
   </span>
 </template>

@@ -14,7 +14,7 @@ import ExhibitCard from './ExhibitCard.vue'
 import QuestionCapture from './QuestionCapture.vue'
 import QuestionRow from './QuestionRow.vue'
 
-/** One group of the checklist on a screen. The address names any of its questions. */
+/** Shows one group of the checklist. The URL may name any question of the group. */
 const { book } = defineProps<{ book: Notebook }>()
 const [router, id, here] = [useRouter(), String(useRoute().params.item), `/visits/${book.id}`]
 const { busy, run } = useBusy()
@@ -22,44 +22,44 @@ const all = computed(() => book.form ? asked(book.form, book.visit.content.answe
 const groups = computed(() => grouped(all.value))
 
 // An answer on this screen may hide the named question, but never the first of its group.
-const first = (groups.value.find(some => some.some(one => one.question.id === id)) ?? groups.value[0])?.[0]?.question.id
-const at = computed(() => groups.value.findIndex(some => some.some(one => one.question.id === first)))
+const firstId = (groups.value.find(items => items.some(one => one.question.id === id)) ?? groups.value[0])?.[0]?.question.id
+const at = computed(() => groups.value.findIndex(items => items.some(one => one.question.id === firstId)))
 const group = computed(() => groups.value[at.value] ?? [])
-const open = computed(() => openChecks(group.value))
-const pathOf = (some: Asked[] | undefined) => some && `${here}/groups/${some[0]!.question.id}`
-const onward = computed(() => pathOf(groups.value[at.value + 1]) ?? (book.writes && !all.value.some(isFinding) ? `${here}/facts` : here))
+const openItems = computed(() => openChecks(group.value))
+const pathOf = (items: Asked[] | undefined) => items && `${here}/groups/${items[0]!.question.id}`
+const nextPath = computed(() => pathOf(groups.value[at.value + 1]) ?? (book.writes && !all.value.some(isFinding) ? `${here}/facts` : here))
 
-const tried = ref(false)
+const hasTried = ref(false)
 const lacksOf = ({ question, answer }: Asked) => book.writes ? lacksOfAnswer(question, answer, isPictured(book, question.id), all.value) : []
-const shownLacks = (one: Asked) => one.answer?.answer || (tried.value && !cleanAnswer(one.question)) ? lacksOf(one) : []
-const unfinished = (some: Asked[]) => some.find(one => lacksOf(one).length > 0 || openChecks([one]).length > 0)
-const folded = ({ question }: Asked) => !!question.factor || (!question.key && ['text', 'number', 'day'].includes(question.answerType))
+const shownLacks = (one: Asked) => one.answer?.answer || (hasTried.value && !cleanAnswer(one.question)) ? lacksOf(one) : []
+const findUnfinished = (items: Asked[]) => items.find(one => lacksOf(one).length > 0 || openChecks([one]).length > 0)
+const isFolded = ({ question }: Asked) => !!question.factor || (!question.key && ['text', 'number', 'day'].includes(question.answerType))
 
-// 未发现问题 is said only of questions that have been on the screen, between the title and the buttons.
-const [list, seen] = [ref<HTMLElement>(), reactive(new Set<string | undefined>())]
-const unseen = computed(() => open.value.filter(one => !seen.has(one.question.id)))
+// 未发现问题 is recorded only for questions that have been visible between the title and the buttons.
+const [list, seenIds] = [ref<HTMLElement>(), reactive(new Set<string | undefined>())]
+const unseenItems = computed(() => openItems.value.filter(one => !seenIds.has(one.question.id)))
 const rows = () => [...list.value?.querySelectorAll<HTMLElement>('[data-item]') ?? []]
-const show = (item: string) => rows().find(row => row.dataset.item === item)?.scrollIntoView()
+const scrollToItem = (item: string) => rows().find(row => row.dataset.item === item)?.scrollIntoView()
 const watcher = new IntersectionObserver(crossed => {
-  for (const one of crossed) if (one.isIntersecting) seen.add((one.target as HTMLElement).dataset.item)
+  for (const one of crossed) if (one.isIntersecting) seenIds.add((one.target as HTMLElement).dataset.item)
 }, { rootMargin: '-130px 0px -130px' })
 watch([list, group], () => rows().forEach(row => watcher.observe(row)), { flush: 'post' })
-onMounted(() => { if (id !== first) requestAnimationFrame(() => show(id)) })
+onMounted(() => { if (id !== firstId) requestAnimationFrame(() => scrollToItem(id)) })
 onBeforeUnmount(() => watcher.disconnect())
 
 async function goOn() {
-  if (unseen.value[0]) return show(unseen.value[0].question.id)
-  await Promise.all(open.value.map(({ question }) => book.answer(question.id, nothingFound(question))))
+  if (unseenItems.value[0]) return scrollToItem(unseenItems.value[0].question.id)
+  await Promise.all(openItems.value.map(({ question }) => book.answer(question.id, nothingFound(question))))
   await book.settled()
   // These answers may have brought up further questions.
-  const left = unfinished(group.value)
-  tried.value = true
-  if (left) show(left.question.id)
-  else await router.replace(onward.value)
+  const unfinishedItem = findUnfinished(group.value)
+  hasTried.value = true
+  if (unfinishedItem) scrollToItem(unfinishedItem.question.id)
+  else await router.replace(nextPath.value)
 }
 
-const word = computed(() => unseen.value.length > 0 && seen.size > 0 ? `还有 ${unseen.value.length} 项没看`
-  : open.value.length > 0 ? nothingFoundText(group.value) : at.value + 1 < groups.value.length ? '下一组' : '答完了')
+const buttonLabel = computed(() => unseenItems.value.length > 0 && seenIds.size > 0 ? `还有 ${unseenItems.value.length} 项没看`
+  : openItems.value.length > 0 ? nothingFoundText(group.value) : at.value + 1 < groups.value.length ? '下一组' : '答完了')
 </script>
 
 <template>
@@ -68,10 +68,10 @@ const word = computed(() => unseen.value.length > 0 && seen.size > 0 ? `还有 $
       <span class="hint count">第 {{ at + 1 }} 组，共 {{ groups.length }} 组</span><RouterLink :to="here" class="plain"><Icon name="list" />目录</RouterLink>
     </template>
     <template #below>
-      <div class="groups"><i v-for="(some, place) in groups" :key="place" :class="{ done: !unfinished(some), current: place === at }" /></div>
+      <div class="groups"><i v-for="(some, place) in groups" :key="place" :class="{ done: !findUnfinished(some), current: place === at }" /></div>
     </template>
     <div ref="list">
-      <QuestionRow v-for="one in group" :key="one.question.id" :data-item="one.question.id" :question="one.question" :given="one.answer" :folded="folded(one)"
+      <QuestionRow v-for="one in group" :key="one.question.id" :data-item="one.question.id" :question="one.question" :given="one.answer" :folded="isFolded(one)"
         :lacks="shownLacks(one)" :change="made => changeAnswer(book, one.question, made)" @open="router.replace(`${here}/questions/${one.question.id}`)">
         <template v-if="one.question.answerType === 'photo'" #beside><QuestionCapture :book="book" :item="one" medium="photo" /></template>
         <p v-if="lapsedText(one, now())" class="note">{{ lapsedText(one, now()) }}</p>
@@ -85,11 +85,11 @@ const word = computed(() => unseen.value.length > 0 && seen.size > 0 ? `还有 $
     </div>
     <p class="line foot">
       <span class="hint">点题目：怎么查、拍照、补充</span>
-      <RouterLink v-if="unfinished(group)" :to="pathOf(groups[at + 1]) ?? here" class="plain" replace>先跳过</RouterLink>
+      <RouterLink v-if="findUnfinished(group)" :to="pathOf(groups[at + 1]) ?? here" class="plain" replace>先跳过</RouterLink>
     </p>
     <template #actions>
       <RouterLink :to="pathOf(groups[at - 1]) ?? (book.writes ? `${here}/door` : here)" class="button" replace>{{ at > 0 ? '上一组' : '上一步' }}</RouterLink>
-      <button type="button" class="button filled" :disabled="busy" @click="run(goOn)">{{ word }}</button>
+      <button type="button" class="button filled" :disabled="busy" @click="run(goOn)">{{ buttonLabel }}</button>
     </template>
   </Screen>
 </template>

@@ -6,14 +6,14 @@ import { handbook } from '../law/handbook'
 import { evidenceLacking } from '../notebook/lacks'
 import type { Notebook } from '../notebook/notebook'
 
-/** What a violation that was ticked may lead to, from the handbook on the phone. For reference: the case decides. */
+/** The possible consequences of a ticked violation, from the handbook on the phone. For reference only: they are decided in the case. */
 const { book, question } = defineProps<{ book: Notebook, question: FormQuestion }>()
-// A handbook that was fetched by an earlier version has neither.
+// A handbook fetched by an earlier version has neither `violations` nor `pardons`.
 const bases = computed(() => question.violationCodes.flatMap(code => handbook.value?.violations?.find(one => one.code === code) ?? []))
 const pardons = computed(() => (handbook.value?.pardons ?? [])
   .filter(item => !item.causes.length || item.causes.some(code => question.violationCodes.includes(code))))
-const lacking = computed(() => evidenceLacking(book, question))
-const mended = computed(() => !!book.visit.content.putRight?.length)
+const missingEvidence = computed(() => evidenceLacking(book, question))
+const isCorrected = computed(() => !!book.visit.content.putRight?.length)
 </script>
 
 <template>
@@ -22,11 +22,11 @@ const mended = computed(() => !!book.visit.content.putRight?.length)
     <p v-for="one in bases" :key="one.code">
       {{ one.name }}：<RouterLink :to="{ path: '/law', query: { q: one.article } }">{{ one.article }}</RouterLink>，罚款 {{ one.fine ?? rangeText(one) }}
     </p>
-    <p v-if="question.evidence.length"><b>{{ lacking.length ? `还缺证据：${lacking.join('、')}` : '这一题要求的证据已经有了' }}</b></p>
+    <p v-if="question.evidence.length"><b>{{ missingEvidence.length ? `还缺证据：${missingEvidence.join('、')}` : '这一题要求的证据已经有了' }}</b></p>
     <details v-for="item in pardons" :key="item.id">
       <summary>{{ item.name }}的条件（{{ item.conditions.length }} 项都要满足）</summary>
       <p v-for="one in item.conditions" :key="one.id">
-        <b>{{ one.text }}</b>：{{ one.proof }}{{ one.fact === 'correction' && mended ? '（本次检查已记有当场改正）' : '' }}
+        <b>{{ one.text }}</b>：{{ one.proof }}{{ one.fact === 'correction' && isCorrected ? '（本次检查已记有当场改正）' : '' }}
       </p>
       <p>{{ item.article }}</p>
     </details>

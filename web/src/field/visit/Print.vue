@@ -15,22 +15,22 @@ import { useSealed } from './useSealed'
 const { book } = defineProps<{ book: Notebook }>()
 const { row, check, sheetDigest } = useSealed(book)
 const sheet = book.visit.sheet ? JSON.parse(book.visit.sheet) as Sheet : undefined
-const photos = (sheet?.exhibits ?? []).map(said => ({ ...book.visit.exhibits.find(one => one.fileId === said.fileId)!, ...said }))
+const photos = (sheet?.exhibits ?? []).map(entry => ({ ...book.visit.exhibits.find(one => one.fileId === entry.fileId)!, ...entry }))
   .filter(one => one.medium === 'photo' || one.medium === 'film')
 const roles = { officer: '检查人', party: '被检查人', witness: '见证人', interviewee: '被询问人' }
-const refused = book.visit.signatures.some(one => one.role === 'party' && one.reason)
-const taker = book.setting.job.crew.find(one => one !== book.colleague)!.name
-const drawn = reactive<Record<string, string>>({})
+const partyRefused = book.visit.signatures.some(one => one.role === 'party' && one.reason)
+const photographer = book.setting.job.crew.find(one => one !== book.colleague)!.name
+const signatureUrls = reactive<Record<string, string>>({})
 for (const { fileId } of book.visit.signatures)
-  if (fileId) void original(book, { fileId, parts: 1 }, 'image/png').then(picture => { drawn[fileId] = URL.createObjectURL(picture) })
-onBeforeUnmount(() => Object.values(drawn).forEach(address => URL.revokeObjectURL(address)))
+  if (fileId) void original(book, { fileId, parts: 1 }, 'image/png').then(picture => { signatureUrls[fileId] = URL.createObjectURL(picture) })
+onBeforeUnmount(() => Object.values(signatureUrls).forEach(address => URL.revokeObjectURL(address)))
 const print = () => window.print()
 </script>
 
 <template>
   <Screen title="打印笔录" :back="`/visits/${book.id}/done`" white>
     <table v-if="sheet" class="paper">
-      <tfoot><tr><td>{{ refused ? '' : '被检查人（签名）：__________________ 日期：______________' }} 摘要 {{ sheetDigest.slice(0, 16) }}</td></tr></tfoot>
+      <tfoot><tr><td>{{ partyRefused ? '' : '被检查人（签名）：__________________ 日期：______________' }} 摘要 {{ sheetDigest.slice(0, 16) }}</td></tr></tfoot>
       <tbody>
         <tr>
           <td>
@@ -53,7 +53,7 @@ const print = () => window.print()
               <p>（以下空白）</p>
               <p v-for="one in book.visit.signatures" :key="one.role + one.personId + one.name">
                 {{ roles[one.role] }}（{{ one.reason ? '拒绝签名' : '签名' }}）：{{ one.name }}
-                <img v-if="one.fileId && drawn[one.fileId]" :src="drawn[one.fileId]" alt="签名" class="drawn">
+                <img v-if="one.fileId && signatureUrls[one.fileId]" :src="signatureUrls[one.fileId]" alt="签名" class="drawn">
                 {{ one.reason ? `${one.reason} 见证：${one.witness}` : one.code ? '（已在本人手机上扫码签名）' : '' }} {{ clockText(one.at) }}
               </p>
               <div v-if="sheetDigest" :class="{ check }">
@@ -67,7 +67,7 @@ const print = () => window.print()
               <Glimpse :book="book" :exhibit="one" class="photo" at-once />
               <figcaption>
                 {{ at + 1 }}．{{ one.medium === 'film' ? '（录像，见原件）' : '' }}{{ one.subject }}：{{ one.proves }}<br>
-                {{ clockText(one.at) }} {{ one.place }} 拍摄人{{ taker }}
+                {{ clockText(one.at) }} {{ one.place }} 拍摄人{{ photographer }}
               </figcaption>
             </figure>
           </td>

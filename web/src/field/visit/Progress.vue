@@ -5,12 +5,12 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { shortText } from '@/ui/format'
 
-/** What the phones on a task have sent so far, for whoever watches from elsewhere. */
+/** Shows what the phones on a task have sent so far, for users who follow the visit remotely. */
 const { taskId } = defineProps<{ taskId: string }>()
 const progress = shallowRef<Schemas['ReadProgressProgress']>()
-const look = () => get(`/api/field/tasks/${taskId}/progress`).then(now => { progress.value = now }, () => {})
-const timer = setInterval(() => void look(), 15_000)
-void look()
+const loadProgress = () => get(`/api/field/tasks/${taskId}/progress`).then(now => { progress.value = now }, () => {})
+const timer = setInterval(() => void loadProgress(), 15_000)
+void loadProgress()
 onBeforeUnmount(() => clearInterval(timer))
 </script>
 

@@ -5,7 +5,7 @@ import type { Notebook } from '../notebook/notebook'
 import { provedBy } from '../notebook/sentences'
 import Capture from './Capture.vue'
 
-/** A photo or film at a question, which captions it until the officer says better. */
+/** Takes a photo or film for a question. The question supplies the caption until the officer edits it. */
 const { item } = defineProps<{ book: Notebook, item: Asked, medium: 'photo' | 'film' }>()
 const subject = computed(() => item.question.answerType === 'photo' ? item.question.question : item.question.group || '现场')
 </script>

@@ -5,23 +5,24 @@ import { answering, factsOffered, type Change } from '@/ui/findings'
 import AnswerInput from './AnswerInput.vue'
 import Seen from './Seen.vue'
 
-/** One question among those of its group. The editor of checklists shows it too, so it has no styles but those of field.css. */
+/** One question in the list of its group. The checklist editor shows it too, so it uses only the styles of field.css. */
 const { question, given = undefined, change } = defineProps<{
   question: FormQuestion
   given?: FormAnswer
   change: (made: Change) => Promise<unknown>
   lacks: string[]
-  /** Its answer is typed on the page of the question. */
+  /** Whether the answer is typed on the question's own page. */
   folded?: boolean
 }>()
 const emit = defineEmits<{ open: [] }>()
-const finding = computed(() => isFinding({ question, answer: given }))
-const worded = computed(() => !!given?.answer && (finding.value || !!given.note || (!given.together && factsOffered(question, given.answer).length > 0)))
+const hasFinding = computed(() => isFinding({ question, answer: given }))
+const showsWording = computed(() => !!given?.answer
+  && (hasFinding.value || !!given.note || (!given.together && factsOffered(question, given.answer).length > 0)))
 const choose = (choice: string) => change(before => answering(question, tapped(question, before.answer, choice))(before))
 </script>
 
 <template>
-  <section class="check-row" :class="{ finding }" :aria-label="question.question">
+  <section class="check-row" :class="{ finding: hasFinding }" :aria-label="question.question">
     <div class="asking" :class="{ stacked: question.answerType !== 'yes_no_na' && choicesOf(question).length }">
       <button type="button" class="wording" @click="emit('open')">
         {{ question.question }}<b v-if="given?.together" class="good">未发现问题</b>
@@ -41,7 +42,7 @@ const choose = (choice: string) => change(before => answering(question, tapped(q
     <button v-else-if="!folded && question.default && !given?.answer" type="button" class="chip" @click="change(answering(question, question.default))">
       填入：{{ answerText(question, question.default) }}
     </button>
-    <Seen v-if="given && worded" :question="question" :given="given" :change="change" />
+    <Seen v-if="given && showsWording" :question="question" :given="given" :change="change" />
     <b v-for="lack in lacks" :key="lack" class="near">{{ lack }}</b>
     <slot />
   </section>

@@ -18,9 +18,9 @@ const [router, here] = [useRouter(), `/visits/${book.id}`]
 const { busy, run } = useBusy()
 const sheet = shallowRef<Sheet>()
 const lacks = useLacks(book)
-const [seen, ends, speaking] = [reactive(new Set<Element>()), ref<HTMLElement[]>([]), ref(false)]
-const watcher = new IntersectionObserver(all => all.forEach(one => { if (one.isIntersecting) seen.add(one.target) }), { rootMargin: '0px 0px -90px' })
-const aPage = 700
+const [seenEnds, ends, speaking] = [reactive(new Set<Element>()), ref<HTMLElement[]>([]), ref(false)]
+const watcher = new IntersectionObserver(all => all.forEach(one => { if (one.isIntersecting) seenEnds.add(one.target) }), { rootMargin: '0px 0px -90px' })
+const pageLength = 700
 
 const pages = computed(() => {
   const { head = [], parts: sections = [], content } = sheet.value ?? {}
@@ -31,15 +31,15 @@ const pages = computed(() => {
       [{ heading: true, text: title, draft: undefined }, ...paragraphs.map(text => ({ heading: false, text, draft: draftOf(title) }))]),
   ]
   const all: (typeof blocks)[] = []
-  let length = aPage
+  let length = pageLength
   for (const [at, block] of blocks.entries()) {
-    if (length >= aPage && !blocks[at - 1]?.heading) { all.push([]); length = 0 }
+    if (length >= pageLength && !blocks[at - 1]?.heading) { all.push([]); length = 0 }
     all[all.length - 1]!.push(block)
     length += block.text.length
   }
   return all
 })
-const left = computed(() => book.visit.sheet ? 0 : pages.value.length - seen.size)
+const unreadPages = computed(() => book.visit.sheet ? 0 : pages.value.length - seenEnds.size)
 
 onMounted(async () => {
   await book.settled()
@@ -57,7 +57,7 @@ function speak() {
     for (const { text } of pages.value.flat()) window.speechSynthesis?.speak(Object.assign(new SpeechSynthesisUtterance(text), { lang: 'zh-CN' }))
 }
 
-const toSigning = () => run(async () => {
+const goToSigning = () => run(async () => {
   await book.add(() => book.visit.sheet ? undefined : { read: JSON.stringify(sheet.value) })
   await router.push(`${here}/sign`)
 })
@@ -67,7 +67,7 @@ const toSigning = () => run(async () => {
   <Screen :title="sheet ? '签字前读全文' : `还差 ${lacks.length} 处`" :back="here" white>
     <template v-if="sheet" #aside><button type="button" class="plain" @click="speak"><Icon name="speak" />{{ speaking ? '停' : '朗读' }}</button></template>
     <template v-if="sheet" #below><div class="pages"><i v-for="page in pages.length" :key="page"
-      :class="{ read: page <= pages.length - left }" /></div></template>
+      :class="{ read: page <= pages.length - unreadPages }" /></div></template>
     <div v-if="!sheet" class="rows">
       <RouterLink v-for="lack in lacks" :key="lack.page + lack.text" :to="`${here}/${lack.page}`" class="row">
         <span class="grow">{{ lack.text }}</span><Icon name="next" :size="18" />
@@ -90,9 +90,9 @@ const toSigning = () => run(async () => {
       </template>
     </article>
     <template v-if="sheet" #actions>
-      <p class="line"><b>{{ left ? `还有 ${left} 页没读` : '读完了' }}</b><span class="hint"><mark>黄底</mark>是手工改过的话</span></p>
-      <button type="button" class="button filled" :disabled="left > 0 || busy" @click="toSigning">
-        <Icon :name="left ? 'lock' : 'pen'" />{{ left ? '读完才能签字' : '去签字' }}
+      <p class="line"><b>{{ unreadPages ? `还有 ${unreadPages} 页没读` : '读完了' }}</b><span class="hint"><mark>黄底</mark>是手工改过的话</span></p>
+      <button type="button" class="button filled" :disabled="unreadPages > 0 || busy" @click="goToSigning">
+        <Icon :name="unreadPages ? 'lock' : 'pen'" />{{ unreadPages ? '读完才能签字' : '去签字' }}
       </button>
     </template>
   </Screen>

@@ -8,10 +8,10 @@ import { complain, Hindrance, say, useBusy } from '../ui/feedback'
 import { disconnected } from '../vault/connection'
 import { makeRoom } from '../vault/room'
 
-/** Records sound. It is stored every few seconds, so a phone that dies keeps all but the last of them. */
+/** Records sound. The recording is stored every few seconds, so a phone that dies loses only the last few seconds. */
 const props = defineProps<{ book: Notebook }>()
 const emit = defineEmits<{ stored: [fileId: string] }>()
-const running = defineModel<string>()
+const recordingId = defineModel<string>()
 const seconds = ref(0)
 const { busy, run } = useBusy()
 let recorder: MediaRecorder | undefined
@@ -24,31 +24,31 @@ async function record() {
   const { book } = props
   const name = `录音-${minuteText(Date.now()).replace(/\D/g, '')}.${ending}`
   const row = await newFile(book, { medium: 'sound', name, itemId: null, madeAt: isoText() })
-  const own = recorder = new MediaRecorder(stream, { mimeType })
+  const ownRecorder = recorder = new MediaRecorder(stream, { mimeType })
   const timer = setInterval(() => seconds.value++, 1000)
-  let stored = Promise.resolve()
+  let writeQueue = Promise.resolve()
   const pieces: Blob[] = []
-  own.ondataavailable = ({ data }) => {
+  ownRecorder.ondataavailable = ({ data }) => {
     for (let at = 0; at < data.size; at += partSize) {
       const piece = data.slice(at, at + partSize)
       pieces.push(piece)
-      stored = stored.then(async () => addPart(book, row, new Uint8Array(await piece.arrayBuffer())))
+      writeQueue = writeQueue.then(async () => addPart(book, row, new Uint8Array(await piece.arrayBuffer())))
     }
-    stored.catch(() => { if (own.state === 'recording') own.stop() })
+    writeQueue.catch(() => { if (ownRecorder.state === 'recording') ownRecorder.stop() })
   }
-  const ended = new Promise<Blob[]>(end => { own.onstop = () => end(pieces) })
-  own.start(3000)
-  ;[running.value, seconds.value] = [row.id, 0]
+  const ended = new Promise<Blob[]>(end => { ownRecorder.onstop = () => end(pieces) })
+  ownRecorder.start(3000)
+  ;[recordingId.value, seconds.value] = [row.id, 0]
   withFileRescue(book, row, ended, async () => {
     await ended
     clearInterval(timer)
     stream.getTracks().forEach(track => track.stop())
-    await stored
+    await writeQueue
     if (row.parts === 0) throw new Hindrance('没有录到声音，请再录一次。')
     await finishFile(book, row, true)
     say('已存进手机')
     emit('stored', row.id)
-  }).catch(complain).finally(() => { running.value = undefined })
+  }).catch(complain).finally(() => { recordingId.value = undefined })
 }
 
 const stop = () => { if (recorder?.state === 'recording') recorder.stop() }
@@ -57,7 +57,8 @@ watch(disconnected, stop)
 </script>
 
 <template>
-  <button v-if="running" type="button" class="button bad" @click="stop">停 {{ Math.floor(seconds / 60) }}:{{ String(seconds % 60).padStart(2, '0') }}</button>
+  <button v-if="recordingId" type="button" class="button bad"
+    @click="stop">停 {{ Math.floor(seconds / 60) }}:{{ String(seconds % 60).padStart(2, '0') }}</button>
   <button v-else type="button" class="button" :disabled="busy" @click="run(record)"><Icon name="sound" />录音</button>
 </template>
 

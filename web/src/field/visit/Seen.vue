@@ -4,7 +4,7 @@ import { isFinding, type FormAnswer, type FormQuestion } from '@/ui/answers'
 import { blanksOf, factsOffered, fillingBlank, statement, togglingFact, wordingOf, wordingText, writingOwn, type Change } from '@/ui/findings'
 import Entry from '../ui/Entry.vue'
 
-/** What was seen at a question, chosen or in the officer's words, with the sentence that it makes. The editor of checklists shows it too. */
+/** The observation for a question, chosen from a list or in the officer's words, with the resulting sentence. The checklist editor shows it too. */
 const { question, given } = defineProps<{ question: FormQuestion, given: FormAnswer, change: (made: Change) => Promise<unknown> }>()
 const finding = computed(() => isFinding({ question, answer: given }))
 const facts = computed(() => factsOffered(question, given.answer))

@@ -16,16 +16,16 @@ import { digest, utf8 } from '../vault/seal'
 import Capture from './Capture.vue'
 import Exchange from './Exchange.vue'
 
-/** Who has signed? Each signature is on the digest of the text that was read (办法30 art 28). */
+/** Collects the signatures and shows who has signed. Each signature covers the digest of the text that was read (办法30 art 28). */
 const { book } = defineProps<{ book: Notebook }>()
-const [router, here] = [useRouter(), `/visits/${book.id}`]
+const [router, visitPath] = [useRouter(), `/visits/${book.id}`]
 const { busy, run } = useBusy()
 const sheet = ref('')
 if (book.visit.sheet) void digest(utf8(book.visit.sheet)).then(made => { sheet.value = made })
-else void router.replace(`${here}/read`)
+else void router.replace(`${visitPath}/read`)
 
 const [pad, strokes] = [ref<InstanceType<typeof Pad>>(), ref<number[][]>([])]
-const [refusing, onThisPhone, withWitness] = [ref(false), ref(!book.visit.colleague?.code), ref(false)]
+const [isRefusing, onThisPhone, withWitness] = [ref(false), ref(!book.visit.colleague?.code), ref(false)]
 const [reason, witness, witnessName] = [ref(''), ref(''), ref('')]
 type Signer = Pick<Signing, 'role' | 'personId' | 'name'> & { word: string }
 const signers = computed(() => {
@@ -36,78 +36,80 @@ const signers = computed(() => {
     { role: 'party', personId: null, name: book.visit.content.siteContact, word: '现场负责人' },
     ...othersAsked(book.visit.content).map((name): Signer => ({ role: 'interviewee', personId: null, name, word: '被询问人' })),
   ]
-  const seen = book.visit.signatures.find(one => one.role === 'witness')
-  if (seen || withWitness.value) all.push({ role: 'witness', personId: null, name: seen?.name ?? witnessName.value.trim(), word: '见证人' })
+  const witnessSignature = book.visit.signatures.find(one => one.role === 'witness')
+  if (witnessSignature
+    || withWitness.value) all.push({ role: 'witness', personId: null, name: witnessSignature?.name ?? witnessName.value.trim(), word: '见证人' })
   return all.map(one => ({ ...one, signed: book.visit.signatures.find(had => signerOf(had) === signerOf(one)) }))
 })
-const turn = computed(() => signers.value.find(one => !one.signed))
+const nextSigner = computed(() => signers.value.find(one => !one.signed))
 
-function signing(how: Partial<Signing>) {
-  const { role, personId, name } = turn.value!
-  return { signed: { role, personId, name, sheet: sheet.value, fileId: null, strokes: [], reason: null, witness: null, code: null, ...how } }
+function signatureNote(details: Partial<Signing>) {
+  const { role, personId, name } = nextSigner.value!
+  return { signed: { role, personId, name, sheet: sheet.value, fileId: null, strokes: [], reason: null, witness: null, code: null, ...details } }
 }
 
-function note(how: Partial<Signing>) {
-  const said = signing(how)
+function addSignature(details: Partial<Signing>) {
+  const said = signatureNote(details)
   return book.add(() => said)
 }
 
 const sign = () => run(async () => {
-  if (!turn.value!.name) throw new Hindrance('请先填写见证人的姓名。')
+  if (!nextSigner.value!.name) throw new Hindrance('请先填写见证人的姓名。')
   if (strokes.value.flat().length < 24) throw new Hindrance('笔画太少，请写下姓名。')
-  await storeFileWithNote(book, await pad.value!.picture(turn.value!.name), 'signature', null, fileId => signing({ fileId, strokes: strokes.value }))
+  await storeFileWithNote(book, await pad.value!.picture(nextSigner.value!.name), 'signature', null, fileId =>
+    signatureNote({ fileId, strokes: strokes.value }))
   pad.value?.clear()
   strokes.value = []
 })
 
 const refuse = () => run(async () => {
   if (!reason.value.trim() || !witness.value.trim()) throw new Hindrance('请写明拒签的情况，以及见证人或者录像情况。')
-  await note({ reason: reason.value.trim(), witness: witness.value.trim() })
-  refusing.value = false
+  await addSignature({ reason: reason.value.trim(), witness: witness.value.trim() })
+  isRefusing.value = false
   reason.value = ''
 })
 </script>
 
 <template>
-  <Exchange v-if="sheet && turn?.personId === book.colleague.personId && !onThisPhone" :book="book" title="同事签字" :back="here"
-    :code="signCode(book.setting.job.id, sheet)" :about="sheet" :does="`核对摘要 ${sheet.slice(0, 8)}，在自己的手机上签字`" :take="code => note({ code })">
+  <Exchange v-if="sheet && nextSigner?.personId === book.colleague.personId && !onThisPhone" :book="book" title="同事签字" :back="visitPath"
+    :code="signCode(book.setting.job.id, sheet)" :about="sheet" :does="`核对摘要 ${sheet.slice(0, 8)}，在自己的手机上签字`" :take="code => addSignature({ code })">
     <button type="button" class="button" @click="onThisPhone = true">在这里签</button>
   </Exchange>
-  <Screen v-else-if="sheet" title="签字" :back="here">
-    <template #aside><RouterLink :to="`${here}/read`" class="plain">查看全文</RouterLink></template>
+  <Screen v-else-if="sheet" title="签字" :back="visitPath">
+    <template #aside><RouterLink :to="`${visitPath}/read`" class="plain">查看全文</RouterLink></template>
     <ul class="rows">
-      <li v-for="one in signers" :key="signerOf(one)" class="row signer" :class="{ turn: one === turn }">
+      <li v-for="one in signers" :key="signerOf(one)" class="row signer" :class="{ turn: one === nextSigner }">
         <span class="grow"><span><b>{{ one.name }}</b> <span class="hint">{{ one.word }}</span></span></span>
         <b v-if="one.signed" class="with-icon" :class="one.signed.reason ? 'near' : 'good'">
           <Icon name="done" />{{ one.signed.reason ? '拒签' : one.signed.code ? '已扫码签' : '已签' }} {{ minuteText(one.signed.at).slice(11) }}
         </b>
-        <b v-else-if="one === turn" class="with-icon good"><Icon name="pen" />请在下面签</b>
+        <b v-else-if="one === nextSigner" class="with-icon good"><Icon name="pen" />请在下面签</b>
       </li>
     </ul>
-    <div v-if="refusing" class="pad">
+    <div v-if="isRefusing" class="pad">
       <label class="field">拒签的情况<textarea v-model="reason" rows="3" /></label>
       <label class="field">见证人；没有的，写明录像情况<input v-model="witness"></label>
       <Capture :book="book" medium="film" word="录下经过" :item-id="refusalItem" subject="当事人拒绝签名的经过" proves="笔录已经宣读，当事人拒绝签名" />
     </div>
-    <div v-else-if="turn" class="pad">
+    <div v-else-if="nextSigner" class="pad">
       <p class="hint">签的就是刚读完的那份，改一个字就要重签。</p>
-      <label v-if="turn.role === 'witness'" class="field">见证人姓名<input v-model="witnessName"></label>
-      <Pad ref="pad" v-model="strokes" :caption="`${turn.name}，${shortText(now())}`" />
-      <button v-if="turn.role === 'party' || turn.role === 'interviewee'" type="button" class="plain" @click="refusing = true; strokes = []">
+      <label v-if="nextSigner.role === 'witness'" class="field">见证人姓名<input v-model="witnessName"></label>
+      <Pad ref="pad" v-model="strokes" :caption="`${nextSigner.name}，${shortText(now())}`" />
+      <button v-if="nextSigner.role === 'party' || nextSigner.role === 'interviewee'" type="button" class="plain" @click="isRefusing = true; strokes = []">
         对方拒绝签名
       </button>
-      <button v-if="turn.role === 'witness'" type="button" class="plain" @click="withWitness = false; strokes = []">不用见证人</button>
+      <button v-if="nextSigner.role === 'witness'" type="button" class="plain" @click="withWitness = false; strokes = []">不用见证人</button>
     </div>
     <div v-else class="pad">
       <p>封存以后不能再改，有错只能另作补正。</p>
       <button v-if="signers.every(one => one.role !== 'witness')" type="button" class="plain" @click="withWitness = true">请见证人也签</button>
     </div>
     <template #actions>
-      <template v-if="refusing">
-        <button type="button" class="button" @click="refusing = false">对方同意签名</button>
+      <template v-if="isRefusing">
+        <button type="button" class="button" @click="isRefusing = false">对方同意签名</button>
         <button type="button" class="button filled" :disabled="busy" @click="refuse">记录拒签</button>
       </template>
-      <template v-else-if="turn">
+      <template v-else-if="nextSigner">
         <button type="button" class="button" @click="pad?.clear()">重写</button>
         <button type="button" class="button filled" :disabled="busy || !strokes.length" @click="sign"><Icon name="check" />签好了</button>
       </template>

@@ -7,15 +7,15 @@ import { mediumWords } from '../notebook/notes'
 import { say, useBusy } from '../ui/feedback'
 import type { FileRow } from '../vault/store'
 
-/** A file whose storing was cut off: choose it again to complete it, or keep the part and call it one. */
+/** A file whose storing was interrupted. The officer chooses it again to complete it, or keeps the stored part, marked as partial. */
 const { book, row } = defineProps<{ book: Notebook, row: FileRow }>()
 const name = ref('')
-const sure = ref(false)
+const isConfirming = ref(false)
 void aboutOf(book, row).then(about => { name.value = about.name })
-const all = computed(() => row.size > 0 && row.parts * partSize >= row.size)
+const hasAllParts = computed(() => row.size > 0 && row.parts * partSize >= row.size)
 const { busy, run } = useBusy()
 
-function again(event: Event) {
+function resumeStoring(event: Event) {
   const input = event.target as HTMLInputElement
   const file = input.files?.[0]
   input.value = ''
@@ -29,11 +29,12 @@ function again(event: Event) {
     <template v-if="row.size">
       <progress :value="row.parts * partSize" :max="row.size" />
       <p class="hint">共 {{ sizeText(row.size) }}，已存 {{ sizeText(Math.min(row.size, row.parts * partSize)) }}。</p>
-      <label v-if="!all" class="button">{{ busy ? '正在存…' : '再选这个文件，接着存' }}<input type="file" hidden :disabled="busy" @change="again"></label>
+      <label v-if="!hasAllParts" class="button">{{ busy ? '正在存…' : '再选这个文件，接着存' }}<input type="file" hidden :disabled="busy" @change="resumeStoring"></label>
     </template>
     <div class="pair">
-      <button type="button" class="plain" :disabled="busy" @click="run(() => finishFile(book, row, all))">{{ all ? '存完它' : '留下已存的部分' }}</button>
-      <button type="button" class="plain" :disabled="busy" @click="sure ? run(() => dropFile(row.id)) : sure = true">{{ sure ? '再点一次，删除' : '不要了' }}</button>
+      <button type="button" class="plain" :disabled="busy" @click="run(() => finishFile(book, row, hasAllParts))">{{ hasAllParts ? '存完它' : '留下已存的部分' }}</button>
+      <button type="button" class="plain" :disabled="busy"
+        @click="isConfirming ? run(() => dropFile(row.id)) : isConfirming = true">{{ isConfirming ? '再点一次，删除' : '不要了' }}</button>
     </div>
   </div>
 </template>

@@ -8,17 +8,17 @@ import Screen from '../ui/Screen.vue'
 import { store } from '../vault/store'
 import { phone, signed } from '../vault/vault'
 
-/** The second phone's answer: who it is and its last note, under its own signature. */
+/** The second phone's reply code: its identity and its last note, signed with its own key. */
 const { book } = defineProps<{ book: Notebook }>()
 const about = String(useRoute().query.about)
 const code = ref('')
 
-async function make() {
+async function makeCode() {
   const { count, head } = (await store.notebooks.get(book.id))!
   const text = ['QJ', 'V', about, phone.value!.personId, book.id, count, book.visit.exhibits.length, head, phone.value!.id].join(':')
   code.value = `${text}:${await signed(text)}`
 }
-make().catch(complain)
+makeCode().catch(complain)
 </script>
 
 <template>

@@ -5,7 +5,7 @@ import type { Notebook } from '../notebook/notebook'
 import { files } from '../sending/held'
 import { isUnfinished } from '../vault/store'
 
-/** All that stands before the reading: a file that is completed after it would take the signatures away. */
+/** Lists everything to complete before the reading, including unfinished files: a file completed afterwards would invalidate the signatures. */
 export const useLacks = (book: Notebook) => computed(() => [
   ...book.writes ? lacksOf(book, now()) : [],
   ...files.value.some(file => file.notebookId === book.id && isUnfinished(file)) ? [{ page: 'evidence', text: '有照片、录像或录音没有存完' }] : [],

@@ -3,7 +3,7 @@ import type { Notebook } from '../notebook/notebook'
 import { notebooks } from '../sending/held'
 import { digest, utf8 } from '../vault/seal'
 
-/** A sealed notebook as the disk has it, and the address at which anybody checks its text, if the bureau has a public one. */
+/** A sealed notebook as stored on disk, and the URL at which anybody can verify its text, if the bureau has a public address. */
 export function useSealed(book: Notebook) {
   const sheetDigest = ref('')
   if (book.visit.sheet) void digest(utf8(book.visit.sheet)).then(made => { sheetDigest.value = made })

@@ -2,7 +2,7 @@
 import { marked } from '@/ui/marked'
 import { plainText } from '@/ui/format'
 
-/** A text with what was looked for marked. */
+/** Shows a text with the search words highlighted. */
 defineProps<{ text: string, words: readonly string[] }>()
 </script>
 

@@ -10,23 +10,23 @@ import { useMenuChoices } from '../menuChoices'
 import MarkedText from './MarkedText.vue'
 import type { Result } from './results'
 
-/** What one result is, without leaving the search. */
+/** Previews one result without leaving the search. */
 const { result, words } = defineProps<{ result: Result, words: readonly string[] }>()
 defineEmits<{ open: [] }>()
 const choices = useMenuChoices()
-const read = shallowRef<Partial<EntityDetails<unknown>>>()
+const details = shallowRef<Partial<EntityDetails<unknown>>>()
 let timer: ReturnType<typeof setTimeout> | undefined
 
-// Only a result on which the user stays is loaded. Without its history the preview is still of use.
+// Details are loaded only when the user pauses on a result. If loading fails, the preview is still useful without the history.
 watch(() => result.filePath, path => {
   clearTimeout(timer)
-  read.value = undefined
-  if (path) timer = setTimeout(() => void file(path).then(now => { if (path === result.filePath) read.value = now }, () => {}), 250)
+  details.value = undefined
+  if (path) timer = setTimeout(() => void file(path).then(now => { if (path === result.filePath) details.value = now }, () => {}), 250)
 }, { immediate: true })
 onBeforeUnmount(() => clearTimeout(timer))
 
-const steps = computed(() => (Array.isArray(read.value?.steps) ? read.value.steps.filter(step => step.at && step.title).slice(0, 3) : []))
-const starred = computed(() => choices.favourites.includes(result.favourite ?? ''))
+const steps = computed(() => (Array.isArray(details.value?.steps) ? details.value.steps.filter(step => step.at && step.title).slice(0, 3) : []))
+const isStarred = computed(() => choices.favourites.includes(result.favourite ?? ''))
 </script>
 
 <template>
@@ -55,7 +55,7 @@ const starred = computed(() => choices.favourites.includes(result.favourite ?? '
     </div>
     <div class="buttons">
       <el-button type="primary" @click="$emit('open')">打开{{ result.sort === '事项' ? result.kind : '' }}</el-button>
-      <el-button v-if="result.favourite" @click="perform(() => choices.toggle(result.favourite!))">{{ starred ? '移出常用' : '加入常用' }}</el-button>
+      <el-button v-if="result.favourite" @click="perform(() => choices.toggle(result.favourite!))">{{ isStarred ? '移出常用' : '加入常用' }}</el-button>
     </div>
   </aside>
 </template>

@@ -21,7 +21,7 @@ export interface Result {
   paragraphs?: readonly string[]
   /** The address at which the result's history is read. */
   filePath?: string | null
-  /** The function, for the star. */
+  /** The function's key, for the favourite star. */
   favourite?: string
 }
 
@@ -29,7 +29,7 @@ export interface Section { heading: string, sort: Sort, results: Result[] }
 
 export interface Article { law: string, inForceFrom: string, holds: boolean, article: { label: string, paragraphs: string[] } }
 
-/** What the server and the manual answered; each comes when it is ready. */
+/** The search results from the server and the manual; each part arrives when it is ready. */
 export interface Answers {
   matters?: Schemas['FoundMatters']
   named?: Schemas['SearchHit'][]
@@ -39,45 +39,45 @@ export interface Answers {
 
 export const wordsOf = (text: string) => text.toLowerCase().split(/\s+/).filter(Boolean)
 
-/** The part of a long text in which a word stands. */
+/** The part of a long text that contains a search word. */
 export function around(text: string, words: readonly string[]) {
   const at = Math.min(...words.map(word => text.toLowerCase().indexOf(word)).filter(place => place >= 0), text.length)
   return at > 16 && at < text.length ? `……${text.slice(at - 12)}` : text
 }
 
-// The heads of the export of complaints stay as other programs read them; on the pages they go by these words.
+// The column headings of the complaints export stay as other programs read them; the pages show these labels instead.
 const complaintLabels: Readonly<Record<string, string>> = { 类型: '问题类别', 地点: '事发地点', 经过: '反映内容', 来源编号: '工单号', 被反映的企业: '被反映方' }
 
-function matter(hit: Schemas['MatterHit'], words: readonly string[]): Result {
+function matterResult(hit: Schemas['MatterHit'], words: readonly string[]): Result {
   const numbers = hit.numbers.filter(number => !hit.title.includes(number))
   const title = hit.matter ?? hit.title
-  const said = `${title} ${hit.title} ${numbers.join(' ')}`.toLowerCase()
+  const shownText = `${title} ${hit.title} ${numbers.join(' ')}`.toLowerCase()
   // Where a search word is in neither title nor numbers, the line shows the field that contains it.
-  const missing = words.filter(word => !said.includes(word))
-  const why = hit.facts.find(fact => missing.some(word => fact.text.toLowerCase().includes(word)))
-  const below = [hit.kind, ...numbers, hit.matter && hit.title, why && around(why.text, missing)].filter(Boolean).join(' · ')
+  const missing = words.filter(word => !shownText.includes(word))
+  const matchedFact = hit.facts.find(fact => missing.some(word => fact.text.toLowerCase().includes(word)))
+  const below = [hit.kind, ...numbers, hit.matter && hit.title, matchedFact && around(matchedFact.text, missing)].filter(Boolean).join(' · ')
   const facts = hit.facts.filter(fact => fact.text !== hit.state && fact.text !== title)
     .map(fact => ({ ...fact, label: (hit.path.startsWith('/complaints/') ? complaintLabels[fact.label] : undefined) ?? fact.label }))
   return { key: hit.id, sort: '事项', kind: hit.kind, title, below, state: hit.state, dueAt: hit.dueAt, path: hit.path, facts, filePath: hit.filePath }
 }
 
-const named = (hit: Schemas['SearchHit']): Result => ({
+const namedResult = (hit: Schemas['SearchHit']): Result => ({
   key: hit.kind + hit.id, sort: ['人员', '机构'].includes(hit.kind) ? '人员' : '污染源', kind: hit.kind, title: hit.title, path: hit.path,
   below: [hit.kind, hit.subtitle].filter(Boolean).join(' · '),
 })
 
 /** A function is found by the whole text or by one of its words; a list then opens with the other words as its search. */
-function functions(all: readonly OfficeFunction[], text: string): Result[] {
+function functionResults(all: readonly OfficeFunction[], text: string): Result[] {
   const words = text.split(/\s+/).filter(Boolean)
   const found = words.flatMap(word => findFunctions(all, word).map(each => ({ ...each, rest: words.filter(other => other !== word).join(' ') })))
   return found.filter((each, at) => found.findIndex(other => other.one === each.one) === at).map(({ one, path, as, rest }) => {
-    const filtered = rest !== '' && one.may && `/api${path}` in shown
+    const opensFiltered = rest !== '' && one.may && `/api${path}` in shown
     const page = one.pages.find(each => each.path === path && each.title === as && as !== one.title)
     return {
       key: one.key, sort: '功能', kind: '功能', title: [one.group, one.title, page?.title].filter((each, at, parts) => each && each !== parts[at - 1]).join(' › '),
       below: one.also.length ? `也叫 ${[...one.also].sort((a, b) => Number(b === as) - Number(a === as)).slice(0, 5).join('、')}` : undefined,
-      state: !one.may ? '没有权限' : filtered ? `打开并筛出“${rest}”` : undefined,
-      path: filtered ? `${path}?q=${encodeURIComponent(rest)}` : path,
+      state: !one.may ? '没有权限' : opensFiltered ? `打开并筛出“${rest}”` : undefined,
+      path: opensFiltered ? `${path}?q=${encodeURIComponent(rest)}` : path,
       facts: [{ label: '包括', text: one.pages.map(each => each.title).join('、') }],
       favourite: one.may ? one.key : undefined,
     }
@@ -90,35 +90,35 @@ const article = ({ law, inForceFrom, holds, article }: Article, words: readonly 
   path: `/statutes/${encodeURIComponent(law)}/${inForceFrom}?at=${encodeURIComponent(article.label)}`,
 })
 
-const help = (hit: HelpHit): Result => ({
+const helpResult = (hit: HelpHit): Result => ({
   key: hit.path, sort: '帮助', kind: '使用手册', title: hit.heading === hit.page ? hit.page : `${hit.page}：${hit.heading}`, path: hit.path,
   below: hit.before.slice(-12) + hit.found + hit.after, paragraphs: [hit.before + hit.found + hit.after],
 })
 
-/** What is surest stands first: a number that fits, then a function or a name that was typed whole. */
+/** The most certain matches come first: a matching number, then a function or a name that was typed in full. */
 export function sectionsOf(text: string, answers: Answers, all: readonly OfficeFunction[]): Section[] {
   const words = wordsOf(text)
   const { hits = [], related = [], sources: concerned = [] } = answers.matters ?? {}
   const byNumber = hits.filter(hit => hit.byNumber)
-  const names = (answers.named ?? []).map(named)
+  const names = (answers.named ?? []).map(namedResult)
   const sources = names.filter(one => one.sort === '污染源')
   const section = (heading: string, sort: Sort, results: Result[]) => ({ heading, sort, results })
-  const matters = (some: typeof hits) => some.map(hit => matter(hit, words))
-  const pages = section('功能', '功能', functions(all, text))
+  const matters = (some: typeof hits) => some.map(hit => matterResult(hit, words))
+  const pages = section('功能', '功能', functionResults(all, text))
   const law = section('法条', '法条', (answers.articles ?? []).map(each => article(each, words)))
-  const meant = findFunctions(all, text).some(each => each.one.may && each.as.toLowerCase() === text.toLowerCase()) ? pages
+  const topSection = findFunctions(all, text).some(each => each.one.may && each.as.toLowerCase() === text.toLowerCase()) ? pages
     : /(法典|法|条例|办法)\s*第?[\d一二三四五六七八九十百千]/.test(text) ? law : undefined
   return [
-    ...meant ? [meant] : [],
+    ...topSection ? [topSection] : [],
     section('编号相符', '事项', matters(byNumber)),
     section('与它相关的', '事项', matters(related)),
     section('污染源', '污染源', sources),
     section('人员', '人员', names.filter(one => one.sort === '人员')),
     section('事项', '事项', matters(hits.filter(hit => !hit.byNumber && !related.some(other => other.id === hit.id)))),
     section('涉及的污染源', '污染源', concerned
-      .map(({ id, name, count }) => named({ kind: '企业', id, title: name, subtitle: `找到的事项里有 ${count} 件`, path: `/sources/${id}` }))
+      .map(({ id, name, count }) => namedResult({ kind: '企业', id, title: name, subtitle: `找到的事项里有 ${count} 件`, path: `/sources/${id}` }))
       .filter(one => !sources.some(other => other.key === one.key))),
-    ...[pages, law].filter(each => each !== meant),
-    section('帮助', '帮助', (answers.help ?? []).map(help)),
+    ...[pages, law].filter(each => each !== topSection),
+    section('帮助', '帮助', (answers.help ?? []).map(helpResult)),
   ].filter(each => each.results.length > 0)
 }

@@ -5,10 +5,10 @@ import { useFunctions } from '../functions'
 import { useSession } from '../session'
 import { sectionsOf, sorts, wordsOf, type Answers, type Sort } from './results'
 
-const ofEach = 3
+const perSection = 3
 const most = 100
 
-/** Asks the server and the manual as somebody types. */
+/** Searches the server and the manual as the user types. */
 export function useSearch() {
   const [session, functions] = [useSession(), useFunctions()]
   const typed = ref('')
@@ -18,50 +18,51 @@ export function useSearch() {
   const problem = shallowRef<Problem>()
   const asking = ref(false)
   let timer: ReturnType<typeof setTimeout> | undefined
-  let turn = 0
+  let latestRequest = 0
 
-  async function look(q: string, mine: number) {
-    const take = (some: Answers) => { if (mine === turn) answers.value = { ...answers.value, ...some } }
-    // A long number is that of an order or a hotline, and stands in no statute.
+  async function runSearch(q: string, requestNo: number) {
+    const mergeAnswers = (some: Answers) => { if (requestNo === latestRequest) answers.value = { ...answers.value, ...some } }
+    // A long number belongs to an order or a hotline, and appears in no statute.
     const words = wordsOf(q).filter(word => !/\d{5}/.test(word)).join(' ')
     const inLaw = session.may('readSettings') && /[\u3400-\u9fff]{2}|^[1-9]\d{1,3}$|voc|cod|so2|nox/.test(words) && !/\d号$/.test(words)
-    const asked = await Promise.allSettled([
-      get('/api/search', { q, matters: false, most: only.value ? most : undefined }).then(named => take({ named })),
-      get('/api/search/matters', { q: typed.value.trim(), most: only.value === '事项' ? most : undefined }).then(matters => take({ matters })),
-      inLaw ? get('/api/statutes/search', { q: words }).then(found => take({ articles: found.partly ? [] : found.hits })) : take({ articles: [] }),
+    const outcomes = await Promise.allSettled([
+      get('/api/search', { q, matters: false, most: only.value ? most : undefined }).then(named => mergeAnswers({ named })),
+      get('/api/search/matters', { q: typed.value.trim(), most: only.value === '事项' ? most : undefined }).then(matters => mergeAnswers({ matters })),
+      inLaw ? get('/api/statutes/search', { q: words }).then(found => mergeAnswers({ articles: found.partly ? [] : found.hits }))
+        : mergeAnswers({ articles: [] }),
       Promise.all([import('@/features/platform/manual/pages'), import('@/features/platform/manual/parts')])
-        .then(([{ pages }, { search }]) => take({ help: q.length > 1 ? search(pages, q) : [] })),
+        .then(([{ pages }, { search }]) => mergeAnswers({ help: q.length > 1 ? search(pages, q) : [] })),
     ])
-    if (mine !== turn) return
-    const failed = asked.find(each => each.status === 'rejected')
+    if (requestNo !== latestRequest) return
+    const failed = outcomes.find(each => each.status === 'rejected')
     problem.value = failed && asProblem(failed.reason)
     asking.value = false
   }
 
-  // What an earlier text found goes at once: Enter must never open it.
+  // The results of an earlier text are cleared at once, so that Enter can never open one of them.
   watch(text, () => { answers.value = {}; only.value = undefined }, { flush: 'sync' })
   watch([text, only, () => session.post], ([q]) => {
     clearTimeout(timer)
-    const mine = ++turn
+    const requestNo = ++latestRequest
     problem.value = undefined
     asking.value = q !== ''
-    if (q) timer = setTimeout(() => void look(q, mine), 200)
+    if (q) timer = setTimeout(() => void runSearch(q, requestNo), 200)
   })
 
-  const all = computed(() => {
-    const official = session.may('readSettings')
-    return text.value ? sectionsOf(text.value, answers.value, functions.value.filter(one => one.may || official)) : []
+  const allSections = computed(() => {
+    const isOfficial = session.may('readSettings')
+    return text.value ? sectionsOf(text.value, answers.value, functions.value.filter(one => one.may || isOfficial)) : []
   })
   const counts = computed(() => sorts.flatMap(sort => {
     const { total = 0, hits = [] } = sort === '事项' ? answers.value.matters ?? {} : {}
-    const count = all.value.filter(each => each.sort === sort).reduce((sum, each) => sum + each.results.length, total - hits.length)
+    const count = allSections.value.filter(each => each.sort === sort).reduce((sum, each) => sum + each.results.length, total - hits.length)
     return count ? [{ sort, count }] : []
   }))
-  // The server stops counting the matters that have a very common word.
+  // A plus sign when the server stopped counting matters, as it does for a very common word.
   const more = computed(() => answers.value.matters?.more ? '+' : '')
-  const sections = computed(() => all.value.filter(each => !only.value || each.sort === only.value).map(each => {
-    const whole = only.value !== undefined || (each.sort === '事项' && each.heading !== '事项')
-    const results = whole ? each.results : each.results.slice(0, all.value.length > 2 ? ofEach : 3 * ofEach)
+  const sections = computed(() => allSections.value.filter(each => !only.value || each.sort === only.value).map(each => {
+    const showsAll = only.value !== undefined || (each.sort === '事项' && each.heading !== '事项')
+    const results = showsAll ? each.results : each.results.slice(0, allSections.value.length > 2 ? perSection : 3 * perSection)
     return { ...each, results, more: results.length < each.results.length }
   }))
 

@@ -3,16 +3,17 @@ import { computed } from 'vue'
 import { plainText } from '@/ui/format'
 import type { Asking } from './useAssistant'
 
-/** How far a call to the assistant is, with the button that cancels it; afterwards why it failed. */
+/** Shows the progress of a call to the assistant with a cancel button, or the error if the call failed. */
 const props = defineProps<{ asking: Asking }>()
-const said = computed(() => {
+const progressText = computed(() => {
   const now = props.asking.progress.value
   return now && `${{ waiting: '正在等待模型', thinking: '模型正在思考', writing: `模型已写 ${now.letters} 字` }[now.stage]}，已用 ${now.seconds} 秒`
 })
 </script>
 
 <template>
-  <p v-if="said" class="hint" role="status">{{ said }} <button type="button" class="as-link" aria-label="取消等待" @click="asking.cancel()">取消</button></p>
+  <p v-if="progressText" class="hint" role="status">{{ progressText }} <button type="button" class="as-link" aria-label="取消等待"
+    @click="asking.cancel()">取消</button></p>
   <p v-else-if="asking.problem.value" class="failed" role="alert">{{ plainText(asking.problem.value.message) }}</p>
 </template>
 

@@ -5,10 +5,10 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { plainText } from '@/ui/format'
 
-/** An answer of the assistant with what the check found. Each mark is decided by itself; only then does the server give the text. */
+/** An answer of the assistant with the results of the check. The user decides on each mark separately; only then does the server return the text. */
 const props = defineProps<{
   draft: Schemas['CheckedDraft']
-  /** The buttons that take it over, the usual one first. */
+  /** The labels of the buttons that accept the draft, the usual one first. */
   verbs: readonly string[]
   take: (request: Schemas['TakeDraftRequest']) => Promise<{ text: string }>
 }>()
@@ -16,18 +16,18 @@ const emit = defineEmits<{ taken: [text: string, verb: string] }>()
 
 type Piece = Schemas['AnswerPiece'] & { at: number, choice?: Schemas['MarkChoice'], typed: string }
 const pieces = ref<Piece[]>([])
-const [busy, fault, looked] = [ref(false), ref(''), ref<Piece>()]
+const [busy, fault, openedPiece] = [ref(false), ref(''), ref<Piece>()]
 watch(() => props.draft, now => {
   pieces.value = now.pieces.map((piece, at) => ({ ...piece, at, typed: '' }))
   fault.value = ''
-  looked.value = undefined
+  openedPiece.value = undefined
 }, { immediate: true })
 
 const marks = computed(() => pieces.value.filter(piece => piece.check?.found === false))
-const found = computed(() => pieces.value.filter(piece => piece.check?.found).length)
-const gone = (piece: Piece) => marks.value.some(mark => mark.choice === 'strikeSentence' && mark.sentence === piece.sentence)
-const settled = (mark: Piece) => gone(mark) || Boolean(mark.choice === 'correct' ? mark.typed.trim() : mark.choice)
-const open = computed(() => marks.value.filter(mark => !settled(mark)).length)
+const foundCount = computed(() => pieces.value.filter(piece => piece.check?.found).length)
+const isStruck = (piece: Piece) => marks.value.some(mark => mark.choice === 'strikeSentence' && mark.sentence === piece.sentence)
+const isSettled = (mark: Piece) => isStruck(mark) || Boolean(mark.choice === 'correct' ? mark.typed.trim() : mark.choice)
+const undecidedCount = computed(() => marks.value.filter(mark => !isSettled(mark)).length)
 
 async function takeOver(verb: string) {
   [busy.value, fault.value] = [true, '']
@@ -45,26 +45,26 @@ async function takeOver(verb: string) {
     <p class="answer">
       <template v-for="piece in pieces" :key="piece.at">
         <br v-if="piece.text === '\n'">
-        <del v-else-if="gone(piece) || piece.choice === 'strike'">{{ piece.text }}</del>
+        <del v-else-if="isStruck(piece) || piece.choice === 'strike'">{{ piece.text }}</del>
         <span v-else-if="!piece.check">{{ piece.text }}</span>
-        <span v-else-if="piece.check.found" class="found" role="button" tabindex="0" :title="`出处：${piece.check.says}`" @click="looked = piece"
-          @keydown.enter.prevent="looked = piece">{{ piece.text }}</span>
-        <mark v-else :class="{ settled: settled(piece) }">
+        <span v-else-if="piece.check.found" class="found" role="button" tabindex="0" :title="`出处：${piece.check.says}`" @click="openedPiece = piece"
+          @keydown.enter.prevent="openedPiece = piece">{{ piece.text }}</span>
+        <mark v-else :class="{ settled: isSettled(piece) }">
           <span>{{ piece.choice === 'correct' && piece.typed || piece.text }}</span><sup>{{ marks.indexOf(piece) + 1 }}</sup>
         </mark>
       </template>
     </p>
-    <p class="hint">{{ found }} 处找到出处（带下划线，点一下看出处），{{ marks.length }} 处没有核对上。</p>
-    <blockquote v-if="looked?.check" role="status">
-      <b>出处：{{ plainText(looked.check.says) }}</b> <a v-if="looked.check.path" :href="looked.check.path" target="_blank" rel="noopener">打开原文</a>
-      <p>{{ plainText(looked.check.excerpt ?? '') }}</p>
+    <p class="hint">{{ foundCount }} 处找到出处（带下划线，点一下看出处），{{ marks.length }} 处没有核对上。</p>
+    <blockquote v-if="openedPiece?.check" role="status">
+      <b>出处：{{ plainText(openedPiece.check.says) }}</b> <a v-if="openedPiece.check.path" :href="openedPiece.check.path" target="_blank" rel="noopener">打开原文</a>
+      <p>{{ plainText(openedPiece.check.excerpt ?? '') }}</p>
     </blockquote>
     <ol v-if="marks.length" aria-label="没有核对上的内容">
-      <li v-for="(mark, at) in marks" :key="mark.at" :class="{ settled: settled(mark) }">
+      <li v-for="(mark, at) in marks" :key="mark.at" :class="{ settled: isSettled(mark) }">
         <b>{{ at + 1 }}．{{ mark.text }}</b>
         <p>{{ plainText(mark.check!.says) }} <a v-if="mark.check!.path" :href="mark.check!.path" target="_blank" rel="noopener">打开原文</a></p>
         <blockquote v-if="mark.check!.excerpt">{{ plainText(mark.check!.excerpt) }}</blockquote>
-        <p v-if="gone(mark) && mark.choice !== 'strikeSentence'" class="hint">已随整句删去。</p>
+        <p v-if="isStruck(mark) && mark.choice !== 'strikeSentence'" class="hint">已随整句删去。</p>
         <template v-else>
           <el-radio-group v-model="mark.choice" size="small" :aria-label="`第${at + 1}处怎么处理`">
             <el-radio-button v-for="({ word }, choice) in words.MarkChoice" :key="choice" :value="choice">{{ word }}</el-radio-button>
@@ -75,11 +75,11 @@ async function takeOver(verb: string) {
     </ol>
     <p v-if="fault" class="fault" role="alert">{{ plainText(fault) }}</p>
     <div class="foot">
-      <el-button v-for="(verb, at) in verbs" :key="verb" :type="at ? 'default' : 'primary'" :disabled="open > 0 || busy" @click="takeOver(verb)">
+      <el-button v-for="(verb, at) in verbs" :key="verb" :type="at ? 'default' : 'primary'" :disabled="undecidedCount > 0 || busy" @click="takeOver(verb)">
         {{ verb }}
       </el-button>
       <slot />
-      <span class="hint" role="status">{{ open ? `还有 ${open} 处要处理` : '系统记下谁采用、确认了什么' }}</span>
+      <span class="hint" role="status">{{ undecidedCount ? `还有 ${undecidedCount} 处要处理` : '系统记下谁采用、确认了什么' }}</span>
     </div>
   </div>
 </template>

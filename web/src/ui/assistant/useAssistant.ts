@@ -5,7 +5,7 @@ import type { Progress } from '@/api/progress'
 import type { Answer, BodyOf, Given, Schemas, Served } from '@/api/served'
 import { useMenuChoices } from '@/frame/menuChoices'
 
-/** What a draft is of. */
+/** The complaint or case field for which a draft is requested. */
 export type DraftOf = { complaintId: string }
   | { caseId: string, field: Schemas['DraftedField'], violation?: number, argument?: string, accepted?: boolean, partly?: boolean | null }
 
@@ -19,10 +19,10 @@ export function useAssistantOn() {
 export function useAssistant() {
   const progress = shallowRef<Progress & { seconds: number }>()
   const problem = shallowRef<Problem>()
-  let running: AbortController | undefined
+  let controller: AbortController | undefined
 
   function cancel() {
-    running?.abort()
+    controller?.abort()
     progress.value = problem.value = undefined
   }
   onScopeDispose(cancel)
@@ -31,11 +31,12 @@ export function useAssistant() {
   function ask<const P extends string>(path: P & Served<'post', P>, ...body: Given<BodyOf<'post', P>>): Promise<Answer<P, 'post'> | undefined>
   async function ask(path: string, body?: unknown) {
     cancel()
-    running = new AbortController()
-    const [{ signal }, began] = [running, performance.now()]
-    const tell = (now: Progress) => { if (!signal.aborted) progress.value = { ...now, seconds: Math.round((performance.now() - began) / 1000) } }
-    tell({ stage: 'waiting', letters: 0 })
-    const result = await postWithProgress(path, body, signal, tell).catch((thrown: unknown) => { if (!signal.aborted) problem.value = asProblem(thrown) })
+    controller = new AbortController()
+    const [{ signal }, startedAt] = [controller, performance.now()]
+    const reportProgress = (now: Progress) => { if (!signal.aborted) progress.value = { ...now, seconds: Math.round((performance.now() - startedAt) / 1000) } }
+    reportProgress({ stage: 'waiting', letters: 0 })
+    const result = await postWithProgress(path, body, signal,
+      reportProgress).catch((thrown: unknown) => { if (!signal.aborted) problem.value = asProblem(thrown) })
     if (signal.aborted) return undefined
     progress.value = undefined
     return result

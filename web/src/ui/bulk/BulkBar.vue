@@ -7,27 +7,27 @@ import { plainText } from '../format'
 import type { NotDone } from './offers'
 import type { Many, Picked } from './useBulkAction'
 
-/** Stands below ticked rows: how many can and why the others cannot, the one text or form for all, and the button that names its count. */
+/** The bar below ticked rows: how many allow the action and why the others do not, one text or form for all of them, and a button that shows the count. */
 const props = defineProps<{ many: Many, /** The reasons stand beside the rows already. */ brief?: boolean }>()
 const emit = defineEmits<{ /** A link to one of the things was followed. */ leave: [] }>()
 defineSlots<{ /** Beside the count. */ about?: () => unknown, /** Further buttons. */ default?: () => unknown }>()
 
-const BUTTONS = 2
-const NAMED = 3
+const MOST_BUTTONS = 2
+const MOST_NAMED = 3
 const text = ref('')
-const lacking = ref(false)
-const filling = ref(false)
-const read = reactive(new Set<string>())
+const lacksReason = ref(false)
+const isFormOpen = ref(false)
+const readIds = reactive(new Set<string>())
 
-const chosen = computed(() => props.many.chosen)
+const chosenOffer = computed(() => props.many.chosen)
 const total = computed(() => props.many.things.length)
 const count = computed(() => props.many.can.length)
-const verb = computed(() => `${chosen.value?.word} ${count.value} 项`)
+const verb = computed(() => `${chosenOffer.value?.word} ${count.value} 项`)
 const busy = computed(() => props.many.running || props.many.checking)
-const others = computed(() => props.many.offers.filter(offer => offer !== chosen.value))
-const beside = computed(() => others.value.filter(offer => offer.can.length > 0 && !offer.usual).slice(0, BUTTONS))
-const more = computed(() => others.value.filter(offer => !beside.value.includes(offer)))
-const readFirst = computed(() => props.many.things.filter(thing => chosen.value?.readFirst.includes(thing.id)))
+const otherOffers = computed(() => props.many.offers.filter(offer => offer !== chosenOffer.value))
+const buttonOffers = computed(() => otherOffers.value.filter(offer => offer.can.length > 0 && !offer.usual).slice(0, MOST_BUTTONS))
+const menuOffers = computed(() => otherOffers.value.filter(offer => !buttonOffers.value.includes(offer)))
+const readFirst = computed(() => props.many.things.filter(thing => chosenOffer.value?.readFirst.includes(thing.id)))
 /** Entities that are refused with the same message share one row. */
 const refusals = computed(() => {
   const groups = new Map<string, { refusal: NotDone, things: Picked[] }>()
@@ -38,13 +38,13 @@ const refusals = computed(() => {
   return [...groups.values()]
 })
 // An opinion that was written for one action is no reason for another.
-watch(() => chosen.value?.key, () => { text.value = ''; lacking.value = false })
+watch(() => chosenOffer.value?.key, () => { text.value = ''; lacksReason.value = false })
 
-async function press() {
-  const offer = chosen.value!
-  lacking.value = Boolean(offer.text?.required) && !text.value.trim()
-  if (offer.fields) filling.value = true
-  else if (!lacking.value) await perform(() => props.many.take(offer.text ? { [offer.text.key]: text.value.trim() || null } : {}))
+async function takeAction() {
+  const offer = chosenOffer.value!
+  lacksReason.value = Boolean(offer.text?.required) && !text.value.trim()
+  if (offer.fields) isFormOpen.value = true
+  else if (!lacksReason.value) await perform(() => props.many.take(offer.text ? { [offer.text.key]: text.value.trim() || null } : {}))
 }
 </script>
 
@@ -52,14 +52,14 @@ async function press() {
   <section v-if="total" class="many no-print" aria-label="批量办理">
     <div class="head">
       <strong role="status">
-        已选 {{ total }} 项<template v-if="chosen && !busy">：<span class="can">{{ count }} 项可以{{ chosen.word }}</span>
+        已选 {{ total }} 项<template v-if="chosenOffer && !busy">：<span class="can">{{ count }} 项可以{{ chosenOffer.word }}</span>
           <template v-if="count < total">，<span class="cannot">{{ total - count }} 项不能</span></template></template>
       </strong>
       <slot name="about" />
       <button type="button" class="as-link" :disabled="many.running" @click="many.clear()">取消选择</button>
       <span v-if="many.checking" class="hint last">正在核对哪些可以办…</span>
       <span v-else-if="many.outcome" class="last">{{ many.outcome }}</span>
-      <span v-else-if="chosen" class="hint last">每项各记一条办理记录；其中一项办不成，不影响其余</span>
+      <span v-else-if="chosenOffer" class="hint last">每项各记一条办理记录；其中一项办不成，不影响其余</span>
     </div>
     <p v-if="many.problem" class="line refusal" role="alert">
       没能核对：{{ many.problem.title }} <button type="button" class="as-link" @click="many.check()">重试</button>
@@ -68,10 +68,10 @@ async function press() {
       <li v-for="{ refusal, things } in refusals" :key="refusal.why" class="line refusal">
         <el-icon><WarningFilled /></el-icon>
         <span class="names">
-          <template v-for="(thing, at) in things.slice(0, NAMED)" :key="thing.id">
+          <template v-for="(thing, at) in things.slice(0, MOST_NAMED)" :key="thing.id">
             {{ at ? '、' : '' }}<RouterLink v-if="thing.path" :to="thing.path" @click="emit('leave')">{{ plainText(thing.name) }}</RouterLink>
             <template v-else>{{ plainText(thing.name) }}</template>
-          </template>{{ things.length > NAMED ? `等 ${things.length} 项` : '' }}
+          </template>{{ things.length > MOST_NAMED ? `等 ${things.length} 项` : '' }}
         </span>
         <span class="why">{{ refusal.why }} <RouterLink v-if="refusal.mendPath" :to="refusal.mendPath" @click="emit('leave')">去补全 ›</RouterLink></span>
         <button type="button" class="as-link last" @click="many.tick(things, false)">不选</button>
@@ -80,9 +80,9 @@ async function press() {
     <p v-if="readFirst.length && !many.running" class="line first">
       <span>随机抽出 {{ readFirst.length }} 项，请先打开看过：</span>
       <span v-for="thing in readFirst" :key="thing.id">
-        <RouterLink v-if="thing.path" :to="thing.path" @click="read.add(thing.id); emit('leave')">{{ plainText(thing.name) }} ›</RouterLink>
+        <RouterLink v-if="thing.path" :to="thing.path" @click="readIds.add(thing.id); emit('leave')">{{ plainText(thing.name) }} ›</RouterLink>
         <template v-else>{{ plainText(thing.name) }}</template>
-        <span v-if="read.has(thing.id)" class="hint">（已看）</span>
+        <span v-if="readIds.has(thing.id)" class="hint">（已看）</span>
       </span>
     </p>
     <div v-if="many.progress" class="acts">
@@ -92,28 +92,29 @@ async function press() {
       <el-button class="stop" :loading="many.progress.stopping" @click="many.stop()">停止</el-button>
     </div>
     <div v-else class="acts">
-      <label v-if="chosen?.text && count" class="text">
-        <span>{{ chosen.text.required ? '理由' : '意见' }}</span>
-        <el-input v-model="text" :placeholder="chosen.text.required ? '必填，记入每一项' : '可不填；记入每一项'" maxlength="500" @input="lacking = false" />
-        <span v-if="lacking" class="lacking" role="alert">请填写理由。</span>
+      <label v-if="chosenOffer?.text && count" class="text">
+        <span>{{ chosenOffer.text.required ? '理由' : '意见' }}</span>
+        <el-input v-model="text" :placeholder="chosenOffer.text.required ? '必填，记入每一项' : '可不填；记入每一项'" maxlength="500" @input="lacksReason = false" />
+        <span v-if="lacksReason" class="lacking" role="alert">请填写理由。</span>
       </label>
       <span class="last" />
       <slot />
-      <el-button v-for="offer in beside" :key="offer.key" @click="many.choose(offer.key)">{{ offer.word }}…</el-button>
-      <el-dropdown v-if="more.length" trigger="click" placement="top-end" @command="many.choose">
+      <el-button v-for="offer in buttonOffers" :key="offer.key" @click="many.choose(offer.key)">{{ offer.word }}…</el-button>
+      <el-dropdown v-if="menuOffers.length" trigger="click" placement="top-end" @command="many.choose">
         <el-button>其他办理<el-icon class="el-icon--right"><ArrowUp /></el-icon></el-button>
         <template #dropdown>
           <el-dropdown-menu>
-            <el-dropdown-item v-for="offer in more" :key="offer.key" :command="offer.key">
+            <el-dropdown-item v-for="offer in menuOffers" :key="offer.key" :command="offer.key">
               {{ offer.word }}<span class="hint">（{{ offer.can.length ? `${offer.can.length} 项可以` : '查看原因' }}）</span>
             </el-dropdown-item>
           </el-dropdown-menu>
         </template>
       </el-dropdown>
-      <el-button v-if="chosen" type="primary" :disabled="!count" :loading="many.checking" @click="press">{{ verb }}</el-button>
+      <el-button v-if="chosenOffer" type="primary" :disabled="!count" :loading="many.checking" @click="takeAction">{{ verb }}</el-button>
       <span v-else-if="many.idle" class="hint">所选的事项现在没有您能批量办理的步骤</span>
     </div>
-    <RequestForm v-if="chosen?.fields" v-model:open="filling" :path="chosen.path ?? ''" :own="chosen.fields" :send="many.take" :title="verb" :verb="verb"
+    <RequestForm v-if="chosenOffer?.fields" v-model:open="isFormOpen" :path="chosenOffer.path ?? ''" :own="chosenOffer.fields" :send="many.take" :title="verb"
+      :verb="verb"
       next="填写的内容记入所选的每一项。" />
   </section>
 </template>

@@ -17,22 +17,22 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ done: [] }>()
 
-const many = useBulkAction({ act: () => props.act, done: ended })
+const many = useBulkAction({ act: () => props.act, done: onDone })
 const group = ref<readonly Picked[]>([])
 const open = ref(false)
 const busy = ref(false)
-let reading = false
-onActivated(() => { if (reading) [reading, open.value] = [false, true] })
+let isReading = false
+onActivated(() => { if (isReading) [isReading, open.value] = [false, true] })
 
-function ended() {
+function onDone() {
   group.value = many.things
   if (group.value.length === 0) open.value = false
   emit('done')
 }
 
-function leave() { [reading, open.value] = [true, false] }
+function leave() { [isReading, open.value] = [true, false] }
 
-async function press() {
+async function takeOrAsk() {
   busy.value = true
   await attempt(async () => {
     group.value = typeof props.things === 'function' ? await props.things() : props.things
@@ -40,8 +40,8 @@ async function press() {
     many.tick(group.value)
     await many.check()
     const offer = many.chosen
-    const meant = props.act === undefined || offer?.act === props.act
-    if (meant && offer?.asks === 'nothing' && offer.readFirst.length === 0 && many.can.length === group.value.length) await (await many.take()).ended
+    const isWantedAct = props.act === undefined || offer?.act === props.act
+    if (isWantedAct && offer?.asks === 'nothing' && offer.readFirst.length === 0 && many.can.length === group.value.length) await (await many.take()).ended
     open.value = many.things.length > 0
   })
   busy.value = false
@@ -49,7 +49,7 @@ async function press() {
 </script>
 
 <template>
-  <el-button v-bind="$attrs" :loading="busy" @click.stop="press">
+  <el-button v-bind="$attrs" :loading="busy" @click.stop="takeOrAsk">
     {{ busy && many.progress ? `${many.progress.passed} / ${many.progress.total}` : word }}
   </el-button>
   <el-button v-if="busy && many.progress" link @click.stop="many.stop()">停止</el-button>

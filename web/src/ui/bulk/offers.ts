@@ -13,28 +13,29 @@ export type OwnForms = Readonly<Record<string, readonly AskedField[] | (() => Pr
 const SINGLY = 'taken-singly'
 
 // Files, ticks and choices that only the entity's own page can offer belong to a single entity.
-const isOfOne = ({ kind, key }: AskedField) => ['file', 'files', 'ticks', 'rows'].includes(kind) || (kind === 'text' && /(Id|Code)$/.test(key))
+const isPerEntity = ({ kind, key }: AskedField) => ['file', 'files', 'ticks', 'rows'].includes(kind) || (kind === 'text' && /(Id|Code)$/.test(key))
 
 function formOf({ path }: Schemas['CheckBulkActionOffer'], own?: readonly AskedField[]) {
   const fields = own ?? (path ? fieldsOf(path.replace('{id}', '{}')) : undefined)
-  return fields?.some(field => field.required && isOfOne(field)) ? undefined : fields?.filter(field => !isOfOne(field))
+  return fields?.some(field => field.required && isPerEntity(field)) ? undefined : fields?.filter(field => !isPerEntity(field))
 }
 
 /** An action that the server offers, with its form. An action whose form cannot be filled in once for all entities is taken singly. */
-export function offerOf(served: Schemas['CheckBulkActionOffer'], own?: readonly AskedField[]): Offer {
-  const offer = { ...served, key: `${served.type}.${served.act}` }
-  if (served.asks !== 'form') return offer
-  const fields = formOf(served, own)
+export function offerOf(serverOffer: Schemas['CheckBulkActionOffer'], own?: readonly AskedField[]): Offer {
+  const offer = { ...serverOffer, key: `${serverOffer.type}.${serverOffer.act}` }
+  if (serverOffer.asks !== 'form') return offer
+  const fields = formOf(serverOffer, own)
   if (fields?.length) return { ...offer, fields }
-  const why = `“${served.word}”须打开后逐件办理。`
-  return { ...offer, can: [], readFirst: [], cannot: [...served.cannot, ...served.can.map(id => ({ id, code: SINGLY, why, errors: null, mendPath: null }))] }
+  const why = `“${serverOffer.word}”须打开后逐件办理。`
+  return { ...offer, can: [], readFirst: [],
+    cannot: [...serverOffer.cannot, ...serverOffer.can.map(id => ({ id, code: SINGLY, why, errors: null, mendPath: null }))] }
 }
 
-const reach = (offer: Offer) => offer.can.length + offer.cannot.filter(one => one.code === SINGLY).length
+const applicableCount = (offer: Offer) => offer.can.length + offer.cannot.filter(one => one.code === SINGLY).length
 
-/** The usual next action of most of the entities; of equals the first. None where no entity allows it while another action can be taken. */
+/** The usual next action of most of the entities; on a tie, the first. Undefined if no entity allows it while another action can be taken. */
 export function usualOf(offers: readonly Offer[]) {
   const usual = offers.filter(offer => offer.usual)
-    .reduce<Offer | undefined>((best, offer) => (!best || reach(offer) > reach(best) ? offer : best), undefined)
+    .reduce<Offer | undefined>((best, offer) => (!best || applicableCount(offer) > applicableCount(best) ? offer : best), undefined)
   return usual?.can.length === 0 && offers.some(offer => offer.can.length > 0) ? undefined : usual
 }

@@ -5,9 +5,8 @@ import { minuteText, numberText } from '../format'
 import { showLonePoints, spread, ticksOf, timeTicks } from './scale'
 import type { Lane, Plot, PlotLine } from './plots'
 
-/**
- * One plot for each factor on one time axis, and below them what does not count and why. Dragging selects a stretch; names stand at the ends of the lines.
- */
+/** One plot for each factor on a shared time axis, and below them the periods that do not count and why. Dragging selects a time range; names are shown at the
+ * ends of the lines. */
 const props = defineProps<{
   plots: readonly Plot[]
   lanes: readonly Lane[]
@@ -21,13 +20,13 @@ const id = useId()
 const box = ref<HTMLElement>()
 const [width, height] = [useWidth(box), useHeight(box)]
 const sides = { left: 84, right: 118 }
-const lane = 21
+const laneHeight = 21
 const right = computed(() => Math.max(sides.left + 100, width.value - sides.right))
 const x = (at: number) => sides.left + (at - props.from) / (props.until - props.from) * (right.value - sides.left)
 const timeAt = (px: number) => props.from + Math.min(1, Math.max(0, (px - sides.left) / (right.value - sides.left))) * (props.until - props.from)
 
-const bottom = computed(() => 30 + (props.lanes.length ? 22 + props.lanes.length * lane : 0))
-/** The first plot takes what the others leave. */
+const bottom = computed(() => 30 + (props.lanes.length ? 22 + props.lanes.length * laneHeight : 0))
+/** The first plot takes the height that the other plots leave. */
 const frames = computed(() => {
   const room = Math.max(160, height.value - bottom.value)
   const small = Math.min(110, Math.max(74, room / (props.plots.length + 1.6)))
@@ -48,15 +47,15 @@ const times = computed(() => timeTicks(props.from, props.until, Math.max(3, Math
 
 /** A line breaks where nothing counts and where a period is missing. */
 function pathOf(line: PlotLine, y: (value: number) => number): string {
-  let before = -Infinity
+  let previousTime = -Infinity
   return showLonePoints(line.points.map(([at, value]) => {
-    if (value === null) { before = -Infinity; return '' }
-    const sign = at - before > line.step * 1.5 ? 'M' : 'L'
-    before = at
+    if (value === null) { previousTime = -Infinity; return '' }
+    const sign = at - previousTime > line.step * 1.5 ? 'M' : 'L'
+    previousTime = at
     return `${sign}${x(at).toFixed(1)} ${y(value).toFixed(1)}`
   }).join(''))
 }
-/** The same closed down to the limit, for the area above it. */
+/** The line's path closed down to the limit, to fill the area above the limit. */
 const areaOf = (line: PlotLine, y: (value: number) => number) => pathOf(line, y).split('M').filter(Boolean).map(part => {
   const points = part.split('L')
   const base = y(line.limit!).toFixed(1)
@@ -72,9 +71,9 @@ const endsOf = (frame: typeof frames.value[number]) => {
   return ends.map((end, at) => ({ ...end, place: places[at]! }))
 }
 
-/** Words of a lane stand where they find room; the others are in the hint. */
+/** A lane's labels are shown where they fit; the others appear only in the tooltip. */
 const marksOf = (one: Lane) => {
-  let free = -Infinity
+  let nextFreeX = -Infinity
   return one.marks.filter(mark => mark.until > props.from && mark.from < props.until).map(mark => {
     const [left, end] = [x(Math.max(mark.from, props.from)), x(Math.min(mark.until, props.until))]
     const size = Math.max(3, end - left)
@@ -82,43 +81,43 @@ const marksOf = (one: Lane) => {
     const inside = size > room
     const start = inside ? left + size / 2 : left + size + 5
     const covered = () => one.marks.some(other => other.from > mark.from && x(other.from) < start + room)
-    const fits = inside || (start > free && start + room < right.value + 30 && !covered())
-    if (fits) free = Math.max(free, inside ? left + size : start + room)
-    else free = Math.max(free, left + size)
+    const fits = inside || (start > nextFreeX && start + room < right.value + 30 && !covered())
+    if (fits) nextFreeX = Math.max(nextFreeX, inside ? left + size : start + room)
+    else nextFreeX = Math.max(nextFreeX, left + size)
     return { mark, left, size, inside, start, word: fits ? mark.word : '' }
   })
 }
 
-// The hand: a stretch is drawn from where the button went down.
-const drawn = ref<[number, number]>()
-const over = ref<number>()
-const shown = computed(() => {
-  const stretch = drawn.value ? [Math.min(...drawn.value), Math.max(...drawn.value)] as const : props.selection
+// The time range being dragged, starting where the button was pressed.
+const dragRange = ref<[number, number]>()
+const hoverTime = ref<number>()
+const selectionBox = computed(() => {
+  const stretch = dragRange.value ? [Math.min(...dragRange.value), Math.max(...dragRange.value)] as const : props.selection
   if (!stretch || stretch[1] <= props.from || stretch[0] >= props.until) return undefined
   return { left: x(Math.max(stretch[0], props.from)), right: x(Math.min(stretch[1], props.until)) }
 })
 const placeOf = (event: PointerEvent) => event.clientX - box.value!.getBoundingClientRect().left
-function down(event: PointerEvent) {
+function startDrag(event: PointerEvent) {
   if (event.button !== 0) return
   ;(event.currentTarget as Element).setPointerCapture(event.pointerId)
-  drawn.value = [timeAt(placeOf(event)), timeAt(placeOf(event))]
+  dragRange.value = [timeAt(placeOf(event)), timeAt(placeOf(event))]
 }
-function move(event: PointerEvent) {
-  over.value = timeAt(placeOf(event))
-  if (drawn.value) drawn.value = [drawn.value[0], over.value]
+function onPointerMove(event: PointerEvent) {
+  hoverTime.value = timeAt(placeOf(event))
+  if (dragRange.value) dragRange.value = [dragRange.value[0], hoverTime.value]
 }
-function up() {
-  const stretch = drawn.value
-  drawn.value = undefined
+function endDrag() {
+  const stretch = dragRange.value
+  dragRange.value = undefined
   if (!stretch) return
   const wide = Math.abs(x(stretch[1]) - x(stretch[0])) > 5
   emit('select', wide ? [Math.min(...stretch), Math.max(...stretch)] : undefined)
 }
 
-/** Values nearest to where the pointer stands. */
-const said = computed(() => {
-  const at = over.value
-  if (at === undefined || drawn.value) return undefined
+/** The tooltip: the values nearest to the pointer. */
+const tip = computed(() => {
+  const at = hoverTime.value
+  if (at === undefined || dragRange.value) return undefined
   const step = Math.min(...props.plots.flatMap(plot => plot.lines.map(line => line.step)))
   const rows = props.plots.map(plot => ({
     plot,
@@ -131,14 +130,15 @@ const said = computed(() => {
   }))
   return { when: minuteText(Math.round(at / step) * step), rows, left: x(at) }
 })
-const spoken = computed(() => `曲线：${props.plots.map(plot => `${plot.title}，${plot.lines.map(line => line.name).join('、')}`).join('；')}`)
+const ariaLabel = computed(() => `曲线：${props.plots.map(plot => `${plot.title}，${plot.lines.map(line => line.name).join('、')}`).join('；')}`)
 </script>
 
 <template>
   <div ref="box" class="stack">
-    <svg v-if="width" :width="width" :height="Math.max(height, plotsEnd + bottom)" role="img" :aria-label="spoken" @pointerdown="down" @pointermove="move"
-      @pointerup="up"
-      @pointercancel="drawn = undefined" @pointerleave="over = undefined">
+    <svg v-if="width" :width="width" :height="Math.max(height, plotsEnd + bottom)" role="img" :aria-label="ariaLabel" @pointerdown="startDrag"
+      @pointermove="onPointerMove"
+      @pointerup="endDrag"
+      @pointercancel="dragRange = undefined" @pointerleave="hoverTime = undefined">
       <g v-for="(frame, at) in frames" :key="frame.plot.key">
         <text x="4" :y="frame.top - 14" class="title">{{ frame.plot.title }}<tspan dx="8" class="unit">{{ frame.plot.unit }}{{ frame.plot.note }}</tspan></text>
         <line v-for="tick in times" :key="tick.at" :x1="x(tick.at)" :x2="x(tick.at)" :y1="frame.top" :y2="frame.top + frame.size" class="grid" />
@@ -166,24 +166,25 @@ const spoken = computed(() => `曲线：${props.plots.map(plot => `${plot.title}
       <g v-if="lanes.length">
         <text x="4" :y="plotsEnd + 28" class="title">不参与判定和缺失的时段</text>
         <g v-for="(one, at) in lanes" :key="one.key">
-          <text x="8" :y="plotsEnd + 47 + at * lane" class="lane">{{ one.name }}</text>
+          <text x="8" :y="plotsEnd + 47 + at * laneHeight" class="lane">{{ one.name }}</text>
           <g v-for="(item, n) in marksOf(one)" :key="n">
             <title>{{ item.mark.word }}：{{ minuteText(item.mark.from) }} 至 {{ minuteText(item.mark.until) }}</title>
-            <rect :x="item.left" :y="plotsEnd + 35 + at * lane" :width="item.size" height="15" rx="2" :class="item.mark.kind" />
-            <text :x="item.start" :y="plotsEnd + 47 + at * lane" class="mark" :class="{ inside: item.inside }">{{ item.word }}</text>
+            <rect :x="item.left" :y="plotsEnd + 35 + at * laneHeight" :width="item.size" height="15" rx="2" :class="item.mark.kind" />
+            <text :x="item.start" :y="plotsEnd + 47 + at * laneHeight" class="mark" :class="{ inside: item.inside }">{{ item.word }}</text>
           </g>
         </g>
       </g>
       <text v-for="tick in times" :key="tick.at" :x="x(tick.at)" :y="plotsEnd + bottom - 8" class="time">{{ tick.word }}</text>
-      <template v-if="shown">
-        <rect v-for="frame in frames" :key="frame.plot.key" :x="shown.left" :width="shown.right - shown.left" :y="frame.top" :height="frame.size"
+      <template v-if="selectionBox">
+        <rect v-for="frame in frames" :key="frame.plot.key" :x="selectionBox.left" :width="selectionBox.right - selectionBox.left" :y="frame.top"
+          :height="frame.size"
           class="chosen" />
       </template>
-      <line v-if="said" :x1="said.left" :x2="said.left" y1="20" :y2="plotsEnd" class="pointer" />
+      <line v-if="tip" :x1="tip.left" :x2="tip.left" y1="20" :y2="plotsEnd" class="pointer" />
     </svg>
-    <div v-if="said" class="said" :style="said.left > width / 2 ? { right: `${width - said.left + 12}px` } : { left: `${said.left + 12}px` }">
-      <b>{{ said.when }}</b>
-      <template v-for="row in said.rows" :key="row.plot.key">
+    <div v-if="tip" class="said" :style="tip.left > width / 2 ? { right: `${width - tip.left + 12}px` } : { left: `${tip.left + 12}px` }">
+      <b>{{ tip.when }}</b>
+      <template v-for="row in tip.rows" :key="row.plot.key">
         <p v-for="value in row.values" :key="value.line.key"><i :style="{ background: value.line.colour }"
           />{{ value.line.name }} {{ row.plot.title }} <b>{{ value.text }}</b></p>
       </template>

@@ -1,17 +1,17 @@
 import type { ChartBand } from './series'
 
-const made = new Map<string, unknown>()
+const fillCache = new Map<string, unknown>()
 
 /** Fill of a band: the kinds differ in direction as well as in shade, so that a print without colour still tells them apart. */
 export function hatch(kind: ChartBand['kind']): unknown {
-  const before = made.get(kind)
-  if (before) return before
-  const fill = kind === 'stopped' ? 'rgba(139,148,143,.16)' : kind === 'before' ? 'rgba(139,148,143,.07)' : lines(kind)
-  made.set(kind, fill)
+  const cachedFill = fillCache.get(kind)
+  if (cachedFill) return cachedFill
+  const fill = kind === 'stopped' ? 'rgba(139,148,143,.16)' : kind === 'before' ? 'rgba(139,148,143,.07)' : makePattern(kind)
+  fillCache.set(kind, fill)
   return fill
 }
 
-function lines(kind: ChartBand['kind']): unknown {
+function makePattern(kind: ChartBand['kind']): unknown {
   const canvas = document.createElement('canvas')
   canvas.width = canvas.height = 8
   const pen = canvas.getContext('2d')

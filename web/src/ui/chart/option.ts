@@ -45,10 +45,10 @@ export function describe(
     useUTC: true,
     animation: false,
     textStyle: { fontFamily: '"PingFang SC","Microsoft YaHei","Noto Sans SC","Noto Sans CJK SC",sans-serif' },
-    // A small chart stands under a heading that names its line; what it shares with the band below is the clock, so both take the same width.
+    // A small chart has a heading that names its line. The chart shares its time axis with the band below, so both have the same width.
     grid: [{ ...sides, top: small ? 26 : 56, bottom: below ? 50 : 26 }, ...(below ? [{ ...sides, height: 16, bottom: 6 }] : [])],
     legend: { show: !small, top: 2, data: series.map(nameOf), type: 'scroll', itemWidth: 18, textStyle: { color: ink2 } },
-    tooltip: { trigger: 'axis', renderMode: 'richText', confine: true, formatter: (items: TipItem[]) => tip(items, series, bands) },
+    tooltip: { trigger: 'axis', renderMode: 'richText', confine: true, formatter: (items: TipItem[]) => tooltipText(items, series, bands) },
     xAxis: [{ ...time }, ...(below ? [{ ...time, gridIndex: 1, axisLabel: { show: false }, axisTick: { show: false }, axisLine: { show: false } }] : [])],
     yAxis: [
       ...units.slice(0, 2).map((unit, index) => ({
@@ -56,9 +56,9 @@ export function describe(
         nameTextStyle: { color: ink2, align: index === 0 ? 'left' : 'right' },
         axisLabel: { color: ink2, formatter: (value: number) => numberText(value) },
         splitLine: { show: index === 0, lineStyle: { color: '#e9edeb' } },
-        // A round end, so that its number does not stand close to the one below.
+        // The axis ends on a round number, so that its label is not close to the label below.
         max: index === 0 && highest > 0 ? (value: { max: number }) => ticksOf(0, Math.max(value.max, highest) * 1.05, small ? 2 : 5).pop() : undefined,
-        ...(index === 0 && series[0]?.farFromNought ? around(limits) : {}),
+        ...(index === 0 && series[0]?.farFromNought ? axisAroundLimits(limits) : {}),
       })),
       ...(below ? [{ gridIndex: 1, type: 'value', min: 0, max: 1, show: false }] : []),
     ],
@@ -108,7 +108,7 @@ function limitLines(limits: readonly LimitLine[]) {
   }
 }
 
-function around(limits: readonly LimitLine[]) {
+function axisAroundLimits(limits: readonly LimitLine[]) {
   const ends = ({ min, max }: { min: number, max: number }) => {
     const values = [min, max, ...limits.map(limit => limit.value)]
     const room = Math.min(1, (Math.max(...values) - Math.min(...values)) / 4 || 1)
@@ -120,7 +120,7 @@ function around(limits: readonly LimitLine[]) {
 }
 
 function namedAreas(gaps: readonly ChartBand[], marks: readonly ChartBand[]) {
-  // Names of neighbouring gaps would print over each other: each word stands once, in its longest gap, on a line of its own.
+  // Labels of neighbouring gaps would overlap, so each label appears once, in its longest gap, on a line of its own.
   const wordOf = (gap: ChartBand) => gap.label ?? bandWords[gap.kind]
   const longest = [...new Map([...gaps].sort((a, b) => a.to - a.from - (b.to - b.from)).map(gap => [wordOf(gap), gap])).values()]
   return {
@@ -154,7 +154,7 @@ function markBands(marks: readonly ChartBand[], yAxisIndex: number) {
         type: 'rect',
         shape: { x: left, y: top, width, height: bottom - top },
         style: { fill: '#cfdff0' },
-        // A word that does not fit is said when the pointer stands there.
+        // A label that does not fit is shown in the tooltip.
         textContent: {
           style: { text: width < 30 ? '' : (marks[place.dataIndex]?.label ?? bandWords.mark), fill: '#265c94', fontSize: 12, width, overflow: 'truncate' },
         },
@@ -164,14 +164,14 @@ function markBands(marks: readonly ChartBand[], yAxisIndex: number) {
   }
 }
 
-function tip(items: TipItem[], series: readonly ChartSeries[], bands: readonly ChartBand[]): string {
+function tooltipText(items: TipItem[], series: readonly ChartSeries[], bands: readonly ChartBand[]): string {
   const at = items[0] && fromAxis(items[0].data[0])
   if (at === undefined) return ''
-  const inside = bands.filter(band => at >= band.from && at < band.to).map(band => band.label ?? bandWords[band.kind])
+  const bandLabels = bands.filter(band => at >= band.from && at < band.to).map(band => band.label ?? bandWords[band.kind])
   const lines = items.filter(item => series[item.seriesIndex]).map(({ seriesIndex, data: [, value, flag] }) => {
     const one = series[seriesIndex]!
-    const said = value === null || value === undefined ? inside[0] ?? '缺失' : `${numberText(value)} ${one.unit ?? ''}`
-    return `${one.name}　${said}${flag ? `　${flag}` : ''}`
+    const valueText = value === null || value === undefined ? bandLabels[0] ?? '缺失' : `${numberText(value)} ${one.unit ?? ''}`
+    return `${one.name}　${valueText}${flag ? `　${flag}` : ''}`
   })
-  return [minuteText(at), ...lines, ...inside.length > 0 ? [`时段：${inside.join('、')}`] : []].join('\n')
+  return [minuteText(at), ...lines, ...bandLabels.length > 0 ? [`时段：${bandLabels.join('、')}`] : []].join('\n')
 }

@@ -6,7 +6,7 @@ export interface PlotLine {
   points: readonly (readonly [at: number, value: number | null, word?: string])[]
   /** Milliseconds between two values. */
   step: number
-  /** The area above it is shown. */
+  /** The limit; the area of the line above it is filled. */
   limit?: number
   /** Calculated by the program, not sent. */
   made?: boolean
@@ -17,14 +17,14 @@ export interface Plot {
   key: string
   title: string
   unit: string
-  /** After the unit: which value it is. */
+  /** Shown after the unit: which kind of value is plotted. */
   note?: string
   lines: readonly PlotLine[]
   limits: readonly { value: number, label: string }[]
   fromZero: boolean
 }
 
-/** What does not count of one outlet. */
+/** The periods of one outlet whose values do not count. */
 export interface Lane { key: string, name: string, marks: readonly LaneMark[] }
 export interface LaneMark { from: number, until: number, kind: 'missing' | 'invalid' | 'stopped' | 'before' | 'mark-band', word: string }
 

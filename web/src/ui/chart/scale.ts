@@ -4,7 +4,7 @@ const HOUR = DAY / 24
 const MINUTE = HOUR / 60
 const steps = [1, 5, 10, 15, 30].map(n => n * MINUTE).concat([1, 2, 3, 6, 12].map(n => n * HOUR), [1, 2, 5, 7, 14, 30, 60, 120].map(n => n * DAY))
 
-/** Round numbers from below the least to above the greatest, about as many as asked. */
+/** Round tick values from below `least` to above `most`, roughly `about` of them. */
 export function ticksOf(least: number, most: number, about = 4): number[] {
   const rough = Math.max((most - least) / about, 1e-9)
   const power = 10 ** Math.floor(Math.log10(rough))
@@ -20,7 +20,7 @@ export const showLonePoints = (path: string) =>
 
 export interface TimeTick { at: number, word: string }
 
-/** Moments on a time axis, on round Beijing times, no more than asked. Midnight says its date. */
+/** At most `most` ticks for a time axis, on round Beijing times. A tick at midnight shows its date. */
 export function timeTicks(from: number, until: number, most: number): TimeTick[] {
   const step = steps.find(one => (until - from) / one <= most) ?? steps[steps.length - 1]!
   const beijing = 8 * HOUR
@@ -32,13 +32,13 @@ export function timeTicks(from: number, until: number, most: number): TimeTick[]
   return ticks
 }
 
-/** Places of labels so that none lies over another: as near to where they belong as can be, each a line apart, within bounds. */
-export function spread(wanted: readonly number[], line: number, top: number, bottom: number): number[] {
-  const order = wanted.map((_, at) => at).sort((a, b) => wanted[a]! - wanted[b]!)
-  const placed = [...wanted]
-  let free = top
-  for (const at of order) { placed[at] = Math.max(wanted[at]!, free); free = placed[at]! + line }
-  let room = bottom
-  for (const at of order.reverse()) { placed[at] = Math.min(placed[at]!, room); room = placed[at]! - line }
+/** Positions labels so that none overlap: as near to their targets as possible, a line apart, and within bounds. */
+export function spread(targets: readonly number[], line: number, top: number, bottom: number): number[] {
+  const order = targets.map((_, at) => at).sort((a, b) => targets[a]! - targets[b]!)
+  const placed = [...targets]
+  let minPlace = top
+  for (const at of order) { placed[at] = Math.max(targets[at]!, minPlace); minPlace = placed[at]! + line }
+  let maxPlace = bottom
+  for (const at of order.reverse()) { placed[at] = Math.min(placed[at]!, maxPlace); maxPlace = placed[at]! - line }
   return placed
 }

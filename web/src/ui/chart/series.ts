@@ -7,11 +7,11 @@ export interface ChartSeries {
   points: readonly (readonly [at: number, value: number | null, flag?: string | null])[]
   /** Values put in by rule rather than measured. */
   substituted?: boolean
-  /** What a model expects: dashed, without dots. */
+  /** Values predicted by a model: drawn dashed, without dots. */
   reckoned?: boolean
   /** The band around the line. */
   spread?: readonly (readonly [at: number, low?: number | null, high?: number | null])[]
-  /** Such as decibels: the axis shows only the stretch in which values and limits lie. */
+  /** For values far from zero, such as decibels: the axis shows only the range of the values and limits. */
   farFromNought?: boolean
 }
 
@@ -27,7 +27,7 @@ export interface ChartBand {
   from: number
   to: number
   kind: 'missing' | 'invalid' | 'stopped' | 'before' | 'mark'
-  /** Instead of the usual word: the mark's own name. */
+  /** The mark's own name, shown instead of the usual label. */
   label?: string
 }
 

@@ -6,9 +6,9 @@ import { onBeforeUnmount, onMounted, shallowRef, type Ref } from 'vue'
 export function useChart(box: Readonly<Ref<HTMLElement | undefined>>, setUp: (chart: EChartsType) => void) {
   const chart = shallowRef<EChartsType>()
   onMounted(() => {
-    const made = init(box.value!, undefined, { renderer: 'canvas', locale: 'ZH' })
-    chart.value = made
-    setUp(made)
+    const instance = init(box.value!, undefined, { renderer: 'canvas', locale: 'ZH' })
+    chart.value = instance
+    setUp(instance)
   })
   useResizeObserver(box, () => chart.value?.resize())
   onBeforeUnmount(() => chart.value?.dispose())

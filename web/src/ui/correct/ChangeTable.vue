@@ -3,7 +3,7 @@ import MarkedText from './MarkedText.vue'
 
 export interface ChangeRow { key: string, label: string, old: string, new?: string }
 
-/** Old beside new. The slot draws the new value of a row that is still being filled in. */
+/** Shows old values beside new values. The slot renders the new value of a row that is still being filled in. */
 defineProps<{ rows: readonly ChangeRow[], entered?: string }>()
 defineSlots<{ default?: (props: { row: ChangeRow }) => unknown }>()
 </script>

@@ -4,17 +4,18 @@ import { words } from '@/api/words'
 import StateTag from '../StateTag.vue'
 import { plainText } from '../format'
 
-/** What follows, what is to be decided, and what stays. With a model the boxes can be ticked; it holds the unticked ones. */
+/** Lists a correction's consequences: what changes with it, what must be decided, and what stays. With a model the boxes can be ticked; the model holds the
+ * unticked choices. */
 defineProps<{ items: readonly Schemas['CorrectionConsequence'][], withdraws?: boolean }>()
 const declined = defineModel<string[]>()
-const goesAlong = { ...words.ConsequenceKind.follows, word: '随之改变' }
+const followsTag = { ...words.ConsequenceKind.follows, word: '随之改变' }
 const choose = (choice: string, on: boolean) => { declined.value = [...(declined.value ?? []).filter(one => one !== choice), ...(on ? [] : [choice])] }
 </script>
 
 <template>
   <ul class="consequences">
     <li v-for="one in items" :key="one.subject + one.text" :class="one.kind">
-      <span><StateTag v-bind="withdraws && one.kind === 'follows' ? goesAlong : words.ConsequenceKind[one.kind]" /></span>
+      <span><StateTag v-bind="withdraws && one.kind === 'follows' ? followsTag : words.ConsequenceKind[one.kind]" /></span>
       <b>{{ plainText(one.subject) }}</b>
       <span class="text">{{ plainText(one.text) }}</span>
       <el-checkbox v-if="one.choice" :model-value="declined ? !declined.includes(one.choice) : one.chosen" :disabled="!declined"

@@ -14,21 +14,21 @@ const load = useLoad(() => get(`/api/corrections/of/${props.id}`))
 useLive('corrections', () => void load.reload())
 watch(() => load.data.value?.withdrawn ?? false, is => emit('withdrawn', is))
 const offer = load.data
-const waiting = computed(() => offer.value?.corrections.find(one => one.state === 'waiting'))
-const word = computed(() => [offer.value?.corrects && '更正', offer.value?.withdraws && '撤回'].filter(Boolean).join('或'))
+const pendingOne = computed(() => offer.value?.corrections.find(one => one.state === 'waiting'))
+const linkLabel = computed(() => [offer.value?.corrects && '更正', offer.value?.withdraws && '撤回'].filter(Boolean).join('或'))
 defineExpose({ reload: load.reload })
 </script>
 
 <template>
   <span v-if="offer" class="correction-bar no-print">
     <b v-if="offer.withdrawn" class="gone" role="status">已撤回，不计入台账和统计</b>
-    <RouterLink v-if="waiting" :to="`/corrections/${waiting.id}`" class="waits">{{ waiting.summary }}：待批准 ›</RouterLink>
-    <RouterLink v-else-if="word" :to="`/correct/${id}`" class="way">{{ word }}</RouterLink>
+    <RouterLink v-if="pendingOne" :to="`/corrections/${pendingOne.id}`" class="waits">{{ pendingOne.summary }}：待批准 ›</RouterLink>
+    <RouterLink v-else-if="linkLabel" :to="`/correct/${id}`" class="way">{{ linkLabel }}</RouterLink>
     <el-popover v-else-if="offer.advice.length" trigger="click" :width="340" :persistent="false">
       <template #reference><button type="button" class="as-link">如何更正</button></template>
       <p v-for="line in offer.advice" :key="line">{{ line }}</p>
     </el-popover>
-    <el-popover v-if="offer.corrections.length > (waiting ? 1 : 0)" trigger="click" :width="380" :persistent="false">
+    <el-popover v-if="offer.corrections.length > (pendingOne ? 1 : 0)" trigger="click" :width="380" :persistent="false">
       <template #reference><button type="button" class="as-link">前后对照（{{ offer.corrections.length }}）</button></template>
       <p v-for="one in offer.corrections" :key="one.id" class="earlier">
         <RouterLink :to="`/corrections/${one.id}`">{{ one.summary }}</RouterLink>

@@ -2,7 +2,7 @@
 import { plainText } from '../format'
 import { marked } from './marked'
 
-/** A value, with what differs from the other one in bold. */
+/** Shows a value, with the parts that differ from `other` in bold. */
 defineProps<{ text: string, other: string }>()
 </script>
 

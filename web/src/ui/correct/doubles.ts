@@ -5,14 +5,14 @@ import { call } from '@/api/client'
 import { Problem } from '@/api/problem'
 import { plainText, shortText } from '../format'
 
-/** The addresses at which a matter is entered, each with the kind that the server knows it by. */
-const entries: Record<string, string> = { '/api/complaints': 'complaint', '/api/clues': 'clue', '/api/tasks': 'task', '/api/problems': 'problem' }
+/** The paths at which a matter is registered, each with the server's name for its type. */
+const typeByPath: Record<string, string> = { '/api/complaints': 'complaint', '/api/clues': 'clue', '/api/tasks': 'task', '/api/problems': 'problem' }
 
-const linesOf = (text?: string | null) => plainText(text ?? '').slice(0, 80)
+const excerptOf = (text?: string | null) => plainText(text ?? '').slice(0, 80)
 
-/** Before a matter is entered, shows those that it may repeat. Whoever goes on enters it; otherwise the form stays as it is. */
+/** Before a matter is registered, shows its possible duplicates. If the user continues, it is registered; otherwise the form stays as it is. */
 export async function askForDoubles(path: string, body: unknown) {
-  const type = entries[path]
+  const type = typeByPath[path]
   if (!type || typeof body !== 'object' || body === null) return
   const field = (...names: string[]) =>
     names.map(name => (body as Record<string, unknown>)[name]).find((value): value is string => typeof value === 'string' && value !== '') ?? null
@@ -23,17 +23,17 @@ export async function askForDoubles(path: string, body: unknown) {
     text: field('text', 'content', 'matter'),
     outerNumber: field('outerNumber'),
   }
-  // It is a hint: where it cannot be had, the entry goes on.
-  const found = await call('POST', '/api/corrections/doubles', { type, matter }).catch(() => [])
-  if (found.length === 0) return
-  const message = h('div', found.map(one => h('p', { style: { marginBottom: '8px' } }, [
+  // The check is only advisory: if it fails, registration continues.
+  const duplicates = await call('POST', '/api/corrections/doubles', { type, matter }).catch(() => [])
+  if (duplicates.length === 0) return
+  const message = h('div', duplicates.map(one => h('p', { style: { marginBottom: '8px' } }, [
     h('a', { href: one.path, target: '_blank', rel: 'noopener' }, one.number),
     `（${one.state}，${shortText(one.at)}）`,
     h('br'),
-    linesOf(one.matter.text),
+    excerptOf(one.matter.text),
   ])))
   const title = type === 'task' ? '这家企业已有没去的任务，可以一次检查' : '可能已经登记过'
-  const goesOn = await ElMessageBox.confirm(message, title, { confirmButtonText: '仍然登记', cancelButtonText: '先不登记', type: 'warning' })
+  const isConfirmed = await ElMessageBox.confirm(message, title, { confirmButtonText: '仍然登记', cancelButtonText: '先不登记', type: 'warning' })
     .then(() => true, () => false)
-  if (!goesOn) throw new Problem(422, 'likely-double', '尚未登记', `可能与${found[0]!.number}重复。核对后可以再提交。`)
+  if (!isConfirmed) throw new Problem(422, 'likely-double', '尚未登记', `可能与${duplicates[0]!.number}重复。核对后可以再提交。`)
 }

@@ -9,7 +9,7 @@ import type { ShownRow } from './shownFields'
 /** The list of entities for which the server declares what is shown. `at` is the list's own address. */
 const props = defineProps<{ path: ShownPath, at: string, begins?: PlainPages['begins'], empty?: PlainPages['empty'] }>()
 
-// Path and columns come from one document, so there is nothing for types to hold against each other.
+// Path and columns come from the same document, so there is nothing for the type checker to compare.
 const AnyList = ListPage as unknown as Component
 const searchFor = shown[props.path].columns.filter(one => one.kind === 'text' && one.sort && !one.words && !one.hidden).slice(0, 3).map(one => one.label)
 </script>

@@ -8,9 +8,9 @@ import type { ShownRow } from './shownFields'
 
 /** What the pages of an entity say beyond the fields that the server shows. */
 export interface PlainPages<Row = ShownRow> {
-  /** Names one of them, where the first field does not. */
+  /** Gives an entity's name, where its first field is not the name. */
   name?: (thing: Row) => string
-  /** The button that begins one, whose form is sent to the path of the list. `next` says what sending will do. */
+  /** The button that creates an entity; its form is sent to the path of the list. `next` says what sending will do. */
   begins?: { word: string, permission: string, next?: string }
   /** What the list is for and the first step, shown while it is empty. */
   empty?: Empty

@@ -12,7 +12,7 @@ export function textOf(field: ShownColumn, row: ShownRow): string {
   if (field.words) return wordsOf(field)[String(value)]?.word ?? String(value)
   if (field.kind === 'time') return minuteText(value)
   if (field.kind === 'date') return dateText(value)
-  // A last day is kept as that day or as its last instant, and is read as a day.
+  // A deadline's last day is stored as that day or as its last instant, and is shown as a day.
   if (field.kind === 'due') return String(value).includes('T') && !minuteText(value).endsWith('23:59') ? minuteText(value) : dateText(value)
   return typeof value === 'number' ? numberText(value) : String(value)
 }

@@ -10,15 +10,15 @@ import { valueOf, type Column } from './columns'
 const props = defineProps<{ column: Column<Row>, row: Row }>()
 
 const value = computed(() => valueOf(props.column, props.row))
-const absent = computed(() => value.value === undefined || value.value === null || value.value === '')
-const none = computed(() => props.column.none ?? '无')
+const isAbsent = computed(() => value.value === undefined || value.value === null || value.value === '')
+const absentText = computed(() => props.column.none ?? '无')
 const instant = computed(() => value.value as string | number | null | undefined)
 const state = computed(() => props.column.words?.[String(value.value)] ?? { word: String(value.value), tone: props.column.tone?.(props.row) })
 </script>
 
 <template>
-  <DeadlineTag v-if="column.kind === 'due' && !(absent && column.none)" :due="instant" :done="column.done?.(row)" dated />
-  <span v-else-if="absent" class="hint">{{ none }}</span>
+  <DeadlineTag v-if="column.kind === 'due' && !(isAbsent && column.none)" :due="instant" :done="column.done?.(row)" dated />
+  <span v-else-if="isAbsent" class="hint">{{ absentText }}</span>
   <DateTimeText v-else-if="column.kind === 'time'" :value="instant" form="cell" />
   <DateTimeText v-else-if="column.kind === 'date'" :value="instant" form="date" />
   <Money v-else-if="column.kind === 'money'" :fen="Number(value)" bare />

@@ -10,7 +10,7 @@ const shown = defineModel<string[]>('shown', { required: true })
 const density = defineModel<'default' | 'small'>('density', { required: true })
 const saving = ref(false)
 
-// The first column names the row and always stands.
+// The first column names the row and is always shown.
 const choices = computed(() => props.columns.slice(1))
 
 async function exportAs(format: 'xlsx' | 'csv') {

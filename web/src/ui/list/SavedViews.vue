@@ -11,15 +11,15 @@ const emit = defineEmits<{ apply: [view: ListView] }>()
 
 const views = useRemembered<{ name: string, view: ListView }[]>(`views.${props.list}`, [])
 const open = ref(false)
-const naming = ref('')
-const taken = computed(() => views.value.some(one => one.name === naming.value.trim()))
+const newName = ref('')
+const isNameTaken = computed(() => views.value.some(one => one.name === newName.value.trim()))
 
-function keep() {
-  const name = naming.value.trim()
+function saveView() {
+  const name = newName.value.trim()
   if (!name) return
-  const kept = { name, view: props.now() }
-  views.value = taken.value ? views.value.map(one => (one.name === name ? kept : one)) : [...views.value, kept]
-  naming.value = ''
+  const savedView = { name, view: props.now() }
+  views.value = isNameTaken.value ? views.value.map(one => (one.name === name ? savedView : one)) : [...views.value, savedView]
+  newName.value = ''
   showSuccess(`已保存视图“${name}”`)
 }
 
@@ -39,9 +39,9 @@ function apply(view: ListView) {
         <button type="button" class="as-link drop" :aria-label="`删除视图 ${one.name}`" @click="views = views.filter(other => other.name !== one.name)">删除</button>
       </li>
     </ul>
-    <form class="naming" @submit.prevent="keep">
-      <el-input v-model="naming" size="small" maxlength="20" placeholder="视图名称" aria-label="视图名称" />
-      <el-button size="small" native-type="submit" :disabled="!naming.trim()">{{ taken ? '覆盖' : '保存' }}</el-button>
+    <form class="naming" @submit.prevent="saveView">
+      <el-input v-model="newName" size="small" maxlength="20" placeholder="视图名称" aria-label="视图名称" />
+      <el-button size="small" native-type="submit" :disabled="!newName.trim()">{{ isNameTaken ? '覆盖' : '保存' }}</el-button>
     </form>
   </el-popover>
 </template>

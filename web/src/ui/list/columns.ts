@@ -10,12 +10,12 @@ export type Column<Row> = Look<Row> & ({ key: keyof Row & string, text?: undefin
 
 interface Look<Row> {
   label: string
-  /** Stands in the head, in brackets. */
+  /** Shown in the heading, in brackets. */
   unit?: string
   kind?: CellKind
   width?: number
   minWidth?: number
-  /** `true` sorts by the key, a text by that name. */
+  /** `true` sorts by the column's key; a string sorts by that name. */
   sort?: boolean | string
   /** Not shown until chosen in the column chooser. */
   hidden?: boolean
@@ -23,7 +23,7 @@ interface Look<Row> {
   words?: Readonly<Record<string, StateWord>>
   /** The colour of a state that has no `words`. */
   tone?: (row: Row) => Tone | undefined
-  /** For `kind: 'due'`: nothing is late any more. */
+  /** For `kind: 'due'`: whether the deadline no longer runs, so that it cannot be overdue. */
   done?: (row: Row) => boolean
   /** Word for an absent value: 未监测, 缺失, 未到期 …; without it 无, for `kind: 'due'` 无时限. */
   none?: string
@@ -31,15 +31,15 @@ interface Look<Row> {
   includes?: readonly string[]
 }
 
-/** A tab of a list. `across`: rows of several states, which stand under their own tabs too and are not counted again. */
+/** A tab of a list. An `across` tab has rows of several states, which also appear under their own tabs and are not counted again. */
 export interface StateTab { key: string, word: string, across?: boolean, /** It counts under 全部 and has no button. */ hidden?: boolean }
 
 /** What a list says while it has no rows. */
 export interface Empty {
   title: string
-  /** What the list is for and how rows come. It stands below the rows too. */
+  /** What the list is for and how rows get into it. It is also shown below the rows. */
   detail?: string
-  /** The page on which the first row is made, where that is another. */
+  /** The page on which the first row is created, if that is a different page. */
   from?: string
 }
 
@@ -47,8 +47,8 @@ export interface Empty {
 export const tabsOf = (states: Readonly<Record<string, StateWord>>): StateTab[] => Object.entries(states).map(([key, { word }]) => ({ key, word }))
 
 export const headOf = <Row>({ label, unit, kind }: Column<Row>) => {
-  const said = unit ?? (kind === 'money' && !label.includes('元') ? '元' : undefined)
-  return said ? `${label}（${said}）` : label
+  const shownUnit = unit ?? (kind === 'money' && !label.includes('元') ? '元' : undefined)
+  return shownUnit ? `${label}（${shownUnit}）` : label
 }
 
 export const isFigure = <Row>({ kind }: Column<Row>) => kind === 'number' || kind === 'money'
@@ -62,7 +62,7 @@ export function roomOf<Row>(column: Column<Row>): number {
 }
 
 /** The first column names the row, and has more room. */
-const plannedFor = <Row>(column: Column<Row>, first: boolean) => column.width ?? (first ? column.minWidth ?? 220 : roomOf(column))
+const plannedWidth = <Row>(column: Column<Row>, first: boolean) => column.width ?? (first ? column.minWidth ?? 220 : roomOf(column))
 
 /** Below this the table is wider than any window we fit (zoomed, narrow): it keeps its columns and scrolls. */
 const LEAST_WIDTH = 900
@@ -72,12 +72,12 @@ const LEAST_WIDTH = 900
  * `width` in pixels; 0 when not measured yet, then all.
  */
 export function fittingColumns<Row>(columns: readonly Column<Row>[], width: number): string[] {
-  const usual = columns.filter(column => !column.hidden)
-  if (width < LEAST_WIDTH) return usual.map(column => column.key)
+  const defaultColumns = columns.filter(column => !column.hidden)
+  if (width < LEAST_WIDTH) return defaultColumns.map(column => column.key)
   let room = width
   const shown: string[] = []
-  for (const column of usual) {
-    room -= plannedFor(column, column === columns[0])
+  for (const column of defaultColumns) {
+    room -= plannedWidth(column, column === columns[0])
     if (room < 0 && shown.length > 1) break
     shown.push(column.key)
   }
@@ -88,20 +88,20 @@ export function fittingColumns<Row>(columns: readonly Column<Row>[], width: numb
  * that most are whole. `needs` are the measured widths, by heading. */
 export function sharedWidths<Row>(columns: readonly Column<Row>[], width: number, needs: ReadonlyMap<string, number>): Record<string, number> {
   const all = columns.map((column, at) => {
-    const planned = plannedFor(column, at === 0)
+    const planned = plannedWidth(column, at === 0)
     return { key: column.key, planned, need: column.width ?? needs.get(headOf(column)) ?? planned }
   })
   if (all.every(({ planned, need }) => need <= planned)) return Object.fromEntries(all.map(({ key, planned }) => [key, planned]))
-  const whole = Math.max(Math.floor(width), all.reduce((sum, { planned }) => sum + planned, 0))
-  let spare = all.reduce((left, { planned, need }) => left - Math.min(planned, need), whole)
+  const totalWidth = Math.max(Math.floor(width), all.reduce((sum, { planned }) => sum + planned, 0))
+  let spare = all.reduce((left, { planned, need }) => left - Math.min(planned, need), totalWidth)
   return Object.fromEntries(all.sort((a, b) => a.need - a.planned - (b.need - b.planned)).map(({ key, planned, need }) => {
-    const more = Math.min(spare, need - planned)
-    spare -= Math.max(0, more)
-    return [key, planned + more]
+    const extraWidth = Math.min(spare, need - planned)
+    spare -= Math.max(0, extraWidth)
+    return [key, planned + extraWidth]
   }))
 }
 
-/** The columns of an export that says all that the shown ones say. */
+/** The keys of the columns to export, so that the export contains everything that the shown columns do. */
 export const exportKeys = <Row>(shown: readonly Column<Row>[]) => [...new Set(shown.flatMap(({ key, includes = [] }) => [key, ...includes]))]
 
 export const sortKey = <Row>(column: Column<Row>) => (column.sort === true ? column.key : column.sort || undefined)

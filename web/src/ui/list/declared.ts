@@ -9,7 +9,7 @@ export interface ShownColumn {
   key: string
   label: string
   kind: CellKind | 'flag'
-  /** Its cells come beside the rows, not in them. */
+  /** Whether the column's cells are sent beside the rows instead of in them. */
   workedOut?: boolean
   /** In characters. */
   width?: number
@@ -29,7 +29,7 @@ export interface ShownList {
   many?: readonly string[]
   columns: readonly ShownColumn[]
   tabs: StateTab[]
-  /** Those without choices are yes or no. */
+  /** A filter without choices is a yes or no filter. */
   filters: readonly { key: string, label: string, choices?: Readonly<Record<string, string>> }[]
 }
 
@@ -39,31 +39,31 @@ export type ColumnKey<P extends string> = P extends keyof ShownKeys ? ShownKeys[
 export type Look<Row> = Partial<Pick<Column<Row>, 'label' | 'kind' | 'minWidth' | 'hidden' | 'none' | 'words' | 'includes'>>
   & { text?: (row: Row) => string | number | null | undefined }
 
-const all: Readonly<Record<string, ShownList>> = shown
-const known: Readonly<Record<keyof typeof words, Readonly<Record<string, StateWord>>>> = words
+const declaredLists: Readonly<Record<string, ShownList>> = shown
+const wordTables: Readonly<Record<keyof typeof words, Readonly<Record<string, StateWord>>>> = words
 
 /** The declaration of the list at a path, which may hold ids. */
 export const declaredAt = (path: string): ShownList | undefined =>
-  all[path] ?? Object.entries(all).find(([pattern]) => new RegExp(`^${pattern.replace(/\{[^}]+\}/g, '[^/]+')}$`).test(path))?.[1]
+  declaredLists[path] ?? Object.entries(declaredLists).find(([pattern]) => new RegExp(`^${pattern.replace(/\{[^}]+\}/g, '[^/]+')}$`).test(path))?.[1]
 
-/** The words of a column that holds a state or a kind; none of any other. */
-export const wordsOf = (column?: ShownColumn) => (column?.words ? known[column.words] : {})
+/** The labels of a column that holds a state or a kind; empty for any other column. */
+export const wordsOf = (column?: ShownColumn) => (column?.words ? wordTables[column.words] : {})
 
-// Under a symbol, so that a row which a form sends back does not carry them.
+// The calculated cells are stored under a symbol, so that a row which a form sends back does not include them.
 const CELLS = Symbol('cells')
 interface Cells { values: Readonly<Record<string, unknown>>, running: readonly string[] }
 const cellsOf = (row: unknown) => (row as { [CELLS]?: Cells })[CELLS]
 
-/** Keeps with each row what the server has worked out for it. */
+/** Attaches to each row the cells that the server calculated for it. */
 export const withCells = <Row>(page: Page<Row>): Page<Row> =>
   (page.cells ? { ...page, items: page.items.map((row, at) => ({ ...row, [CELLS]: page.cells![at] })) } : page)
 
 const PIXELS_A_CHARACTER = 7
 const WIDEST = 300
 
-function roomFor({ kind, width, paragraph }: ShownColumn, said: Readonly<Record<string, StateWord>>) {
+function roomFor({ kind, width, paragraph }: ShownColumn, stateWords: Readonly<Record<string, StateWord>>) {
   if (kind === 'time' || kind === 'date' || kind === 'due') return undefined
-  const longest = Math.max(0, ...Object.values(said).map(({ word }) => word.length))
+  const longest = Math.max(0, ...Object.values(stateWords).map(({ word }) => word.length))
   if (longest && !width) return Math.min(WIDEST, kind === 'state' ? longest * 12 + 44 : longest * 14 + 26)
   return width ? Math.min(WIDEST, width * PIXELS_A_CHARACTER) : paragraph ? WIDEST : undefined
 }
@@ -86,7 +86,7 @@ function columnOf<Row>(declared: ShownColumn): Column<Row> {
   }
 }
 
-/** The columns of a page. Where it names some, those stand first and the others are hidden until somebody chooses them. */
+/** The columns of a page. If the page names some, those come first and the others are hidden until the user chooses them. */
 export function columnsOf<Row>(list: ShownList, shows?: readonly string[], looks: Partial<Record<string, Look<Row>>> = {}): Column<Row>[] {
   const columns = list.columns.map(one => ({ ...columnOf<Row>(one), ...shows && { hidden: !shows.includes(one.key) }, ...looks[one.key] }) as Column<Row>)
   return shows ? [...shows.flatMap(key => columns.filter(one => one.key === key)), ...columns.filter(one => !shows.includes(one.key))] : columns

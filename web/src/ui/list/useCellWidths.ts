@@ -9,7 +9,7 @@ const EDGE = 2
  * While the box has the class `measuring`, its cells must be as wide as their content.
  */
 export function useCellWidths(box: Readonly<Ref<HTMLElement | undefined>>): ReadonlyMap<string, number> {
-  const needs = reactive(new Map<string, number>())
+  const neededWidths = reactive(new Map<string, number>())
 
   function measure() {
     const head = box.value?.querySelector('.el-table__header tr')
@@ -21,20 +21,20 @@ export function useCellWidths(box: Readonly<Ref<HTMLElement | undefined>>): Read
       const widest = Math.max(...[head, ...rows].map(row => row.children[at]?.querySelector('.cell')?.getBoundingClientRect().width ?? 0))
       const need = Math.ceil(widest) + EDGE
       // A tab in the background has no size.
-      if (widest > 0 && need > (needs.get(heading) ?? 0)) needs.set(heading, need)
+      if (widest > 0 && need > (neededWidths.get(heading) ?? 0)) neededWidths.set(heading, need)
     }
     box.value.classList.remove('measuring')
   }
 
-  // Tooltips come and go in the box too.
-  const changes = new MutationObserver(all => {
+  // Only changes inside a table count, because tooltips also appear and disappear in the box.
+  const observer = new MutationObserver(all => {
     if (all.some(({ target }) => (target instanceof Element ? target : target.parentElement)?.closest('table'))) measure()
   })
   watch(box, now => {
-    changes.disconnect()
-    if (now) changes.observe(now, { childList: true, characterData: true, subtree: true })
+    observer.disconnect()
+    if (now) observer.observe(now, { childList: true, characterData: true, subtree: true })
   })
   onActivated(measure)
-  onScopeDispose(() => changes.disconnect())
-  return needs
+  onScopeDispose(() => observer.disconnect())
+  return neededWidths
 }

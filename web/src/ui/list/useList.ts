@@ -8,56 +8,56 @@ import { useLive } from '../useLive'
 import { useLoad } from '../useLoad'
 import { withCells } from './declared'
 
-/** Conditions as the address of the page has them; empty ones are not asked. */
+/** The conditions as they appear in the page's URL; empty conditions are not sent. */
 export type Filter = Record<string, string | undefined>
 
 export interface ListHow {
   /** Name under which filters, columns and density are remembered. */
   name: string
   path: string
-  /** Filter values at first sight and after 重置. */
+  /** The filter values at first and after 重置. */
   initial: Filter
-  /** Conditions that hold when the address has none, whatever was left last time. */
+  /** The conditions that apply when the URL has none, regardless of what was remembered from last time. */
   opensOn?: Filter
-  /** Conditions of the address that say which list this is: 重置 leaves them. */
+  /** The URL conditions that identify this list; 重置 does not clear them. */
   given?: readonly string[]
   states: readonly { key: string }[]
   /** Whether the region chosen in the frame narrows this list. */
   byDivision: boolean
   topic?: Topic
   sort?: string
-  /** Asks for the cells that the server works out. */
+  /** Requests the cells that the server calculates. */
   cells?: true
 }
 
 /** A list as somebody arranged it. */
 export interface ListView { filter: Filter, state: string, sort: string, columns: string[], density: 'default' | 'small' }
 
-interface Left { filter: Filter, state: string, sort: string, size: number }
+interface RememberedView { filter: Filter, state: string, sort: string, size: number }
 
 /** State of one list: filter, state tab, sorting, page; asks the server on every change and remembers for next time. */
 export function useList<Row>(how: ListHow) {
   const route = useRoute()
   const router = useRouter()
   const divisions = useDivisions()
-  const left = recall<Left>(`list.${how.name}`)
+  const lastView = recall<RememberedView>(`list.${how.name}`)
 
   const filter = reactive<Filter>({ ...how.initial })
   const state = ref('')
   const sort = ref(how.sort ?? '')
-  const size = ref(left?.size ?? 20)
+  const size = ref(lastView?.size ?? 20)
   const page = ref(1)
   /** The address asked for all rows to be ticked. */
   const ticksAll = ref(false)
 
   // A link with a query (a figure that opens its rows) wins over what was remembered.
   function start() {
-    const asked = Object.entries(route.query).filter(([, value]) => value !== null)
+    const queryParams = Object.entries(route.query).filter(([, value]) => value !== null)
     clear()
     page.value = 1
-    if (asked.length > 0) {
+    if (queryParams.length > 0) {
       sort.value = how.sort ?? ''
-      for (const [key, value] of asked) {
+      for (const [key, value] of queryParams) {
         if (key === 'state') state.value = String(value)
         else if (key === 'sort') sort.value = String(value)
         else if (key === 'page') page.value = Math.max(1, Math.floor(Number(value)) || 1)
@@ -68,10 +68,10 @@ export function useList<Row>(how: ListHow) {
       }
     }
     else if (how.opensOn) reset()
-    else if (left) {
-      Object.assign(filter, left.filter)
-      sort.value = left.sort
-      if (how.states.some(one => one.key === left.state)) state.value = left.state
+    else if (lastView) {
+      Object.assign(filter, lastView.filter)
+      sort.value = lastView.sort
+      if (how.states.some(one => one.key === lastView.state)) state.value = lastView.state
     }
   }
 
@@ -103,54 +103,55 @@ export function useList<Row>(how: ListHow) {
     ...(how.byDivision ? divisions.scope : {}),
   }))
 
-  /** What differs from the first sight stands in the address, so that a colleague who opens it sees the same rows. */
+  /** Conditions that differ from the initial ones are put in the URL, so that a colleague who opens it sees the same rows. */
   const address = computed(() => {
-    const said: Filter = {
+    const conditions: Filter = {
       ...filter, state: state.value, sort: sort.value === (how.sort ?? '') ? '' : sort.value, page: page.value > 1 ? `${page.value}` : '',
     }
-    const differing = Object.entries(said).filter(([key, value]) => (value || '') !== (how.initial[key] || ''))
+    const differing = Object.entries(conditions).filter(([key, value]) => (value || '') !== (how.initial[key] || ''))
     return Object.fromEntries(differing.map(([key, value]) => [key, String(value || '')]))
   })
-  let written = ''
+  let writtenQuery = ''
   const textOf = (query: object) => JSON.stringify(Object.entries(query).sort())
-  function write() {
+  function updateAddress() {
     // A page in the background leaves the address alone.
     if (router.currentRoute.value.path !== route.path || textOf(route.query) === textOf(address.value)) return
-    written = textOf(address.value)
+    writtenQuery = textOf(address.value)
     void router.replace({ path: route.path, query: address.value })
   }
-  onMounted(() => void nextTick(write))
+  onMounted(() => void nextTick(updateAddress))
 
   const load = useLoad(async () => withCells(await list<Row>(how.path, { ...narrowed.value, page: page.value, size: size.value, cells: how.cells })))
 
-  const keep = () => remember(`list.${how.name}`, { filter: { ...filter }, state: state.value, sort: sort.value, size: size.value } satisfies Left)
+  const rememberView = () =>
+    remember(`list.${how.name}`, { filter: { ...filter }, state: state.value, sort: sort.value, size: size.value } satisfies RememberedView)
 
   // The conditions that the page number belongs to.
-  let paged = textOf(narrowed.value)
+  let pagedQuery = textOf(narrowed.value)
   let timer: ReturnType<typeof setTimeout> | undefined
   watch(narrowed, () => {
-    keep()
+    rememberView()
     clearTimeout(timer)
     timer = setTimeout(() => {
-      if (paged !== textOf(narrowed.value)) [paged, page.value] = [textOf(narrowed.value), 1]
-      write()
+      if (pagedQuery !== textOf(narrowed.value)) [pagedQuery, page.value] = [textOf(narrowed.value), 1]
+      updateAddress()
       void load.reload()
     }, 250)
   }, { deep: true })
   // The remembered region arrives with the tree, and is no new choice.
-  watch(() => divisions.tree.length > 0, () => { paged = textOf(narrowed.value) })
-  watch(page, () => { write(); void load.reload() })
-  // The last rows of the last page were dealt with.
+  watch(() => divisions.tree.length > 0, () => { pagedQuery = textOf(narrowed.value) })
+  watch(page, () => { updateAddress(); void load.reload() })
+  // If the last page has become empty because its rows were dealt with, moves to the new last page.
   watch(load.data, now => { if (now?.items.length === 0) page.value = Math.max(1, Math.min(page.value, Math.ceil(now.total / size.value))) })
-  watch(size, () => { keep(); page.value = 1; void load.reload() })
+  watch(size, () => { rememberView(); page.value = 1; void load.reload() })
   watch(() => route.query, now => {
     if (Object.keys(now).length === 0) {
       if (how.opensOn && Object.keys(address.value).length > 0) reset()
-      write()
+      updateAddress()
     }
-    else if (textOf(now) !== written && textOf(now) !== textOf(address.value)) {
+    else if (textOf(now) !== writtenQuery && textOf(now) !== textOf(address.value)) {
       start()
-      ;[paged, written] = [textOf(narrowed.value), '']
+      ;[pagedQuery, writtenQuery] = [textOf(narrowed.value), '']
     }
   })
   if (how.topic) useLive(how.topic, () => void load.reload())
@@ -162,11 +163,11 @@ export function useList<Row>(how: ListHow) {
   const save = (format: 'xlsx' | 'csv', columns: string[], only: string[] = []) =>
     downloadList(how.path, { ...narrowed.value, format, columns: columns.join(','), only: only.join(',') })
 
-  /** The rows of all pages, up to so many. */
+  /** Fetches the rows of all pages, up to `most` rows. */
   async function all(most: number) {
-    const [rows, asked] = [[] as Row[], narrowed.value]
+    const [rows, queryParams] = [[] as Row[], narrowed.value]
     for (let at = 1; ; at++) {
-      const { items, total } = withCells(await list<Row>(how.path, { ...asked, page: at, size: 200, cells: how.cells }))
+      const { items, total } = withCells(await list<Row>(how.path, { ...queryParams, page: at, size: 200, cells: how.cells }))
       rows.push(...items)
       if (items.length === 0 || rows.length >= Math.min(total, most)) return rows
     }

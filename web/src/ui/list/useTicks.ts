@@ -22,13 +22,13 @@ export function useTicks<Row>(how: TicksHow<Row>) {
   const session = how.duties && useSession()
   const acts = computed(() => how.duties?.some(permission => session?.may(permission)) ?? false)
   const many = useBulkAction({ checks: () => acts.value, forms: how.forms, done: how.done })
-  const known = new Map<string, Row>()
+  const knownRows = new Map<string, Row>()
   const fetching = ref(false)
   const idOf = (row: Row) => how.thingOf(row).id
   const onPage = computed(() => how.rows().filter(row => many.has(idOf(row))).length)
 
   function tick(rows: readonly Row[], on: boolean) {
-    for (const row of rows) known.set(idOf(row), row)
+    for (const row of rows) knownRows.set(idOf(row), row)
     many.tick(rows.map(how.thingOf), on)
   }
 
@@ -50,6 +50,6 @@ export function useTicks<Row>(how: TicksHow<Row>) {
     whole: computed(() => onPage.value > 0 && onPage.value === how.rows().length),
     elsewhere: computed(() => many.things.length - onPage.value),
   })
-  const selected = () => many.things.map(({ id }) => how.rows().find(row => idOf(row) === id) ?? known.get(id)!)
+  const selected = () => many.things.map(({ id }) => how.rows().find(row => idOf(row) === id) ?? knownRows.get(id)!)
   return { many, state, idOf, tick, tickAll, selected }
 }

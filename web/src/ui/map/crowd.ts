@@ -15,7 +15,7 @@ function radiusOf(tone: Tone, inPicture: number) {
 }
 
 /** Red, green, blue and opacity as the one number that a pixel is in memory. */
-const packed = (parts: number[]) => new Uint32Array(Uint8ClampedArray.from(parts).buffer)[0]!
+const packPixel = (parts: number[]) => new Uint32Array(Uint8ClampedArray.from(parts).buffer)[0]!
 
 /** The pixels of one dot around its middle; a large one has a white rim. */
 function stampOf(tone: Tone, radius: number, pixelRatio: number) {
@@ -28,7 +28,7 @@ function stampOf(tone: Tone, radius: number, pixelRatio: number) {
       const distance = Math.hypot(right, down)
       if (distance > outer) continue
       const white = rim ? Math.min(1, Math.max(0, distance + 0.5 - inner)) : 0
-      pixels.push({ right, down, colour: packed([...[16, 8, 0].map(shift => (colour >> shift & 255) * (1 - white) + 255 * white), 255]) })
+      pixels.push({ right, down, colour: packPixel([...[16, 8, 0].map(shift => (colour >> shift & 255) * (1 - white) + 255 * white), 255]) })
     }
   }
   return pixels
@@ -61,21 +61,19 @@ export function paint({ places, tones }: Crowd, { data, width, height }: Picture
 }
 
 /** A click may miss the middle of a dot by so many CSS pixels. */
-const reach = 9
+const clickTolerance = 9
 
-/**
- * Number of the point that a click means: one in trouble whose dot was hit, as it lies on top; else the nearest. Undefined on bare ground.
- * @param resolution Metres for each CSS pixel.
- */
+/** The index of the clicked point: a point in trouble whose dot was hit, since it is drawn on top; else the nearest. Undefined if no point is near. @param
+ * resolution Metres for each CSS pixel. */
 export function pointAt({ places, tones }: Crowd, [x = 0, y = 0]: readonly number[], resolution: number): number | undefined {
   let nearest: number | undefined
-  let least = (reach * resolution) ** 2
+  let leastSquare = (clickTolerance * resolution) ** 2
   for (let number = 0; number < places.length; number++) {
     const square = (places[number]![0] - x) ** 2 + (places[number]![1] - y) ** 2
-    if (square >= least) continue
+    if (square >= leastSquare) continue
     if (troubled.includes(tones[number]!) && square <= (radiusOf(tones[number]!, Infinity) * resolution) ** 2) return number
     nearest = number
-    least = square
+    leastSquare = square
   }
   return nearest
 }

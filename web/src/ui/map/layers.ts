@@ -43,7 +43,7 @@ export function borderLayer(overTiles: () => boolean, points: () => Coordinate[]
   })
 }
 
-// The point that stands for an area without a border, else a point inside it; of one with islands inside its largest part.
+// The point that represents an area without a border, or else a point inside the area; for an area with islands, inside its largest part.
 function middleOf(geometry: unknown): Coordinate | undefined {
   if (geometry instanceof Point) return geometry.getCoordinates()
   if (geometry instanceof Polygon) return geometry.getInteriorPoint().getCoordinates().slice(0, 2)
@@ -55,7 +55,7 @@ function middleOf(geometry: unknown): Coordinate | undefined {
 export const readBorders = (geojson: object) =>
   new GeoJSON().readFeatures(geojson, { dataProjection: 'EPSG:4326', featureProjection: 'EPSG:3857' })
 
-/** What is asked about, above the ground and below the points. */
+/** The layer of the queried area, above the ground and below the points. */
 export const reachLayer = () => new VectorLayer({
   source: new VectorSource(),
   style: new Style({ fill: new Fill({ color: 'rgba(47,111,183,.10)' }), stroke: new Stroke({ color: toneColours.blue, width: 2 }) }),
@@ -79,18 +79,18 @@ export const namedAreaLayer = () => new VectorLayer({
   zIndex: 3,
 })
 
-// Rings come one after the other, outer ones and holes alike: a ring is a hole of the smallest outer ring that holds it.
+// Groups a flat list of outer rings and holes into polygons: a ring is a hole of the smallest outer ring that contains it.
 function polygonsOf(rings: Coordinate[][]): Coordinate[][][] {
-  const larger: { shape: Polygon, own?: Coordinate[][] }[] = []
+  const largerRings: { shape: Polygon, own?: Coordinate[][] }[] = []
   const shapes = rings.map(ring => ({ ring, shape: new Polygon([ring]) })).map(one => ({ ...one, size: Math.abs(one.shape.getArea()) }))
   for (const { ring, shape } of shapes.sort((a, b) => b.size - a.size)) {
     // A corner may touch the other ring; the middle of a side does not.
     const middle = [0, 1].map(axis => (ring[0]![axis]! + (ring[1] ?? ring[0]!)[axis]!) / 2)
-    const around = larger.find(one => containsExtent(one.shape.getExtent(), shape.getExtent()) && one.shape.intersectsCoordinate(middle))
-    around?.own?.push(ring)
-    larger.unshift({ shape, own: around?.own ? undefined : [ring] })
+    const enclosing = largerRings.find(one => containsExtent(one.shape.getExtent(), shape.getExtent()) && one.shape.intersectsCoordinate(middle))
+    enclosing?.own?.push(ring)
+    largerRings.unshift({ shape, own: enclosing?.own ? undefined : [ring] })
   }
-  return larger.reverse().flatMap(one => (one.own ? [one.own] : []))
+  return largerRings.reverse().flatMap(one => (one.own ? [one.own] : []))
 }
 
 export function namedAreaFeature(area: MapArea): Feature {
@@ -100,7 +100,7 @@ export function namedAreaFeature(area: MapArea): Feature {
   return feature
 }
 
-/** Rivers over the ground; a strong line is what was asked about. */
+/** Rivers over the ground; a `strong` line is the one being queried. */
 export const lineLayer = () => new VectorLayer({
   source: new VectorSource(),
   declutter: true,
@@ -118,7 +118,7 @@ export const lineFeature = (line: MapLine) =>
 
 export const areaFeature = (border: readonly Place[]) => new Feature(new Polygon([border.map(place => fromLonLat([...place]))]))
 
-/** Metres for each pixel below which points bear their names. */
+/** The resolution, in metres per pixel, below which points show their names. */
 export const namesWithin = 40
 
 /** Many thousand points as one picture, until the map is near enough for their names. */
@@ -153,24 +153,24 @@ export function pointFeature(point: MapPoint): Feature {
   return feature
 }
 
-// Of many thousand points most look alike: one style for all that bear no name.
-const dots = new Map<string, Style>()
+// Cached dot styles by tone: among many thousand points, all those without a name share a style.
+const dotStyles = new Map<string, Style>()
 
 function pointStyle(feature: FeatureLike, selected: string | undefined, resolution: number): Style {
   const point = feature.get('point') as MapPoint
-  const chosen = point.id === selected
-  if (point.shape) return shapeStyle(point, chosen)
-  if (point.sign) return signStyle(point, chosen)
-  if (point.badge) return badgeStyle(point.badge, chosen)
-  const named = chosen || resolution < namesWithin
+  const isSelected = point.id === selected
+  if (point.shape) return shapeStyle(point, isSelected)
+  if (point.sign) return signStyle(point, isSelected)
+  if (point.badge) return badgeStyle(point.badge, isSelected)
+  const showsName = isSelected || resolution < namesWithin
   const tone = point.tone ?? 'accent'
-  if (named) return drawn(point, chosen, true)
-  const known = dots.get(tone) ?? drawn(point, false, false)
-  dots.set(tone, known)
-  return known
+  if (showsName) return dotStyle(point, isSelected, true)
+  const cachedStyle = dotStyles.get(tone) ?? dotStyle(point, false, false)
+  dotStyles.set(tone, cachedStyle)
+  return cachedStyle
 }
 
-function shapeStyle({ shape, figure, label, tone = 'accent', shift = [0, 0] }: MapPoint, chosen: boolean): Style {
+function shapeStyle({ shape, figure, label, tone = 'accent', shift = [0, 0] }: MapPoint, isSelected: boolean): Style {
   const [colour, white] = [toneColours[tone], new Fill({ color: '#ffffff' })]
   const place = { offsetX: shift[0], offsetY: -shift[1] }
   if (shape === 'caption') {
@@ -178,53 +178,54 @@ function shapeStyle({ shape, figure, label, tone = 'accent', shift = [0, 0] }: M
     return new Style({ zIndex: 3, text: new Text({ text: label, font: `bold ${font}`, fill: new Fill({ color: colour }), ...place, ...frame }) })
   }
   const fill = shape === 'hollow' ? white : new Fill({ color: colour })
-  const stroke = new Stroke({ color: chosen ? '#1c2421' : shape === 'hollow' ? colour : '#ffffff', width: chosen || shape === 'hollow' ? 2.5 : 1 })
-  const name = chosen ? new Text({ text: label, font, offsetY: -18, fill: new Fill({ color: '#1c2421' }), stroke: halo }) : undefined
+  const stroke = new Stroke({ color: isSelected ? '#1c2421' : shape === 'hollow' ? colour : '#ffffff', width: isSelected || shape === 'hollow' ? 2.5 : 1 })
+  const name = isSelected ? new Text({ text: label, font, offsetY: -18, fill: new Fill({ color: '#1c2421' }), stroke: halo }) : undefined
   return new Style({
-    zIndex: chosen ? 6 : figure ? 5 : 2,
+    zIndex: isSelected ? 6 : figure ? 5 : 2,
     image: shape === 'diamond' ? new RegularShape({ points: 4, radius: figure ? 14 : 8, fill, stroke }) : new Circle({ radius: 5.5, fill, stroke }),
     text: figure ? new Text({ text: figure, font: `bold ${font}`, fill: white }) : name,
   })
 }
 
-const badgeStyle = ({ text, background, color, level = 0 }: NonNullable<MapPoint['badge']>, chosen: boolean) => new Style({
-  zIndex: chosen ? 5 : 4 + level / 10,
-  image: new Circle({ radius: chosen ? 18 : 15, fill: new Fill({ color: background }), stroke: new Stroke({ color: '#1c2421', width: chosen ? 2.5 : 0.6 }) }),
+const badgeStyle = ({ text, background, color, level = 0 }: NonNullable<MapPoint['badge']>, isSelected: boolean) => new Style({
+  zIndex: isSelected ? 5 : 4 + level / 10,
+  image: new Circle({ radius: isSelected ? 18 : 15, fill: new Fill({ color: background }),
+    stroke: new Stroke({ color: '#1c2421', width: isSelected ? 2.5 : 0.6 }) }),
   text: new Text({ text, font: `bold ${font}`, fill: new Fill({ color }) }),
 })
 
-const signs = new Map<string, Style>()
+const signStyles = new Map<string, Style>()
 
-function signStyle(point: MapPoint, chosen: boolean): Style {
+function signStyle(point: MapPoint, isSelected: boolean): Style {
   const tone = point.tone ?? 'plain'
   const [right, up] = point.shift ?? [0, 0]
-  const key = `${point.sign}${tone}${chosen}${right},${up}`
-  const known = signs.get(key)
-  if (known) return known
+  const key = `${point.sign}${tone}${isSelected}${right},${up}`
+  const cachedStyle = signStyles.get(key)
+  if (cachedStyle) return cachedStyle
   const style = new Style({
-    zIndex: chosen ? 5 : 4,
+    zIndex: isSelected ? 5 : 4,
     image: new RegularShape({
-      points: 4, radius: chosen ? 15 : 12, angle: Math.PI / 4, displacement: [right, up], fill: new Fill({ color: toneColours[tone] }),
-      stroke: new Stroke({ color: chosen ? '#1c2421' : '#ffffff', width: chosen ? 2.5 : 1.5 }),
+      points: 4, radius: isSelected ? 15 : 12, angle: Math.PI / 4, displacement: [right, up], fill: new Fill({ color: toneColours[tone] }),
+      stroke: new Stroke({ color: isSelected ? '#1c2421' : '#ffffff', width: isSelected ? 2.5 : 1.5 }),
     }),
     text: new Text({ text: point.sign, font, offsetX: right, offsetY: -up, fill: new Fill({ color: '#ffffff' }) }),
   })
-  signs.set(key, style)
+  signStyles.set(key, style)
   return style
 }
 
-function drawn(point: MapPoint, chosen: boolean, named: boolean): Style {
-  const said = chosen && point.word ? `${point.label}（${point.word}）` : point.label
+function dotStyle(point: MapPoint, isSelected: boolean, showsName: boolean): Style {
+  const labelText = isSelected && point.word ? `${point.label}（${point.word}）` : point.label
   return new Style({
-    zIndex: chosen ? 4 : point.tone === 'bad' ? 3 : troubled.includes(point.tone ?? 'accent') ? 2 : 1,
+    zIndex: isSelected ? 4 : point.tone === 'bad' ? 3 : troubled.includes(point.tone ?? 'accent') ? 2 : 1,
     image: new Circle({
-      radius: chosen ? 9 : point.tone === 'bad' ? 7 : 5,
+      radius: isSelected ? 9 : point.tone === 'bad' ? 7 : 5,
       fill: new Fill({ color: toneColours[point.tone ?? 'accent'] }),
-      stroke: new Stroke({ color: chosen ? '#1c2421' : '#ffffff', width: chosen ? 2.5 : 1.5 }),
+      stroke: new Stroke({ color: isSelected ? '#1c2421' : '#ffffff', width: isSelected ? 2.5 : 1.5 }),
     }),
     // Names only when there is room for them.
-    text: named
-      ? new Text({ text: said, font, offsetY: -16, fill: new Fill({ color: '#1c2421' }), stroke: halo, overflow: true })
+    text: showsName
+      ? new Text({ text: labelText, font, offsetY: -16, fill: new Fill({ color: '#1c2421' }), stroke: halo, overflow: true })
       : undefined,
   })
 }

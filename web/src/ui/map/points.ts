@@ -9,14 +9,15 @@ export interface MapPoint {
   tone?: Tone
   /** Word of its state, shown with the label when selected. */
   word?: string
-  /** One sign in a square instead of a dot: something that lies at a source. */
+  /** One character in a square instead of a dot, for something located at a source. */
   sign?: string
-  /** A figure on a colour of its own instead of a dot: the index of a station. One of a higher level lies over the others, one without below all. */
+  /** A number on its own colour instead of a dot, such as a station's index. A badge of a higher level is drawn over the others; a badge without a level is
+   * below all. */
   badge?: { text: string, background: string, color: string, level?: number }
-  /** A shape that bears its name only while it is selected: a dot, a hollow one, a diamond with a figure, or a `caption` that is its label in a frame. */
+  /** A shape that shows its name only while selected: a dot, a hollow dot, or a diamond with a number. A `caption` is the label itself in a frame. */
   shape?: 'dot' | 'hollow' | 'diamond' | 'caption'
   figure?: string
-  /** How far the sign stands beside its place, in pixels, so that the source is seen too. */
+  /** The sign's offset from its position, in pixels, so that the source stays visible. */
   shift?: [right: number, up: number]
 }
 
@@ -30,5 +31,5 @@ export const toneColours: Record<Tone, string> = {
   plain: '#55605b', accent: '#1f6f5c', good: '#2e8b57', near: '#c98a00', bad: '#c0392b', paused: '#8b948f', blue: '#2f6fb7', orange: '#d9730d',
 }
 
-/** Points of these colours lie over the others. */
+/** Points with these tones are drawn over the others. */
 export const troubled: readonly Tone[] = ['bad', 'orange', 'near']

@@ -3,17 +3,17 @@ import { offset } from 'ol/sphere'
 /** Longitude and latitude in degrees. */
 export type Place = [lon: number, lat: number]
 
-/** The part of the map that somebody asks about: a ring, or an area drawn by hand. */
+/** The queried part of the map: a ring, or an area drawn by hand. */
 export type Reach = { middle: Place, km: number } | { corners: Place[] }
 
 export const ringSizes = [3, 5, 10, 20]
 
-/** The server counts on the same sphere. */
+/** The server calculates on a sphere of the same radius. */
 const EARTH_RADIUS = 6_371_000
 
 const degrees = (at: number) => String(Math.round(at * 1e5) / 1e5)
 
-/** As it stands in the address and is asked of the server: `110.1,33.8,5`, or the corners with semicolons between. */
+/** Formats a reach for the URL and the server: `110.1,33.8,5`, or the corners separated by semicolons. */
 export const writeReach = (reach: Reach): string => ('km' in reach
   ? [...reach.middle.map(degrees), reach.km].join(',')
   : reach.corners.map(corner => corner.map(degrees).join(',')).join(';'))
@@ -28,7 +28,7 @@ export function readReach(text: string): Reach | undefined {
   return parts.length >= 3 && parts.every(part => part.length === 2) ? { corners: parts as Place[] } : undefined
 }
 
-/** The sectors of a ring that the wind came from: for each hour so many degrees to either side, or one of the eight directions wide. */
+/** The sectors of a ring that the wind came from: for each hour, `half` degrees to either side, by default as wide as one of the eight directions. */
 export const sectorsOf = (ring: { middle: Place, km: number }, from: readonly number[], half = 22.5): Place[][] => [...new Set(from)].map(degrees => {
   const arc = Array.from({ length: 10 }, (_, n) =>
     offset(ring.middle, ring.km * 1000, (degrees - half + n * half / 4.5) / 180 * Math.PI, EARTH_RADIUS) as Place)

@@ -11,14 +11,14 @@ const advice: Record<Kind, string> = {
   number: '不是数字，请照 32000 或者 1200.50 填写，不带“万”和单位',
 }
 
-/** What a field showed before the typing that is not yet judged. */
-const earlier = new WeakMap<Field, string>()
-/** Comparisons of what was typed with what the component kept; they wait until it has finished. */
+/** Each field's text before the typing that has not been validated yet. */
+const textBefore = new WeakMap<Field, string>()
+/** Pending comparisons of the typed text with the value that the component kept; they wait until the component has finished. */
 const checks = new Map<Field, () => void>()
 let roomToCompose = Infinity
 
 const fieldOf = ({ target }: Event) => (target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement ? target : undefined)
-const read = (text: string, kind: Kind) => (kind === 'number' ? readNumber(text) : readTime(text, kind))
+const parseTyped = (text: string, kind: Kind) => (kind === 'number' ? readNumber(text) : readTime(text, kind))
 const roomIn = (field: Field) =>
   (field.maxLength > 0 ? field.maxLength - field.value.length + (field.selectionEnd ?? 0) - (field.selectionStart ?? 0) : Infinity)
 
@@ -28,16 +28,16 @@ function kindOf(field: Field): Kind | undefined {
   return /el-date-editor--(datetime|date|month|time)/.exec(field.closest('.el-date-editor')?.className ?? '')?.[1] as TimeKind | undefined
 }
 
-function stop(event: Event) {
+function stopEvent(event: Event) {
   event.preventDefault()
   event.stopImmediatePropagation()
 }
 
-function write(field: Field, text: string, kind: Kind) {
+function setFieldText(field: Field, text: string, kind: Kind) {
   if (field.value === text) return
   field.value = text
   field.dispatchEvent(new Event('input', { bubbles: true }))
-  // The browser sends no change for what a script wrote, and the number input waits for one.
+  // The browser fires no change event for text set by a script, and the number input waits for that event.
   if (kind === 'number') field.dispatchEvent(new Event('change', { bubbles: true }))
 }
 
@@ -47,24 +47,25 @@ function outOfBounds(field: Field, value: number) {
   return max && value > Number(max) ? `太大，最大是 ${max}` : undefined
 }
 
-/** Runs before the component reads the text. The component gets a form that it cannot misread, or its earlier text. False when the text is refused. */
-function judge(field: Field): boolean {
-  const [kind, before, typed] = [kindOf(field), earlier.get(field), field.value.trim()]
-  earlier.delete(field)
+/** Runs before the component reads the text. The component gets a format that it cannot misread, or its earlier text. Returns false when the text is
+ * refused. */
+function validateField(field: Field): boolean {
+  const [kind, before, typed] = [kindOf(field), textBefore.get(field), field.value.trim()]
+  textBefore.delete(field)
   if (!kind || before === undefined || !typed) return true
-  const say = (why: string) => refuse(field, `“${typed}”${why}。这一栏现在是${field.value ? `“${field.value}”` : '空的'}，`)
-  const meant = read(typed, kind)
-  const fault = meant === undefined ? advice[kind] : kind === 'number' ? outOfBounds(field, Number(meant)) : undefined
-  write(field, fault ? before : meant!, kind)
+  const refuseTyped = (why: string) => refuse(field, `“${typed}”${why}。这一栏现在是${field.value ? `“${field.value}”` : '空的'}，`)
+  const parsedText = parseTyped(typed, kind)
+  const fault = parsedText === undefined ? advice[kind] : kind === 'number' ? outOfBounds(field, Number(parsedText)) : undefined
+  setFieldText(field, fault ? before : parsedText!, kind)
   if (fault) {
-    say(fault)
+    refuseTyped(fault)
     return false
   }
   // The component itself rounds numbers, and drops days that are barred or in the wrong order.
   checks.set(field, () => {
-    const kept = read(field.value, kind)
-    if (kind === 'number') { if (kept && Number(kept) !== Number(meant)) say('不合这一栏的位数或者间隔') }
-    else if (field.value === before && kept?.slice(0, 16) !== meant?.slice(0, 16)) say('不在可以选择的范围内')
+    const keptValue = parseTyped(field.value, kind)
+    if (kind === 'number') { if (keptValue && Number(keptValue) !== Number(parsedText)) refuseTyped('不合这一栏的位数或者间隔') }
+    else if (field.value === before && keptValue?.slice(0, 16) !== parsedText?.slice(0, 16)) refuseTyped('不在可以选择的范围内')
   })
   return true
 }
@@ -77,7 +78,7 @@ function runChecks() {
   }
 }
 
-function sayCut(field: Field, text: string, room: number) {
+function reportCutText(field: Field, text: string, room: number) {
   const lost = text.replace(/\r\n/g, '\n').length - room
   if (text && lost > 0) setTimeout(() => refuse(field, `最多 ${field.maxLength} 个字，刚才输入的最后 ${lost} 个字没有写进去。`))
 }
@@ -87,14 +88,14 @@ function beforeInput(event: InputEvent) {
   if (!field) return
   release(field)
   checks.delete(field)
-  if (kindOf(field) && !earlier.has(field)) earlier.set(field, field.value)
-  if (!event.isComposing) sayCut(field, event.data ?? '', roomIn(field))
+  if (kindOf(field) && !textBefore.has(field)) textBefore.set(field, field.value)
+  if (!event.isComposing) reportCutText(field, event.data ?? '', roomIn(field))
 }
 
-function leave(event: Event) {
+function onLeave(event: Event) {
   const field = fieldOf(event)
   if (!field) return
-  judge(field)
+  validateField(field)
   if (event.type !== 'blur') return
   // The browser's own date field shows an impossible day, and holds nothing.
   if (field.validity.badInput) refuse(field, '没有填完整，或者没有这一天。')
@@ -106,15 +107,15 @@ function keyDown(event: KeyboardEvent) {
   if (!field) return
   // Enter and Escape belong to the input method while it composes. Safari says so by the code 229 alone.
   if (event.isComposing || event.keyCode === 229) { if (enter || event.code === 'Escape') event.stopImmediatePropagation() }
-  else if (enter && !judge(field)) stop(event)
+  else if (enter && !validateField(field)) stopEvent(event)
 }
 
-function holdBack(event: Event) {
+function blockIfRefused(event: Event) {
   if (event.type === 'click') {
     const button = event.target instanceof Element ? event.target.closest('button') : null
     if (!button || button.closest('.typing-refusals, .el-picker-panel, .el-dialog__headerbtn, .el-drawer__close-btn')) return
     if (button.textContent?.trim() === '取消') return
-    // The question whether to close the form, and the cover of a locked page, submit nothing of it.
+    // Buttons in the dialog that asks whether to close the form, and on the cover of a locked page, do not submit the form.
     if (button.closest('.el-message-box, .page-lock')?.querySelector('[data-refused]') === null) return
   }
   // Enter in a field, or a tap on a phone, submits without leaving the field.
@@ -122,26 +123,25 @@ function holdBack(event: Event) {
   if (active instanceof HTMLInputElement && kindOf(active) === 'number') {
     checks.get(active)?.()
     checks.delete(active)
-    judge(active)
+    validateField(active)
   }
   runChecks()
-  if (anyRefused()) stop(event)
+  if (anyRefused()) stopEvent(event)
 }
 
-/**
- * Keeps typed days, numbers and long texts from turning into something else without a word, in every field of the page. Element Plus has no hook for
- * its lenient parsing, so this listens in the capture phase, ahead of the components. Returns what ends it.
- */
+/** Stops typed days, numbers and long texts from being changed silently, in every field of the page. Element Plus has no hook for its lenient parsing, so this
+ * listens in the capture phase, ahead of the components. Returns a function that removes the listeners. */
 export function guardTyping(): () => void {
-  const ends = [
-    on('beforeinput', beforeInput), on('change', leave), on('blur', leave), on('keydown', keyDown), on('click', holdBack), on('submit', holdBack),
+  const removers = [
+    on('beforeinput', beforeInput), on('change', onLeave), on('blur', onLeave), on('keydown', keyDown), on('click', blockIfRefused),
+      on('submit', blockIfRefused),
     on('compositionstart', event => { const field = fieldOf(event); roomToCompose = field ? roomIn(field) : Infinity }),
-    on('compositionend', event => { const field = fieldOf(event); if (field) sayCut(field, event.data, roomToCompose) }),
+    on('compositionend', event => { const field = fieldOf(event); if (field) reportCutText(field, event.data, roomToCompose) }),
   ]
-  return () => ends.forEach(end => end())
+  return () => removers.forEach(end => end())
 }
 
-function on<Name extends keyof DocumentEventMap>(name: Name, hear: (event: DocumentEventMap[Name]) => void) {
-  document.addEventListener(name, hear, true)
-  return () => document.removeEventListener(name, hear, true)
+function on<Name extends keyof DocumentEventMap>(name: Name, listener: (event: DocumentEventMap[Name]) => void) {
+  document.addEventListener(name, listener, true)
+  return () => document.removeEventListener(name, listener, true)
 }

@@ -9,7 +9,7 @@ const video = ref<HTMLVideoElement>()
 const connection = shallowRef<Connection>()
 const playing = ref(false)
 const silenced = ref(false)
-const sentence = computed(() => (playing.value ? '' : connection.value?.trouble.value || '正在连接…'))
+const statusText = computed(() => (playing.value ? '' : connection.value?.trouble.value || '正在连接…'))
 
 function start() {
   connection.value ??= receive(offer => props.signal(offer), props.soundOnly ? ['audio'] : undefined)
@@ -35,7 +35,7 @@ async function play(aloud: boolean) {
   await video.value.play().catch((fault: Error) => (aloud && fault.name === 'NotAllowedError' ? play(false) : undefined))
 }
 
-// A picture that has stopped is taken away, so that nobody takes it for the present.
+// A frozen picture is removed, so that nobody mistakes it for the live view.
 watch(() => connection.value?.stream.value, (stream) => {
   playing.value = false
   if (video.value) video.value.srcObject = stream ?? null
@@ -46,7 +46,7 @@ watch(() => connection.value?.stream.value, (stream) => {
 <template>
   <div class="live-player" :class="{ picture: !soundOnly }">
     <video v-show="!soundOnly" ref="video" :aria-label="label" playsinline @playing="playing = true" />
-    <p v-if="sentence" role="status">{{ soundOnly && connection?.state.value !== 'refused' ? `还没有收到${label}` : sentence }}</p>
+    <p v-if="statusText" role="status">{{ soundOnly && connection?.state.value !== 'refused' ? `还没有收到${label}` : statusText }}</p>
     <div class="live-tools">
       <button v-if="connection?.state.value === 'refused'" type="button" @click="restart">重试</button>
       <button v-if="playing && silenced" type="button" @click="play(true)">打开声音</button>

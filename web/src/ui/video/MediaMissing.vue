@@ -3,7 +3,7 @@ import { get } from '@/api/client'
 import { useLive } from '../useLive'
 import { useLoad } from '../useLoad'
 
-/** Says what is missing while the media server does not run, and shows its content while it does. */
+/** Shows what is missing while the media server is not running, and the slot's content while it is. */
 const load = useLoad(() => get('/api/media'))
 useLive('settings', () => void load.reload())
 </script>

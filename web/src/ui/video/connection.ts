@@ -8,92 +8,92 @@ export type Connection = ReturnType<typeof connect>
 
 const renewEvery = 10_000
 const connectWithin = 20_000
-const unreachable = '连不上视频服务，正在重试。一直这样的，请系统管理员检查视频端口是否开放。'
-const interrupted = '连接中断了，正在重新连接。'
+const unreachableText = '连不上视频服务，正在重试。一直这样的，请系统管理员检查视频端口是否开放。'
+const interruptedText = '连接中断了，正在重新连接。'
 
-/** Whether asking again can help. It cannot once the right is gone. */
-const passes = (fault: unknown) => fault instanceof Problem
+/** Whether a retry can help. It cannot once the permission is gone. */
+const isTransient = (fault: unknown) => fault instanceof Problem
   && (fault.status === 0 || fault.status === 429 || fault.status >= 500 || ['media-waiting', 'media-interrupted', 'media-missing'].includes(fault.code))
 
 /** A WebRTC connection to the media server, which is opened again after each break until it is closed or refused. */
 function connect(signal: Signal, prepare: (peer: RTCPeerConnection) => void) {
   const state = ref<'connecting' | 'live' | 'refused'>('connecting')
-  /** What stands in the way, for the user. */
+  /** The current problem, as a message for the user. */
   const trouble = ref('')
   const stream = shallowRef<MediaStream>()
-  let current: RTCPeerConnection | undefined
-  let next: ReturnType<typeof setTimeout> | undefined
-  let renewing: ReturnType<typeof setInterval> | undefined
+  let currentPeer: RTCPeerConnection | undefined
+  let retryTimer: ReturnType<typeof setTimeout> | undefined
+  let renewTimer: ReturnType<typeof setInterval> | undefined
   let failures = 0
 
   function close() {
-    clearTimeout(next)
-    clearInterval(renewing)
-    current?.close()
-    current = stream.value = undefined
+    clearTimeout(retryTimer)
+    clearInterval(renewTimer)
+    currentPeer?.close()
+    currentPeer = stream.value = undefined
   }
 
   function retry(why: string) {
     close()
     state.value = 'connecting'
     trouble.value = why
-    // The other side of a call is usually a moment away.
-    next = setTimeout(() => void open(), Math.min(250 * 1.4 ** failures++, 4000))
+    // The first retries are quick, because the other side of a call usually joins within a moment.
+    retryTimer = setTimeout(() => void open(), Math.min(250 * 1.4 ** failures++, 4000))
   }
 
   function fail(fault: unknown) {
-    const why = fault instanceof Problem ? (fault.status ? fault.message : interrupted) : '这个浏览器不支持实时视频，请换用新版浏览器。'
-    if (passes(fault)) return retry(why)
+    const why = fault instanceof Problem ? (fault.status ? fault.message : interruptedText) : '这个浏览器不支持实时视频，请换用新版浏览器。'
+    if (isTransient(fault)) return retry(why)
     close()
     state.value = 'refused'
     trouble.value = why
   }
 
-  // A picture that is left open does not keep its viewer signed in.
-  const ask: Signal = offer => new Promise((resolve) => { void byItself(() => resolve(signal(offer))) })
+  // A video that is left open does not keep its viewer signed in.
+  const sendSignal: Signal = offer => new Promise((resolve) => { void byItself(() => resolve(signal(offer))) })
 
-  function follow(peer: RTCPeerConnection) {
-    if (peer !== current) return
+  function onStateChange(peer: RTCPeerConnection) {
+    if (peer !== currentPeer) return
     if (peer.connectionState === 'connected') {
-      clearTimeout(next)
+      clearTimeout(retryTimer)
       state.value = 'live'
       trouble.value = ''
     }
-    else if (['disconnected', 'failed', 'closed'].includes(peer.connectionState)) retry(state.value === 'live' ? interrupted : unreachable)
+    else if (['disconnected', 'failed', 'closed'].includes(peer.connectionState)) retry(state.value === 'live' ? interruptedText : unreachableText)
   }
 
   async function renew(peer: RTCPeerConnection, session: string) {
     try {
-      await ask({ sdp: null, session })
+      await sendSignal({ sdp: null, session })
       if (state.value === 'live') failures = 0
     } catch (fault) {
-      // One lost request does not end a picture that still runs.
-      if (peer === current && fault instanceof Problem && (fault.status === 422 || !passes(fault))) fail(fault)
+      // One lost request does not end a video that is still playing.
+      if (peer === currentPeer && fault instanceof Problem && (fault.status === 422 || !isTransient(fault))) fail(fault)
     }
   }
 
   async function open() {
     if (typeof RTCPeerConnection === 'undefined') return fail(undefined)
     // Neither STUN nor candidates of our own are needed: the browser calls the addresses in the answer.
-    const peer = current = new RTCPeerConnection({ bundlePolicy: 'max-bundle' })
+    const peer = currentPeer = new RTCPeerConnection({ bundlePolicy: 'max-bundle' })
     const tracks: MediaStreamTrack[] = []
-    next = setTimeout(() => retry(unreachable), connectWithin)
+    retryTimer = setTimeout(() => retry(unreachableText), connectWithin)
     peer.ontrack = event => tracks.push(event.track)
-    peer.onconnectionstatechange = () => follow(peer)
+    peer.onconnectionstatechange = () => onStateChange(peer)
     try {
       prepare(peer)
       const offer = await peer.createOffer()
       await peer.setLocalDescription(offer)
-      const answer = await ask({ sdp: offer.sdp!, session: null })
+      const answer = await sendSignal({ sdp: offer.sdp!, session: null })
       await peer.setRemoteDescription({ type: 'answer', sdp: answer.sdp! })
-      if (peer !== current) return
+      if (peer !== currentPeer) return
       stream.value = new MediaStream(tracks)
-      renewing = setInterval(() => void renew(peer, answer.session), renewEvery)
+      renewTimer = setInterval(() => void renew(peer, answer.session), renewEvery)
       // The media server ends a session by closing its encryption, seconds before the connection counts as lost.
       const transport = peer.getReceivers()[0]?.transport
-      transport?.addEventListener('statechange', () => { if (peer === current && transport.state === 'closed') retry(interrupted) })
+      transport?.addEventListener('statechange', () => { if (peer === currentPeer && transport.state === 'closed') retry(interruptedText) })
     } catch (fault) {
-      if (peer === current) fail(fault)
+      if (peer === currentPeer) fail(fault)
     }
   }
 
@@ -109,14 +109,14 @@ export const receive = (signal: Signal, kinds = ['video', 'audio']) =>
 export const publish = (signal: Signal, source: MediaStream) => connect(signal, (peer) => {
   for (const track of source.getTracks()) {
     const video = track.kind === 'video'
-    const line = peer.addTransceiver(track, { direction: 'sendonly', streams: [source], sendEncodings: [video ? { maxBitrate: 1_500_000 } : {}] })
+    const transceiver = peer.addTransceiver(track, { direction: 'sendonly', streams: [source], sendEncodings: [video ? { maxBitrate: 1_500_000 } : {}] })
     if (!video) continue
     // Browsers prefer VP8, which the media server passes on but cannot record.
-    const known = RTCRtpReceiver.getCapabilities('video')?.codecs ?? []
-    const sent = RTCRtpSender.getCapabilities('video')?.codecs ?? []
-    const both = known.filter(codec => sent.some(other => other.mimeType === codec.mimeType && other.sdpFmtpLine === codec.sdpFmtpLine))
-    line.setCodecPreferences?.(['video/H264', 'video/VP9', 'video/VP8'].flatMap(type => both.filter(codec => codec.mimeType === type)))
-    // A new size of the picture would begin a new recording, and part a clip in two.
+    const receivable = RTCRtpReceiver.getCapabilities('video')?.codecs ?? []
+    const sendable = RTCRtpSender.getCapabilities('video')?.codecs ?? []
+    const sharedCodecs = receivable.filter(codec => sendable.some(other => other.mimeType === codec.mimeType && other.sdpFmtpLine === codec.sdpFmtpLine))
+    transceiver.setCodecPreferences?.(['video/H264', 'video/VP9', 'video/VP8'].flatMap(type => sharedCodecs.filter(codec => codec.mimeType === type)))
+    // A change of the picture's size would begin a new recording, and split a clip in two.
     track.contentHint = 'detail'
   }
 })

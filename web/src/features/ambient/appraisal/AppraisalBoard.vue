@@ -14,15 +14,15 @@ import { dateText, thisYear } from '@/ui/format'
 import { useOpening } from '../laboratories/choices'
 import CountySheet from './CountySheet.vue'
 
-const [route, router, opened] = [useRoute(), useRouter(), useOpening('/monitoring-appraisals')]
+const [route, router, openCreated] = [useRoute(), useRouter(), useOpening('/monitoring-appraisals')]
 const year = computed({ get: () => Number(route.query.year) || thisYear(), set: year => void router.replace({ query: { year } }) })
 const load = useLoad(() => get('/api/monitoring-appraisals/sheet', { year: year.value }))
 const kept = useLoad(() => get('/api/monitoring-appraisals'))
-const ofYear = computed(() => kept.data.value?.items.filter(one => one.year === year.value) ?? [])
+const yearAppraisals = computed(() => kept.data.value?.items.filter(one => one.year === year.value) ?? [])
 watch(year, () => void load.reload())
 useLive('monitoring-appraisals', () => void kept.reload())
 useLive(['monitoring-plans', 'blind-rounds', 'station-audits'], () => void load.reload())
-const save = () => perform(() => download('/api/monitoring-appraisals/sheet/export', { year: year.value }))
+const exportSheet = () => perform(() => download('/api/monitoring-appraisals/sheet/export', { year: year.value }))
 </script>
 
 <template>
@@ -34,13 +34,13 @@ const save = () => perform(() => download('/api/monitoring-appraisals/sheet/expo
       </el-select>
       <p>
         <span class="hint">下面按现在的数据计算，未经审定。</span>
-        <RouterLink v-for="one in ofYear" :key="one.id" :to="`/monitoring-appraisals/${one.id}`">
+        <RouterLink v-for="one in yearAppraisals" :key="one.id" :to="`/monitoring-appraisals/${one.id}`">
           {{ dateText(one.submittedAt) }} 提交的评分表 <StateTag v-bind="words.YearAppraisalState[one.state]" />
         </RouterLink>
       </p>
-      <RequestButton v-if="ofYear.every(one => one.state === 'withdrawn')" path="/api/monitoring-appraisals" word="提交审定" permission="writeReports"
-        :given="() => ({ year })" @done="opened" />
-      <el-button class="no-print" @click="save">导出</el-button>
+      <RequestButton v-if="yearAppraisals.every(one => one.state === 'withdrawn')" path="/api/monitoring-appraisals" word="提交审定" permission="writeReports"
+        :given="() => ({ year })" @done="openCreated" />
+      <el-button class="no-print" @click="exportSheet">导出</el-button>
     </header>
     <LoadState :load="load"><template #default="{ data }"><CountySheet :sheet="data" /></template></LoadState>
   </section>

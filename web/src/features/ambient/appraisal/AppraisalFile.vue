@@ -8,14 +8,14 @@ import { minuteText } from '@/ui/format'
 import CountySheet from './CountySheet.vue'
 
 const id = String(useRoute().params.id)
-const save = () => perform(() => download(`/api/monitoring-appraisals/${id}/export`))
+const exportSheet = () => perform(() => download(`/api/monitoring-appraisals/${id}/export`))
 </script>
 
 <template>
   <WorkflowPage v-slot="{ thing }" :path="`/api/monitoring-appraisals/${id}`" topic="monitoring-appraisals" :title="it => `${it.year}年监测绩效评估`"
     :state="it => words.YearAppraisalState[it.state]" :looks="{ conclude: { primary: true }, withdraw: { danger: true } }"
     :facts="it => [['提交', `${it.submitter} ${minuteText(it.submittedAt)}`], ['审定人', it.concluder], ['审定意见', it.conclusion]]">
-    <h3>评分表 <el-button size="small" class="no-print" @click="save">导出</el-button></h3>
+    <h3>评分表 <el-button size="small" class="no-print" @click="exportSheet">导出</el-button></h3>
     <CountySheet :sheet="thing.sheet" />
   </WorkflowPage>
 </template>

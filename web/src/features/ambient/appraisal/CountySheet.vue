@@ -8,15 +8,15 @@ import { minuteText, numberText, plainText } from '@/ui/format'
 
 type County = Schemas['CountyScoresCounty']
 
-/** A score sheet: the ranks as bars of their parts, the figures, and behind each figure its rows. */
+/** A score sheet: the ranking as stacked bars, a table of figures, and a drawer with the records behind each figure. */
 const props = defineProps<{ sheet: Schemas['CountyScores'] }>()
-const scored = computed(() => props.sheet.counties.filter(county => county.points !== null))
+const scoredCounties = computed(() => props.sheet.counties.filter(county => county.points !== null))
 const colour = (at: number) => ({ background: `var(--series-${at + 1})` })
 const nameOf = (at: number) => words.AppraisalMeasure[props.sheet.indicators[at]!.measure].word
 
-const shown = shallowRef<{ county: County, at: number, figure: County['figures'][number] }>()
-const showing = ref(false)
-function show(county: County, at: number) { [shown.value, showing.value] = [{ county, at, figure: county.figures[at]! }, true] }
+const opened = shallowRef<{ county: County, at: number, figure: County['figures'][number] }>()
+const isDrawerOpen = ref(false)
+function showFigure(county: County, at: number) { [opened.value, isDrawerOpen.value] = [{ county, at, figure: county.figures[at]! }, true] }
 </script>
 
 <template>
@@ -25,9 +25,9 @@ function show(county: County, at: number) { [shown.value, showing.value] = [{ co
       数据截至 {{ minuteText(sheet.at) }}。依据：<RouterLink :to="`/rules/${sheet.digest}`">{{ sheet.source }}</RouterLink>
       <b v-if="sheet.exampleOnly" class="example">权重是示例，正式使用前请换成本市的评估办法。</b>
     </p>
-    <figure v-if="scored.length">
+    <figure v-if="scoredCounties.length">
       <figcaption><span v-for="(_, at) in sheet.indicators" :key="at"><i :style="colour(at)" /> {{ nameOf(at) }}</span></figcaption>
-      <div v-for="county in scored" :key="county.division" class="bar">
+      <div v-for="county in scoredCounties" :key="county.division" class="bar">
         <span>{{ county.rank }} {{ county.name }}</span>
         <span class="track" aria-hidden="true">
           <i v-for="(figure, at) in county.figures" :key="at" :style="{ ...colour(at), width: `${figure.points ?? 0}%` }" />
@@ -45,7 +45,7 @@ function show(county: County, at: number) { [shown.value, showing.value] = [{ co
       <TableColumn v-for="(indicator, at) in sheet.indicators" :key="at" v-slot="{ row }" :of="sheet.counties" :label="`${nameOf(at)}（${indicator.weight}）`"
         align="right" min-width="150">
         <span v-if="row.figures[at]!.percent === null" class="hint">无数据</span>
-        <button v-else type="button" class="as-link" @click="show(row, at)">{{ row.figures[at]!.percent?.toFixed(1) }}%</button>
+        <button v-else type="button" class="as-link" @click="showFigure(row, at)">{{ row.figures[at]!.percent?.toFixed(1) }}%</button>
       </TableColumn>
     </el-table>
     <div class="hint">
@@ -54,15 +54,16 @@ function show(county: County, at: number) { [shown.value, showing.value] = [{ co
       </p>
       <p><b>计分</b>：{{ sheet.method }}</p>
     </div>
-    <el-drawer v-model="showing" :title="shown && `${shown.county.name} ${nameOf(shown.at)} ${shown.figure.percent}%`" size="min(640px, 96vw)" append-to-body>
-      <template v-if="shown">
-        <p class="hint">{{ sheet.indicators[shown.at]!.definition }}{{ shown.figure.points === null ? '' : `这一项得${shown.figure.points}分。` }}</p>
-        <el-table :data="shown.figure.rows" size="small">
-          <TableColumn v-slot="{ row }" :of="shown.figure.rows" label="记录" min-width="140">
-            <RouterLink :to="row.path" @click="showing = false">{{ plainText(row.title) }}</RouterLink>
+    <el-drawer v-model="isDrawerOpen" :title="opened && `${opened.county.name} ${nameOf(opened.at)} ${opened.figure.percent}%`"
+      size="min(640px, 96vw)" append-to-body>
+      <template v-if="opened">
+        <p class="hint">{{ sheet.indicators[opened.at]!.definition }}{{ opened.figure.points === null ? '' : `这一项得${opened.figure.points}分。` }}</p>
+        <el-table :data="opened.figure.rows" size="small">
+          <TableColumn v-slot="{ row }" :of="opened.figure.rows" label="记录" min-width="140">
+            <RouterLink :to="row.path" @click="isDrawerOpen = false">{{ plainText(row.title) }}</RouterLink>
           </TableColumn>
-          <TableColumn v-slot="{ row }" :of="shown.figure.rows" label="说明" min-width="220">{{ plainText(row.note) }}</TableColumn>
-          <TableColumn v-slot="{ row }" :of="shown.figure.rows" label="实有 / 应有" align="right" min-width="120">
+          <TableColumn v-slot="{ row }" :of="opened.figure.rows" label="说明" min-width="220">{{ plainText(row.note) }}</TableColumn>
+          <TableColumn v-slot="{ row }" :of="opened.figure.rows" label="实有 / 应有" align="right" min-width="120">
             {{ numberText(row.part) }} / {{ numberText(row.whole) }}
           </TableColumn>
         </el-table>

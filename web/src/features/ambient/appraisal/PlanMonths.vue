@@ -6,7 +6,7 @@ import { numberText, plainText } from '@/ui/format'
 type Tally = Schemas['MonitoringTaskTally']
 type Month = Schemas['PlannedMonth']
 
-/** The lines of a plan, month by month: what came of what was due. */
+/** The lines of a plan, month by month: measurements done compared with measurements due. */
 defineProps<{ lines: readonly Tally[], editable: boolean }>()
 const emit = defineEmits<{ drop: [line: Tally['line']] }>()
 
@@ -15,7 +15,8 @@ const monthsOf = (tally: Tally) => Array.from({ length: 12 }, (_, at) => tally.m
 const toneOf = ({ ended, done, due }: Month) => (due > 0 && done === due ? 'whole' : !ended ? 'later' : done > 0 ? 'part' : 'none')
 const textOf = (tally: Tally, month: Month) =>
   (toneOf(month) === 'later' ? '未到' : tally.automatic ? `${Math.floor(100 * month.done / month.due)}%` : `${month.done}/${month.due}`)
-const lacking = (tally: Tally) => tally.months.filter(one => one.ended && one.missing.length).map(one => `${one.month}月 ${one.missing.join('、')}`).join('；')
+const describeMissing = (tally: Tally) =>
+  tally.months.filter(one => one.ended && one.missing.length).map(one => `${one.month}月 ${one.missing.join('、')}`).join('；')
 </script>
 
 <template>
@@ -32,7 +33,7 @@ const lacking = (tally: Tally) => tally.months.filter(one => one.ended && one.mi
         <small>{{ at + 1 }}月</small>{{ month ? textOf(tally, month) : '—' }}
       </li>
     </ol>
-    <p v-if="!tally.automatic && lacking(tally)" class="hint">缺测：{{ lacking(tally) }}</p>
+    <p v-if="!tally.automatic && describeMissing(tally)" class="hint">缺测：{{ describeMissing(tally) }}</p>
   </section>
 </template>
 

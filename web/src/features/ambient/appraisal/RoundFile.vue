@@ -13,13 +13,13 @@ import { byName } from '../laboratories/choices'
 type Round = RowOf<'/api/blind-rounds'>
 
 const id = String(useRoute().params.id)
-const { data: own } = useLoad(async () => {
+const { data: ownStations } = useLoad(async () => {
   const [{ thing }, stations] = await Promise.all([file<Round>(`/api/blind-rounds/${id}`), get('/api/laboratories')])
   return stations.filter(station => thing.answers.some(one => one.laboratoryId === station.id))
 })
-const rule = (round: Round) =>
+const describeRule = (round: Round) =>
   (round.tolerance === null ? `按z比分数${round.spread === null ? '' : `，标准差 ${round.spread}`}` : `相对误差不超过 ±${round.tolerance}%`)
-function bar(round: Round, score: number) {
+function barStyle(round: Round, score: number) {
   const share = 50 * Math.abs(score) / Math.max(round.tolerance ?? 1, ...round.answers.map(one => Math.abs(one.score ?? 0)))
   return { left: `${score < 0 ? 50 - share : 50}%`, width: `${share}%` }
 }
@@ -27,10 +27,11 @@ function bar(round: Round, score: number) {
 
 <template>
   <WorkflowPage v-slot="{ thing }" :path="`/api/blind-rounds/${id}`" topic="blind-rounds" :title="it => it.title" :state="it => words.BlindRoundState[it.state]"
-    :due="it => it.dueAt" :fit="() => ({ laboratoryId: byName(own) })" :given="() => ({ laboratoryId: own?.length === 1 ? own[0]?.id : null })"
+    :due="it => it.dueAt" :fit="() => ({ laboratoryId: byName(ownStations) })"
+    :given="() => ({ laboratoryId: ownStations?.length === 1 ? ownStations[0]?.id : null })"
     :looks="{ answer: { primary: true }, close: { confirm: '揭晓后不能再报送，各站都能看到标准值和结果。' }, void: { danger: true } }"
     :facts="it => [
-      ['项目', `${it.item}（${it.unit}）`], ['标准值', it.revealed ?? '揭晓之前不显示'], ['评定', rule(it)], ['发放', `${it.organiser} ${dateText(it.sentAt)}`],
+      ['项目', `${it.item}（${it.unit}）`], ['标准值', it.revealed ?? '揭晓之前不显示'], ['评定', describeRule(it)], ['发放', `${it.organiser} ${dateText(it.sentAt)}`],
     ]">
     <h3>各站的结果</h3>
     <el-table :data="thing.answers" size="small">
@@ -41,7 +42,7 @@ function bar(round: Round, score: number) {
         <TableColumn v-slot="{ row }" :of="thing.answers" :label="thing.tolerance === null ? 'z比分数' : '相对误差（%）'" min-width="220">
           <span class="score">
             <span class="number">{{ row.score ?? '无' }}</span>
-            <span class="track" aria-hidden="true"><i v-if="typeof row.score === 'number'" :class="row.verdict" :style="bar(thing, row.score)" /></span>
+            <span class="track" aria-hidden="true"><i v-if="typeof row.score === 'number'" :class="row.verdict" :style="barStyle(thing, row.score)" /></span>
           </span>
         </TableColumn>
         <TableColumn v-slot="{ row }" :of="thing.answers" label="结论"><StateTag v-if="row.verdict" v-bind="words.BlindVerdict[row.verdict]" /></TableColumn>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 
-/** A class by its word, beside the colour that its law file gives it. */
+/** The name of a quality class, beside the colour that its law file gives it. */
 defineProps<{ grade: Schemas['ElementLawGrade'] | null }>()
 </script>
 

@@ -19,7 +19,7 @@ import { useAsked } from '../sites/useAsked'
 import ClassTag from './ClassTag.vue'
 import SiteFindings from './SiteFindings.vue'
 
-type Found = Schemas['SiteAssessment']
+type Assessment = Schemas['SiteAssessment']
 
 const methods = {
   noise: '每个昼间、每个夜间的等效声级按能量平均，修约到整数后与功能区限值比较；小时数不足的不评价。',
@@ -33,26 +33,26 @@ const elements = Object.keys(methods) as (keyof typeof methods)[]
 
 const divisions = useDivisions()
 const { ask, asked } = useAsked()
-const [named, from, to, level, siteId] = [asked('kind'), asked('from'), asked('to'), asked('level'), asked('site')]
-const kind = computed(() => elements.find(one => one === named.value) ?? 'noise')
+const [kindParam, from, to, level, siteId] = [asked('kind'), asked('from'), asked('to'), asked('level'), asked('site')]
+const kind = computed(() => elements.find(one => one === kindParam.value) ?? 'noise')
 const load = useLoad(() => get('/api/elements', { kind: kind.value, from: from.value, to: to.value, division: divisions.scope.division }))
 watch([kind, from, to, () => divisions.chosen], () => void load.reload())
 useLive('sites', () => void load.reload(), 5000)
-const turnTo = (element: unknown) => ask({ kind: String(element), from: undefined, to: undefined, level: undefined, site: undefined })
+const selectElement = (element: unknown) => ask({ kind: String(element), from: undefined, to: undefined, level: undefined, site: undefined })
 
-const levelOf = (found: Found) => String(found.grade?.level ?? 0)
-const all = computed(() => [...load.data.value?.sites ?? []].sort((one, other) => Number(levelOf(other)) - Number(levelOf(one))))
-const rows = computed(() => all.value.filter(found => !level.value || levelOf(found) === level.value))
-const chosen = computed(() => rows.value.find(found => found.site.id === siteId.value) ?? rows.value[0])
+const levelOf = (found: Assessment) => String(found.grade?.level ?? 0)
+const allSites = computed(() => [...load.data.value?.sites ?? []].sort((one, other) => Number(levelOf(other)) - Number(levelOf(one))))
+const rows = computed(() => allSites.value.filter(found => !level.value || levelOf(found) === level.value))
+const chosenRow = computed(() => rows.value.find(found => found.site.id === siteId.value) ?? rows.value[0])
 const classes = computed(() => [...load.data.value?.grades ?? [], null]
-  .map(grade => ({ grade, key: String(grade?.level ?? 0), count: all.value.filter(found => found.grade?.level === grade?.level).length }))
+  .map(grade => ({ grade, key: String(grade?.level ?? 0), count: allSites.value.filter(found => found.grade?.level === grade?.level).length }))
   .filter(one => one.grade ?? (one.count && load.data.value?.grades.length)))
 const rates = computed(() => ['昼间', '夜间'].flatMap(half => {
-  const parts = all.value.flatMap(found => found.parts).filter(part => part.judged && part.name.startsWith(half))
+  const parts = allSites.value.flatMap(found => found.parts).filter(part => part.judged && part.name.startsWith(half))
   const [met, judged] = [parts.reduce((sum, part) => sum + part.met, 0), parts.reduce((sum, part) => sum + part.judged, 0)]
   return judged ? [{ half, met, judged }] : []
 }))
-function toneOf({ grade, good, parts }: Found) {
+function toneOf({ grade, good, parts }: Assessment) {
   if (!grade) return parts.length ? 'blue' : 'paused'
   return good ? 'good' : grade.level === load.data.value?.grades.length ? 'bad' : 'near'
 }
@@ -67,7 +67,7 @@ const points = computed(() => rows.value.map((found): MapPoint => ({
     <header class="card">
       <div class="tools">
         <PageTitle />
-        <el-radio-group :model-value="kind" aria-label="要素" @change="turnTo">
+        <el-radio-group :model-value="kind" aria-label="要素" @change="selectElement">
           <el-radio-button v-for="one in elements" :key="one" :value="one">{{ words.SiteKind[one].word }}</el-radio-button>
         </el-radio-group>
         <DayRange :from="from ?? load.data.value?.from" :to="to ?? load.data.value?.to" @update:from="day => { from = day }" @update:to="day => { to = day }" />
@@ -91,10 +91,11 @@ const points = computed(() => rows.value.map((found): MapPoint => ({
             </button>
           </div>
           <div class="card places">
-            <RegionMap v-if="divisions.tree.length" :selected="chosen?.site.id" class="map" :region="divisions.tree[0]!.code" :points="points" label="点位分布"
+            <RegionMap v-if="divisions.tree.length" :selected="chosenRow?.site.id" class="map" :region="divisions.tree[0]!.code" :points="points" label="点位分布"
               @update:selected="id => { siteId = id }" />
             <el-table :data="rows" size="small" max-height="280" class="sites" empty-text="没有这一类的点位"
-              :row-class-name="({ row }: { row: Found }) => (row === chosen ? 'current-row' : '')" @row-click="(row: Found) => { siteId = row.site.id }">
+              :row-class-name="({ row }: { row: Assessment }) => (row === chosenRow ? 'current-row' : '')"
+              @row-click="(row: Assessment) => { siteId = row.site.id }">
               <TableColumn :of="rows" label="点位" min-width="150">
                 <template #default="{ row }"><button type="button" class="as-link">{{ plainText(row.site.name) }}</button></template>
               </TableColumn>
@@ -109,7 +110,7 @@ const points = computed(() => rows.value.map((found): MapPoint => ({
               <TableColumn :of="rows" label="情况" min-width="230"><template #default="{ row }">{{ row.says }}</template></TableColumn>
             </el-table>
           </div>
-          <SiteFindings v-if="chosen" :found="chosen" :board="data" />
+          <SiteFindings v-if="chosenRow" :found="chosenRow" :board="data" />
         </template>
       </template>
     </LoadState>

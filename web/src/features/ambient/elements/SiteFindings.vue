@@ -7,17 +7,17 @@ import TableColumn from '@/ui/TableColumn.vue'
 import { DAY, numberText, paperDate, plainText, toMillis } from '@/ui/format'
 import ClassTag from './ClassTag.vue'
 
-/** One site: each figure beside its limit, and its course. */
+/** One site: each figure beside its limit, and its trend over time. */
 const props = defineProps<{ found: Schemas['SiteAssessment'], board: Schemas['ShowElementBoard'] }>()
-const sampled = computed(() => ['groundwater', 'soil', 'ecology'].includes(props.board.kind))
-const barred = computed(() => props.found.parts.some(part => part.share !== null))
+const isSampled = computed(() => ['groundwater', 'soil', 'ecology'].includes(props.board.kind))
+const hasBars = computed(() => props.found.parts.some(part => part.share !== null))
 const limitWord = computed(() => (props.board.kind === 'soil' ? '筛选值 / 管制值' : 'Ⅲ类限值'))
 
-// A day without a value breaks the line of what is measured daily.
+// For daily measurements, a day without a value leaves a gap in the line.
 const charts = computed(() => props.found.curves.map(curve => {
   const points = curve.points.flatMap(({ day, value }, at): ChartSeries['points'][number][] => {
     const before = curve.points[at - 1]
-    return !sampled.value && before && toMillis(day) - toMillis(before.day) > DAY
+    return !isSampled.value && before && toMillis(day) - toMillis(before.day) > DAY
       ? [[toMillis(day) - DAY, null], [toMillis(day), value]]
       : [[toMillis(day), value]]
   })
@@ -27,33 +27,33 @@ const charts = computed(() => props.found.curves.map(curve => {
     limits: curve.limit === null ? [] : [{ value: curve.limit, label: '限值' }],
   }
 }))
-const rest = computed(() => props.found.parts.filter(part => !charts.value.some(chart => chart.part === part)))
+const otherParts = computed(() => props.found.parts.filter(part => !charts.value.some(chart => chart.part === part)))
 </script>
 
 <template>
   <section class="card">
     <header>
       <h2>{{ plainText(found.site.name) }}</h2>
-      <span v-if="found.on && sampled" class="hint">{{ paperDate(found.on) }}的数据</span>
-      <RouterLink :to="{ path: `/sites/${found.site.id}`, query: sampled ? {} : { from: board.from, to: board.to } }">原始数据和来源 ›</RouterLink>
+      <span v-if="found.on && isSampled" class="hint">{{ paperDate(found.on) }}的数据</span>
+      <RouterLink :to="{ path: `/sites/${found.site.id}`, query: isSampled ? {} : { from: board.from, to: board.to } }">原始数据和来源 ›</RouterLink>
     </header>
     <p v-if="!found.parts.length" class="hint">{{ found.says }}。</p>
     <div class="parts">
       <figure v-for="chart in charts" :key="chart.curve.name">
         <figcaption v-if="chart.part">
-          {{ chart.part.name }}{{ sampled ? '' : '平均' }} <b>{{ numberText(chart.part.value) }}</b> {{ chart.part.unit }}
-          <span v-if="!sampled" class="hint">曲线为逐日的值</span>
+          {{ chart.part.name }}{{ isSampled ? '' : '平均' }} <b>{{ numberText(chart.part.value) }}</b> {{ chart.part.unit }}
+          <span v-if="!isSampled" class="hint">曲线为逐日的值</span>
         </figcaption>
         <SeriesChart :series="chart.series" :limits="chart.limits" :height="190" />
       </figure>
-      <el-table v-if="rest.length" :data="rest" size="small" class="rest">
-        <TableColumn :of="rest" label="指标" min-width="120"><template #default="{ row }">{{ row.name }}</template></TableColumn>
-        <TableColumn :of="rest" label="监测值" min-width="110" align="right">
+      <el-table v-if="otherParts.length" :data="otherParts" size="small" class="rest">
+        <TableColumn :of="otherParts" label="指标" min-width="120"><template #default="{ row }">{{ row.name }}</template></TableColumn>
+        <TableColumn :of="otherParts" label="监测值" min-width="110" align="right">
           <template #default="{ row }">{{ numberText(row.value, 8) }} {{ row.unit }}</template>
         </TableColumn>
         <template v-if="board.kind !== 'ecology'">
-          <TableColumn :of="rest" :label="limitWord" min-width="130" align="right"><template #default="{ row }">{{ row.limit }}</template></TableColumn>
-          <TableColumn v-if="barred" :of="rest" :label="`是${limitWord.split(' ')[0]}的几倍`" min-width="300">
+          <TableColumn :of="otherParts" :label="limitWord" min-width="130" align="right"><template #default="{ row }">{{ row.limit }}</template></TableColumn>
+          <TableColumn v-if="hasBars" :of="otherParts" :label="`是${limitWord.split(' ')[0]}的几倍`" min-width="300">
             <template #default="{ row }">
               <div v-if="row.share !== null" class="share">
                 <span class="bar"><i :class="{ over: row.share > 1 }" :style="{ width: `${Math.min(100, row.share * 50)}%` }" /></span>
@@ -62,7 +62,7 @@ const rest = computed(() => props.found.parts.filter(part => !charts.value.some(
               <span v-else class="hint">不算倍数</span>
             </template>
           </TableColumn>
-          <TableColumn :of="rest" label="单项评价" min-width="120"><template #default="{ row }"><ClassTag :grade="row.grade" /></template></TableColumn>
+          <TableColumn :of="otherParts" label="单项评价" min-width="120"><template #default="{ row }"><ClassTag :grade="row.grade" /></template></TableColumn>
         </template>
       </el-table>
     </div>

@@ -11,16 +11,16 @@ import { numberText } from '@/ui/format'
 use([BarChart, LineChart, GridComponent, LegendComponent, TooltipComponent, CanvasRenderer])
 
 /** Emissions, concentration and weather one below the other: on one pair of axes, their scales could be chosen to show anything. */
-type Compared = Answer<'/api/emissions'>
-const props = defineProps<{ found: Compared, lines: Compared['counties'] }>()
+type EmissionData = Answer<'/api/emissions'>
+const props = defineProps<{ found: EmissionData, lines: EmissionData['counties'] }>()
 const colours = ['#1f6f5c', '#2f6fb7', '#b5651d', '#7a5ba8', '#4c8c9b', '#8a8f3c', '#a9b3ae']
-const NAMED = 6
+const MAX_NAMED = 6
 
-function described() {
+function buildOptions() {
   const { months, measured, weather } = props.found
-  const rest = props.lines.slice(NAMED)
+  const rest = props.lines.slice(MAX_NAMED)
   const others = months.map((_, at) => (rest.some(one => one.months[at] !== null) ? rest.reduce((sum, one) => sum + (one.months[at] ?? 0), 0) : null))
-  const bars = [...props.lines.slice(0, NAMED), ...rest.length ? [{ name: rest.length > 1 ? '其他' : rest[0]!.name, months: others }] : []]
+  const bars = [...props.lines.slice(0, MAX_NAMED), ...rest.length ? [{ name: rest.length > 1 ? '其他' : rest[0]!.name, months: others }] : []]
   const curves = [measured, weather[0]!]
   const names = ['排放量（吨）', ...curves.map(one => `${one.name}（${one.unit}）`)]
   return {
@@ -33,7 +33,7 @@ function described() {
     grid: [[56, 140], [250, 60], [348, 46]].map(([top, height]) => ({ top, height, left: 52, right: 12, outerBoundsMode: 'none' })),
     xAxis: names.map((_, gridIndex) => ({
       gridIndex, type: 'category', data: months.map(one => `${Number(one.period.slice(5))}月`),
-      // A low bar may be one of few days.
+      // The label gives the number of days, because a low bar may cover only a few days.
       axisLabel: { show: gridIndex !== 1, formatter: (name: string, at: number) => (gridIndex ? name : months[at]!.days ? `${months[at]!.days}天` : '') },
     })),
     yAxis: names.map((name, gridIndex) => ({ gridIndex, name, splitNumber: gridIndex ? 2 : 4, nameGap: 10, nameTextStyle: { align: 'left' } })),
@@ -50,7 +50,7 @@ function described() {
 const box = ref<HTMLElement>()
 const chart = useChart(box, draw)
 function draw() {
-  chart.value?.setOption(described(), { notMerge: true })
+  chart.value?.setOption(buildOptions(), { notMerge: true })
 }
 watch(() => [props.found, props.lines], draw)
 </script>

@@ -19,15 +19,16 @@ import RelationList from './RelationList.vue'
 /** 排放与质量: emissions by area, industry and enterprise beside concentration and weather. */
 const [divisions, { asked, choose }] = [useDivisions(), useAsked()]
 const [year, pairing, industry] = [asked('year', today(-1).slice(0, 4)), asked('pairing', 'nitrogen', 'industry'), asked('industry')]
-const [by, step] = [asked('by', 'industries'), asked('step', 'day')]
-const question = computed(() => ({ ...divisions.scope, year: Number(year.value), pairing: pairing.value, industry: industry.value || undefined }))
-const load = useLoad(() => get('/api/emissions', question.value))
-watch(() => queryText(question.value), () => void load.reload())
+const [grouping, step] = [asked('by', 'industries'), asked('step', 'day')]
+const query = computed(() => ({ ...divisions.scope, year: Number(year.value), pairing: pairing.value, industry: industry.value || undefined }))
+const load = useLoad(() => get('/api/emissions', query.value))
+watch(() => queryText(query.value), () => void load.reload())
 
 const lines = computed(() => {
   const found = load.data.value
   if (!found) return []
-  return by.value === 'counties' || by.value === 'enterprises' ? found[by.value] : found.industries.filter(one => one.key.startsWith(industry.value))
+  return grouping.value === 'counties' || grouping.value === 'enterprises' ? found[grouping.value]
+    : found.industries.filter(one => one.key.startsWith(industry.value))
 })
 </script>
 
@@ -44,7 +45,7 @@ const lines = computed(() => {
         </el-select>
       </template>
       <YearPicker v-model="year" />
-      <el-button class="no-print" @click="perform(() => download('/api/emissions/export', question), '已导出')">导出</el-button>
+      <el-button class="no-print" @click="perform(() => download('/api/emissions/export', query), '已导出')">导出</el-button>
     </header>
     <LoadState v-slot="{ data }" :load="load">
       <EmptyState v-if="!data.industries.length && data.months.every(one => !Object.keys(one.values).length)" kind="empty" title="这一年暂无排放量和浓度"
@@ -54,7 +55,7 @@ const lines = computed(() => {
           <section class="card">
             <header>
               <h2>{{ data.area }}各月{{ data.pairing.name }}排放量</h2>
-              <el-radio-group v-model="by" size="small" aria-label="分组">
+              <el-radio-group v-model="grouping" size="small" aria-label="分组">
                 <el-radio-button value="industries">行业</el-radio-button><el-radio-button value="counties">区县</el-radio-button>
                 <el-radio-button value="enterprises">企业</el-radio-button>
               </el-radio-group>
@@ -78,8 +79,8 @@ const lines = computed(() => {
         <section class="card">
           <EmissionTable :found="data" :lines="lines">
             <template #name="{ line }">
-              <RouterLink v-if="by === 'enterprises'" :to="`/sources/${line.key}`">{{ plainText(line.name) }}</RouterLink>
-              <RouterLink v-else-if="by === 'counties'"
+              <RouterLink v-if="grouping === 'enterprises'" :to="`/sources/${line.key}`">{{ plainText(line.name) }}</RouterLink>
+              <RouterLink v-else-if="grouping === 'counties'"
                 :to="`/amounts${queryText({ level: 'enterprise', factor: data.pairing.emitted, year, division: line.key })}`">
                 {{ line.name }}
               </RouterLink>

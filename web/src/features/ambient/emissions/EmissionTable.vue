@@ -4,16 +4,16 @@ import type { Answer } from '@/api/served'
 import { plainText, shortNumber } from '@/ui/format'
 import { figure } from '../quality/quality'
 
-/** The figures of the chart, with how many days and outlets stand behind each month. */
-type Compared = Answer<'/api/emissions'>
-const props = defineProps<{ found: Compared, lines: Compared['counties'] }>()
-defineSlots<{ name: (props: { line: Compared['counties'][number] }) => unknown }>()
+/** The figures of the chart, with the number of days and outlets that each month covers. */
+type EmissionData = Answer<'/api/emissions'>
+const props = defineProps<{ found: EmissionData, lines: EmissionData['counties'] }>()
+defineSlots<{ name: (props: { line: EmissionData['counties'][number] }) => unknown }>()
 const SIZE = 10
 const page = ref(1)
 watch(() => props.lines, () => { page.value = 1 })
 const tonnes = (value: number | null) => (value === null ? '—' : shortNumber(value))
-// Of the lines themselves, so that the table adds up also while days are being closed.
-function sumOf(part: (line: Compared['counties'][number]) => number | null | undefined) {
+// Sums the lines themselves, so that the table also adds up while days are being closed.
+function sumOf(part: (line: EmissionData['counties'][number]) => number | null | undefined) {
   const known = props.lines.flatMap(line => part(line) ?? [])
   return tonnes(known.length ? known.reduce((sum, one) => sum + one) : null)
 }

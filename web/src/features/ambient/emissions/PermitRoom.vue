@@ -8,15 +8,15 @@ import { dayName, plainText } from '@/ui/format'
 
 /** The enterprises that come nearest to their permitted quantity. */
 const props = defineProps<{ factor: string, year: string, division?: string }>()
-const asked = computed(() => ({ level: 'enterprise' as const, factor: props.factor, year: Number(props.year), division: props.division }))
-const load = useLoad(async () => (await get('/api/amounts', { ...asked.value, size: 8 })).items.filter(row => row.permitTonnes))
-watch(() => queryText(asked.value), () => void load.reload())
-const share = (part: number | null) => ({ width: `${Math.min(100, 100 * (part ?? 0))}%` })
+const query = computed(() => ({ level: 'enterprise' as const, factor: props.factor, year: Number(props.year), division: props.division }))
+const load = useLoad(async () => (await get('/api/amounts', { ...query.value, size: 8 })).items.filter(row => row.permitTonnes))
+watch(() => queryText(query.value), () => void load.reload())
+const widthStyle = (part: number | null) => ({ width: `${Math.min(100, 100 * (part ?? 0))}%` })
 </script>
 
 <template>
   <section class="card">
-    <header><h2>许可排放量余量</h2><RouterLink :to="`/amounts${queryText(asked)}`">全部企业</RouterLink></header>
+    <header><h2>许可排放量余量</h2><RouterLink :to="`/amounts${queryText(query)}`">全部企业</RouterLink></header>
     <LoadState v-slot="{ data }" :load="load" :rows="3">
       <p v-if="!data.length" class="hint">没有既登记了许可年排放量、又有排放量的企业。许可量在排放口的监测因子中登记。</p>
       <template v-else>
@@ -31,7 +31,7 @@ const share = (part: number | null) => ({ width: `${Math.min(100, 100 * (part ??
             <tbody>
               <tr v-for="row in data" :key="row.id">
                 <th scope="row" class="words"><RouterLink :to="`/sources/${row.enterpriseId}`">{{ plainText(row.name) }}</RouterLink></th>
-                <td><p class="gauge" aria-hidden="true"><i :style="share(row.expectedShare)" /><b :style="share(row.share)" /></p></td>
+                <td><p class="gauge" aria-hidden="true"><i :style="widthStyle(row.expectedShare)" /><b :style="widthStyle(row.share)" /></p></td>
                 <td>{{ weight(row.permitTonnes! * 1000) }}</td><td>{{ weight(row.total) }}</td><td>{{ leftText(row) }}</td>
                 <td :class="{ worse: (row.expectedShare ?? 0) > 1 }">{{ usedUpText(row) }}</td><td>{{ row.firstDay ? dayName(row.firstDay) : '—' }}</td>
               </tr>

@@ -2,16 +2,16 @@
 import type { Answer } from '@/api/served'
 import { figure } from '../quality/quality'
 
-/** Each coefficient with its interval on a scale from −1 to 1: one that reaches across nought says nothing. */
+/** Each coefficient with its interval on a scale from −1 to 1. An interval that includes zero is inconclusive. */
 defineProps<{ relations: Answer<'/api/emissions'>['byDay'], unit: string }>()
-const at = (value: number | null) => `${50 + 50 * (value ?? 0)}%`
+const toPosition = (value: number | null) => `${50 + 50 * (value ?? 0)}%`
 </script>
 
 <template>
   <div v-for="one in relations" :key="one.name" class="relation">
     <p><b>{{ one.name }}</b><span class="hint">{{ one.points }} {{ unit }}</span></p>
     <p v-if="one.coefficient !== null" class="scale" aria-hidden="true">
-      <i :style="{ left: at(one.low), right: at(-(one.high ?? 0)) }" /><em :style="{ left: at(one.coefficient) }" />
+      <i :style="{ left: toPosition(one.low), right: toPosition(-(one.high ?? 0)) }" /><em :style="{ left: toPosition(one.coefficient) }" />
     </p>
     <p class="hint">
       {{ one.say }}<span v-if="one.coefficient !== null">{{ figure(one.coefficient, 2) }}（{{ figure(one.low, 2) }} 至 {{ figure(one.high, 2) }}）</span>

@@ -20,9 +20,9 @@ const [session, router] = [useSession(), useRouter()]
 const levels = (['yellow', 'orange', 'red'] as const).map(key => [key, words.ControlLevel[key].word] as const)
 const looks = Object.fromEntries([...levels, ...masses].map(([key, label]) => [key, { label }] as const))
 
-const edited = shallowRef<Cut>()
-const editing = ref(false)
-function edit(row: Cut) { [edited.value, editing.value] = [row, true] }
+const editedCut = shallowRef<Cut>()
+const isFormOpen = ref(false)
+function edit(row: Cut) { [editedCut.value, isFormOpen.value] = [row, true] }
 async function remove(row: Cut) {
   if (await confirmAction(`${row.enterpriseName}以后不再随预警停限产；已经下达的指令不变。`, '移出清单'))
     await perform(() => call('DELETE', `/api/emission-cuts/${row.id}`), '已移出')
@@ -43,11 +43,11 @@ async function remove(row: Cut) {
     </template>
     <template #foot><p class="hint">“限产30%”指压减30%。各污染物一栏是正常生产时的日排放量（千克）；减排量按它乘以压减比例估算。</p></template>
   </ListPage>
-  <RequestForm v-if="edited" v-model:open="editing" path="/api/emission-cuts" :title="edited.enterpriseName" verb="保存" :fit="{ enterpriseId: null }"
+  <RequestForm v-if="editedCut" v-model:open="isFormOpen" path="/api/emission-cuts" :title="editedCut.enterpriseName" verb="保存" :fit="{ enterpriseId: null }"
     :given="{
-      yellow: edited.yellow, orange: edited.orange, red: edited.red, ...edited.daily,
-      yellowWording: edited.yellowWording, orangeWording: edited.orangeWording, redWording: edited.redWording,
-    }" :along="{ enterpriseId: edited.id, version: edited.version }" />
+      yellow: editedCut.yellow, orange: editedCut.orange, red: editedCut.red, ...editedCut.daily,
+      yellowWording: editedCut.yellowWording, orangeWording: editedCut.orangeWording, redWording: editedCut.redWording,
+    }" :along="{ enterpriseId: editedCut.id, version: editedCut.version }" />
 </template>
 
 <style scoped>

@@ -7,7 +7,7 @@ import { useLoad } from '@/ui/useLoad'
 import { valueText } from '../forecasts/forecast'
 import { masses } from './cuts'
 
-/** What each level of the plan asks, and saves in a day. */
+/** For each warning level: how many enterprises stop or limit production, and the emissions saved per day. */
 const props = defineProps<{ division?: string, q?: string, chosen?: string }>()
 const load = useLoad(() => get('/api/emission-cuts/totals', { division: props.division, q: props.q }))
 watch(() => [props.division, props.q], () => void load.reload())

@@ -13,18 +13,18 @@ import { useLoad } from '@/ui/useLoad'
 import { minuteText, plainText } from '@/ui/format'
 import SavedMasses from './SavedMasses.vue'
 
-/** The levels of an episode, who kept their orders, and what may have come of it. */
+/** The levels of an episode, which enterprises complied with their orders, and the estimated emission reduction. */
 const props = defineProps<{ id: string }>()
 const load = useLoad(() => get(`/api/episodes/${props.id}/effect`))
 useLive('controls', () => void load.reload())
 
 const resultOf = (order: Schemas['ControlCompliance']): StateWord =>
   (order.result ? results[order.result] : order.metered ? { word: '尚无结论' } : { word: '无用电监控，需现场检查', tone: 'blue' })
-const all = computed(() => load.data.value?.orders ?? [])
-const found = computed(() => [...new Set(all.value.map(order => resultOf(order).word))])
-const having = (word: string) => all.value.filter(order => !word || resultOf(order).word === word)
-const only = ref('')
-const orders = computed(() => having(only.value))
+const allOrders = computed(() => load.data.value?.orders ?? [])
+const resultWords = computed(() => [...new Set(allOrders.value.map(order => resultOf(order).word))])
+const filterOrders = (word: string) => allOrders.value.filter(order => !word || resultOf(order).word === word)
+const resultFilter = ref('')
+const orders = computed(() => filterOrders(resultFilter.value))
 </script>
 
 <template>
@@ -36,9 +36,9 @@ const orders = computed(() => having(only.value))
           <StateTag v-bind="words.ControlLevel[stage.level]" /> {{ minuteText(stage.from) }} 至 {{ minuteText(stage.to) }}，停产{{ stage.stopped }}家，限产{{
             stage.limited }}家
         </p>
-        <template v-if="all.length > 0">
-          <el-radio-group v-model="only" size="small" aria-label="核查结果">
-            <el-radio-button v-for="word in ['', ...found]" :key="word" :value="word">{{ word || '全部' }} {{ having(word).length }}</el-radio-button>
+        <template v-if="allOrders.length > 0">
+          <el-radio-group v-model="resultFilter" size="small" aria-label="核查结果">
+            <el-radio-button v-for="word in ['', ...resultWords]" :key="word" :value="word">{{ word || '全部' }} {{ filterOrders(word).length }}</el-radio-button>
           </el-radio-group>
           <el-table :data="orders" max-height="480">
             <TableColumn v-slot="{ row }" :of="orders" label="企业" min-width="190">

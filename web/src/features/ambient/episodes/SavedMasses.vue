@@ -4,13 +4,13 @@ import { numberText, plainText } from '@/ui/format'
 
 type Plant = Schemas['ShowEffectPlant']
 
-/** By pollutant: what the plan promises, and what the stacks measured against their usual. */
+/** By pollutant: the planned reduction, and the measured stack emissions compared with their usual level. */
 defineProps<{ pollutants: readonly Schemas['ShowEffectPollutant'][] }>()
 
 const sum = (plants: readonly Plant[], key: 'usual' | 'emitted') => plants.reduce((all, plant) => all + plant[key], 0)
 const kg = (value: number) => `${numberText(value, 1)}千克`
 const width = (plants: readonly Plant[], key: 'usual' | 'emitted') => `${100 * sum(plants, key) / Math.max(sum(plants, 'usual'), sum(plants, 'emitted'), 1)}%`
-function change(plants: readonly Plant[]) {
+function describeChange(plants: readonly Plant[]) {
   const saved = sum(plants, 'usual') - sum(plants, 'emitted')
   return `实测${saved < 0 ? '多' : '少'}排 ${kg(Math.abs(saved))}`
 }
@@ -22,7 +22,7 @@ function change(plants: readonly Plant[]) {
       <h3>{{ name }}</h3>
       <p>{{ planned === null ? '清单没有填写排放量' : `按清单应减 ${kg(planned)}` }}</p>
       <template v-if="plants.length > 0">
-        <p><b>{{ change(plants) }}</b></p>
+        <p><b>{{ describeChange(plants) }}</b></p>
         <p class="hint">照常生产 {{ kg(sum(plants, 'usual')) }}</p><i :style="{ width: width(plants, 'usual') }" />
         <p class="hint">实际排放 {{ kg(sum(plants, 'emitted')) }}</p><i class="emitted" :style="{ width: width(plants, 'emitted') }" />
         <details>

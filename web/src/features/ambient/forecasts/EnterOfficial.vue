@@ -11,22 +11,22 @@ import MomentPicker from '@/ui/MomentPicker.vue'
 import { recall, remember } from '@/ui/remembered'
 import { DAY, dateText, dayName, isoText, toMillis } from '@/ui/format'
 
-/** The two ways in which an official forecast comes in. The form has a line for the day of issue and for each of the week after it. */
+/** Buttons to import an official forecast or enter it by hand. The form has a line for the day of issue and for each of the next seven days. */
 const emit = defineEmits<{ done: [] }>()
 const [session, router, divisions] = [useSession(), useRouter(), useDivisions()]
 const columns = [['range', 'AQI范围', '如80-110'], ['grade', '级别', '按范围定级'], ['primary', '首要污染物', '如PM2.5'], ['words', '预报说明', '']] as const
-const blank = () => ({
+const blankForm = () => ({
   division: divisions.area,
   issuer: recall<string>('forecast.issuer') ?? '',
   issuedAt: isoText(),
   days: Array.from({ length: 8 }, () => ({ range: '', grade: '', primary: '', words: '' })),
 })
-const [model, open] = [ref(blank()), ref(false)]
-const dayOf = (later: number) => dateText(toMillis(model.value.issuedAt || isoText()) + later * DAY)
+const [model, open] = [ref(blankForm()), ref(false)]
+const dayOf = (offset: number) => dateText(toMillis(model.value.issuedAt || isoText()) + offset * DAY)
 
-function begin() { [model.value, open.value] = [blank(), true] }
+function openDialog() { [model.value, open.value] = [blankForm(), true] }
 async function save() {
-  const days = model.value.days.flatMap((line, later) => (Object.values(line).some(text => text.trim()) ? [{ ...line, day: dayOf(later) }] : []))
+  const days = model.value.days.flatMap((line, offset) => (Object.values(line).some(text => text.trim()) ? [{ ...line, day: dayOf(offset) }] : []))
   await call('POST', '/api/official-forecasts', { ...model.value, days })
   remember('forecast.issuer', model.value.issuer)
 }
@@ -35,7 +35,7 @@ async function save() {
 <template>
   <template v-if="session.may('writeReports')">
     <el-button @click="router.push('/official-forecasts/import')">导入</el-button>
-    <el-button type="primary" @click="begin">录入正式预报</el-button>
+    <el-button type="primary" @click="openDialog">录入正式预报</el-button>
     <ActionDialog v-model="model" v-model:open="open" title="录入正式预报" verb="发布" next="立即向社会公开，此后可以订正或者撤回。" wide :save="save"
       :check="it => ({ issuedAt: it.issuedAt ? undefined : ['请填写发布时间。'] })" @done="emit('done')">
       <div class="head">

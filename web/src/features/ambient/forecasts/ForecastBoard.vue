@@ -11,23 +11,23 @@ import EnterOfficial from './EnterOfficial.vue'
 import OfficialOutlook from './OfficialOutlook.vue'
 
 /** The official forecasts in force. */
-const official = useLoad(() => get('/api/forecasts/outlook'))
-useLive('official-forecasts', () => void official.reload())
-const stored = useLoad(() => get('/api/forecasts', { size: 1 }))
+const outlook = useLoad(() => get('/api/forecasts/outlook'))
+useLive('official-forecasts', () => void outlook.reload())
+const modelForecasts = useLoad(() => get('/api/forecasts', { size: 1 }))
 const divisions = useDivisions()
 const isOwn = (code: string) => rowsOf(divisions.tree, []).some(one => one.code === code)
 </script>
 
 <template>
   <div class="board">
-    <header><PageTitle /><div><EnterOfficial @done="official.reload()" /></div></header>
-    <LoadState v-slot="{ data }" :load="official">
+    <header><PageTitle /><div><EnterOfficial @done="outlook.reload()" /></div></header>
+    <LoadState v-slot="{ data }" :load="outlook">
       <p v-if="data.length === 0" class="card">暂无正式预报。录入或者导入省里下发的、会商得出的预报后，公众页面、驾驶舱和预警建议都以它为准。</p>
       <OfficialOutlook v-for="area in data" :key="area.division" :area="area" linked>
         <ProposeEpisode v-if="area.level && isOwn(area.division)" :level="area.level" :division="area.division" />
       </OfficialOutlook>
     </LoadState>
-    <p v-if="stored.data.value?.total" class="hint">系统以前自动算出的预报，在<RouterLink to="/forecasts">历史模型预报</RouterLink>中查看。</p>
+    <p v-if="modelForecasts.data.value?.total" class="hint">系统以前自动算出的预报，在<RouterLink to="/forecasts">历史模型预报</RouterLink>中查看。</p>
   </div>
 </template>
 

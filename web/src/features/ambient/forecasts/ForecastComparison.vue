@@ -18,30 +18,30 @@ import { useQuestion } from './useQuestion'
 
 /** 预报检验: the scores of the official forecasts for each day ahead, and below them the days that were counted. */
 const [{ said, ask }, divisions] = [useQuestion(), useDivisions()]
-const asked = computed(() => ({
+const query = computed(() => ({
   division: said('division') ?? divisions.area, from: said('from') ?? today(-30), to: said('to') ?? today(),
 }))
-const load = useLoad(() => get('/api/forecasts/comparison', asked.value))
-watch(() => queryText(asked.value), () => void load.reload())
+const load = useLoad(() => get('/api/forecasts/comparison', query.value))
+watch(() => queryText(query.value), () => void load.reload())
 useLive('official-forecasts', () => void load.reload())
 
-const [chosen, onlyHeavy] = [ref(1), ref(false)]
+const [chosenLead, onlyHeavy] = [ref(1), ref(false)]
 const leads = computed(() => load.data.value?.scores.map(one => one.lead) ?? [])
-const lead = computed(() => (leads.value.includes(chosen.value) ? chosen.value : leads.value[0] ?? 0))
+const lead = computed(() => (leads.value.includes(chosenLead.value) ? chosenLead.value : leads.value[0] ?? 0))
 const days = computed(() => (load.data.value?.days ?? [])
   .map(day => ({ ...day, forecast: day.forecasts.find(one => one.lead === lead.value) }))
   .filter(day => day.heavy || (onlyHeavy.value ? day.forecast?.heavy : day.forecast)).reverse())
 
-const ahead = (count: number) => (count ? `提前${count}天` : '当天')
-const share = (of: Schemas['CompareForecastsAccuracy']) => (of.days ? `${Math.round(100 * of.hits / of.days)}%（${of.hits}/${of.days}）` : '—')
+const describeLead = (count: number) => (count ? `提前${count}天` : '当天')
+const formatAccuracy = (of: Schemas['CompareForecastsAccuracy']) => (of.days ? `${Math.round(100 * of.hits / of.days)}%（${of.hits}/${of.days}）` : '—')
 </script>
 
 <template>
   <div class="quality">
     <header>
       <PageTitle />
-      <DivisionSelect :model-value="asked.division" class="place" aria-label="地区" @update:model-value="division => ask({ division })" />
-      <DayRange :from="asked.from" :to="asked.to" @update:from="from => ask({ from })" @update:to="to => ask({ to })" />
+      <DivisionSelect :model-value="query.division" class="place" aria-label="地区" @update:model-value="division => ask({ division })" />
+      <DayRange :from="query.from" :to="query.to" @update:from="from => ask({ from })" @update:to="to => ask({ to })" />
     </header>
     <LoadState v-slot="{ data }" :load="load">
       <p>
@@ -60,10 +60,10 @@ const share = (of: Schemas['CompareForecastsAccuracy']) => (of.days ? `${Math.ro
             </thead>
             <tbody>
               <tr v-for="one in data.scores" :key="one.lead">
-                <td class="words">{{ ahead(one.lead) }}</td><td>{{ one.heavy.days }}</td>
+                <td class="words">{{ describeLead(one.lead) }}</td><td>{{ one.heavy.days }}</td>
                 <td>{{ one.heavy.hits }}</td><td :class="{ wrong: one.heavy.misses }">{{ one.heavy.misses }}</td>
                 <td :class="{ wrong: one.heavy.falseAlarms }">{{ one.heavy.falseAlarms }}</td><td>{{ one.unforecast }}</td>
-                <td>{{ share(one.range) }}</td><td>{{ share(one.grade) }}</td><td>{{ share(one.primary) }}</td>
+                <td>{{ formatAccuracy(one.range) }}</td><td>{{ formatAccuracy(one.grade) }}</td><td>{{ formatAccuracy(one.primary) }}</td>
               </tr>
             </tbody>
           </table>
@@ -76,8 +76,8 @@ const share = (of: Schemas['CompareForecastsAccuracy']) => (of.days ? `${Math.ro
           <header>
             <h2>逐日对照</h2>
             <el-checkbox v-model="onlyHeavy">只看报了或者出现重污染的日子</el-checkbox>
-            <el-radio-group :model-value="lead" aria-label="时效" @update:model-value="chosen = Number($event)">
-              <el-radio-button v-for="one in leads" :key="one" :value="one">{{ ahead(one) }}</el-radio-button>
+            <el-radio-group :model-value="lead" aria-label="时效" @update:model-value="chosenLead = Number($event)">
+              <el-radio-button v-for="one in leads" :key="one" :value="one">{{ describeLead(one) }}</el-radio-button>
             </el-radio-group>
           </header>
           <table class="figures">

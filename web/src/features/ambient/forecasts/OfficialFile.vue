@@ -9,17 +9,18 @@ import { gradesText, indexText, issuedText } from './forecast'
 type Forecast = Schemas['OfficialForecastStateMachineRow']
 
 const id = String(useRoute().params.id)
-const said = (it: Forecast) => it.wordings[it.wordings.length - 1]!
-// Beside a range the grade is left empty, so that it follows the new range.
-const given = (it: Forecast) =>
-  ({ range: indexText(said(it)), grade: indexText(said(it)) ? '' : gradesText(said(it)), primary: said(it).primary.join('、'), words: said(it).words })
+const latestOf = (it: Forecast) => it.wordings[it.wordings.length - 1]!
+// When there is an AQI range, the grade is left empty, so that it is derived from the new range.
+const initialValues = (it: Forecast) =>
+  ({ range: indexText(latestOf(it)), grade: indexText(latestOf(it)) ? '' : gradesText(latestOf(it)), primary: latestOf(it).primary.join('、'),
+    words: latestOf(it).words })
 </script>
 
 <template>
   <WorkflowPage :path="`/api/official-forecasts/${id}`" topic="official-forecasts" :title="it => `${it.areaName}${dayName(it.day)}空气质量预报`"
-    :state="it => words.OfficialForecastState[it.state]" :given="given" :looks="{ revise: { primary: true } }"
+    :state="it => words.OfficialForecastState[it.state]" :given="initialValues" :looks="{ revise: { primary: true } }"
     :facts="it => [
-      ['AQI范围', indexText(said(it))], ['级别', gradesText(said(it))], ['首要污染物', said(it).primary.join('、')], ['预报说明', said(it).words],
+      ['AQI范围', indexText(latestOf(it))], ['级别', gradesText(latestOf(it))], ['首要污染物', latestOf(it).primary.join('、')], ['预报说明', latestOf(it).words],
       ['发布单位', it.issuer], ['发布时间', issuedText(it.issuedAt)], ['录入人', it.enteredBy], ['录入时间', minuteText(it.wordings[0]!.at)],
     ]">
     <template #default="{ thing }">

@@ -5,10 +5,10 @@ import { dayName, plainText } from '@/ui/format'
 import { paint } from '../quality/quality'
 import { gradesText, indexText, issuedText, type OfficialArea } from './forecast'
 
-/** The official forecast of one area, day by day. In the office each day opens its file. */
+/** The official forecast of one area, day by day. With `linked`, as in the console, each day links to its detail page. */
 defineProps<{ area: OfficialArea, linked?: boolean }>()
-const source = (day: OfficialArea['days'][number]) => `${plainText(day.issuer)} ${issuedText(day.issuedAt)}发布`
-const oneSource = (area: OfficialArea) => new Set(area.days.map(source)).size === 1
+const describeSource = (day: OfficialArea['days'][number]) => `${plainText(day.issuer)} ${issuedText(day.issuedAt)}发布`
+const hasOneSource = (area: OfficialArea) => new Set(area.days.map(describeSource)).size === 1
 </script>
 
 <template>
@@ -16,7 +16,7 @@ const oneSource = (area: OfficialArea) => new Set(area.days.map(source)).size ==
     <header>
       <h2>{{ plainText(area.name) }}空气质量预报</h2>
       <StateTag v-if="area.level" :word="`达到${words.ControlLevel[area.level].word}预警条件`" :tone="words.ControlLevel[area.level].tone" />
-      <span class="hint source">{{ oneSource(area) ? source(area.days[0]!) : '' }}</span>
+      <span class="hint source">{{ hasOneSource(area) ? describeSource(area.days[0]!) : '' }}</span>
       <slot />
     </header>
     <ol>
@@ -29,7 +29,7 @@ const oneSource = (area: OfficialArea) => new Set(area.days.map(source)).size ==
         <p v-if="indexText(day.said)" class="index">AQI {{ indexText(day.said) }}</p>
         <p v-if="day.said.primary.length">首要污染物 {{ day.said.primary.join('、') }}</p>
         <p v-if="day.said.words">{{ plainText(day.said.words) }}</p>
-        <p v-if="!oneSource(area)" class="hint">{{ source(day) }}</p>
+        <p v-if="!hasOneSource(area)" class="hint">{{ describeSource(day) }}</p>
       </li>
     </ol>
   </section>

@@ -3,7 +3,7 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { minuteText } from '@/ui/format'
 
-/** Warnings of heavy pollution, as the public is told of them. */
+/** Heavy pollution warnings as shown to the public. */
 defineProps<{ warnings: readonly Schemas['PublicForecastWarning'][] }>()
 </script>
 

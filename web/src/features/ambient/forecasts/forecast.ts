@@ -14,10 +14,10 @@ export const gradesText = ({ best, worst }: Wording) => (best.level === worst.le
 /** 80～110; empty where only grades were forecast. */
 export const indexText = ({ low, high }: Wording) => (low === high ? String(low ?? '') : `${low}～${high}`)
 
-/** A table that names only the day of issue leaves midnight, which nobody wrote. */
+/** Omits the time at midnight, which is only the default when a table gives just the day of issue. */
 export const issuedText = (at: string) => shortText(at).replace(/ 0?0:00$/, '')
 
-/** Dark or light letters, whichever can be read on a colour of the law. */
+/** Black or white text, whichever is readable on a grade's statutory colour. */
 export function inkOn(colour: string): string {
   const [red, green, blue] = [1, 3, 5].map(at => (Number.parseInt(colour.slice(at, at + 2), 16) / 255) ** 2.2)
   return 0.2126 * red! + 0.7152 * green! + 0.0722 * blue! > 0.18 ? '#000000' : '#ffffff'

@@ -1,11 +1,11 @@
 import { useRoute, useRouter } from 'vue-router'
 
-/** Keeps the filters of a check in the address. */
+/** Stores the filters of the forecast comparison in the address. */
 export function useQuestion() {
   const [route, router] = [useRoute(), useRouter()]
   const said = (key: string) => (typeof route.query[key] === 'string' ? route.query[key] : undefined)
 
-  // Both ends of the days come one after the other, before the address has changed.
+  // Collects changes, because the start and end of a date range arrive one after the other, before the address has changed.
   let pending: Record<string, string | undefined> = {}
   async function ask(change: Record<string, unknown>) {
     for (const [key, value] of Object.entries(change)) pending[key] = typeof value === 'string' && value ? value : undefined

@@ -5,44 +5,45 @@ import FileLinks from '@/ui/FileLinks.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { minuteText, plainText, shortText } from '@/ui/format'
 
-/** One result with all that it rests on: sample, method, instrument, analyst, review. */
+/** One result with its chain of traceability: sample, method, instrument, analyst, review. */
 const props = defineProps<{ sample: RowOf<'/api/lab-samples'>, place: number }>()
 const analysis = computed(() => props.sample.analyses[props.place]!)
-const made = computed(() => analysis.value.made)
+const record = computed(() => analysis.value.made)
 const report = computed(() => props.sample.reports.filter(one => one.analyses.includes(props.place)).pop())
-const review = computed(() => report.value?.review ?? (made.value.struck ? null : props.sample.review))
+const review = computed(() => report.value?.review ?? (record.value.struck ? null : props.sample.review))
 const verdicts = { true: { word: '合格', tone: 'good' }, false: { word: '不合格', tone: 'bad' }, null: { word: '不评价' } } as const
 </script>
 
 <template>
-  <section class="analysis" :class="{ struck: made.struck }">
+  <section class="analysis" :class="{ struck: record.struck }">
     <h4>
-      {{ plainText(made.item) }} <component :is="made.struck ? 's' : 'b'">{{ analysis.reported }} {{ made.unit }}</component>
-      <StateTag v-if="made.overheld" :word="`超过保存期（${made.holdingHours}小时）`" tone="near" />
+      {{ plainText(record.item) }} <component :is="record.struck ? 's' : 'b'">{{ analysis.reported }} {{ record.unit }}</component>
+      <StateTag v-if="record.overheld" :word="`超过保存期（${record.holdingHours}小时）`" tone="near" />
     </h4>
-    <p v-if="made.struck" class="hint">{{ minuteText(made.struck.at) }} 由{{ made.struck.by }}撤销：{{ plainText(made.struck.reason) }}</p>
+    <p v-if="record.struck" class="hint">{{ minuteText(record.struck.at) }} 由{{ record.struck.by }}撤销：{{ plainText(record.struck.reason) }}</p>
     <ol>
       <li><small>样品</small>{{ plainText(sample.origin) }}<small>{{ shortText(sample.takenAt) }} 采样</small></li>
       <li>
-        <small>方法</small><RouterLink :to="`/laboratories/${sample.laboratoryId}#items`">{{ plainText(made.method) }}</RouterLink>
-        <small>认定至 {{ made.accreditedUntil }}</small>
+        <small>方法</small><RouterLink :to="`/laboratories/${sample.laboratoryId}#items`">{{ plainText(record.method) }}</RouterLink>
+        <small>认定至 {{ record.accreditedUntil }}</small>
       </li>
       <li>
-        <small>仪器</small><RouterLink :to="`/equipment/${made.instrument.id}`">{{ made.instrument.number }} {{ plainText(made.instrument.name) }}</RouterLink>
-        <small>{{ made.instrument.calibratedUntil ? `检定至 ${made.instrument.calibratedUntil}` : '登记为无需检定' }}</small>
+        <small>仪器</small><RouterLink
+          :to="`/equipment/${record.instrument.id}`">{{ record.instrument.number }} {{ plainText(record.instrument.name) }}</RouterLink>
+        <small>{{ record.instrument.calibratedUntil ? `检定至 ${record.instrument.calibratedUntil}` : '登记为无需检定' }}</small>
       </li>
-      <li><small>分析</small>{{ made.analyst.name }}<small>{{ shortText(made.analyst.at) }}</small></li>
+      <li><small>分析</small>{{ record.analyst.name }}<small>{{ shortText(record.analyst.at) }}</small></li>
       <li :class="{ open: !review }"><small>审核</small>{{ review?.name ?? '未审核' }}<small v-if="review">{{ shortText(review.at) }}</small></li>
       <li :class="{ open: !report }">
         <small>签发</small>{{ report?.signature.name ?? '未签发' }}<small v-if="report">{{ shortText(report.signature.at) }}</small>
       </li>
     </ol>
-    <p v-for="control in made.controls" :key="control.name">
+    <p v-for="control in record.controls" :key="control.name">
       <StateTag v-bind="verdicts[`${control.passed}`]" /> {{ control.name }}：{{ control.working }}
     </p>
     <p class="hint">
-      {{ made.controls.length ? '' : '没有做质控。' }}读数 {{ made.value }}{{ made.detectionLimit === null ? '' : `，检出限 ${made.detectionLimit}` }}。原始记录：
-      <FileLinks :ids="made.fileIds" />
+      {{ record.controls.length ? '' : '没有做质控。' }}读数 {{ record.value }}{{ record.detectionLimit === null ? '' : `，检出限 ${record.detectionLimit}` }}。原始记录：
+      <FileLinks :ids="record.fileIds" />
     </p>
   </section>
 </template>

@@ -5,12 +5,12 @@ import { numberText } from '@/ui/format'
 
 type Check = Schemas['CapabilityCheck']
 
-/** What a station has against what is asked of it. */
+/** A station's capabilities compared with the requirements. */
 defineProps<{ checks: readonly Check[] }>()
-const short = (check: Check) => (check.has ?? 0) < check.needs
+const isShort = (check: Check) => (check.has ?? 0) < check.needs
 const verdict = (check: Check) => (check.has === null
   ? { word: '未填' }
-  : short(check) ? { word: `缺${numberText(check.needs - check.has)}${check.unit}`, tone: 'near' as const } : { word: '达标', tone: 'good' as const })
+  : isShort(check) ? { word: `缺${numberText(check.needs - check.has)}${check.unit}`, tone: 'near' as const } : { word: '达标', tone: 'good' as const })
 </script>
 
 <template>
@@ -19,7 +19,7 @@ const verdict = (check: Check) => (check.has === null
       <p class="head"><span>{{ check.name }}</span><StateTag v-bind="verdict(check)" /></p>
       <p><b>{{ check.has === null ? '未知' : numberText(check.has) }}</b> <span class="hint">/ {{ numberText(check.needs) }} {{ check.unit }}</span></p>
       <span class="bar" aria-hidden="true">
-        <i :class="{ short: short(check) }" :style="{ width: `${Math.min(100, 100 * (check.has ?? 0) / check.needs)}%` }" />
+        <i :class="{ short: isShort(check) }" :style="{ width: `${Math.min(100, 100 * (check.has ?? 0) / check.needs)}%` }" />
       </span>
       <p v-if="check.lacks.length" class="hint">缺：{{ check.lacks.join('、') }}</p>
     </div>

@@ -20,26 +20,26 @@ const { data, reload } = useLoad(async () => {
 })
 useLive('lab-samples', () => void reload())
 
-const places = (sample: Sample, struck: boolean) => sample.analyses.flatMap(({ made }, at) => (Boolean(made.struck) === struck ? [at] : []))
-function fit(act: string): FieldOverrides {
+const indexesOf = (sample: Sample, struck: boolean) => sample.analyses.flatMap(({ made }, at) => (Boolean(made.struck) === struck ? [at] : []))
+function overridesFor(act: string): FieldOverrides {
   if (!data.value) return {}
   const { sample, station } = data.value
-  const counting = sample.analyses.filter(({ made }) => !made.struck).map(({ made }) => made.item)
-  if (act === 'strike') return { item: byText(counting) }
+  const validItems = sample.analyses.filter(({ made }) => !made.struck).map(({ made }) => made.item)
+  if (act === 'strike') return { item: byText(validItems) }
   const items = station.items.filter(item => item.matrix === sample.matrix)
-  const several = items.filter(item => items.some(other => other !== item && other.name === item.name))
+  const multiMethodItems = items.filter(item => items.some(other => other !== item && other.name === item.name))
   return {
     item: choiceOf(items, item => [item.name, item.unit ? `${item.name}（${item.unit}）` : item.name]),
-    method: several.length ? byText(several.map(item => item.method)) : null,
+    method: multiMethodItems.length ? byText(multiMethodItems.map(item => item.method)) : null,
     instrumentId: choiceOf(station.instruments, one => [one.id, `${one.number} ${one.kindName}${one.unfit ? `（${one.unfit}）` : ''}`]),
-    ...(!counting.length && { why: null }),
+    ...(!validItems.length && { why: null }),
   }
 }
 </script>
 
 <template>
   <WorkflowPage v-slot="{ thing }" :path="`/api/lab-samples/${id}`" topic="lab-samples" :title="it => `样品 ${it.number}`" :subtitle="it => it.laboratoryName"
-    :state="it => words.LabSampleState[it.state]" :given="() => ({ at: isoText() })" :fit="fit"
+    :state="it => words.LabSampleState[it.state]" :given="() => ({ at: isoText() })" :fit="overridesFor"
     :looks="{ analyse: { primary: true }, review: { primary: true }, sign: { primary: true }, void: { danger: true } }"
     :facts="it => [
       ['来源', it.origin], ['类别', words.SampleMatrix[it.matrix].word], ['采样', `${it.takenBy} ${minuteText(it.takenAt)}`],
@@ -50,10 +50,10 @@ function fit(act: string): FieldOverrides {
       <RouterLink v-if="thing.siteId" :to="`/sites/${thing.siteId}`">点位的数据</RouterLink>
       <RouterLink v-if="thing.bottleId" :to="`/samples/${thing.bottleId}`">样品瓶的流转</RouterLink>
     </h3>
-    <AnalysisChain v-for="place in places(thing, false)" :key="place" :sample="thing" :place="place" />
-    <p v-if="!places(thing, false).length" class="hint">暂无结果。每个项目由分析的人自己录入，附上原始记录。</p>
-    <h3 v-if="places(thing, true).length">更正前的记录</h3>
-    <AnalysisChain v-for="place in places(thing, true)" :key="place" :sample="thing" :place="place" />
+    <AnalysisChain v-for="place in indexesOf(thing, false)" :key="place" :sample="thing" :place="place" />
+    <p v-if="!indexesOf(thing, false).length" class="hint">暂无结果。每个项目由分析的人自己录入，附上原始记录。</p>
+    <h3 v-if="indexesOf(thing, true).length">更正前的记录</h3>
+    <AnalysisChain v-for="place in indexesOf(thing, true)" :key="place" :sample="thing" :place="place" />
   </WorkflowPage>
 </template>
 

@@ -19,17 +19,17 @@ import { plainText } from '@/ui/format'
 import CapabilityBars from './CapabilityBars.vue'
 
 const id = String(useRoute().params.id)
-const keeps = useSession().may('manageMonitors')
+const canManage = useSession().may('manageMonitors')
 const load = useLoad(() => get(`/api/laboratories/${id}`))
 usePage(() => load.data.value?.name)
 useLive('laboratories', () => void load.reload())
 
-const [amending, entering, entered] = [ref(false), ref(false), ref<FormValues>({})]
-const acts = keeps ? [{ key: 'enter', word: '添加认定项目', primary: true }, { key: 'amend', word: '修改' }] : []
-function enter(given: FormValues) { [entered.value, entering.value] = [given, true] }
-function press(key: string) {
-  if (key === 'amend') amending.value = true
-  else enter({ matrix: 'water', unit: 'mg/L', validUntil: load.data.value?.items[0]?.validUntil ?? null })
+const [isAmendOpen, isItemFormOpen, itemValues] = [ref(false), ref(false), ref<FormValues>({})]
+const acts = canManage ? [{ key: 'enter', word: '添加认定项目', primary: true }, { key: 'amend', word: '修改' }] : []
+function openItemForm(given: FormValues) { [itemValues.value, isItemFormOpen.value] = [given, true] }
+function onAction(key: string) {
+  if (key === 'amend') isAmendOpen.value = true
+  else openItemForm({ matrix: 'water', unit: 'mg/L', validUntil: load.data.value?.items[0]?.validUntil ?? null })
 }
 async function remove(item: Schemas['ReadLaboratoriesItem']) {
   if (await confirmAction(`删除认定项目${item.name}？已有的分析记录不受影响。`, '删除')) {
@@ -45,7 +45,7 @@ async function remove(item: Schemas['ReadLaboratoriesItem']) {
       <DetailPage :title="name" :subtitle="`${place} · ${certificate ? `资质认定证书 ${certificate}` : '没有登记资质认定证书'}`" :acts="acts" :sections="[
         { key: 'checks', title: '能力核查' }, { key: 'items', title: '认定项目', count: items.length },
         { key: 'instruments', title: '仪器', count: instruments.length }, { key: 'people', title: '人员', count: people.length },
-      ]" @act="press">
+      ]" @act="onAction">
         <template #section-checks>
           <CapabilityBars :checks="checks" />
           <p class="links">
@@ -69,13 +69,13 @@ async function remove(item: Schemas['ReadLaboratoriesItem']) {
             <TableColumn v-slot="{ row }" :of="items" label="有效期至" min-width="150">
               {{ row.validUntil }} <StateTag v-if="!row.holds" word="不在有效期" tone="bad" />
             </TableColumn>
-            <TableColumn v-if="keeps" v-slot="{ row }" :of="items" label="操作" width="100">
-              <button type="button" class="as-link" @click="enter({ ...row })">修改</button>
+            <TableColumn v-if="canManage" v-slot="{ row }" :of="items" label="操作" width="100">
+              <button type="button" class="as-link" @click="openItemForm({ ...row })">修改</button>
               <button type="button" class="as-link second" @click="remove(row)">删除</button>
             </TableColumn>
           </el-table>
           <p v-else class="hint">暂无认定项目：登记之前，这个站不能录入分析结果。</p>
-          <p v-if="keeps" class="links"><RouterLink to="/laboratories/import">导入证书附表</RouterLink></p>
+          <p v-if="canManage" class="links"><RouterLink to="/laboratories/import">导入证书附表</RouterLink></p>
         </template>
         <template #section-instruments>
           <el-table v-if="instruments.length" :data="instruments" size="small">
@@ -99,10 +99,10 @@ async function remove(item: Schemas['ReadLaboratoriesItem']) {
           <p v-else class="hint">这个机构尚未登记在岗人员。</p>
         </template>
       </DetailPage>
-      <RequestForm v-model:open="amending" :path="`/api/laboratories/${id}/amend`" title="修改监测站" verb="保存" :given="{ name, area, certificate }"
+      <RequestForm v-model:open="isAmendOpen" :path="`/api/laboratories/${id}/amend`" title="修改监测站" verb="保存" :given="{ name, area, certificate }"
         :along="{ version }" @done="load.reload()" @stale="load.reload()" />
-      <RequestForm v-model:open="entering" :path="`/api/laboratories/${id}/items`" title="认定项目" verb="保存" next="类别、项目和方法相同的，更新原有的一行。"
-        :given="entered" @done="load.reload()" />
+      <RequestForm v-model:open="isItemFormOpen" :path="`/api/laboratories/${id}/items`" title="认定项目" verb="保存" next="类别、项目和方法相同的，更新原有的一行。"
+        :given="itemValues" @done="load.reload()" />
     </template>
   </LoadState>
 </template>

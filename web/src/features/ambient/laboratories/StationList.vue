@@ -12,14 +12,14 @@ import { plainText } from '@/ui/format'
 import CapabilityBars from './CapabilityBars.vue'
 import { byName, useOpening } from './choices'
 
-const [session, opened, registering] = [useSession(), useOpening('/laboratories'), ref(false)]
+const [session, openCreated, isFormOpen] = [useSession(), useOpening('/laboratories'), ref(false)]
 const load = useLoad(() => get('/api/laboratories'))
 const organisations = useLoad(() => get('/api/laboratories/organisations'), false)
 useLive('laboratories', () => void load.reload())
 
-async function register() {
+async function openForm() {
   await organisations.reload()
-  registering.value = true
+  isFormOpen.value = true
 }
 </script>
 
@@ -29,7 +29,7 @@ async function register() {
       <PageTitle />
       <p class="hint">各站的能力是否达到本级的要求：面积、人员、检定有效的仪器和资质认定项目。</p>
       <template v-if="session.may('manageMonitors')">
-        <el-button type="primary" @click="register">登记监测站</el-button>
+        <el-button type="primary" @click="openForm">登记监测站</el-button>
         <el-button @click="$router.push('/laboratories/import')">导入认定项目</el-button>
       </template>
     </header>
@@ -42,8 +42,8 @@ async function register() {
         </section>
       </template>
     </LoadState>
-    <RequestForm v-model:open="registering" path="/api/laboratories" title="登记监测站" verb="登记" :fit="{ organisationId: byName(organisations.data.value) }"
-      @done="opened" />
+    <RequestForm v-model:open="isFormOpen" path="/api/laboratories" title="登记监测站" verb="登记" :fit="{ organisationId: byName(organisations.data.value) }"
+      @done="openCreated" />
   </div>
 </template>
 

@@ -1,6 +1,6 @@
 import { useRouter } from 'vue-router'
 
-/** A field of a form as a choice among rows, each as its key and its word. */
+/** Builds a choice field from rows; `pair` gives each row's key and label. */
 export const choiceOf = <Row>(rows: readonly Row[] | undefined, pair: (row: Row) => readonly [string, string]) =>
   ({ kind: 'choice', choices: Object.fromEntries(rows?.map(pair) ?? []) as Record<string, string> }) as const
 
@@ -8,8 +8,8 @@ export const byName = (rows: readonly { id: string, name: string }[] | undefined
 
 export const byText = (texts: readonly string[] | undefined) => choiceOf(texts, text => [text, text])
 
-/** Goes to the page of what a form has just begun. */
+/** Returns a handler that opens the page of the entity that a form has just created. */
 export function useOpening(list: string) {
   const router = useRouter()
-  return (made: unknown) => router.push(`${list}/${(made as { id: string }).id}`)
+  return (created: unknown) => router.push(`${list}/${(created as { id: string }).id}`)
 }

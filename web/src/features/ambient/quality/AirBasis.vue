@@ -3,7 +3,7 @@ import type { Schemas } from '@/api/served'
 import StateTag from '@/ui/StateTag.vue'
 import { plainText } from '@/ui/format'
 
-/** The stations that a figure rests on, and what is left out of it. */
+/** The stations that a figure is based on, and the hours and days excluded from the figure. */
 defineProps<{ basis: Schemas['AirBasis'] }>()
 </script>
 

@@ -8,14 +8,14 @@ const props = defineProps<{ year: AirYear }>()
 const day = defineModel<string>({ required: true })
 
 const months = computed(() => {
-  const known = new Map(props.year.days.map(one => [one.day, one.air]))
+  const airByDay = new Map(props.year.days.map(one => [one.day, one.air]))
   return props.year.months.map(({ period, days, goodDays }) => {
     const [first, last] = monthDays(`${period}-01`)
     const dates = Array.from({ length: Number(last.slice(8)) }, (_, at) => `${period}-${String(at + 1).padStart(2, '0')}`)
     return {
       period, days, goodDays, skipped: weekdayOf(first) - 1,
       cells: dates.filter(date => date <= props.year.until).map(date => {
-        const air = known.get(date)
+        const air = airByDay.get(date)
         return { date, air, said: `${dayName(date)} ${air?.grade ? `${air.index} ${air.grade.name} ${air.primary.join('、')}` : air ? '数据不全' : '没有有效数据'}` }
       }),
     }

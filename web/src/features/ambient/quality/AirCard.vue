@@ -3,7 +3,7 @@ import { plainText } from '@/ui/format'
 import GradeChip from './GradeChip.vue'
 import { airWord, figure, type AirPlace } from './quality'
 
-/** One county or station, to be chosen. */
+/** A selectable card for one county or station. */
 defineProps<{ place: AirPlace, chosen: boolean, note?: string }>()
 </script>
 

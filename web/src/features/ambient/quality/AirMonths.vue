@@ -15,7 +15,7 @@ const verdict = computed(() => {
   if (meets === null) return { word: ended ? '有效天数不足，不作达标评价' : `至${dayName(props.year.until)}，年终后评价是否达标`, tone: 'plain' } as const
   return meets ? { word: '达标', tone: 'good' } as const : { word: '不达标', tone: 'bad' } as const
 })
-const lastOf = (period: string) => props.year.days.filter(one => one.day.startsWith(period)).pop()?.day
+const lastDayOf = (period: string) => props.year.days.filter(one => one.day.startsWith(period)).pop()?.day
 </script>
 
 <template>
@@ -51,7 +51,7 @@ const lastOf = (period: string) => props.year.days.filter(one => one.day.startsW
         <tbody>
           <tr v-for="row in [...year.months, year.whole]" :key="row.period" :class="{ sum: row === year.whole }">
             <th scope="row" class="words">
-              <button type="button" class="as-link" @click="$emit('days', lastOf(row.period))">{{ row === year.whole ? '全年' : row.name.slice(5) }}</button>
+              <button type="button" class="as-link" @click="$emit('days', lastDayOf(row.period))">{{ row === year.whole ? '全年' : row.name.slice(5) }}</button>
               {{ row.ended ? '' : '至今' }}
             </th>
             <td>

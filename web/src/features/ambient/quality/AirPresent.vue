@@ -11,17 +11,17 @@ const props = defineProps<{ now: AirNow }>()
 /** Code of a county or id of a station; empty for the whole area. */
 const place = defineModel<string>({ required: true })
 const station = computed(() => props.now.air.stations.find(one => one.id === place.value))
-const shown = computed(() => station.value?.place ?? props.now.air.counties.find(one => one.division === place.value) ?? props.now.air.area)
-// Another department's station often stands beside the bureau's, and would cover it.
-const mapped = computed(() => props.now.air.stations.filter(one => !one.department || one === station.value))
-const points = computed(() => mapped.value.map(({ id, longitude, latitude, place: { name, now } }) => ({
+const shownPlace = computed(() => station.value?.place ?? props.now.air.counties.find(one => one.division === place.value) ?? props.now.air.area)
+// Another department's station is on the map only when selected, because it often stands beside the bureau's and would cover it.
+const mapStations = computed(() => props.now.air.stations.filter(one => !one.department || one === station.value))
+const points = computed(() => mapStations.value.map(({ id, longitude, latitude, place: { name, now } }) => ({
   id, lon: longitude, lat: latitude, label: name, badge: { text: figure(now?.air.index), level: now?.air.grade?.level, ...paint(now?.air.grade) },
 })))
 const toggle = (key: string) => { place.value = key === place.value ? '' : key }
 </script>
 
 <template>
-  <AirLead :place="shown" :factors="now.factors" :advice="now.advice" />
+  <AirLead :place="shownPlace" :factors="now.factors" :advice="now.advice" />
   <p class="hint">实时数据未经审核。地区的数值取参与评价各站的均值，不计入的站点在卡片上注明。</p>
   <div class="beside">
     <div class="map">

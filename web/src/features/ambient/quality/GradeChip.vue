@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { paint, type Grade } from './quality'
 
-/** A grade of air or water by its word, on its colour. */
+/** The name of an air or water grade on that grade's colour. */
 defineProps<{ grade?: Grade | null, none?: string }>()
 </script>
 

@@ -2,9 +2,9 @@
 import { useRouter } from 'vue-router'
 
 /** The public pages on the environment share one entry in the head of the site. */
-const known = new Set(useRouter().getRoutes().map(route => route.path))
+const knownPaths = new Set(useRouter().getRoutes().map(route => route.path))
 const pages = ([['/air', '空气'], ['/water', '河流'], ['/forecast', '预报'], ['/quality-bulletins', '排名和通报'], ['/exceedances', '超标企业']] as const)
-  .filter(([path]) => known.has(path))
+  .filter(([path]) => knownPaths.has(path))
 </script>
 
 <template>

@@ -22,41 +22,41 @@ import YearPicker from './YearPicker.vue'
 /** 地表水: the sections along their rivers, and their months. */
 const [divisions, { asked, choose }] = [useDivisions(), useAsked()]
 const [year, section, period] = [asked('year', today(-1).slice(0, 4)), asked('section', '', 'period'), asked('period')]
-const now = useLoad(() => get('/api/water/now', { division: divisions.scope.division }))
-const question = computed(() => ({ division: divisions.scope.division, year: Number(year.value) }))
-const months = useLoad(() => get('/api/water/year', question.value))
+const nowLoad = useLoad(() => get('/api/water/now', { division: divisions.scope.division }))
+const query = computed(() => ({ division: divisions.scope.division, year: Number(year.value) }))
+const months = useLoad(() => get('/api/water/year', query.value))
 const rivers = useLoad(() => get('/api/rivers'))
-watch(() => divisions.chosen, () => void now.reload())
+watch(() => divisions.chosen, () => void nowLoad.reload())
 watch([year, () => divisions.chosen], () => void months.reload())
-useRenewed(now)
+useRenewed(nowLoad)
 
-const placed = computed(() => now.data.value?.sections ?? [])
-const mapped = computed(() => placed.value.filter(one => !one.department || one.id === section.value))
-const placeOf = (shown: Section) => placed.value.find(one => one.now === shown)
-const points = computed(() => mapped.value.map(({ id, longitude, latitude, now: { name, latest } }) => ({
+const allSections = computed(() => nowLoad.data.value?.sections ?? [])
+const mapSections = computed(() => allSections.value.filter(one => !one.department || one.id === section.value))
+const placeOf = (shown: Section) => allSections.value.find(one => one.now === shown)
+const points = computed(() => mapSections.value.map(({ id, longitude, latitude, now: { name, latest } }) => ({
   id, lon: longitude, lat: latitude, label: name,
   badge: { text: latest ? shortClass(latest.water.grade) : '—', level: latest?.water.grade.level, ...paint(latest?.water.grade) },
 })))
 const lines = computed(() => (rivers.data.value?.reaches ?? []).map(one => ({ name: one.water, corners: one.line as [number, number][] })))
-function open(id?: string) {
-  choose({ section: id, period: placed.value.find(one => one.id === id)?.now.latest?.day.slice(0, 7) })
+function openSection(id?: string) {
+  choose({ section: id, period: allSections.value.find(one => one.id === id)?.now.latest?.day.slice(0, 7) })
 }
 </script>
 
 <template>
   <div class="quality">
-    <header><PageTitle /><GradeLegend v-if="now.data.value" :grades="now.data.value.grades" /></header>
-    <LoadState v-slot="{ data }" :load="now">
+    <header><PageTitle /><GradeLegend v-if="nowLoad.data.value" :grades="nowLoad.data.value.grades" /></header>
+    <LoadState v-slot="{ data }" :load="nowLoad">
       <EmptyState v-if="!data.sections.length" kind="empty" title="暂无地表水断面" detail="在“监测点位”中登记断面并接入或者导入数据后，这里沿河显示水质类别。" />
       <template v-else>
         <div class="beside">
           <RegionMap :region="data.division" :points="points" :lines="lines" :credits="rivers.data.value?.credits.join('；')" :selected="section || undefined"
-            label="地表水断面" @update:selected="open" />
+            label="地表水断面" @update:selected="openSection" />
           <section class="card">
             <header><h2>最新一日的水质</h2></header>
             <RiverStrips :sections="data.sections.map(one => one.now)" :month="data.month">
               <template #name="{ section: shown }">
-                <button type="button" class="as-link" @click="open(placeOf(shown)?.id)">{{ plainText(shown.name) }}</button>
+                <button type="button" class="as-link" @click="openSection(placeOf(shown)?.id)">{{ plainText(shown.name) }}</button>
                 <span v-if="placeOf(shown)?.department" class="hint">（{{ placeOf(shown)?.department }}）</span>
               </template>
             </RiverStrips>
@@ -65,7 +65,7 @@ function open(id?: string) {
         <section class="card">
           <header>
             <h2>各月水质</h2><YearPicker v-model="year" />
-            <el-button class="no-print" @click="perform(() => download('/api/water/year/export', question), '已导出')">导出</el-button>
+            <el-button class="no-print" @click="perform(() => download('/api/water/year/export', query), '已导出')">导出</el-button>
           </header>
           <LoadState v-slot="{ data: found }" :load="months">
             <WaterMonths :year="found" @open="(id, month) => choose({ section: id, period: month })" />

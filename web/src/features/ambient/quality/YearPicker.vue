@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { thisYear } from '@/ui/format'
 
-/** The last years; with `coming` the next one too. */
+/** Selects a recent year; with `coming`, next year is offered too. */
 const props = defineProps<{ coming?: boolean }>()
 const year = defineModel<string>({ required: true })
 const years = Array.from({ length: 8 }, (_, back) => String(thisYear() + (props.coming ? 1 : 0) - back))

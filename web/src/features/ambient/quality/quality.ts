@@ -9,7 +9,7 @@ export type Grade = AirNow['grades'][number]
 export type Section = Answer<'/api/water/now'>['sections'][number]['now']
 export type WaterVerdict = NonNullable<Section['month']>
 
-/** The colour of a grade as the standard gives it, under black or white, whichever stands out more. */
+/** A grade's colour from the standard as the background, with black or white text, whichever has more contrast. */
 export function paint(grade?: Grade | null) {
   if (!grade) return { background: '#e9edeb', color: '#55605b' }
   const [red, green, blue] = [1, 3, 5].map(at => (parseInt(grade.colour.slice(at, at + 2), 16) / 255) ** 2.2) as [number, number, number]
@@ -19,7 +19,7 @@ export function paint(grade?: Grade | null) {
 /** 11月21日 14时: an hour is named by its end. */
 export const hourText = (until: Instant) => `${dayText(until)} ${Number(minuteText(until).slice(11, 13))}时`
 
-/** No data is not nought. */
+/** Formats a number. A missing value is shown as a dash, not as zero. */
 export const figure = (value: number | null | undefined, digits?: number) =>
   (value === null || value === undefined ? '—' : digits === undefined ? numberText(value, 6) : value.toFixed(digits))
 
@@ -35,7 +35,7 @@ export function waterText({ grade, quality, deciding, polluting }: WaterVerdict)
   return `${grade.name}（${quality}）${why}`
 }
 
-/** Why a site is not in the figure of its city; nothing where it is. */
+/** Why a site is excluded from its city's figure; undefined if it is included. */
 export function purposeNote({ department, purpose }: { department: string | null, purpose?: keyof typeof words.SitePurpose | null }) {
   if (department) return `${department}部门，不计入地区`
   if (!purpose || purpose === 'city') return undefined

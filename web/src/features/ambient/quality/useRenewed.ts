@@ -3,10 +3,10 @@ import { onActivated, onDeactivated } from 'vue'
 import { byItself } from '@/api/client'
 import type { Load } from '@/ui/useLoad'
 
-/** Asks again every few minutes while the page is in front, so that an open page has the newest hour. */
+/** Reloads every five minutes while the page is visible, so that an open page shows the latest hour. */
 export function useRenewed(load: Load<unknown>) {
-  let behind = false
-  onActivated(() => { behind = false })
-  onDeactivated(() => { behind = true })
-  useIntervalFn(() => { if (!behind && !document.hidden) void byItself(() => void load.reload()) }, 5 * 60_000)
+  let isInactive = false
+  onActivated(() => { isInactive = false })
+  onDeactivated(() => { isInactive = true })
+  useIntervalFn(() => { if (!isInactive && !document.hidden) void byItself(() => void load.reload()) }, 5 * 60_000)
 }

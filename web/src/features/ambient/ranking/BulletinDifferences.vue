@@ -4,7 +4,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import PlaceCard from '../release/PlaceCard.vue'
 
-/** Before a bulletin is signed: where other departments measured its air and water otherwise. */
+/** Shown before a bulletin is signed: places where other departments' air and water measurements differ from the bureau's. */
 const props = defineProps<{ division: string, /** 2026 or 2026-11. */ period: string, until: string }>()
 const load = useLoad(async () => {
   const { lines } = await get('/api/site-differences', { division: props.division, from: `${props.period}-01-01`.slice(0, 10), to: props.until })

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 
-/** A change against the year before. A rise is for the worse, unless `rises` is what is wanted. */
+/** A change compared with the previous year. A rise counts as worse, unless `rises` is set. */
 const props = defineProps<{ change: number | null, rises?: boolean, unit?: string }>()
 const tone = computed(() => (!props.change ? '' : props.change > 0 === props.rises ? 'better' : 'worse'))
 </script>

@@ -12,8 +12,8 @@ import RankTables from './RankTables.vue'
 const id = useAsked().asked('id')
 const load = useLoad(async () => {
   const all = await get('/api/public/quality-bulletins')
-  const shown = id.value || (all.find(one => !one.withdrawn) ?? all[0])?.id
-  return { all, bulletin: shown ? await get(`/api/public/quality-bulletins/${shown}`) : undefined }
+  const shownId = id.value || (all.find(one => !one.withdrawn) ?? all[0])?.id
+  return { all, bulletin: shownId ? await get(`/api/public/quality-bulletins/${shownId}`) : undefined }
 })
 watch(id, () => void load.reload())
 </script>

@@ -24,16 +24,16 @@ const month = computed({
   get: () => period.value.slice(5) || 'all',
   set: chosen => { period.value = chosen === 'all' ? year.value : `${year.value}-${chosen}` },
 })
-const ended = computed(() => period.value < today().slice(0, period.value.length))
+const hasEnded = computed(() => period.value < today().slice(0, period.value.length))
 
 const keepDust = ref(false)
-const question = computed(() => ({ division: divisions.scope.division, period: period.value, keepDust: keepDust.value }))
-const load = useLoad(() => get('/api/quality-ranks', question.value))
-const save = (table: 'air' | 'water' | 'sections') => perform(() => download('/api/quality-ranks/export', { ...question.value, table }), '已导出')
+const query = computed(() => ({ division: divisions.scope.division, period: period.value, keepDust: keepDust.value }))
+const load = useLoad(() => get('/api/quality-ranks', query.value))
+const exportTable = (table: 'air' | 'water' | 'sections') => perform(() => download('/api/quality-ranks/export', { ...query.value, table }), '已导出')
 watch([period, keepDust, () => divisions.chosen], () => void load.reload())
 useLive(['quality-targets', 'dust-periods'], () => void load.reload())
 useLive('sites', () => void load.reload(), 5000)
-const draft = () => perform(async () => {
+const draftBulletin = () => perform(async () => {
   await router.push(`/quality-bulletins/${(await call('POST', '/api/quality-bulletins', { period: period.value })).id}`)
 }, '已起草')
 </script>
@@ -42,14 +42,14 @@ const draft = () => perform(async () => {
   <div class="quality">
     <header>
       <PageTitle />
-      <span v-if="!ended && load.data.value" class="hint">至{{ dayName(load.data.value.until) }}，结束后才能起草通报</span>
+      <span v-if="!hasEnded && load.data.value" class="hint">至{{ dayName(load.data.value.until) }}，结束后才能起草通报</span>
       <el-checkbox v-if="keepDust || load.data.value?.air.some(row => row.basis?.dustDays)" v-model="keepDust">不扣除沙尘天气</el-checkbox>
       <YearPicker v-model="year" />
       <el-select v-model="month" aria-label="月份" class="no-print short">
         <el-option value="all" label="全年" />
         <el-option v-for="one in 12" :key="one" :value="String(one).padStart(2, '0')" :label="`${one}月`" />
       </el-select>
-      <el-dropdown trigger="click" class="no-print" @command="save">
+      <el-dropdown trigger="click" class="no-print" @command="exportTable">
         <el-button>导出</el-button>
         <template #dropdown>
           <el-dropdown-menu>
@@ -59,7 +59,7 @@ const draft = () => perform(async () => {
           </el-dropdown-menu>
         </template>
       </el-dropdown>
-      <el-button v-if="session.may('writeReports')" type="primary" class="no-print" :disabled="!ended" @click="draft">起草通报</el-button>
+      <el-button v-if="session.may('writeReports')" type="primary" class="no-print" :disabled="!hasEnded" @click="draftBulletin">起草通报</el-button>
     </header>
     <LoadState v-slot="{ data }" :load="load">
       <RankTables v-if="data.whole.days || data.air.some(row => row.days || row.basis?.waitingHours) || data.sections.length" :sheet="data" :year="year" />

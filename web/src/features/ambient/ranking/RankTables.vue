@@ -7,9 +7,9 @@ import GradeChip from '../quality/GradeChip.vue'
 import { figure } from '../quality/quality'
 import ChangeCell from './ChangeCell.vue'
 
-/** Ranks and warnings, the same on the page of ranks, in a bulletin and in public. With `year` each county opens its figures. */
+/** Ranks and warnings, shared by the ranking page, bulletins and the public site. With `year`, each county links to its figures. */
 defineProps<{ sheet: Answer<'/api/quality-ranks'>, year?: string }>()
-const width = (value: number | null, all: readonly (number | null)[]) => ({ width: `${100 * (value ?? 0) / (Math.max(...all.map(one => one ?? 0)) || 1)}%` })
+const barStyle = (value: number | null, all: readonly (number | null)[]) => ({ width: `${100 * (value ?? 0) / (Math.max(...all.map(one => one ?? 0)) || 1)}%` })
 </script>
 
 <template>
@@ -38,7 +38,7 @@ const width = (value: number | null, all: readonly (number | null)[]) => ({ widt
                 <template v-else>{{ row.name }}</template>
               </th>
               <td>{{ row.composite === null ? '天数不足' : figure(row.composite, 2) }}</td>
-              <td class="plot"><i class="bar" :style="width(row.composite, sheet.air.map(one => one.composite))" /></td>
+              <td class="plot"><i class="bar" :style="barStyle(row.composite, sheet.air.map(one => one.composite))" /></td>
               <ChangeCell :change="row.compositeChange" /><td>{{ figure(row.fineParticles) }}</td><ChangeCell :change="row.fineParticlesChange" />
               <td>{{ row.days ? `${row.goodDays} / ${row.days}` : '—' }}</td><td>{{ figure(row.goodPercent, 1) }}</td>
               <ChangeCell :change="row.goodChange" rises unit="" />
@@ -62,7 +62,7 @@ const width = (value: number | null, all: readonly (number | null)[]) => ({ widt
             <tbody>
               <tr v-for="row in sheet.water" :key="row.division">
                 <td>{{ figure(row.rank) }}</td><th scope="row" class="words">{{ row.name }}</th><td>{{ figure(row.index, 2) }}</td>
-                <td class="plot"><i class="bar" :style="width(row.index, sheet.water.map(one => one.index))" /></td><ChangeCell :change="row.indexChange" />
+                <td class="plot"><i class="bar" :style="barStyle(row.index, sheet.water.map(one => one.index))" /></td><ChangeCell :change="row.indexChange" />
                 <td>{{ row.sections ? `${row.good} / ${row.sections}` : '—' }}</td>
               </tr>
             </tbody>

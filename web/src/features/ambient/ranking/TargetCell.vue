@@ -4,7 +4,7 @@ import { words } from '@/api/words'
 import StateTag from '@/ui/StateTag.vue'
 import { figure } from '../quality/quality'
 
-/** One target: a bar of the year so far, with a line where the target lies. */
+/** One target: a bar for the year so far, with a line marking the target. */
 defineProps<{ track: Answer<'/api/quality-targets'>['air'][number]['goodDays'], /** End of the scale. */ most: number, digits: number }>()
 </script>
 

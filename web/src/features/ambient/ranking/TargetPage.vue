@@ -20,24 +20,24 @@ import { useAsked } from '../quality/useAsked'
 import YearPicker from '../quality/YearPicker.vue'
 import TargetCell from './TargetCell.vue'
 
-/** 目标跟踪: each target against the year so far, and what the rest of the year may be. */
-type Tracked = Answer<'/api/quality-targets'>
+/** 目标跟踪: each target compared with the year so far, and the margin left for the rest of the year. */
+type Targets = Answer<'/api/quality-targets'>
 const [divisions, session] = [useDivisions(), useSession()]
 const year = useAsked().asked('year', today(-1).slice(0, 4))
-const question = computed(() => ({ division: divisions.scope.division, year: Number(year.value) }))
-const load = useLoad(() => get('/api/quality-targets', question.value))
+const query = computed(() => ({ division: divisions.scope.division, year: Number(year.value) }))
+const load = useLoad(() => get('/api/quality-targets', query.value))
 watch([year, () => divisions.chosen], () => void load.reload())
 useLive('quality-targets', () => void load.reload())
 
 const mayChange = (row: { fromAbove: boolean }) => session.may('approveReports') && !row.fromAbove
-const most = computed(() => 1.15 * Math.max(1, ...(load.data.value?.air ?? []).flatMap(({ fineParticles: one }) => [one.soFar ?? 0, one.target ?? 0])))
-const [chosen, asking] = [shallowRef<Tracked['air'][number]>(), ref(false)]
-function ask(row: Tracked['air'][number]) { [chosen.value, asking.value] = [row, true] }
-async function stale() {
+const scaleMax = computed(() => 1.15 * Math.max(1, ...(load.data.value?.air ?? []).flatMap(({ fineParticles: one }) => [one.soFar ?? 0, one.target ?? 0])))
+const [chosenRow, isFormOpen] = [shallowRef<Targets['air'][number]>(), ref(false)]
+function openForm(row: Targets['air'][number]) { [chosenRow.value, isFormOpen.value] = [row, true] }
+async function reloadRow() {
   await load.reload()
-  chosen.value = load.data.value?.air.find(one => one.division === chosen.value?.division)
+  chosenRow.value = load.data.value?.air.find(one => one.division === chosenRow.value?.division)
 }
-async function setClass({ siteId, version }: Tracked['water'][number], level?: number) {
+async function setClass({ siteId, version }: Targets['water'][number], level?: number) {
   await perform(() => call('POST', '/api/quality-targets/water', { siteId, version, year: load.data.value!.year, level: level ?? null }), '已设定')
   await load.reload()
 }
@@ -49,7 +49,7 @@ async function setClass({ siteId, version }: Tracked['water'][number], level?: n
       <PageTitle />
       <span v-if="load.data.value?.until.startsWith(year)" class="hint">数据至{{ dayName(load.data.value.until) }}；竖线是目标</span>
       <YearPicker v-model="year" coming />
-      <el-button class="no-print" @click="perform(() => download('/api/quality-targets/export', question), '已导出')">导出</el-button>
+      <el-button class="no-print" @click="perform(() => download('/api/quality-targets/export', query), '已导出')">导出</el-button>
     </header>
     <LoadState v-slot="{ data }" :load="load">
       <EmptyState v-if="!data.air.length && !data.water.length" kind="empty" title="暂无可以设定目标的点位"
@@ -65,9 +65,9 @@ async function setClass({ siteId, version }: Tracked['water'][number], level?: n
           <tbody>
             <tr v-for="row in data.air" :key="row.division">
               <th scope="row" class="words"><RouterLink :to="`/air?part=days&place=${row.division}&year=${data.year}`">{{ row.name }}</RouterLink></th>
-              <TargetCell :track="row.fineParticles" :most="most" :digits="1" /><TargetCell :track="row.goodDays" :most="366" :digits="0" />
+              <TargetCell :track="row.fineParticles" :most="scaleMax" :digits="1" /><TargetCell :track="row.goodDays" :most="366" :digits="0" />
               <td v-if="session.may('approveReports')" class="no-print">
-                <button v-if="mayChange(row)" type="button" class="as-link" @click="ask(row)">设定目标</button><span v-else class="hint">上级下达</span>
+                <button v-if="mayChange(row)" type="button" class="as-link" @click="openForm(row)">设定目标</button><span v-else class="hint">上级下达</span>
               </td>
             </tr>
           </tbody>
@@ -93,9 +93,10 @@ async function setClass({ siteId, version }: Tracked['water'][number], level?: n
           </tbody>
         </table>
       </section>
-      <RequestForm v-if="chosen" v-model:open="asking" path="/api/quality-targets/air" :title="`${chosen.name}${data.year}年的目标`" verb="设定目标" next="留空的不设目标"
-        :given="{ fineParticles: chosen.fineParticles.target, goodDays: chosen.goodDays.target }"
-        :along="{ area: chosen.division, year: data.year, version: chosen.version }" @done="load.reload()" @stale="stale" />
+      <RequestForm v-if="chosenRow" v-model:open="isFormOpen" path="/api/quality-targets/air" :title="`${chosenRow.name}${data.year}年的目标`" verb="设定目标"
+        next="留空的不设目标"
+        :given="{ fineParticles: chosenRow.fineParticles.target, goodDays: chosenRow.goodDays.target }"
+        :along="{ area: chosenRow.division, year: data.year, version: chosenRow.version }" @done="load.reload()" @stale="reloadRow" />
     </LoadState>
   </div>
 </template>

@@ -13,21 +13,21 @@ import PlaceCard from './PlaceCard.vue'
 
 const divisions = useDivisions()
 const { asked } = useAsked()
-const [from, to, shown] = [asked('from'), asked('to'), asked('show')]
+const [from, to, resultFilter] = [asked('from'), asked('to'), asked('show')]
 const load = useLoad(() => get('/api/site-differences', { from: from.value, to: to.value, division: divisions.scope.division }))
 watch([from, to, () => divisions.chosen], () => void load.reload())
 useLive('sites', () => void load.reload(), 5000)
-const having = (differs: boolean) => load.data.value?.lines.filter(line => line.differs === differs) ?? []
-const lines = computed(() => having(shown.value !== 'agreeing'))
+const filterLines = (differs: boolean) => load.data.value?.lines.filter(line => line.differs === differs) ?? []
+const lines = computed(() => filterLines(resultFilter.value !== 'agreeing'))
 </script>
 
 <template>
   <div class="card">
     <header>
       <PageTitle />
-      <el-radio-group :model-value="shown ?? 'differing'" aria-label="比对结果" @change="one => { shown = String(one) }">
-        <el-radio-button value="differing">不一致 {{ having(true).length }}</el-radio-button>
-        <el-radio-button value="agreeing">一致 {{ having(false).length }}</el-radio-button>
+      <el-radio-group :model-value="resultFilter ?? 'differing'" aria-label="比对结果" @change="one => { resultFilter = String(one) }">
+        <el-radio-button value="differing">不一致 {{ filterLines(true).length }}</el-radio-button>
+        <el-radio-button value="agreeing">一致 {{ filterLines(false).length }}</el-radio-button>
       </el-radio-group>
       <DayRange :from="from ?? load.data.value?.from" :to="to ?? load.data.value?.to" @update:from="day => { from = day }" @update:to="day => { to = day }" />
     </header>
@@ -39,7 +39,7 @@ const lines = computed(() => having(shown.value !== 'agreeing'))
         </p>
         <PlaceCard v-for="line in lines" :key="line.place.key" :line="line" />
         <EmptyState v-if="!data.lines.length" kind="empty" title="这段时间没有可以比对的数据" detail="登记水利、气象、自然资源等部门的点位并导入数据后，邻近的同类点位自动比对。" />
-        <EmptyState v-else-if="!lines.length" kind="empty" :title="shown === 'agreeing' ? '没有一致的项目' : '各部门的数据都在允许差异之内'" />
+        <EmptyState v-else-if="!lines.length" kind="empty" :title="resultFilter === 'agreeing' ? '没有一致的项目' : '各部门的数据都在允许差异之内'" />
       </template>
     </LoadState>
   </div>

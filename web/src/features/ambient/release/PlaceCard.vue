@@ -8,9 +8,9 @@ import { dateText, minuteText, numberText, plainText, shortText } from '@/ui/for
 /** One factor at one place: the departments side by side, with method, time and distance. */
 const props = defineProps<{ line: Schemas['ReleaseLine'] }>()
 const place = computed(() => props.line.place)
-const greatest = computed(() => Math.max(...place.value.figures.map(figure => Math.abs(figure.mean))) || 1)
-const amount = (value: number | null) => `${numberText(value ?? 0, 8)} ${place.value.unit}`.trim()
-const rowsOf = (figure: Schemas['PlaceFiguresFigure']) =>
+const maxMean = computed(() => Math.max(...place.value.figures.map(figure => Math.abs(figure.mean))) || 1)
+const formatAmount = (value: number | null) => `${numberText(value ?? 0, 8)} ${place.value.unit}`.trim()
+const valuesPath = (figure: Schemas['PlaceFiguresFigure']) =>
   `/sites/${figure.siteId}?period=${figure.period}&from=${dateText(figure.first)}&to=${dateText(figure.last)}&factor=${place.value.key.split('/')[1]}`
 </script>
 
@@ -21,16 +21,16 @@ const rowsOf = (figure: Schemas['PlaceFiguresFigure']) =>
       <StateTag v-if="!line.differs" word="一致" tone="good" />
       <StateTag v-else-if="line.holds" word="已说明" tone="blue" />
       <StateTag v-else :word="line.outdated ? '说明后数据有变' : '不一致'" tone="bad" />
-      <span class="hint">相差 {{ amount(place.spread) }}，允许 {{ amount(place.allowed) }}</span>
+      <span class="hint">相差 {{ formatAmount(place.spread) }}，允许 {{ formatAmount(place.allowed) }}</span>
       <span class="act"><slot /></span>
     </header>
     <div class="sides">
       <div v-for="figure in place.figures" :key="figure.siteId" class="side" :class="{ holds: line.differs && line.holds?.siteId === figure.siteId }">
         <p>
-          {{ plainText(figure.department) }} <RouterLink :to="rowsOf(figure)" class="mean">{{ amount(figure.mean) }}</RouterLink>
+          {{ plainText(figure.department) }} <RouterLink :to="valuesPath(figure)" class="mean">{{ formatAmount(figure.mean) }}</RouterLink>
           <StateTag v-if="line.differs && line.holds?.siteId === figure.siteId" word="以此为准" tone="accent" />
         </p>
-        <span class="bar"><i :style="{ width: `${100 * Math.abs(figure.mean) / greatest}%` }" /></span>
+        <span class="bar"><i :style="{ width: `${100 * Math.abs(figure.mean) / maxMean}%` }" /></span>
         <dl>
           <dt>方法</dt><dd>{{ plainText(figure.method) || '未登记' }}</dd>
           <dt>时间</dt><dd>{{ words.SitePeriod[figure.period].word }} {{ figure.values }} 个，{{ shortText(figure.first) }} 至 {{ shortText(figure.last) }}</dd>

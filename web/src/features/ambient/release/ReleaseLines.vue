@@ -23,35 +23,35 @@ const session = useSession()
 const load = useLoad(() => get(`/api/data-releases/${props.release.id}/lines`))
 watch(() => props.release, () => void load.reload())
 const differing = computed(() => load.data.value?.filter(line => line.differs) ?? [])
-const waiting = computed(() => differing.value.filter(line => !line.holds).length)
+const pendingCount = computed(() => differing.value.filter(line => !line.holds).length)
 const page = ref(1)
 const rows = computed(() => load.data.value?.slice((page.value - 1) * PAGE, page.value * PAGE) ?? [])
-function rowsOf({ place, holds }: Line) {
+function valuesPath({ place, holds }: Line) {
   const [from, to] = monthDays(props.release.month)
   return `/sites/${holds!.siteId}?period=${holds!.period}&from=${from}&to=${to}&factor=${place.key.split('/')[1]}`
 }
 
-const explaining = ref(false)
-const asked = shallowRef<Line>()
+const isDialogOpen = ref(false)
+const chosenLine = shallowRef<Line>()
 const model = ref({ holds: '', reason: '' })
-function explain(line: Line) {
-  [asked.value, explaining.value] = [line, true]
+function openDialog(line: Line) {
+  [chosenLine.value, isDialogOpen.value] = [line, true]
   model.value = { holds: line.explanation?.holds ?? '', reason: line.explanation?.reason ?? '' }
 }
-// An explanation touches no other, so it is given on whatever version is there.
+// Explanations are independent of each other, so each is saved against the release's current version.
 async function save() {
   const { version } = await get(`/api/data-releases/${props.release.id}`)
-  await call('POST', `/api/data-releases/${props.release.id}/explain`, { ...model.value, key: asked.value!.place.key, version })
+  await call('POST', `/api/data-releases/${props.release.id}/explain`, { ...model.value, key: chosenLine.value!.place.key, version })
 }
 </script>
 
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <h2>部门间差异 <span class="hint">{{ differing.length ? `${differing.length} 项，${waiting ? `${waiting} 项待说明` : '都已说明'}` : '没有超出允许范围的' }}</span></h2>
+      <h2>部门间差异 <span class="hint">{{ differing.length ? `${differing.length} 项，${pendingCount ? `${pendingCount} 项待说明` : '都已说明'}` : '没有超出允许范围的' }}</span></h2>
       <PlaceCard v-for="line in differing" :key="line.place.key" :line="line">
         <el-button v-if="release.state === 'drafted' && session.may('writeReports')" size="small" :type="line.holds ? 'default' : 'primary'"
-          @click="explain(line)">
+          @click="openDialog(line)">
           {{ line.holds ? '修改说明' : '说明差异' }}
         </el-button>
       </PlaceCard>
@@ -65,7 +65,7 @@ async function save() {
         <TableColumn :of="rows" label="因子" min-width="110"><template #default="{ row }">{{ row.place.factor }}</template></TableColumn>
         <TableColumn :of="rows" label="月平均" min-width="120" align="right">
           <template #default="{ row }">
-            <RouterLink v-if="row.holds" :to="rowsOf(row)">{{ numberText(row.holds.mean, 8) }} {{ row.place.unit }}</RouterLink>
+            <RouterLink v-if="row.holds" :to="valuesPath(row)">{{ numberText(row.holds.mean, 8) }} {{ row.place.unit }}</RouterLink>
             <span v-else class="hint">差异待说明</span>
           </template>
         </TableColumn>
@@ -80,12 +80,13 @@ async function save() {
         class="pages no-print" />
     </template>
   </LoadState>
-  <ActionDialog v-model="model" v-model:open="explaining" :title="asked ? `${plainText(asked.place.place)}的${asked.place.factor}` : ''" verb="保存说明" :save="save"
+  <ActionDialog v-model="model" v-model:open="isDialogOpen" :title="chosenLine ? `${plainText(chosenLine.place.place)}的${chosenLine.place.factor}` : ''"
+    verb="保存说明" :save="save"
     @done="emit('explained')">
     <FormField v-slot="{ id }" field="holds" label="以哪个部门为准" required>
       <el-select :id="id" v-model="model.holds" placeholder="请选择">
-        <el-option v-for="figure in asked?.place.figures" :key="figure.siteId" :value="figure.siteId"
-          :label="`${figure.department}（${figure.site}）${numberText(figure.mean, 8)} ${asked?.place.unit}`" />
+        <el-option v-for="figure in chosenLine?.place.figures" :key="figure.siteId" :value="figure.siteId"
+          :label="`${figure.department}（${figure.site}）${numberText(figure.mean, 8)} ${chosenLine?.place.unit}`" />
       </el-select>
     </FormField>
     <FormField v-slot="{ id }" field="reason" label="差异原因" required hint="方法、采样时间、位置有什么不同，与对方部门怎样核实的。">

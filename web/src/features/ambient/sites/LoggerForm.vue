@@ -5,18 +5,18 @@ import type { Schemas } from '@/api/served'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 
-/** The logger of a site: who it is, and the units that it sends in. */
+/** The logger of a site: its identity and the units of its values. */
 const props = defineProps<{ file: Schemas['ShowSiteView'] }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
 
-const filled = () => ({
+const initialModel = () => ({
   version: props.file.version, mn: props.file.site.mn ?? '', password: '', labelsEnd: props.file.labelsEnd,
   units: Object.fromEntries(props.file.sending.map(factor => [factor.code, props.file.site.mn ? factor.unit : ''])),
 })
-const model = ref(filled())
-watch(open, now => { if (now) model.value = filled() })
-// A first logger has no unit chosen beforehand: a wrong one would go unnoticed into ranks and bulletins.
+const model = ref(initialModel())
+watch(open, now => { if (now) model.value = initialModel() })
+// A site's first logger has no preselected units: a wrong unit would go unnoticed into ranks and bulletins.
 const check = () => ({ units: model.value.mn && Object.values(model.value.units).includes('') ? ['请为每个因子选择报文中的单位。'] : undefined })
 const save = () => call('PUT', `/api/sites/${props.file.site.id}/logger`, {
   ...model.value, units: Object.fromEntries(Object.entries(model.value.units).filter(([, unit]) => unit)),

@@ -13,9 +13,9 @@ const props = defineProps<{ id: string, name: string, course: Course, code: stri
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
 
-const filled = () => ({ valid: false, from: props.stretch?.[0], to: props.stretch?.[1], codes: [props.code], reason: '' })
-const model = ref(filled())
-watch(open, now => { if (now) model.value = filled() })
+const initialModel = () => ({ valid: false, from: props.stretch?.[0], to: props.stretch?.[1], codes: [props.code], reason: '' })
+const model = ref(initialModel())
+watch(open, now => { if (now) model.value = initialModel() })
 const check = (now: typeof model.value) => ({
   from: now.from ? undefined : ['请选择第一个时段。'], to: now.to ? undefined : ['请选择最后一个时段。'],
 })

@@ -4,7 +4,7 @@ import { trusts } from '@/features/monitoring/verdicts/verdict'
 import StateTag from '@/ui/StateTag.vue'
 import { paperDate } from '@/ui/format'
 
-/** A version of a standard: which, since when, and how far its copy here can be trusted. */
+/** A version of a standard: its name, its effective date, and how reliable the stored copy is. */
 defineProps<{ rule: Schemas['ElementLawRule'] }>()
 const trustOf = (trust: string) => trusts[trust === 'text' || trust === 'memory' ? trust : 'secondHand']
 </script>

@@ -18,14 +18,14 @@ import ReviewForm from './ReviewForm.vue'
 import { useAsked } from './useAsked'
 import ValueOrigins from './ValueOrigins.vue'
 
-/** The values of a site: the latest of each factor, its curve and capture, and the rows with where they came from. */
+/** The values of a site: each factor's latest value, curve and data capture rate, and the rows with their origins. */
 const props = defineProps<{ id: string, name: string }>()
 const PAGE = 24
 const session = useSession()
 const { ask, asked } = useAsked()
 const [period, from, to, code] = [asked('period'), asked('from'), asked('to'), asked('factor')]
-const question = computed(() => ({ period: period.value as Course['period'] | undefined, from: from.value, to: to.value }))
-const load = useLoad(() => get(`/api/sites/${props.id}/values`, question.value))
+const query = computed(() => ({ period: period.value as Course['period'] | undefined, from: from.value, to: to.value }))
+const load = useLoad(() => get(`/api/sites/${props.id}/values`, query.value))
 const page = ref(1)
 watch([period, from, to], () => { page.value = 1; void load.reload() })
 useLive('sites', () => void load.reload(), 5000)
@@ -36,18 +36,18 @@ const curve = computed(() => course.value && factor.value && curveOf(course.valu
 const tiles = computed(() => course.value?.factors.map(one => ({ ...one, latest: latestOf(course.value!, one) })) ?? [])
 const rows = computed(() => [...course.value?.rows ?? []].reverse().slice((page.value - 1) * PAGE, page.value * PAGE))
 
-const opened = shallowRef<Course['rows'][number]>()
-const reviewing = ref(false)
+const openedRow = shallowRef<Course['rows'][number]>()
+const isReviewOpen = ref(false)
 const stretch = shallowRef<[string, string]>()
-function review(first?: string, last?: string) {
+function openReview(first?: string, last?: string) {
   stretch.value = first && last ? [first, last] : undefined
-  opened.value = undefined
-  reviewing.value = true
+  openedRow.value = undefined
+  isReviewOpen.value = true
 }
-// A stretch drawn over the curve means the periods that begin in it.
-function drawn(first: number, last: number) {
+// A range dragged over the curve selects the periods that begin within the range.
+function onRangeDrawn(first: number, last: number) {
   const inside = course.value?.rows.filter(row => toMillis(row.at) >= first && toMillis(row.at) <= last) ?? []
-  if (inside.length) review(isoText(inside[0]!.at), isoText(inside[inside.length - 1]!.at))
+  if (inside.length) openReview(isoText(inside[0]!.at), isoText(inside[inside.length - 1]!.at))
 }
 </script>
 
@@ -58,8 +58,8 @@ function drawn(first: number, last: number) {
     </el-radio-group>
     <DayRange :from="from ?? course?.from" :to="to ?? course?.to" @update:from="day => { from = day }" @update:to="day => { to = day }" />
     <template v-if="course?.rows.length">
-      <el-button @click="perform(() => download(`/api/sites/${id}/values/export`, question))">导出</el-button>
-      <el-button v-if="session.may('reviewData')" @click="review()">审核数据</el-button>
+      <el-button @click="perform(() => download(`/api/sites/${id}/values/export`, query))">导出</el-button>
+      <el-button v-if="session.may('reviewData')" @click="openReview()">审核数据</el-button>
       <span v-if="session.may('reviewData')" class="hint">也可以在曲线上拖出要审核的一段。</span>
     </template>
   </div>
@@ -80,7 +80,7 @@ function drawn(first: number, last: number) {
           {{ factor.name }}：{{ factor.due ? `应有 ${factor.due} 个时段，${factor.captured} 个有有效值` : `${factor.captured} 个有效值` }}
           <template v-if="factor.mean !== null">；平均 {{ numberText(factor.mean, 8) }} {{ factor.unit }}</template>
         </p>
-        <SeriesChart v-bind="curve" :height="240" :selectable="session.may('reviewData')" @select="drawn" />
+        <SeriesChart v-bind="curve" :height="240" :selectable="session.may('reviewData')" @select="onRangeDrawn" />
         <el-table :data="rows" size="small">
           <TableColumn :of="rows" :label="data.period === 'hour' ? '时段开始' : '采样时间'" width="136" fixed="left">
             <template #default="{ row }">{{ minuteText(row.at) }}</template>
@@ -93,7 +93,7 @@ function drawn(first: number, last: number) {
           </TableColumn>
           <TableColumn :of="rows" label="来源" width="130" fixed="right">
             <template #default="{ row }">
-              <button type="button" class="as-link" @click="opened = row">
+              <button type="button" class="as-link" @click="openedRow = row">
                 {{ row.ways.map(way => words.ValueWay[way].word).join('、') }}{{ row.changed ? '（改过）' : '' }}
               </button>
             </template>
@@ -101,8 +101,8 @@ function drawn(first: number, last: number) {
         </el-table>
         <el-pagination v-model:current-page="page" :page-size="PAGE" :total="data.rows.length" layout="total, prev, pager, next" size="small" background
           class="pages no-print" />
-        <ValueOrigins :id="id" :course="data" :at="opened?.at" @close="opened = undefined" @review="at => review(at, at)" />
-        <ReviewForm :id="id" v-model:open="reviewing" :name="name" :course="data" :stretch="stretch" :code="factor.code" @done="load.reload()" />
+        <ValueOrigins :id="id" :course="data" :at="openedRow?.at" @close="openedRow = undefined" @review="at => openReview(at, at)" />
+        <ReviewForm :id="id" v-model:open="isReviewOpen" :name="name" :course="data" :stretch="stretch" :code="factor.code" @done="load.reload()" />
       </template>
     </template>
   </LoadState>

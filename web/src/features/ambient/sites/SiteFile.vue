@@ -25,8 +25,8 @@ const load = useLoad(() => get(`/api/sites/${id}`))
 useLive('sites', () => void load.reload(), 5000)
 const columns = matchMedia('(max-width: 900px)').matches ? 1 : 3
 
-const asking = ref({ change: false, logger: false, close: false })
-const closing = computed(() => (load.data.value?.site.closed ? '恢复使用' : '停用'))
+const dialogs = ref({ change: false, logger: false, close: false })
+const closeLabel = computed(() => (load.data.value?.site.closed ? '恢复使用' : '停用'))
 const acts = computed(() => {
   const file = load.data.value
   if (!file || !session.may('manageMonitors')) return []
@@ -34,11 +34,11 @@ const acts = computed(() => {
     ...file.site.closed ? [] : [{ key: 'import', word: '导入数据' }],
     { key: 'change', word: '修改' },
     ...file.systemType ? [{ key: 'logger', word: '设置数采仪' }] : [],
-    { key: 'close', word: closing.value, danger: !file.site.closed },
+    { key: 'close', word: closeLabel.value, danger: !file.site.closed },
   ]
 })
-function press(key: string) {
-  if (key === 'change' || key === 'logger' || key === 'close') asking.value[key] = true
+function onAction(key: string) {
+  if (key === 'change' || key === 'logger' || key === 'close') dialogs.value[key] = true
   else void router.push(`/sites/import?kind=site-values-${load.data.value?.site.kind}`)
 }
 </script>
@@ -49,7 +49,7 @@ function press(key: string) {
       <DetailPage :title="site.name" :subtitle="`${site.code} · ${words.SiteKind[site.kind].word} · ${divisions.nameOf(site.division) ?? site.division}`"
         :state="site.closed ? { word: '已停用', tone: 'paused' } : { word: '在用', tone: 'good' }" :acts="acts"
         :sections="[{ key: 'facts', title: '事权和规则' }, ...site.purpose ? [{ key: 'purpose', title: '评价用途' }] : [], { key: 'values', title: '监测数据' }]"
-        @act="press">
+        @act="onAction">
         <template #section-facts>
           <el-descriptions :column="columns" border size="small">
             <el-descriptions-item label="事权">{{ words.SiteLevel[site.level].word }}</el-descriptions-item>
@@ -68,9 +68,9 @@ function press(key: string) {
         <template #section-purpose><SitePurposes :file="data" @done="load.reload()" /></template>
         <template #section-values><SiteCourse :id="id" :name="site.name" /></template>
       </DetailPage>
-      <SiteForm v-model:open="asking.change" :file="data" @done="load.reload()" />
-      <LoggerForm v-model:open="asking.logger" :file="data" @done="load.reload()" />
-      <RequestForm v-model:open="asking.close" :path="`/api/sites/${id}/close`" :title="`${closing}点位`" :verb="closing"
+      <SiteForm v-model:open="dialogs.change" :file="data" @done="load.reload()" />
+      <LoggerForm v-model:open="dialogs.logger" :file="data" @done="load.reload()" />
+      <RequestForm v-model:open="dialogs.close" :path="`/api/sites/${id}/close`" :title="`${closeLabel}点位`" :verb="closeLabel"
         :next="site.closed ? undefined : '已有的数据保留，不再接收新数据。'" :along="{ version: data.version, closed: !site.closed }" @done="load.reload()"
         @stale="load.reload()" />
     </template>

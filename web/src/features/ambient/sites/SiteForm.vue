@@ -14,33 +14,33 @@ const props = defineProps<{ file?: Schemas['ShowSiteView'] }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [id: string] }>()
 
-const filled = (site?: Schemas['ListSitesRow']) => ({
+const initialModel = (site?: Schemas['ListSitesRow']) => ({
   code: site?.code ?? '', name: site?.name ?? '', kind: site?.kind ?? 'air', level: site?.level ?? 'city', division: site?.division ?? null,
   longitude: String(site?.longitude ?? ''), latitude: String(site?.latitude ?? ''), department: site?.department ?? '生态环境', lake: site?.lake ?? false,
   keeper: site?.keeper ?? '', method: site?.method ?? '', zone: site?.zone ?? undefined,
   purpose: undefined as keyof typeof words.SitePurpose | undefined, purposeFrom: undefined as string | undefined,
 })
-const model = ref(filled())
+const model = ref(initialModel())
 let [siteId, version] = ['', 0]
-watch(open, now => { if (now) [model.value, siteId, version] = [filled(props.file?.site), props.file?.site.id ?? '', props.file?.version ?? 0] })
+watch(open, now => { if (now) [model.value, siteId, version] = [initialModel(props.file?.site), props.file?.site.id ?? '', props.file?.version ?? 0] })
 
 const zones = computed(() => Object.entries(words.SiteZone)
   .filter(([, { word }]) => model.value.kind === (word.endsWith('类区') ? 'noise' : 'soil')))
-const evaluated = computed(() => !props.file && ['air', 'water'].includes(model.value.kind) && model.value.department.includes('生态环境'))
-const degrees = (text: string) => Number(halfWidth(text) || NaN)
+const canSetPurpose = computed(() => !props.file && ['air', 'water'].includes(model.value.kind) && model.value.department.includes('生态环境'))
+const parseDegrees = (text: string) => Number(halfWidth(text) || NaN)
 const check = (now: typeof model.value) => ({
   division: now.division ? undefined : ['请选择所在区县。'],
-  longitude: Number.isFinite(degrees(now.longitude)) ? undefined : ['请填写十进制度，如109.9334。'],
-  latitude: Number.isFinite(degrees(now.latitude)) ? undefined : ['请填写十进制度，如33.9392。'],
+  longitude: Number.isFinite(parseDegrees(now.longitude)) ? undefined : ['请填写十进制度，如109.9334。'],
+  latitude: Number.isFinite(parseDegrees(now.latitude)) ? undefined : ['请填写十进制度，如33.9392。'],
 })
 
 async function save() {
   const { code, kind, division, purpose, purposeFrom, ...rest } = model.value
-  const stated = evaluated.value && purpose ? { purpose, purposeFrom } : {}
+  const purposeFields = canSetPurpose.value && purpose ? { purpose, purposeFrom } : {}
   const zone = zones.value.some(([key]) => key === rest.zone) ? rest.zone : undefined
-  const changing = { ...rest, zone, longitude: degrees(rest.longitude), latitude: degrees(rest.latitude) }
-  if (props.file) await call('PUT', `/api/sites/${siteId}`, { ...changing, version })
-  else siteId = (await call('POST', '/api/sites', { ...changing, ...stated, code, kind, division: division ?? '' })).id
+  const editableFields = { ...rest, zone, longitude: parseDegrees(rest.longitude), latitude: parseDegrees(rest.latitude) }
+  if (props.file) await call('PUT', `/api/sites/${siteId}`, { ...editableFields, version })
+  else siteId = (await call('POST', '/api/sites', { ...editableFields, ...purposeFields, code, kind, division: division ?? '' })).id
 }
 </script>
 
@@ -64,12 +64,12 @@ async function save() {
       <FormField v-slot="{ id }" field="keeper" label="责任单位"><NamePicker :id="id" v-model="model.keeper" picks="unit" /></FormField>
       <FormField v-slot="{ id }" field="department" label="监测部门" required><NamePicker :id="id" v-model="model.department" picks="unit" /></FormField>
       <FormField v-slot="{ id }" field="method" label="监测方法"><el-input :id="id" v-model="model.method" /></FormField>
-      <FormField v-if="evaluated" v-slot="{ id }" field="purpose" label="评价用途">
+      <FormField v-if="canSetPurpose" v-slot="{ id }" field="purpose" label="评价用途">
         <el-select :id="id" v-model="model.purpose" clearable placeholder="不选则按名称和监测方法推定">
           <el-option v-for="({ word }, key) in words.SitePurpose" :key="key" :value="key" :label="word" />
         </el-select>
       </FormField>
-      <FormField v-if="evaluated && model.purpose" v-slot="{ id }" field="from" label="用途起始日期">
+      <FormField v-if="canSetPurpose && model.purpose" v-slot="{ id }" field="from" label="用途起始日期">
         <el-date-picker :id="id" v-model="model.purposeFrom" value-format="YYYY-MM-DD" placeholder="不填为一直如此" />
       </FormField>
       <FormField v-if="zones.length" v-slot="{ id }" field="zone" :label="model.kind === 'noise' ? '声功能区' : '用地类型'">

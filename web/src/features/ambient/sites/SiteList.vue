@@ -9,7 +9,7 @@ import SiteForm from './SiteForm.vue'
 import SiteNetwork from './SiteNetwork.vue'
 
 const [session, router, divisions] = [useSession(), useRouter(), useDivisions()]
-const registering = ref(false)
+const isFormOpen = ref(false)
 </script>
 
 <template>
@@ -18,9 +18,9 @@ const registering = ref(false)
     :looks="{ division: { text: row => divisions.nameOf(row.division) ?? row.division } }"
     :empty="{ title: '暂无监测点位', detail: '登记或者导入点位后，数据可以由接口、文件或者数采仪报送。' }">
     <template v-if="session.may('manageMonitors')" #actions>
-      <el-button type="primary" @click="registering = true">登记点位</el-button>
+      <el-button type="primary" @click="isFormOpen = true">登记点位</el-button>
       <el-button @click="router.push('/sites/import?kind=sites')">导入</el-button>
-      <SiteForm v-model:open="registering" @done="id => router.push(`/sites/${id}`)" />
+      <SiteForm v-model:open="isFormOpen" @done="id => router.push(`/sites/${id}`)" />
     </template>
     <template #bulk="{ rows, reload }"><PurposeButton :sites="rows" @done="reload" /></template>
     <template #above="{ filter }"><SiteNetwork :kind="filter.kind" :level="filter.level" /></template>

@@ -8,31 +8,31 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
-/** The sites in use on the map, and how many of each element each level answers for. */
+/** The sites in use on a map, and their number by element and responsible level of government. */
 const props = defineProps<{ kind?: string, level?: string }>()
 const divisions = useDivisions()
 const load = useLoad(() => get('/api/sites/all'))
 useLive('sites', () => void load.reload(), 5000)
-const selected = ref<string>()
+const selectedId = ref<string>()
 
 const area = computed(() => divisions.chosen.replace(/(00)+$/, ''))
-const open = computed(() => load.data.value?.filter(site => !site.closed && site.division.startsWith(area.value)) ?? [])
-const kinds = computed(() => Object.entries(words.SiteKind).filter(([kind]) => open.value.some(site => site.kind === kind)))
-const count = (kind: string, level: string) => open.value.filter(site => site.kind === kind && site.level === level).length
+const openSites = computed(() => load.data.value?.filter(site => !site.closed && site.division.startsWith(area.value)) ?? [])
+const kinds = computed(() => Object.entries(words.SiteKind).filter(([kind]) => openSites.value.some(site => site.kind === kind)))
+const count = (kind: string, level: string) => openSites.value.filter(site => site.kind === kind && site.level === level).length
 const tones = { nation: 'blue', province: 'accent', city: 'plain', county: 'paused' } as const
-const points = computed(() => open.value
+const points = computed(() => openSites.value
   .filter(site => (!props.kind || site.kind === props.kind) && (!props.level || site.level === props.level))
   .map(site => ({
     id: site.id, lon: site.longitude, lat: site.latitude, label: site.name, tone: tones[site.level],
     word: words.SiteLevel[site.level].word + words.SiteKind[site.kind].word,
   })))
-const chosen = computed(() => open.value.find(site => site.id === selected.value))
+const chosenSite = computed(() => openSites.value.find(site => site.id === selectedId.value))
 </script>
 
 <template>
-  <div v-if="open.length && divisions.tree.length" class="network">
-    <RegionMap v-model:selected="selected" class="map" :region="divisions.tree[0]!.code" :points="points" label="监测点位分布">
-      <RouterLink v-if="chosen" :to="`/sites/${chosen.id}`" class="chosen">打开{{ plainText(chosen.name) }} ›</RouterLink>
+  <div v-if="openSites.length && divisions.tree.length" class="network">
+    <RegionMap v-model:selected="selectedId" class="map" :region="divisions.tree[0]!.code" :points="points" label="监测点位分布">
+      <RouterLink v-if="chosenSite" :to="`/sites/${chosenSite.id}`" class="chosen">打开{{ plainText(chosenSite.name) }} ›</RouterLink>
     </RegionMap>
     <table>
       <thead>

@@ -10,11 +10,11 @@ import { useLoad } from '@/ui/useLoad'
 import { dateText, plainText } from '@/ui/format'
 import PurposeButton from './PurposeButton.vue'
 
-/** For which evaluation a site counts and counted, and which of its hours are suspect. */
+/** A site's current and past evaluation purposes, and its suspect hours. */
 const props = defineProps<{ file: Schemas['ShowSiteView'] }>()
 const emit = defineEmits<{ done: [] }>()
 const session = useSession()
-const withdrawing = ref({ open: false, entry: 0 })
+const withdrawal = ref({ open: false, entry: 0 })
 const entries = computed(() => props.file.purposes.map((one, entry) => ({ ...one, entry }))
   .sort((a, b) => (b.from ?? '').localeCompare(a.from ?? '') || b.entry - a.entry))
 const suspects = useLoad(() => get('/api/site-suspects', { siteId: props.file.site.id }))
@@ -31,7 +31,7 @@ useLive('sites', () => void suspects.reload(), 5000)
       {{ one.from ? `自 ${one.from} 起` : '从一开始' }}：{{ words.SitePurpose[one.purpose].word }}
       <span class="hint">{{ plainText(one.basis) }} · {{ one.by }} {{ dateText(one.at) }}</span>
       <template v-if="one.withdrawn">（{{ plainText(one.withdrawn) }}）</template>
-      <button v-else-if="session.may('manageMonitors')" type="button" class="as-link" @click="withdrawing = { open: true, entry: one.entry }">撤回</button>
+      <button v-else-if="session.may('manageMonitors')" type="button" class="as-link" @click="withdrawal = { open: true, entry: one.entry }">撤回</button>
     </p>
     <p v-if="entries.every(one => one.from || one.withdrawn)" class="hint">
       没有设定的时段推定为“{{ words.SitePurpose[file.presumed].word }}”。只有“城市和区县评价”“仅区县评价”计入排名。
@@ -39,8 +39,8 @@ useLive('sites', () => void suspects.reload(), 5000)
     <p v-for="one in suspects.data.value?.items.filter(row => row.hours)" :key="one.id">
       <RouterLink :to="`/site-suspects/${one.id}`">{{ one.hours }} 个小时可疑：{{ words.SuspectCause[one.cause].word }}</RouterLink>
     </p>
-    <RequestForm v-model:open="withdrawing.open" :path="`/api/sites/${file.site.id}/withdraw-purpose`" title="撤回这条评价用途" verb="撤回"
-      next="按其余的设定重算排名。" :along="{ version: file.version, entry: withdrawing.entry }" @done="emit('done')" @stale="emit('done')" />
+    <RequestForm v-model:open="withdrawal.open" :path="`/api/sites/${file.site.id}/withdraw-purpose`" title="撤回这条评价用途" verb="撤回"
+      next="按其余的设定重算排名。" :along="{ version: file.version, entry: withdrawal.entry }" @done="emit('done')" @stale="emit('done')" />
   </div>
 </template>
 

@@ -12,7 +12,7 @@ import { useLoad } from '@/ui/useLoad'
 import { fullText, minuteText, numberText, plainText } from '@/ui/format'
 import type { Course } from './course'
 
-/** All that was sent or said of one period, the latest first. */
+/** All submissions and reviews of one period's values, the latest first. */
 const props = defineProps<{ id: string, course: Course, at?: string }>()
 const emit = defineEmits<{ close: [], review: [at: string] }>()
 const session = useSession()

@@ -11,34 +11,34 @@ const HOUR = 3_600_000
 
 export const headOf = ({ name, unit }: Pick<Factor, 'name' | 'unit'>) => (unit ? `${name}（${unit}）` : name)
 
-/** A value as it counts, or the word for why it does not. */
+/** A valid value as text, or the word for why the value is invalid or missing. */
 export const cellText = (cell: Cell | undefined) =>
   (!cell ? '缺失' : cell.flaw ? words.ValueFlaw[cell.flaw].word : numberText(cell.number ?? NaN, 8))
 
-/** The values of a factor that count, with a named gap wherever one was due and none does. */
+/** The valid values of a factor, with a labelled gap wherever a due value is missing or invalid. */
 export function curveOf(course: Course, factor: Factor): { series: ChartSeries[], bands: ChartBand[] } {
   const step = (course.everyHours ?? Infinity) * HOUR
   const points: [number, number | null][] = []
   const bands: ChartBand[] = []
   let last: number | undefined
-  let flawed = false
+  let hasFlaw = false
   for (const row of course.rows) {
     const [at, cell] = [toMillis(row.at), row.values[factor.code]]
     if (!cell || cell.flaw) {
-      flawed ||= Boolean(cell)
+      hasFlaw ||= Boolean(cell)
       continue
     }
     if (last !== undefined && at - last > step) {
       points.push([last + step, null])
-      bands.push({ from: last + step / 2, to: at - step / 2, kind: flawed ? 'invalid' : 'missing' })
+      bands.push({ from: last + step / 2, to: at - step / 2, kind: hasFlaw ? 'invalid' : 'missing' })
     }
     points.push([at, cell.number])
     last = at
-    flawed = false
+    hasFlaw = false
   }
   return { series: [{ key: factor.code, name: factor.name, unit: factor.unit, points }], bands }
 }
 
-/** The last value that counts. */
+/** The last row with a valid value of the factor. */
 export const latestOf = (course: Course, factor: Factor) =>
   [...course.rows].reverse().find(row => row.values[factor.code]?.flaw === null)

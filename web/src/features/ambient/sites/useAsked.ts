@@ -1,19 +1,19 @@
 import { computed } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 
-/** What a page is asked for stands in its address, so that a colleague who opens it sees the same. */
+/** Stores a page's filters in its address, so that a colleague who opens the link sees the same view. */
 export function useAsked() {
   const [route, router] = [useRoute(), useRouter()]
-  let coming: Record<string, string | undefined> | undefined
-  /** Several changes of one moment, such as both ends of a stretch of days, become one address. */
+  let pendingQuery: Record<string, string | undefined> | undefined
+  /** Simultaneous changes, such as both ends of a date range, are merged into one change of address. */
   function ask(change: Record<string, string | undefined>) {
-    if (!coming) {
+    if (!pendingQuery) {
       queueMicrotask(() => {
-        void router.replace({ path: route.path, query: { ...route.query, ...coming } })
-        coming = undefined
+        void router.replace({ path: route.path, query: { ...route.query, ...pendingQuery } })
+        pendingQuery = undefined
       })
     }
-    coming = { ...coming, ...change }
+    pendingQuery = { ...pendingQuery, ...change }
   }
   const asked = (key: string) => computed({
     get: () => (route.query[key] ? String(route.query[key]) : undefined),

@@ -11,7 +11,7 @@ import { minuteText, plainText } from '@/ui/format'
 import ResponseLine from '../tracing/ResponseLine.vue'
 
 const id = String(useRoute().params.id)
-const { data: beside, reload } = useLoad(() => get(`/api/offsite-findings/${id}/beside`))
+const { data: related, reload } = useLoad(() => get(`/api/offsite-findings/${id}/beside`))
 useLive(['offsite-findings', 'tasks'], () => void reload())
 </script>
 
@@ -23,13 +23,13 @@ useLive(['offsite-findings', 'tasks'], () => void reload())
     <template #default="{ thing }">
       <div class="beside">
         <p class="text">{{ plainText(thing.text) }}</p>
-        <PhotoRow v-if="beside?.pictures.length" :ids="beside.pictures" label="图片" />
-        <FileLinks v-if="beside?.files.length" :ids="beside.files" />
+        <PhotoRow v-if="related?.pictures.length" :ids="related.pictures" label="图片" />
+        <FileLinks v-if="related?.files.length" :ids="related.files" />
         <p class="links">
           <RouterLink :to="`/sources/${thing.enterpriseId}`">企业档案</RouterLink>
-          <RouterLink v-if="beside?.surveyId" :to="`/surveys/${beside.surveyId}`">走航轨迹</RouterLink>
+          <RouterLink v-if="related?.surveyId" :to="`/surveys/${related.surveyId}`">走航轨迹</RouterLink>
         </p>
-        <template v-if="beside?.response"><h2>现场核查</h2><ResponseLine :response="beside.response" /></template>
+        <template v-if="related?.response"><h2>现场核查</h2><ResponseLine :response="related.response" /></template>
       </div>
     </template>
   </WorkflowPage>

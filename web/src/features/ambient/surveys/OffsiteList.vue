@@ -5,9 +5,9 @@ import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { isoText } from '@/ui/format'
 
-/** What was seen of sources without going there, by every means. */
+/** Findings about sources made without a site visit, by any method. */
 const session = useSession()
-const pathOf = (made: unknown) => `/offsite-findings/${(made as Schemas['EnterOffsiteFindingEntered']).id}`
+const pathOf = (created: unknown) => `/offsite-findings/${(created as Schemas['EnterOffsiteFindingEntered']).id}`
 </script>
 
 <template>

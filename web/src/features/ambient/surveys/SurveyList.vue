@@ -4,9 +4,9 @@ import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
 import EnterSurvey from './EnterSurvey.vue'
 
-/** Missions of vehicles, drones and boats that measured on their way. */
+/** Mobile monitoring runs by vehicles, drones and boats. */
 const session = useSession()
-const asking = ref(false)
+const isFormOpen = ref(false)
 </script>
 
 <template>
@@ -14,8 +14,8 @@ const asking = ref(false)
     :empty="{ title: '暂无走航', detail: '上传走航车、无人机或者走航船保存的数据文件，系统画出轨迹，找出高值区和它上风向的来源。' }">
     <template #actions>
       <template v-if="session.may('checkOrders')">
-        <el-button type="primary" @click="asking = true">登记走航</el-button>
-        <EnterSurvey v-model:open="asking" @done="id => $router.push(`/surveys/${id}`)" />
+        <el-button type="primary" @click="isFormOpen = true">登记走航</el-button>
+        <EnterSurvey v-model:open="isFormOpen" @done="id => $router.push(`/surveys/${id}`)" />
       </template>
     </template>
   </ListPage>

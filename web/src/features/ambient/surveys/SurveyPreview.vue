@@ -9,7 +9,7 @@ import RegionMap from '@/ui/RegionMap.vue'
 import { useLoad, type Load } from '@/ui/useLoad'
 import { numberText, plainText, stretchText } from '@/ui/format'
 
-/** What is read of an instrument's file: the track, what was left out, and which column is taken for what. */
+/** Preview of an instrument's file: the track, the data left out, and the use of each column. */
 const props = defineProps<{ load: Load<Schemas['PreviewSurveyView'] | undefined> }>()
 const emit = defineEmits<{ choose: [at: number, use: Schemas['TrackUse']] }>()
 const bases = useLoad(() => get('/api/base-maps'))

@@ -19,18 +19,18 @@ const factor = ref<string>()
 const load = useLoad(() => get(`/api/surveys/${props.id}/track`, { factor: factor.value }))
 watch(factor, () => void load.reload())
 
-const picked = ref<string>()
+const pickedNumber = ref<string>()
 const spots = computed(() => load.data.value?.spots.map(one => one.found) ?? [])
-const chosen = computed(() => spots.value.find(one => String(one.number) === picked.value) ?? spots.value[0])
+const chosenSpot = computed(() => spots.value.find(one => String(one.number) === pickedNumber.value) ?? spots.value[0])
 const shades = computed(() => (load.data.value ? shadesOf(load.data.value) : []))
 const lines = computed(() => (load.data.value ? piecesOf(load.data.value, shades.value) : []))
-const about = computed(() => load.data.value?.points.map((point): Place => [point.longitude, point.latitude]) ?? [])
+const trackPlaces = computed(() => load.data.value?.points.map((point): Place => [point.longitude, point.latitude]) ?? [])
 const marks = computed(() => spots.value.map((one): MapPoint =>
   ({ id: String(one.number), lon: one.longitude, lat: one.latitude, label: '高值区', sign: String(one.number), tone: 'bad', shift: [14, -14] })))
-const sources = computed(() => chosen.value?.sources.map((one): MapPoint =>
+const sources = computed(() => chosenSpot.value?.sources.map((one): MapPoint =>
   ({ id: one.enterpriseId, lon: one.longitude, lat: one.latitude, label: one.name, tone: 'plain' })))
 const sector = computed(() => {
-  const [track, spot] = [load.data.value, chosen.value]
+  const [track, spot] = [load.data.value, chosenSpot.value]
   if (!track || !spot || spot.windFrom === null) return []
   return sectorsOf({ middle: [spot.longitude, spot.latitude], km: track.kilometres }, [spot.windFrom], track.halfSector)
 })
@@ -38,12 +38,12 @@ const series = computed(() => (load.data.value
   ? [{ key: 'track', ...load.data.value.factor, points: load.data.value.points.map(point => [point.at, point.value] as const) }]
   : []))
 
-const sending = ref(false)
-async function enter(spot: number, enterpriseId: string) {
-  sending.value = true
+const isSaving = ref(false)
+async function createFinding(spot: number, enterpriseId: string) {
+  isSaving.value = true
   await perform(() => call('POST', `/api/surveys/${props.id}/findings`, { spot, enterpriseId }), '已登记为非现场发现')
   await load.reload()
-  sending.value = false
+  isSaving.value = false
 }
 </script>
 
@@ -54,8 +54,8 @@ async function enter(spot: number, enterpriseId: string) {
         <el-radio-group v-if="data.factors.length > 1" :model-value="data.factor.name" aria-label="因子" @update:model-value="name => { factor = String(name) }">
           <el-radio-button v-for="name in data.factors" :key="name" :value="name">{{ plainText(name) }}</el-radio-button>
         </el-radio-group>
-        <NearMap :selected="chosen && String(chosen.number)" :division="division" :about="about" :marks="marks" :points="sources" :lines="lines"
-          :reach="sector" label="走航轨迹" @update:selected="one => { picked = one }">
+        <NearMap :selected="chosenSpot && String(chosenSpot.number)" :division="division" :about="trackPlaces" :marks="marks" :points="sources" :lines="lines"
+          :reach="sector" label="走航轨迹" @update:selected="one => { pickedNumber = one }">
           {{ plainText(`${data.factor.name} ${data.factor.unit}`) }}
           <span v-for="shade in shades" :key="shade.colour" class="shade"><i :style="{ background: shade.colour }" />{{ shade.word }}</span>
           <span v-if="data.points.some(point => point.value === null)" class="shade"><i :style="{ background: unmeasured }" />未测</span>
@@ -64,9 +64,10 @@ async function enter(spot: number, enterpriseId: string) {
         <p v-for="note in data.notes" :key="note" class="hint">{{ plainText(note) }}</p>
         <h2>高值区</h2>
         <p v-if="!data.spots.length" class="hint">沿途没有连成片的高值；背景为 {{ valueText(data.background) }} {{ plainText(data.factor.unit) }}。</p>
-        <div v-for="{ found, beyond, findings } in data.spots" :key="found.number" class="spot" :class="{ chosen: found === chosen }">
+        <div v-for="{ found, beyond, findings } in data.spots" :key="found.number" class="spot" :class="{ chosen: found === chosenSpot }">
           <p>
-            <button type="button" class="as-link" :aria-pressed="found === chosen" @click="picked = String(found.number)">第 {{ found.number }} 处</button>
+            <button type="button" class="as-link" :aria-pressed="found === chosenSpot"
+              @click="pickedNumber = String(found.number)">第 {{ found.number }} 处</button>
             最高{{ found.aboveRange ? '至少' : '' }} <b>{{ valueText(found.peak) }}</b>
             {{ plainText(data.factor.unit) }}{{ found.aboveRange ? '（超出量程），平均至少' : '，平均' }} {{ valueText(found.mean) }}，背景 {{ valueText(found.background) }}
             <span class="hint">{{ fullText(found.at).slice(11) }} · {{ found.points }} 个点</span>
@@ -75,8 +76,8 @@ async function enter(spot: number, enterpriseId: string) {
           <p v-for="source in found.sources" :key="source.enterpriseId" class="source">
             <span><RouterLink :to="`/sources/${source.enterpriseId}`">{{ plainText(source.name) }}</RouterLink> {{ source.where }}</span>
             <RouterLink v-if="findings[source.enterpriseId]" :to="`/offsite-findings/${findings[source.enterpriseId]}`">打开已登记的发现</RouterLink>
-            <el-button v-else-if="!withdrawn && session.may('checkOrders')" size="small" :disabled="sending"
-              @click="enter(found.number, source.enterpriseId)">登记为发现</el-button>
+            <el-button v-else-if="!withdrawn && session.may('checkOrders')" size="small" :disabled="isSaving"
+              @click="createFinding(found.number, source.enterpriseId)">登记为发现</el-button>
           </p>
         </div>
       </div>

@@ -8,7 +8,7 @@ export interface Shade { above: number, colour: string, word: string }
 /** To three significant digits. */
 export const valueText = (value: number) => numberText(Number(value.toPrecision(3)), 6)
 
-/** The colours of a track, rising: what is usual, and three equal steps from the threshold of hot spots to the peak. */
+/** The colours of a track in ascending order: normal values, then three equal steps from the hot spot threshold to the peak. */
 export function shadesOf({ points, threshold }: Track): Shade[] {
   const step = (points.reduce((peak, point) => Math.max(peak, point.value ?? peak), threshold) - threshold) / 3
   const high = step > 0 ? ['#e0b400', '#e0701a', '#a61c2e'] : []

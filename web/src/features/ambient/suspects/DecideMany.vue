@@ -12,14 +12,14 @@ import { effectOf, verbOf } from './suspects'
 const props = defineProps<{ rows: readonly Schemas['ShowSuspectsRow'][], valid: boolean }>()
 const emit = defineEmits<{ done: [] }>()
 const open = ref(false)
-const waiting = computed(() => props.rows.filter(row => row.hours > 0))
+const pendingRows = computed(() => props.rows.filter(row => row.hours > 0))
 
 async function send({ reason }: FormValues) {
-  const rows = waiting.value
+  const rows = pendingRows.value
   for (const { id, firstDay: from, lastDay: to } of rows) {
     try { await call('POST', `/api/site-suspects/${id}/decide`, { valid: props.valid, reason: reason as string, from, to }) }
     catch (thrown) {
-      // Two matters of a station may be about the same values, which the first has then settled.
+      // Two matters of a station may concern the same values, which the first decision has already settled.
       if (asProblem(thrown).status !== 404 && asProblem(thrown).code !== 'suspect-none') throw thrown
     }
   }
@@ -28,7 +28,7 @@ async function send({ reason }: FormValues) {
 </script>
 
 <template>
-  <el-button :disabled="!waiting.length" @click="open = true">{{ verbOf(valid) }}</el-button>
-  <RequestForm v-model:open="open" :path="`/api/site-suspects/${rows[0]?.id}/decide`" :title="`${waiting.length} 项${verbOf(valid)}`" :verb="verbOf(valid)"
+  <el-button :disabled="!pendingRows.length" @click="open = true">{{ verbOf(valid) }}</el-button>
+  <RequestForm v-model:open="open" :path="`/api/site-suspects/${rows[0]?.id}/decide`" :title="`${pendingRows.length} 项${verbOf(valid)}`" :verb="verbOf(valid)"
     :next="effectOf(valid)" :send="send" @done="emit('done')" />
 </template>

@@ -9,25 +9,25 @@ import { useLoad } from '@/ui/useLoad'
 import { dateText, DAY, toMillis } from '@/ui/format'
 import { curveOf } from '../sites/course'
 
-/** The station's hours around those that wait, and the neighbours' days where it is far from them. */
+/** The station's hourly values around the suspect hours, and the neighbouring stations' daily median where the station deviates widely. */
 const props = defineProps<{ file: Schemas['ShowSuspectsView'], from: string, to: string }>()
 const [HOUR, MOST_DAYS] = [DAY / 24, 360]
 const startOf = (day: string) => toMillis(`${day}T00:00:00+08:00`)
-const first = computed(() => Math.max(startOf(props.from) - 2 * DAY, startOf(props.to) - MOST_DAYS * DAY))
+const startMillis = computed(() => Math.max(startOf(props.from) - 2 * DAY, startOf(props.to) - MOST_DAYS * DAY))
 const load = useLoad(() =>
-  get(`/api/sites/${props.file.matter.siteId}/values`, { period: 'hour', from: dateText(first.value), to: dateText(startOf(props.to) + DAY) }))
+  get(`/api/sites/${props.file.matter.siteId}/values`, { period: 'hour', from: dateText(startMillis.value), to: dateText(startOf(props.to) + DAY) }))
 watch(() => `${props.from} ${props.to} ${props.file.matter.hours}`, () => void load.reload())
 
-const chosen = ref<string>()
-const together = computed(() => props.file.matter.cause === 'inverted')
-const factor = computed(() => props.file.factors.find(one => one.code === chosen.value) ?? props.file.factors[0])
-const hours = computed(() => props.file.days.filter(({ day }) => startOf(day) >= first.value && day <= props.to).flatMap(({ day, suspects }) =>
+const chosenCode = ref<string>()
+const showsAllFactors = computed(() => props.file.matter.cause === 'inverted')
+const factor = computed(() => props.file.factors.find(one => one.code === chosenCode.value) ?? props.file.factors[0])
+const hours = computed(() => props.file.days.filter(({ day }) => startOf(day) >= startMillis.value && day <= props.to).flatMap(({ day, suspects }) =>
   suspects.filter(one => one.code === factor.value?.code).flatMap(one => one.hours.map(hour => ({ at: startOf(day) + hour * HOUR, around: one.around })))))
 
 const chart = computed(() => {
   const course = load.data.value
-  const shown = together.value ? props.file.factors : [factor.value]
-  const curves = course?.factors.filter(one => shown.some(each => each?.code === one.code)).map(one => curveOf(course, one)) ?? []
+  const shownFactors = showsAllFactors.value ? props.file.factors : [factor.value]
+  const curves = course?.factors.filter(one => shownFactors.some(each => each?.code === one.code)).map(one => curveOf(course, one)) ?? []
   const marks: ChartBand[] = []
   const points: [number, number | null][] = []
   for (const { at, around } of hours.value) {
@@ -47,11 +47,11 @@ const chart = computed(() => {
 </script>
 
 <template>
-  <el-radio-group v-if="!together && file.factors.length > 1" :model-value="factor?.code" size="small" aria-label="曲线的因子"
-    @change="code => { chosen = String(code) }">
+  <el-radio-group v-if="!showsAllFactors && file.factors.length > 1" :model-value="factor?.code" size="small" aria-label="曲线的因子"
+    @change="code => { chosenCode = String(code) }">
     <el-radio-button v-for="one in file.factors" :key="one.code" :value="one.code">{{ one.name }}</el-radio-button>
   </el-radio-group>
   <LoadState :load="load"><SeriesChart v-bind="chart" :height="280" /></LoadState>
   <p v-if="hours.length" class="hint">蓝色是待核实的小时。改选日期，可以放大曲线，只核实其中几天。</p>
-  <p v-if="first > startOf(from)" class="hint">曲线只画最后 {{ MOST_DAYS }} 天；更早的请在下面改选日期。</p>
+  <p v-if="startMillis > startOf(from)" class="hint">曲线只画最后 {{ MOST_DAYS }} 天；更早的请在下面改选日期。</p>
 </template>

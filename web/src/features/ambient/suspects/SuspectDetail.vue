@@ -12,18 +12,18 @@ import { minuteText, plainText } from '@/ui/format'
 import SuspectChart from './SuspectChart.vue'
 import { daysText, effectOf, verbOf } from './suspects'
 
-/** One station and cause: the curve, the decision on all or a part of what waits, and earlier decisions. */
+/** One station and cause: the curve, the decision on all or some of the pending hours, and earlier decisions. */
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [] }>()
 const session = useSession()
 const load = useLoad(() => get(`/api/site-suspects/${props.id}`))
 watch(() => props.id, () => void load.reload())
 
-const part = ref<{ from?: string, to?: string, codes: string[] }>({ codes: [] })
-watch(load.data, file => { part.value = { from: file?.matter.firstDay, to: file?.matter.lastDay, codes: [] } })
-const deciding = ref({ open: false, valid: true })
-const undoing = ref({ open: false, decisionId: '' })
-async function decided() {
+const selection = ref<{ from?: string, to?: string, codes: string[] }>({ codes: [] })
+watch(load.data, file => { selection.value = { from: file?.matter.firstDay, to: file?.matter.lastDay, codes: [] } })
+const decideForm = ref({ open: false, valid: true })
+const undoForm = ref({ open: false, decisionId: '' })
+async function onDecided() {
   await load.reload()
   if (!load.data.value?.matter.hours) emit('done')
 }
@@ -42,29 +42,30 @@ async function decided() {
           matter.state === 'waiting' ? `核实之前不计入${matter.county}的排名和考核。` : '这个站点不参与评价，不核实也不影响排名。' }}
       </p>
       <p class="hint">{{ data.rule }}</p>
-      <SuspectChart :key="matter.id" :file="data" :from="part.from ?? matter.firstDay" :to="part.to ?? matter.lastDay" />
+      <SuspectChart :key="matter.id" :file="data" :from="selection.from ?? matter.firstDay" :to="selection.to ?? matter.lastDay" />
       <p v-if="matter.hours && (data.blocked || !session.may('reviewData'))" class="hint">{{ data.blocked ?? '请有数据审核权限的同事核实。' }}</p>
       <div v-else-if="matter.hours" class="tools no-print">
-        <DayRange v-model:from="part.from" v-model:to="part.to" />
-        <el-select v-if="data.factors.length > 1" v-model="part.codes" multiple collapse-tags clearable placeholder="全部可疑因子" aria-label="要核实的因子">
+        <DayRange v-model:from="selection.from" v-model:to="selection.to" />
+        <el-select v-if="data.factors.length > 1" v-model="selection.codes" multiple collapse-tags clearable placeholder="全部可疑因子" aria-label="要核实的因子">
           <el-option v-for="one in data.factors" :key="one.code" :value="one.code" :label="one.name" />
         </el-select>
-        <el-button type="primary" @click="deciding = { open: true, valid: true }">确认有效</el-button>
-        <el-button @click="deciding = { open: true, valid: false }">判为无效</el-button>
+        <el-button type="primary" @click="decideForm = { open: true, valid: true }">确认有效</el-button>
+        <el-button @click="decideForm = { open: true, valid: false }">判为无效</el-button>
       </div>
       <h3 v-if="data.decisions.length">核实记录</h3>
       <p v-for="one in data.decisions" :key="one.id" :class="{ hint: one.undone }">
         {{ minuteText(one.at) }} {{ one.byName }}将{{ daysText(one) }}{{ one.factors }}的 {{ one.hours }} 个小时{{ verbOf(one.valid) }}：{{ plainText(one.reason) }}
         <template v-if="one.undone">（{{ plainText(one.undone) }}）</template>
-        <button v-else-if="!data.blocked && session.may('reviewData')" type="button" class="as-link" @click="undoing = { open: true, decisionId: one.id }">
+        <button v-else-if="!data.blocked && session.may('reviewData')" type="button" class="as-link" @click="undoForm = { open: true, decisionId: one.id }">
           撤销
         </button>
       </p>
     </div>
-    <RequestForm v-model:open="deciding.open" :path="`/api/site-suspects/${matter.id}/decide`" :title="`${plainText(matter.name)}的可疑数据`"
-      :verb="verbOf(deciding.valid)" :next="effectOf(deciding.valid)" :along="{ ...part, valid: deciding.valid, seenAt: data.seenAt }" @done="decided" />
-    <RequestForm v-model:open="undoing.open" :path="`/api/site-suspects/${matter.id}/undo`" title="撤销核实" verb="撤销核实" next="这些小时回到待核实。"
-      :along="{ decisionId: undoing.decisionId }" @done="load.reload()" />
+    <RequestForm v-model:open="decideForm.open" :path="`/api/site-suspects/${matter.id}/decide`" :title="`${plainText(matter.name)}的可疑数据`"
+      :verb="verbOf(decideForm.valid)" :next="effectOf(decideForm.valid)" :along="{ ...selection, valid: decideForm.valid, seenAt: data.seenAt }"
+      @done="onDecided" />
+    <RequestForm v-model:open="undoForm.open" :path="`/api/site-suspects/${matter.id}/undo`" title="撤销核实" verb="撤销核实" next="这些小时回到待核实。"
+      :along="{ decisionId: undoForm.decisionId }" @done="load.reload()" />
   </LoadState>
 </template>
 

@@ -4,7 +4,7 @@ import { words } from '@/api/words'
 import type { MorningSource } from '@/features/monitoring/morning/sources'
 import { dateText, today } from '@/ui/format'
 
-/** The stations' part of 今日核实: what keeps hours from a rank, and what was decided today. */
+/** The stations' part of 今日核实: pending matters that exclude hours from the ranking, and matters decided today. */
 export default {
   name: '站点数据',
   permission: 'readReports',

@@ -14,36 +14,36 @@ import { HOUR, pointsOf } from './curves'
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [id: string] }>()
 
-const blank = () => ({ siteId: '', factor: '', from: null as string | null, until: null as string | null, speed: null as number | null })
-const model = ref(blank())
+const blankForm = () => ({ siteId: '', factor: '', from: null as string | null, until: null as string | null, speed: null as number | null })
+const model = ref(blankForm())
 const sites = useLoad(() => get('/api/tracings/sites'), false)
 const site = computed(() => sites.data.value?.find(one => one.id === model.value.siteId))
 const factor = computed(() => site.value?.factors.find(one => one.code === model.value.factor))
 const curve = useLoad(async () => (site.value && factor.value ? get(`/api/tracings/sites/${site.value.id}/${factor.value.code}`) : []), false)
-watch(open, now => { if (now) { model.value = blank(); void sites.reload() } })
+watch(open, now => { if (now) { model.value = blankForm(); void sites.reload() } })
 watch(site, () => { if (!factor.value) model.value.factor = '' })
 watch([site, factor], () => void curve.reload())
 
 const series = computed(() => [{ key: 'site', name: factor.value?.name ?? '', unit: factor.value?.unit, points: pointsOf(curve.data.value ?? []) }])
-const chosen = computed(() => (model.value.from && model.value.until
+const chosenBands = computed(() => (model.value.from && model.value.until
   ? [{ kind: 'mark' as const, label: '溯源时段', from: toMillis(model.value.from), to: toMillis(model.value.until) }]
   : []))
-function drawn(from: number, to: number) {
+function onRangeDrawn(from: number, to: number) {
   model.value.from = isoText(Math.ceil(from / HOUR) * HOUR)
   model.value.until = isoText((Math.floor(to / HOUR) + 1) * HOUR)
 }
 
-const missing = { siteId: '请选择站点。', factor: '请选择因子。', from: '请选择开始时间。', until: '请选择结束时间。' }
+const requiredMessages = { siteId: '请选择站点。', factor: '请选择因子。', from: '请选择开始时间。', until: '请选择结束时间。' }
 const check = (now: typeof model.value) =>
-  Object.fromEntries(Object.entries(missing).filter(([key]) => !now[key as keyof typeof missing]).map(([key, fault]) => [key, [fault]]))
-let made = ''
+  Object.fromEntries(Object.entries(requiredMessages).filter(([key]) => !now[key as keyof typeof requiredMessages]).map(([key, fault]) => [key, [fault]]))
+let createdId = ''
 async function save() {
-  made = (await call('POST', '/api/tracings', { ...model.value, from: model.value.from!, until: model.value.until! })).id
+  createdId = (await call('POST', '/api/tracings', { ...model.value, from: model.value.from!, until: model.value.until! })).id
 }
 </script>
 
 <template>
-  <ActionDialog v-model="model" v-model:open="open" title="发起溯源" verb="溯源" wide :save="save" :check="check" @done="emit('done', made)">
+  <ActionDialog v-model="model" v-model:open="open" title="发起溯源" verb="溯源" wide :save="save" :check="check" @done="emit('done', createdId)">
     <div class="pair">
       <FormField v-slot="{ id }" field="siteId" label="站点" required>
         <el-select :id="id" v-model="model.siteId" filterable placeholder="请选择" no-data-text="辖区内暂无空气站或者河流断面">
@@ -58,7 +58,7 @@ async function save() {
     </div>
     <div v-if="factor && curve.data.value?.length">
       <p class="hint">在曲线上按住拖动，选出升高的那一段；更早的时段请在下面填写。</p>
-      <SeriesChart :series="series" :bands="chosen" :height="198" selectable @select="drawn" />
+      <SeriesChart :series="series" :bands="chosenBands" :height="198" selectable @select="onRangeDrawn" />
     </div>
     <p v-else-if="factor && !curve.loading.value" class="hint">这个因子最近没有小时值；更早的时段可以在下面填写。</p>
     <div class="pair">

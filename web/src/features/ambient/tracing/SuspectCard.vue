@@ -6,7 +6,7 @@ import { toneColours } from '@/ui/map/points'
 import StateTag from '@/ui/StateTag.vue'
 import { plainText } from '@/ui/format'
 
-/** One source of a tracing; the chosen one says what speaks for and against it. Its slot is what was done about it, or can be. */
+/** One suspect source of a tracing. The chosen card lists the reasons for and against suspicion. The slot shows the response taken or available. */
 const props = defineProps<{ suspect: Schemas['TraceSuspect'], rank?: number, chosen: boolean }>()
 const emit = defineEmits<{ choose: [] }>()
 const level = computed(() => words.SuspectLevel[props.suspect.level])

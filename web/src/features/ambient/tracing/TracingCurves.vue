@@ -6,7 +6,7 @@ import SeriesChart from '@/ui/SeriesChart.vue'
 import { toMillis } from '@/ui/format'
 import { HOUR, pointsOf } from './curves'
 
-/** The site's curve beside that of an outfall, which is moved on by the lag, and beside the other sites. */
+/** The site's curve beside an outfall's curve, shifted by the lag, and the median of the neighbouring sites. */
 const props = defineProps<{ tracing: Schemas['ListTracesRow'], report: Schemas['TraceReport'], suspect?: Schemas['TraceSuspect'] }>()
 
 const series = computed<ChartSeries[]>(() => {
@@ -19,18 +19,18 @@ const series = computed<ChartSeries[]>(() => {
     ...outfall
       ? [{
           key: 'outfall', name: `排放的${outfall.factorName}${outfall.lagHours ? `，后移${outfall.lagHours}小时` : ''}`,
-          // A unit of its own gives it an axis of its own.
+          // A distinct unit gives the outfall's series its own axis.
           unit: `排放口 ${outfall.unit}`, points: pointsOf(outfall.curve, outfall.lagHours).filter(([at]) => at >= range[0] && at <= range[1]),
         }]
       : [],
   ]
 })
-// A value stands at the beginning of its hour.
-const rise = computed(() =>
+// Each value is plotted at the start of its hour, so the band is shifted back by half an hour.
+const riseBands = computed(() =>
   [{ kind: 'mark' as const, label: '溯源时段', from: toMillis(props.tracing.fromAt) - HOUR / 2, to: toMillis(props.tracing.untilAt) - HOUR / 2 }])
 const limits = computed(() => (props.report.rise.threshold === null ? [] : [{ label: '升高线', value: Number(props.report.rise.threshold.toPrecision(3)) }]))
 </script>
 
 <template>
-  <SeriesChart :series="series" :bands="rise" :limits="limits" :height="290" />
+  <SeriesChart :series="series" :bands="riseBands" :limits="limits" :height="290" />
 </template>

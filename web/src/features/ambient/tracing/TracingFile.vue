@@ -29,24 +29,24 @@ const load = useLoad(async () => {
 })
 useLive(['tracings', 'tasks'], () => void load.reload())
 
-const picked = ref<string>()
-watch(() => page.route.query.suspect, asked => { if (typeof asked === 'string') picked.value = asked }, { immediate: true })
-const chosen = computed(() => {
+const pickedId = ref<string>()
+watch(() => page.route.query.suspect, suspectId => { if (typeof suspectId === 'string') pickedId.value = suspectId }, { immediate: true })
+const chosenSuspect = computed(() => {
   const report = load.data.value?.report
-  return report && ([...report.suspects, ...report.cleared].find(one => one.enterpriseId === picked.value) ?? report.suspects[0])
+  return report && ([...report.suspects, ...report.cleared].find(one => one.enterpriseId === pickedId.value) ?? report.suspects[0])
 })
 const mayRespond = computed(() => load.data.value?.next.some(one => one.act === 'respond'))
 
-const [concluding, sending] = [ref(false), ref(false)]
-async function press(key: string) {
-  if (key === 'conclude') concluding.value = true
+const [isConcludeOpen, isSending] = [ref(false), ref(false)]
+async function onAction(key: string) {
+  if (key === 'conclude') isConcludeOpen.value = true
   else await perform(() => take(`/api/tracings/${id}`, key, load.data.value!.version), '已重新溯源').then(load.reload)
 }
 async function respond(enterpriseId: string) {
-  sending.value = true
+  isSending.value = true
   await perform(() => call('POST', `/api/tracings/${id}/respond`, { version: load.data.value!.version, enterpriseId }), '已发起任务')
   await load.reload()
-  sending.value = false
+  isSending.value = false
 }
 </script>
 
@@ -54,7 +54,7 @@ async function respond(enterpriseId: string) {
   <LoadState :load="load">
     <template #default="{ data: { thing, report, beyond, responses, next, steps, version } }">
       <DetailPage :title="`${thing.siteName} ${thing.factorName}溯源`" :subtitle="`${thing.number} · ${stretchText(thing.fromAt, thing.untilAt)}`"
-        :state="words.TraceState[thing.state]" :acts="actionButtons(next.filter(one => one.act !== 'respond'))" :sections="[]" @act="press" />
+        :state="words.TraceState[thing.state]" :acts="actionButtons(next.filter(one => one.act !== 'respond'))" :sections="[]" @act="onAction" />
       <div class="tracing">
         <section class="card verdict" aria-label="升高情况">
           <p class="said"><StateTag v-bind="words.RiseExtent[thing.extent]" /> {{ report.rise.words }}</p>
@@ -63,24 +63,24 @@ async function respond(enterpriseId: string) {
         </section>
         <div class="column">
           <section class="card stack" aria-label="来向">
-            <TracingMap :selected="chosen?.enterpriseId" :report="report" :division="thing.division" :site-name="thing.siteName"
-              @update:selected="one => { picked = one }" />
+            <TracingMap :selected="chosenSuspect?.enterpriseId" :report="report" :division="thing.division" :site-name="thing.siteName"
+              @update:selected="one => { pickedId = one }" />
             <WindHours v-if="report.wind.length" :hours="report.wind" />
           </section>
           <section class="card">
-            <h2>曲线对照<small v-if="chosen">{{ plainText(chosen.name) }}{{ chosen.outfall ? '' : '没有可以对照的排放数据' }}</small></h2>
-            <TracingCurves :tracing="thing" :report="report" :suspect="chosen" />
+            <h2>曲线对照<small v-if="chosenSuspect">{{ plainText(chosenSuspect.name) }}{{ chosenSuspect.outfall ? '' : '没有可以对照的排放数据' }}</small></h2>
+            <TracingCurves :tracing="thing" :report="report" :suspect="chosenSuspect" />
           </section>
         </div>
         <div class="column">
           <section class="card stack">
             <h2>嫌疑源<small>得分只排出核查的先后，不是违法的证据</small></h2>
             <ol v-if="report.suspects.length" class="stack">
-              <SuspectCard v-for="(one, at) in report.suspects" :key="one.enterpriseId" :suspect="one" :rank="at + 1" :chosen="one === chosen"
-                @choose="picked = one.enterpriseId">
-                <template v-if="responses[one.enterpriseId] || (mayRespond && one === chosen)" #default>
+              <SuspectCard v-for="(one, at) in report.suspects" :key="one.enterpriseId" :suspect="one" :rank="at + 1" :chosen="one === chosenSuspect"
+                @choose="pickedId = one.enterpriseId">
+                <template v-if="responses[one.enterpriseId] || (mayRespond && one === chosenSuspect)" #default>
                   <ResponseLine v-if="responses[one.enterpriseId]" :response="responses[one.enterpriseId]!" />
-                  <el-button v-if="mayRespond && one === chosen && (responses[one.enterpriseId]?.calledOff ?? true)" type="primary" :loading="sending"
+                  <el-button v-if="mayRespond && one === chosenSuspect && (responses[one.enterpriseId]?.calledOff ?? true)" type="primary" :loading="isSending"
                     @click="respond(one.enterpriseId)">
                     发起快速响应任务
                   </el-button>
@@ -94,8 +94,8 @@ async function respond(enterpriseId: string) {
             <template v-if="report.cleared.length">
               <h2>同期也升高，但不在来向上</h2>
               <ul class="stack">
-                <SuspectCard v-for="one in report.cleared" :key="one.enterpriseId" :suspect="one" :chosen="one === chosen"
-                  @choose="picked = one.enterpriseId" />
+                <SuspectCard v-for="one in report.cleared" :key="one.enterpriseId" :suspect="one" :chosen="one === chosenSuspect"
+                  @choose="pickedId = one.enterpriseId" />
               </ul>
             </template>
           </section>
@@ -109,7 +109,7 @@ async function respond(enterpriseId: string) {
           <section class="card stack"><h2>办理记录</h2><HistoryList :entries="historyOf(steps)" /></section>
         </div>
       </div>
-      <RequestForm v-model:open="concluding" :path="`/api/tracings/${id}/conclude`" title="办结" verb="办结" :along="{ version }" @done="load.reload()"
+      <RequestForm v-model:open="isConcludeOpen" :path="`/api/tracings/${id}/conclude`" title="办结" verb="办结" :along="{ version }" @done="load.reload()"
         @stale="load.reload()" />
     </template>
   </LoadState>

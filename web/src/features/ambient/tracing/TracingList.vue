@@ -4,9 +4,9 @@ import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
 import BeginTracing from './BeginTracing.vue'
 
-/** Rises at air stations and river sections, and whom each points at. */
+/** Rises in concentration at air stations and river sections, and the suspects of each. */
 const session = useSession()
-const asking = ref(false)
+const isFormOpen = ref(false)
 </script>
 
 <template>
@@ -14,8 +14,8 @@ const asking = ref(false)
     :empty="{ title: '暂无溯源', detail: '空气站或者河流断面明显升高时，系统按风向、河流和排放数据排出嫌疑源；也可以自己选站点和时段发起。' }">
     <template #actions>
       <template v-if="session.may('checkOrders')">
-        <el-button type="primary" @click="asking = true">发起溯源</el-button>
-        <BeginTracing v-model:open="asking" @done="id => $router.push(`/tracings/${id}`)" />
+        <el-button type="primary" @click="isFormOpen = true">发起溯源</el-button>
+        <BeginTracing v-model:open="isFormOpen" @done="id => $router.push(`/tracings/${id}`)" />
       </template>
     </template>
   </ListPage>

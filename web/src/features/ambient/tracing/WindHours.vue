@@ -3,9 +3,9 @@ import type { Schemas } from '@/api/served'
 import { compass } from '@/features/registry/map/wind'
 import { minuteText, numberText } from '@/ui/format'
 
-/** The wind hour by hour; an arrow points where it blew. Hours that were not weighed are pale. */
+/** The wind hour by hour; each arrow points downwind. Hours that the tracing did not consider are pale. */
 defineProps<{ hours: readonly Schemas['TraceWind'][] }>()
-const said = ({ calm, from }: Schemas['TraceWind']) => (calm ? '静风' : from === null ? '无风向' : `${compass[Math.round(from / 45) % 8]}风`)
+const describeWind = ({ calm, from }: Schemas['TraceWind']) => (calm ? '静风' : from === null ? '无风向' : `${compass[Math.round(from / 45) % 8]}风`)
 </script>
 
 <template>
@@ -16,7 +16,7 @@ const said = ({ calm, from }: Schemas['TraceWind']) => (calm ? '静风' : from =
         <circle v-else r="6" :stroke-dasharray="hour.calm ? undefined : '2 2'" />
       </svg>
       <div>
-        <b>{{ minuteText(hour.at).slice(11) }} {{ said(hour) }}</b>
+        <b>{{ minuteText(hour.at).slice(11) }} {{ describeWind(hour) }}</b>
         <span>{{ hour.speed === null ? '无风速' : `${numberText(hour.speed, 1)} 米/秒` }}</span>
       </div>
     </li>

@@ -5,26 +5,27 @@ import { get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
 
-/** Draws up one hand-over list of those among some volumes whose package is ready. */
+/** Creates one hand-over list from those of the given volumes whose package is ready. */
 const props = defineProps<{ rows: readonly { id: string, state: string }[] }>()
 const emit = defineEmits<{ done: [] }>()
 const [router, session] = [useRouter(), useSession()]
-const ready = computed(() => props.rows.filter(row => row.state === 'packed' || row.state === 'returned').map(row => row.id))
+const readyIds = computed(() => props.rows.filter(row => row.state === 'packed' || row.state === 'returned').map(row => row.id))
 const open = ref(false)
 const archive = ref('')
 
-async function ask() {
+async function openForm() {
   archive.value = await get('/api/archive-fonds').then(fonds => fonds.archive, () => '')
   open.value = true
 }
-function done(answer: unknown) {
+function onCreated(answer: unknown) {
   emit('done')
   void router.push(`/archive-transfers/${(answer as { id: string }).id}`)
 }
 </script>
 
 <template>
-  <el-button v-if="ready.length && session.may('closeCases')" type="primary" @click="ask">移交{{ rows.length > 1 ? `（${ready.length}）` : '' }}</el-button>
-  <RequestForm v-model:open="open" path="/api/archive-transfers" :title="`移交 ${ready.length} 卷档案`" verb="生成移交清单" :given="{ archive }"
-    :along="{ volumeIds: ready }" next="然后下载清单和档案包，交给接收单位。" @done="done" />
+  <el-button v-if="readyIds.length && session.may('closeCases')" type="primary"
+    @click="openForm">移交{{ rows.length > 1 ? `（${readyIds.length}）` : '' }}</el-button>
+  <RequestForm v-model:open="open" path="/api/archive-transfers" :title="`移交 ${readyIds.length} 卷档案`" verb="生成移交清单" :given="{ archive }"
+    :along="{ volumeIds: readyIds }" next="然后下载清单和档案包，交给接收单位。" @done="onCreated" />
 </template>

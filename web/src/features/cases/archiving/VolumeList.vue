@@ -11,7 +11,7 @@ import TransferButton from './TransferButton.vue'
 
 const session = useSession()
 const { data: fonds, reload: readFonds } = useLoad(() => get('/api/archive-fonds'))
-const setting = ref(false)
+const isFormOpen = ref(false)
 </script>
 
 <template>
@@ -20,8 +20,8 @@ const setting = ref(false)
     <template #actions>
       <span v-if="fonds" class="hint">{{ fonds.code ? `全宗号 ${fonds.code}` : '执法机构负责人设置全宗号以后，档号自动编排' }}</span>
       <template v-if="fonds && session.may('dispatchTasks')">
-        <el-button :type="fonds.code ? 'default' : 'primary'" @click="setting = true">设置全宗号</el-button>
-        <RequestForm v-model:open="setting" path="/api/archive-fonds" title="设置全宗号" verb="保存" :given="{ ...fonds }" :along="{ version: fonds.version }"
+        <el-button :type="fonds.code ? 'default' : 'primary'" @click="isFormOpen = true">设置全宗号</el-button>
+        <RequestForm v-model:open="isFormOpen" path="/api/archive-fonds" title="设置全宗号" verb="保存" :given="{ ...fonds }" :along="{ version: fonds.version }"
           next="已经编定的档号不变。" @done="readFonds()" @stale="readFonds()" />
       </template>
     </template>

@@ -9,7 +9,7 @@ import { useLoad } from '@/ui/useLoad'
 import { minuteText, plainText, sizeText } from '@/ui/format'
 import TransferButton from './TransferButton.vue'
 
-/** The packages of a case with their reports and receipts. On the page of the case it is brief: the newest, without the report. */
+/** The archive packages of a case with their reports and receipts. With `brief`, as on the case page, only the newest is shown, without its report. */
 const props = defineProps<{ caseId: string, brief?: boolean }>()
 const session = useSession()
 const load = useLoad(() => get(`/api/cases/${props.caseId}/volume`))

@@ -4,31 +4,31 @@ import { useRouter } from 'vue-router'
 import { download, downloadInSteps } from '@/api/client'
 import { perform } from '@/ui/feedback'
 
-/** Saves the file of a case in one of its forms, and says how far the binding has come. */
+/** Downloads the case file in one of its formats, and shows the progress of binding. */
 const props = defineProps<{ id: string, /** On the page of the file itself. */ large?: boolean }>()
 const router = useRouter()
-const busy = ref('')
+const progressText = ref('')
 const kind: string = 'case'
-const tell = (done: number, total: number) => { busy.value = done < total ? `正在排版 ${done}/${total} 份` : '正在编目装订…' }
-const saves = {
-  pdf: () => downloadInSteps(`/api/cases/${props.id}/dossier/pdf`, tell),
-  court: () => downloadInSteps(`/api/cases/${props.id}/dossier/court`, tell),
+const showProgress = (done: number, total: number) => { progressText.value = done < total ? `正在排版 ${done}/${total} 份` : '正在编目装订…' }
+const downloads = {
+  pdf: () => downloadInSteps(`/api/cases/${props.id}/dossier/pdf`, showProgress),
+  court: () => downloadInSteps(`/api/cases/${props.id}/dossier/court`, showProgress),
   zip: () => download(`/api/cases/${props.id}/dossier`),
   bundle: () => download(`/api/evidence/${kind}/${props.id}/bundle`),
 }
 
-async function choose(what: keyof typeof saves | 'page') {
+async function onCommand(what: keyof typeof downloads | 'page') {
   if (what === 'page') return void router.push(`/cases/${props.id}/dossier`)
-  busy.value = '正在生成…'
-  await perform(saves[what], '已下载')
-  busy.value = ''
+  progressText.value = '正在生成…'
+  await perform(downloads[what], '已下载')
+  progressText.value = ''
 }
 </script>
 
 <template>
-  <el-dropdown split-button :size="large ? 'default' : 'small'" :type="large ? 'primary' : 'default'" :disabled="busy !== ''" @click="choose('pdf')"
-    @command="choose">
-    <span aria-live="polite">{{ busy || '下载案卷' }}</span>
+  <el-dropdown split-button :size="large ? 'default' : 'small'" :type="large ? 'primary' : 'default'" :disabled="progressText !== ''" @click="onCommand('pdf')"
+    @command="onCommand">
+    <span aria-live="polite">{{ progressText || '下载案卷' }}</span>
     <template #dropdown>
       <el-dropdown-menu>
         <el-dropdown-item v-if="!large" command="page">卷内目录和存证核对</el-dropdown-item>

@@ -10,13 +10,13 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import { sendAssignment } from './assign'
 
-/** One document of the local government usually assigns many causes. Each gets a draft with it, which a second person confirms. */
+/** One document of the local government usually assigns many causes. Each cause gets a draft with that document, which a second person confirms. */
 const open = defineModel<boolean>({ required: true })
 const divisions = useDivisions()
 const causes = useLoad(() => get('/api/causes', { state: 'assignable', size: 200 }))
-const all = computed(() => causes.data.value?.items ?? [])
+const causeRows = computed(() => causes.data.value?.items ?? [])
 const form = ref({ document: '', area: divisions.home?.division ?? null, from: null as string | null, codes: [] as string[] })
-const sent = ref<string[]>([])
+const sentCodes = ref<string[]>([])
 
 const check = (model: typeof form.value) => ({
   document: model.document.trim().length < 4 ? ['请写明文件的名称、文号和条款。'] : undefined,
@@ -25,7 +25,7 @@ const check = (model: typeof form.value) => ({
   codes: model.codes.length ? undefined : ['请勾选这份文件交给生态环境部门的案由。'],
 })
 
-// A cause that was sent loses its tick, so that a second try goes on with the rest.
+// Each cause is unticked once sent, so that a retry continues with the rest.
 async function save() {
   const { document, area, from } = form.value
   for (const code of [...form.value.codes]) {
@@ -33,7 +33,7 @@ async function save() {
       const { status, code: why, title, detail } = asProblem(thrown)
       throw new Problem(status, why, `${code} ${title}`, detail)
     })
-    sent.value.push(code)
+    sentCodes.value.push(code)
     form.value.codes = form.value.codes.filter(each => each !== code)
   }
 }
@@ -48,9 +48,9 @@ async function save() {
     <FormField v-slot="{ id }" field="from" label="施行日期" required>
       <el-date-picker :id="id" v-model="form.from" type="date" value-format="YYYY-MM-DD" :value-on-clear="null" />
     </FormField>
-    <FormField v-slot="{ id }" field="codes" label="交给生态环境部门的案由" :hint="sent.length ? `已送确认 ${sent.length} 个` : undefined" required>
+    <FormField v-slot="{ id }" field="codes" label="交给生态环境部门的案由" :hint="sentCodes.length ? `已送确认 ${sentCodes.length} 个` : undefined" required>
       <el-checkbox-group :id="id" v-model="form.codes" class="causes">
-        <el-checkbox v-for="one in all" :key="one.id" :value="one.id" :disabled="sent.includes(one.id) || Boolean(one.draft)">
+        <el-checkbox v-for="one in causeRows" :key="one.id" :value="one.id" :disabled="sentCodes.includes(one.id) || Boolean(one.draft)">
           {{ one.id }} {{ plainText(one.name) }}{{ one.draft ? '（已有草案）' : '' }}
         </el-checkbox>
       </el-checkbox-group>

@@ -8,7 +8,7 @@ import type { Entry } from './cause'
 defineProps<{ editing: boolean }>()
 const list = defineModel<Entry['assignments']>({ required: true })
 const divisions = useDivisions()
-const day = { 'type': 'date', 'value-format': 'YYYY-MM-DD', 'value-on-clear': null } as const
+const dateProps = { 'type': 'date', 'value-format': 'YYYY-MM-DD', 'value-on-clear': null } as const
 </script>
 
 <template>
@@ -22,8 +22,8 @@ const day = { 'type': 'date', 'value-format': 'YYYY-MM-DD', 'value-on-clear': nu
       <div v-if="editing" class="line">
         <el-input v-model="one.document" maxlength="300" placeholder="名称、文号和条款，如《某市大气污染防治职责分工》（某政发〔2026〕5号）第三条" aria-label="分工的文件" />
         <DivisionSelect v-model="one.area" above aria-label="适用区域" />
-        <el-date-picker v-model="one.from" v-bind="day" placeholder="施行日期" aria-label="施行日期" />
-        <el-date-picker v-model="one.until" v-bind="day" placeholder="最后一日，可不填" aria-label="最后一日" />
+        <el-date-picker v-model="one.from" v-bind="dateProps" placeholder="施行日期" aria-label="施行日期" />
+        <el-date-picker v-model="one.until" v-bind="dateProps" placeholder="最后一日，可不填" aria-label="最后一日" />
         <button type="button" class="as-link" @click="list.splice(at, 1)">删除</button>
       </div>
       <p v-else>{{ plainText(one.document) }} <span class="hint">{{ one.from }} 至 {{ one.until ?? '今' }}</span></p>

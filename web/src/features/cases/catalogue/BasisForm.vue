@@ -7,7 +7,7 @@ import { plainText } from '@/ui/format'
 import type { Basis } from './cause'
 import ConditionEdit from './ConditionEdit.vue'
 
-/** What holds for all tiers of one basis. */
+/** The fields shared by all tiers of one legal basis. */
 const props = defineProps<{ editing: boolean, regimes: Readonly<Record<string, string>>, area: string | null | undefined, tier: number }>()
 const basis = defineModel<Basis>({ required: true })
 
@@ -22,8 +22,8 @@ const facts = computed(() => {
 })
 
 const causes = shallowRef<readonly { id: string, name: string }[]>([])
-const find = (q: string) => { void get('/api/causes', { q, size: 20 }).then(page => { causes.value = page.items }, () => {}) }
-const day = { 'type': 'date', 'value-format': 'YYYY-MM-DD', 'value-on-clear': null } as const
+const searchCauses = (q: string) => { void get('/api/causes', { q, size: 20 }).then(page => { causes.value = page.items }, () => {}) }
+const dateProps = { 'type': 'date', 'value-format': 'YYYY-MM-DD', 'value-on-clear': null } as const
 </script>
 
 <template>
@@ -35,13 +35,13 @@ const day = { 'type': 'date', 'value-format': 'YYYY-MM-DD', 'value-on-clear': nu
       <DivisionSelect :id="id" v-model="basis.area" above />
     </FormField>
     <FormField v-slot="{ id }" field="from" label="施行日期" :required="basis.regime === 'local'">
-      <el-date-picker :id="id" v-model="basis.from" v-bind="day" />
+      <el-date-picker :id="id" v-model="basis.from" v-bind="dateProps" />
     </FormField>
     <FormField v-slot="{ id }" field="until" label="最后一日">
-      <el-date-picker :id="id" v-model="basis.until" v-bind="day" placeholder="废止或者修改时填" />
+      <el-date-picker :id="id" v-model="basis.until" v-bind="dateProps" placeholder="废止或者修改时填" />
     </FormField>
     <FormField v-if="basis.until" v-slot="{ id }" field="successor" label="此后按哪个案由处罚">
-      <el-select :id="id" v-model="basis.successor" filterable remote :remote-method="find" clearable :value-on-clear="null" placeholder="本案由的新依据">
+      <el-select :id="id" v-model="basis.successor" filterable remote :remote-method="searchCauses" clearable :value-on-clear="null" placeholder="本案由的新依据">
         <el-option value="none" label="不再处罚" />
         <el-option v-if="basis.successor && successor !== 'none'" :value="basis.successor" :label="`案由 ${successor}`" />
         <el-option v-for="one in causes.filter(cause => cause.id !== basis.successor)" :key="one.id" :value="one.id" :label="`${one.id} ${one.name}`" />

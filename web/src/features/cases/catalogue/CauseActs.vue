@@ -11,7 +11,7 @@ import { plainText } from '@/ui/format'
 import type { Reading } from './cause'
 import ChangeTable from './ChangeTable.vue'
 
-/** Sending, confirming and giving up a draft, with what it changes beside the form. */
+/** Buttons to submit, confirm or withdraw a draft; the dialog shows the draft's changes beside the form. */
 const props = defineProps<{
   draft: Schemas['ReadCauseEdition']
   next: readonly NextAction[]
@@ -21,7 +21,7 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ done: [key: string] }>()
 
-const asks: Record<string, { label: string, hint: string }> = {
+const reasonPrompts: Record<string, { label: string, hint: string }> = {
   submit: { label: '增改理由', hint: '例如：省条例已施行；第三款的一档漏了。' },
   confirm: { label: '核对意见', hint: '写明对照的是哪一份原文。确认后立即可以选用；在办案件不自动改，承办人会收到提醒。' },
   sendBack: { label: '修改意见', hint: '再送来时，只须看退回后改动的地方。' },
@@ -31,15 +31,15 @@ const acts = computed(() => actionButtons(props.next, {
   submit: { primary: true, refused: props.reading.faults.length ? `还有 ${props.reading.faults.length} 处要补全或者改正。` : undefined },
   confirm: { primary: true }, withdraw: { danger: true },
 }))
-const differs = computed(() => [...new Set(props.reading.checks.filter(one => one.result === 'differs').map(one => one.says))])
-const unloaded = computed(() => [...new Set(props.reading.checks.filter(one => one.result === 'notLoaded').map(one => one.cited))])
+const mismatches = computed(() => [...new Set(props.reading.checks.filter(one => one.result === 'differs').map(one => one.says))])
+const unloadedCites = computed(() => [...new Set(props.reading.checks.filter(one => one.result === 'notLoaded').map(one => one.cited))])
 
 const open = ref(false)
 const form = ref({ key: '', version: 0, reason: '', despiteText: false })
 const word = computed(() => props.next.find(one => one.act === form.value.key)?.word ?? '')
 const path = computed(() => `/api/cause-drafts/${props.draft.id}`)
 
-async function press(key: string) {
+async function onAction(key: string) {
   const version = await props.settled()
   if (version === undefined) return
   if (key === 'recall') {
@@ -60,17 +60,17 @@ function send() {
 </script>
 
 <template>
-  <ActionButtons :acts="acts" @act="press" />
+  <ActionButtons :acts="acts" @act="onAction" />
   <ActionDialog v-model="form" v-model:open="open" :title="word" :verb="word" :save="send" @done="emit('done', form.key)">
     <template v-if="form.key !== 'withdraw'">
-      <el-alert v-if="unloaded.length" type="warning" :closable="false" title="这些条款的原文没有导入，系统没有核对，请对照正式文本"
-        :description="plainText(unloaded.slice(0, 6).join('；')) + (unloaded.length > 6 ? '等' : '')" />
-      <el-alert v-for="says in differs" :key="says" type="error" :closable="false" :title="plainText(says)" />
+      <el-alert v-if="unloadedCites.length" type="warning" :closable="false" title="这些条款的原文没有导入，系统没有核对，请对照正式文本"
+        :description="plainText(unloadedCites.slice(0, 6).join('；')) + (unloadedCites.length > 6 ? '等' : '')" />
+      <el-alert v-for="says in mismatches" :key="says" type="error" :closable="false" :title="plainText(says)" />
     </template>
-    <FormField v-slot="{ id }" field="reason" :label="asks[form.key]?.label ?? '理由'" :hint="asks[form.key]?.hint" required>
+    <FormField v-slot="{ id }" field="reason" :label="reasonPrompts[form.key]?.label ?? '理由'" :hint="reasonPrompts[form.key]?.hint" required>
       <el-input :id="id" v-model="form.reason" type="textarea" :rows="3" maxlength="500" />
     </FormField>
-    <FormField v-if="form.key === 'confirm' && differs.length" v-slot="{ id }" field="despiteText" label="与导入的原文不一致">
+    <FormField v-if="form.key === 'confirm' && mismatches.length" v-slot="{ id }" field="despiteText" label="与导入的原文不一致">
       <el-checkbox :id="id" v-model="form.despiteText">我已对照正式文本，草案无误</el-checkbox>
     </FormField>
     <template #beside><div class="changes" tabindex="0"><ChangeTable :changes="reading.changes" before="在用的" after="草案" /></div></template>

@@ -4,15 +4,15 @@ import { call } from '@/api/client'
 import { usePage } from '@/frame/usePage'
 import { perform } from '@/ui/feedback'
 
-/** Where the inbox sends the legal desk when a case rests on a typed basis. */
+/** The page that the inbox opens for the legal desk when a case uses a legal basis typed in by hand. */
 const page = usePage()
 const router = useRouter()
 const caseId = page.param('id')
 
-async function begin() {
-  const begun = await perform(() => call('POST', '/api/cause-drafts', { caseId }))
-  if (!begun) return
-  await router.push(`/causes/${begun.code}`)
+async function createDraft() {
+  const draft = await perform(() => call('POST', '/api/cause-drafts', { caseId }))
+  if (!draft) return
+  await router.push(`/causes/${draft.code}`)
   await page.close()
 }
 </script>
@@ -22,7 +22,7 @@ async function begin() {
     <h1>把自填依据加入案由库</h1>
     <p>承办人在<RouterLink :to="`/cases/${caseId}`">这个案件</RouterLink>里自己填写了处罚依据。入库以后，同样的案件可以直接选用；这个案件仍按自填的依据办理。</p>
     <p>案由库里已有同一行为的案由的，请<RouterLink to="/causes">找到它</RouterLink>，加一条依据。没有的，以承办人填写的条款和幅度为底稿新增：</p>
-    <el-button type="primary" @click="begin">据此新增案由</el-button>
+    <el-button type="primary" @click="createDraft">据此新增案由</el-button>
   </section>
 </template>
 

@@ -10,27 +10,27 @@ import { plainText } from '@/ui/format'
 import AssignCauses from './AssignCauses.vue'
 
 const router = useRouter()
-const keeps = useSession().may('confirmRules')
-const missed = useLoad(() => get('/api/cause-search/missed'), keeps)
-const assigning = ref(false)
+const canEdit = useSession().may('confirmRules')
+const missedSearches = useLoad(() => get('/api/cause-search/missed'), canEdit)
+const isAssignOpen = ref(false)
 const list = ref<{ reload: () => Promise<void> }>()
 
-async function begin() {
-  const begun = await perform(() => call('POST', '/api/cause-drafts', {}))
-  if (begun) await router.push(`/causes/${begun.code}`)
+async function createDraft() {
+  const draft = await perform(() => call('POST', '/api/cause-drafts', {}))
+  if (draft) await router.push(`/causes/${draft.code}`)
 }
 </script>
 
 <template>
   <ListPage ref="list" name="causes" path="/api/causes" search-for="名称、俗称、编号、条款" :row-path="row => `/causes/${row.id}`">
     <template #actions>
-      <el-button v-if="keeps" @click="assigning = true">登记职责分工</el-button>
-      <AssignCauses v-if="assigning" v-model="assigning" @update:model-value="list?.reload()" />
-      <el-button v-if="keeps" type="primary" @click="begin">新增案由</el-button>
+      <el-button v-if="canEdit" @click="isAssignOpen = true">登记职责分工</el-button>
+      <AssignCauses v-if="isAssignOpen" v-model="isAssignOpen" @update:model-value="list?.reload()" />
+      <el-button v-if="canEdit" type="primary" @click="createDraft">新增案由</el-button>
     </template>
     <template #above>
-      <p v-if="missed.data.value?.items.length" class="hint missed">
-        有人搜过却没有找到案由：{{ plainText(missed.data.value.items.slice(0, 8).map(one => one.words).join('、')) }}。打开它所指的案由，在“常用名称”里加入。
+      <p v-if="missedSearches.data.value?.items.length" class="hint missed">
+        有人搜过却没有找到案由：{{ plainText(missedSearches.data.value.items.slice(0, 8).map(one => one.words).join('、')) }}。打开它所指的案由，在“常用名称”里加入。
       </p>
     </template>
   </ListPage>

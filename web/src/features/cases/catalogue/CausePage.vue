@@ -24,7 +24,7 @@ import TierTable from './TierTable.vue'
 import TrialDecision from './TrialDecision.vue'
 import { useCause } from './useCause'
 
-/** One cause beside its articles: to read, to draft the next version, or to confirm that. */
+/** One cause beside its articles: for reading it, drafting its next version, or confirming that draft. */
 const page = usePage(() => entry.value?.name || '新案由')
 const code = page.param('code')
 const router = useRouter()
@@ -49,13 +49,13 @@ const verdict = computed(() => {
     : { word: '有的原文没有导入，未核对', tone: 'near' } as const
 })
 
-async function begin(from: number | null = null) {
+async function createDraft(from: number | null = null) {
   await perform(() => call('POST', '/api/cause-drafts', { code, from }))
   await show()
 }
 
 async function addWords(added: string[]) {
-  if (!draft.value) await begin()
+  if (!draft.value) await createDraft()
   if (editing.value && entry.value) entry.value.words = [...new Set([...entry.value.words, ...added])]
 }
 
@@ -76,37 +76,37 @@ async function removeBasis() {
   if (await confirmAction('只有填错的依据才删除。法规废止或者修改的，请填写最后一日，以前的行为还要用它。', '删除')) entry.value?.bases.splice(chosen.value.basis, 1)
 }
 
-async function use(kind: Use, selected: string, cited: string) {
-  const [whole, part] = [basis.value, kind === 'newTier' ? newTier() : tier.value]
-  if (!whole || !part) return
+async function applySelection(kind: Use, selected: string, cited: string) {
+  const [targetBasis, targetTier] = [basis.value, kind === 'newTier' ? newTier() : tier.value]
+  if (!targetBasis || !targetTier) return
   if (kind === 'duty' || kind === 'penalty') {
-    (chosen.value.tier === 0 && part[kind] === null ? whole : part)[kind] = cited
+    (chosen.value.tier === 0 && targetTier[kind] === null ? targetBasis : targetTier)[kind] = cited
     return
   }
-  const said = await perform(() => get('/api/cause-drafts/selection', { words: selected.slice(0, 300) }))
-  if (!said) return
-  // Words from another paragraph than that of the tier bring their own citation.
-  const home = part.penalty || whole.penalty
-  const elsewhere = home && !home.startsWith(cited) ? cited : null
-  if (kind === 'further') for (const one of said.further) one.article = elsewhere
-  if (!fill(part, kind, said as Whole<typeof said>)) {
+  const parsedSelection = await perform(() => get('/api/cause-drafts/selection', { words: selected.slice(0, 300) }))
+  if (!parsedSelection) return
+  // Text selected outside the paragraph that the tier cites gets its own citation.
+  const tierCitation = targetTier.penalty || targetBasis.penalty
+  const ownCitation = tierCitation && !tierCitation.startsWith(cited) ? cited : null
+  if (kind === 'further') for (const one of parsedSelection.further) one.article = ownCitation
+  if (!fill(targetTier, kind, parsedSelection as Whole<typeof parsedSelection>)) {
     const what = kind === 'further' ? '写着没收、吊销、责令停业等的文字' : '一个罚款幅度，例如“处二万元以上十万元以下的罚款”'
     showProblem(new Problem(422, 'selection-unread', `请只选中${what}；读不出的请直接填写`))
     return
   }
-  if (!whole.penalty) whole.penalty = cited
-  if (kind === 'persons' && part.persons) part.persons.penalty = elsewhere
-  if (kind === 'newTier') part.penalty = elsewhere
-  if (kind === 'newTier') chosen.value = { basis: chosen.value.basis, tier: whole.tiers.push(part) - 1 }
+  if (!targetBasis.penalty) targetBasis.penalty = cited
+  if (kind === 'persons' && targetTier.persons) targetTier.persons.penalty = ownCitation
+  if (kind === 'newTier') targetTier.penalty = ownCitation
+  if (kind === 'newTier') chosen.value = { basis: chosen.value.basis, tier: targetBasis.tiers.push(targetTier) - 1 }
 }
 
-async function settled() {
+async function saveForAction() {
   await save()
   return unsaved.value ? undefined : saved.value.version
 }
 
-async function acted(key: string) {
-  // Nothing is left of a new cause whose only draft was given up.
+async function onActionDone(key: string) {
+  // A new cause no longer exists once its only draft is withdrawn.
   if (key === 'withdraw' && !load.data.value?.shipped && shown.value?.number === 1) {
     await router.push('/causes')
     await page.close()
@@ -143,10 +143,10 @@ async function acted(key: string) {
             <el-option v-for="one in data.versions" :key="one.id" :value="one.number" :label="`本局第 ${one.number} 版${one === draft ? '草案' : ''}`" />
           </el-select>
           <TrialDecision :code="code" :number="data.shown" :place="chosen" :save="save" />
-          <CauseActs v-if="draft && shown === draft" :draft="draft" :next="data.next" :reading="reading" :settled="settled" @done="acted" />
+          <CauseActs v-if="draft && shown === draft" :draft="draft" :next="data.next" :reading="reading" :settled="saveForAction" @done="onActionDone" />
           <template v-else-if="data.keeps && !draft && !data.enacting">
-            <el-button v-if="data.shown === null" type="primary" @click="begin()">修改</el-button>
-            <el-button v-else @click="begin(data.shown)">起草恢复到这一版</el-button>
+            <el-button v-if="data.shown === null" type="primary" @click="createDraft()">修改</el-button>
+            <el-button v-else @click="createDraft(data.shown)">起草恢复到这一版</el-button>
           </template>
           <p v-if="data.refused" class="hint whole">{{ data.refused }}</p>
           <p v-if="problem" class="whole fault" role="alert">
@@ -156,7 +156,7 @@ async function acted(key: string) {
           </p>
         </header>
         <div class="body">
-          <StatutePane v-if="basis" :basis="basis" :chosen="chosen" :reading="reading" :editing="editing" @use="use" />
+          <StatutePane v-if="basis" :basis="basis" :chosen="chosen" :reading="reading" :editing="editing" @use="applySelection" />
           <div class="parts">
             <section v-if="data.released.length" class="card near">
               <h2>程序更新更正了随附版本，本局的版本没有跟着变</h2>

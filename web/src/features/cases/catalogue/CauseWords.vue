@@ -6,26 +6,26 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import type { Entry } from './cause'
 
-/** What officers call a cause, and what they searched for in vain. */
+/** The names that officers use for a cause, and their searches that found no cause. */
 const props = defineProps<{ editing: boolean, keeps: boolean, /** A word can be added now, if need be in a new draft. */ open: boolean }>()
 const entry = defineModel<Entry>({ required: true })
 const emit = defineEmits<{ add: [words: string[]] }>()
 
-const typed = ref('')
-function add() {
-  const found = typed.value.split(/[、，,；;\n]/).map(word => word.trim()).filter(Boolean)
-  typed.value = ''
+const typedText = ref('')
+function addTypedWords() {
+  const found = typedText.value.split(/[、，,；;\n]/).map(word => word.trim()).filter(Boolean)
+  typedText.value = ''
   if (found.length) emit('add', found)
 }
 
-const missed = useLoad(() => get('/api/cause-search/missed'), props.keeps)
-const offered = computed(() => (missed.data.value?.items ?? []).filter(one => !entry.value.words.includes(one.words)))
-const most = ref(5)
+const missedSearches = useLoad(() => get('/api/cause-search/missed'), props.keeps)
+const suggestions = computed(() => (missedSearches.data.value?.items ?? []).filter(one => !entry.value.words.includes(one.words)))
+const shownCount = ref(5)
 async function dismiss(words: string) {
   await perform(() => call('POST', '/api/cause-search/missed/clear', { words }))
-  await missed.reload()
+  await missedSearches.reload()
 }
-const told = computed({ get: () => entry.value.told.join('\n'), set: text => { entry.value.told = text.split('\n') } })
+const examplesText = computed({ get: () => entry.value.told.join('\n'), set: text => { entry.value.told = text.split('\n') } })
 </script>
 
 <template>
@@ -35,20 +35,21 @@ const told = computed({ get: () => entry.value.told.join('\n'), set: text => { e
     </el-tag>
     <span v-if="!entry.words.length" class="hint">暂无。</span>
   </div>
-  <el-input v-if="open" v-model="typed" size="small" class="typed" placeholder="加词，几个词用顿号隔开，回车加入" aria-label="加词" @keydown.enter="add" @blur="add" />
+  <el-input v-if="open" v-model="typedText" size="small" class="typed" placeholder="加词，几个词用顿号隔开，回车加入" aria-label="加词" @keydown.enter="addTypedWords"
+    @blur="addTypedWords" />
   <details>
     <summary>典型案情 {{ entry.told.filter(Boolean).length }} 条</summary>
-    <el-input v-if="editing" v-model="told" type="textarea" :autosize="{ minRows: 3 }" placeholder="用平常的话，一行写一种" aria-label="典型案情" />
+    <el-input v-if="editing" v-model="examplesText" type="textarea" :autosize="{ minRows: 3 }" placeholder="用平常的话，一行写一种" aria-label="典型案情" />
     <p v-for="(line, at) in entry.told" v-else :key="at" class="hint">{{ plainText(line) }}</p>
   </details>
-  <div v-if="open && offered.length" class="missed">
-    <p class="hint">近 {{ missed.data.value?.days }} 天有人搜过，却没有找到案由</p>
-    <p v-for="one in offered.slice(0, most)" :key="one.words" class="line">
+  <div v-if="open && suggestions.length" class="missed">
+    <p class="hint">近 {{ missedSearches.data.value?.days }} 天有人搜过，却没有找到案由</p>
+    <p v-for="one in suggestions.slice(0, shownCount)" :key="one.words" class="line">
       <span>{{ plainText(one.words) }} <span class="hint">{{ one.times }} 次</span></span>
       <button type="button" class="as-link" :aria-label="`加入${one.words}`" @click="emit('add', [one.words])">加入</button>
       <button type="button" class="as-link" :aria-label="`不再提示${one.words}`" @click="dismiss(one.words)">不再提示</button>
     </p>
-    <button v-if="offered.length > most" type="button" class="as-link" @click="most += 20">更多</button>
+    <button v-if="suggestions.length > shownCount" type="button" class="as-link" @click="shownCount += 20">更多</button>
   </div>
 </template>
 

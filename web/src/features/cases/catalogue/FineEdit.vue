@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import type { Fine } from './cause'
 
-/** The range of a fine and what it counts from. */
+/** The range of a fine and its basis of calculation. */
 defineProps<{ label: string }>()
 const fine = defineModel<Fine>({ required: true })
 
@@ -11,27 +11,28 @@ const bases = {
   percent_of_total_investment: '总投资额的百分比', percent_of: '其他数额的百分比',
 }
 const unit = computed(() => (fine.value.basis.startsWith('percent') ? '%' : fine.value.basis.startsWith('times') ? '倍' : '元'))
-const named = computed(() => ['yuan_per', 'times_of', 'percent_of'].includes(fine.value.basis))
+const needsBaseName = computed(() => ['yuan_per', 'times_of', 'percent_of'].includes(fine.value.basis))
 const bounds = [['floor', '基数不足时按'], ['least', '结果不低于'], ['most', '结果不超过']] as const
-const opened = ref(false)
-const bounded = computed(() => opened.value || bounds.some(([key]) => fine.value[key] !== null))
+const isBoundsOpen = ref(false)
+const showsBounds = computed(() => isBoundsOpen.value || bounds.some(([key]) => fine.value[key] !== null))
 </script>
 
 <template>
   <el-select v-model="fine.basis" size="small" :aria-label="`${label}的计算方式`">
     <el-option v-for="(word, key) in bases" :key="key" :value="key" :label="word" />
   </el-select>
-  <el-input v-if="named" v-model="fine.of" size="small" maxlength="60" :placeholder="unit === '元' ? '单位，如：台' : '基数，如：违法所得'" :aria-label="`${label}的基数`" />
+  <el-input v-if="needsBaseName" v-model="fine.of" size="small" maxlength="60" :placeholder="unit === '元' ? '单位，如：台' : '基数，如：违法所得'"
+    :aria-label="`${label}的基数`" />
   <span class="pair">
     <el-input-number v-model="fine.min" size="small" :controls="false" :min="0" placeholder="最低" :aria-label="`${label}的最低额`" />～
     <el-input-number v-model="fine.max" size="small" :controls="false" :min="0" placeholder="最高" :aria-label="`${label}的最高额`" />{{ unit }}
   </span>
-  <template v-if="bounded">
+  <template v-if="showsBounds">
     <span v-for="[key, word] in bounds" :key="key" class="pair">
       {{ word }}<el-input-number v-model="fine[key]" size="small" :controls="false" :min="0" :aria-label="`${label}${word}`" />元
     </span>
   </template>
-  <button v-else-if="fine.basis !== 'yuan'" type="button" class="as-link" @click="opened = true">另有最低、最高限额</button>
+  <button v-else-if="fine.basis !== 'yuan'" type="button" class="as-link" @click="isBoundsOpen = true">另有最低、最高限额</button>
 </template>
 
 <style scoped>

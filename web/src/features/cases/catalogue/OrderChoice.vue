@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 
-/** Whether the article orders a penalty, allows it, or does not have it. */
+/** Whether the article requires a penalty, allows it, or does not provide for it. */
 defineProps<{ order: Schemas['Ordered'] | undefined, label: string }>()
 const emit = defineEmits<{ choose: [order: Schemas['Ordered'] | undefined] }>()
 </script>

@@ -8,34 +8,34 @@ import ConditionEdit from './ConditionEdit.vue'
 import FineEdit from './FineEdit.vue'
 import OrderChoice from './OrderChoice.vue'
 
-/** What one tier says in one row of the table, to read or to fill in. */
+/** One cell of the tier table: one tier's value in one row, read-only or editable. */
 const props = defineProps<{
   at: number
   row: 'parties' | 'when' | 'duty' | 'penalty' | 'fine' | 'further' | 'persons'
-  /** Of a row of further penalties. */
+  /** The kinds of penalty, when the row is for a further penalty. */
   kinds?: readonly string[]
   editing: boolean
   law: string
   read: Schemas['TierReading'] | undefined
-  /** The range of its fine is not in the cited words. */
+  /** Whether the tier's fine range differs from the cited text. */
   differs: boolean
 }>()
 const basis = defineModel<Basis>({ required: true })
 const tier = computed(() => basis.value.tiers[props.at]!)
 
-// The first tier shows the articles of the basis, which the others take unless they name their own.
+// The first tier shows the articles of the basis, which the other tiers inherit unless they cite their own.
 const article = computed(() => (props.row === 'duty' ? 'duty' : 'penalty'))
 const holder = computed(() => (props.at === 0 && tier.value[article.value] === null ? basis.value : tier.value))
-const cited = computed({ get: () => holder.value[article.value] ?? '', set: text => { holder.value[article.value] = text } })
+const citation = computed({ get: () => holder.value[article.value] ?? '', set: text => { holder.value[article.value] = text } })
 
 const range = computed(() => tier.value.fine && shortRange(tier.value.fine))
-const theirs = computed(() => tier.value.persons && shortRange(tier.value.persons))
-const further = computed(() => tier.value.further.filter(one => kindsOf(one) === props.kinds?.join('或者')))
-const detailed = ref(false)
+const personsRange = computed(() => tier.value.persons && shortRange(tier.value.persons))
+const rowPenalties = computed(() => tier.value.further.filter(one => kindsOf(one) === props.kinds?.join('或者')))
+const showsDetails = ref(false)
 
-function orderFine(order: Schemas['Ordered'] | undefined) { tier.value.fine = order ? { ...tier.value.fine ?? newFine(), order } : null }
-function orderPersons(order: Schemas['Ordered'] | undefined) { tier.value.persons = order ? { ...tier.value.persons ?? newPersons(), order } : null }
-function orderFurther(one: Further | undefined, order: Schemas['Ordered'] | undefined) {
+function setFineOrder(order: Schemas['Ordered'] | undefined) { tier.value.fine = order ? { ...tier.value.fine ?? newFine(), order } : null }
+function setPersonsOrder(order: Schemas['Ordered'] | undefined) { tier.value.persons = order ? { ...tier.value.persons ?? newPersons(), order } : null }
+function setFurtherOrder(one: Further | undefined, order: Schemas['Ordered'] | undefined) {
   if (!order) tier.value.further = tier.value.further.filter(other => other !== one)
   else if (one) one.order = order
   else tier.value.further.push({ ...newFurther(props.kinds ?? []), order })
@@ -48,30 +48,30 @@ function orderFurther(one: Further | undefined, order: Schemas['Ordered'] | unde
       <el-option v-for="(form, key) in words.PartyForm" :key="key" :value="key" :label="form.word" />
     </el-select>
     <ConditionEdit v-else-if="row === 'when'" :model-value="tier" label="本档" />
-    <el-input v-else-if="row === 'duty' || row === 'penalty'" v-model="cited" type="textarea" autosize resize="none" size="small" maxlength="300"
+    <el-input v-else-if="row === 'duty' || row === 'penalty'" v-model="citation" type="textarea" autosize resize="none" size="small" maxlength="300"
       :placeholder="at ? '同第一档的不填' : '法规名称和条、款、项'" :aria-label="row === 'duty' ? '违反的条款' : '处罚依据'" />
     <template v-else-if="row === 'fine'">
-      <OrderChoice :order="tier.fine?.order" label="罚款" @choose="orderFine" />
+      <OrderChoice :order="tier.fine?.order" label="罚款" @choose="setFineOrder" />
       <FineEdit v-if="tier.fine" :model-value="tier.fine" label="罚款" />
       <strong v-if="tier.fine?.max && read?.fine">{{ plainText(read.fine) }}</strong>
       <span v-if="differs" class="differs">与所引条文不一致</span>
     </template>
     <template v-else-if="row === 'persons'">
-      <OrderChoice :order="tier.persons?.order" label="对责任人罚款" @choose="orderPersons" />
+      <OrderChoice :order="tier.persons?.order" label="对责任人罚款" @choose="setPersonsOrder" />
       <template v-if="tier.persons">
         <el-input v-model="tier.persons.who" type="textarea" autosize resize="none" size="small" maxlength="300" aria-label="哪些责任人" />
         <FineEdit :model-value="tier.persons" label="对责任人罚款" />
-        <template v-if="detailed || conditionOf(tier.persons) || tier.persons.penalty || tier.persons.further.length">
+        <template v-if="showsDetails || conditionOf(tier.persons) || tier.persons.penalty || tier.persons.further.length">
           <ConditionEdit :model-value="tier.persons" label="对责任人罚款" />
           <el-input v-model="tier.persons.penalty" size="small" maxlength="300" placeholder="条款，与本档相同的不填" aria-label="对责任人罚款的条款" />
           <slot name="persons" :persons="tier.persons" />
         </template>
-        <button v-else type="button" class="as-link" @click="detailed = true">另有条件、条款或者其他处罚</button>
+        <button v-else type="button" class="as-link" @click="showsDetails = true">另有条件、条款或者其他处罚</button>
       </template>
     </template>
-    <template v-for="(one, place) in further.length ? further : [undefined]" v-else :key="place">
-      <OrderChoice :order="one?.order" :label="kinds?.join('或者') ?? ''" @choose="order => orderFurther(one, order)" />
-      <template v-if="one && (detailed || furtherText(one))">
+    <template v-for="(one, place) in rowPenalties.length ? rowPenalties : [undefined]" v-else :key="place">
+      <OrderChoice :order="one?.order" :label="kinds?.join('或者') ?? ''" @choose="order => setFurtherOrder(one, order)" />
+      <template v-if="one && (showsDetails || furtherText(one))">
         <ConditionEdit :model-value="one" :label="kindsOf(one)" />
         <el-select v-model="one.by" size="small" clearable :value-on-clear="null" placeholder="由本局决定" :aria-label="`${kindsOf(one)}决定机关`">
           <el-option v-for="(by, key) in words.ImposedBy" :key="key" :value="key" :label="by.word" />
@@ -79,7 +79,7 @@ function orderFurther(one: Further | undefined, order: Schemas['Ordered'] | unde
         <el-checkbox v-if="one.by || one.instead" v-model="one.instead" size="small">与本局同一条件的责令择一</el-checkbox>
         <el-input v-model="one.article" size="small" maxlength="300" placeholder="条款，与本档相同的不填" :aria-label="`${kindsOf(one)}的条款`" />
       </template>
-      <button v-else-if="one" type="button" class="as-link" @click="detailed = true">另有条件或者须报批</button>
+      <button v-else-if="one" type="button" class="as-link" @click="showsDetails = true">另有条件或者须报批</button>
     </template>
   </div>
   <template v-else-if="row === 'parties'">{{ tier.parties.map(form => words.PartyForm[form].word).join('、') || '不区分' }}</template>
@@ -92,16 +92,17 @@ function orderFurther(one: Further | undefined, order: Schemas['Ordered'] | unde
   </template>
   <template v-else-if="row === 'persons'">
     <template v-if="tier.persons">
-      <strong>{{ words.Ordered[tier.persons.order].word }} {{ theirs ? `${theirs.figures} ${theirs.unit}` : plainText(read?.persons ?? '') }}</strong>
+      <strong>{{ words.Ordered[tier.persons.order].word }} {{ personsRange ? `${personsRange.figures} ${personsRange.unit}` : plainText(read?.persons
+        ?? '') }}</strong>
       <p class="hint">{{ plainText([conditionOf(tier.persons), tier.persons.who, ...tier.persons.further.map(kindsOf)].filter(Boolean).join('；')) }}</p>
     </template>
     <span v-else class="hint">无</span>
   </template>
   <template v-else>
-    <p v-for="(one, place) in further" :key="place">
+    <p v-for="(one, place) in rowPenalties" :key="place">
       <strong>{{ words.Ordered[one.order].word }}</strong>{{ furtherText(one) && `，${plainText(furtherText(one))}` }}
     </p>
-    <span v-if="!further.length" class="hint">无</span>
+    <span v-if="!rowPenalties.length" class="hint">无</span>
   </template>
   <span v-if="row === 'fine' && barOf(tier.fine)" class="bar" :class="{ old: basis.until }" aria-hidden="true"><i :style="barOf(tier.fine)" /></span>
 </template>

@@ -5,43 +5,43 @@ import { dayName, plainText, today } from '@/ui/format'
 import { checkedText, conditionOf, inOrder, kindsOf, newFurther, tierName, within, type Entry, type Place, type Reading } from './cause'
 import TierCell from './TierCell.vue'
 
-/** A column for each tier, the old law last. The chosen column of a draft is filled in where it stands. */
+/** A column for each tier, the old law last. In a draft, the chosen column is edited in place. */
 const props = defineProps<{ reading: Reading, editing: boolean, penalties: readonly string[], marksChanges: boolean }>()
 const entry = defineModel<Entry>({ required: true })
 const chosen = defineModel<Place>('chosen', { required: true })
 
 const mostColumns = 7
-const all = computed(() => inOrder(entry.value.bases).flatMap(({ basis, at }) => basis.tiers.map((tier, step) => ({ basis, tier, at, step }))))
-// A cause with many items shows one at a time, under every law.
-const items = computed(() => all.value.length <= mostColumns
+const allTiers = computed(() => inOrder(entry.value.bases).flatMap(({ basis, at }) => basis.tiers.map((tier, step) => ({ basis, tier, at, step }))))
+// A cause with too many columns shows one item at a time, with its tiers under every law.
+const items = computed(() => allTiers.value.length <= mostColumns
   ? []
   : inOrder(entry.value.bases).filter((one, place, list) => list.findIndex(other => other.basis.item === one.basis.item) === place))
 const item = computed(() => items.value.find(one => one.basis.item === entry.value.bases[chosen.value.basis]?.item))
-const columns = computed(() => all.value.filter(one => !item.value || one.basis.item === item.value.basis.item).map(one => {
-  const here = (said: { basis: number | null, tier: number | null }) => said.basis === one.at && (said.tier ?? one.step) === one.step
-  const checks = props.reading.checks.filter(here)
+const columns = computed(() => allTiers.value.filter(one => !item.value || one.basis.item === item.value.basis.item).map(one => {
+  const isInColumn = (finding: { basis: number | null, tier: number | null }) => finding.basis === one.at && (finding.tier ?? one.step) === one.step
+  const checks = props.reading.checks.filter(isInColumn)
   return {
     ...one, law: props.reading.bases[one.at]?.law ?? '新依据', read: props.reading.bases[one.at]?.tiers[one.step],
-    chosen: one.at === chosen.value.basis && one.step === chosen.value.tier, changes: props.reading.changes.filter(here),
+    chosen: one.at === chosen.value.basis && one.step === chosen.value.tier, changes: props.reading.changes.filter(isInColumn),
     differs: checks.filter(check => check.result === 'differs'), checked: checkedText(checks),
   }
 }))
 
-const further = computed(() => [...new Map(columns.value.flatMap(one => one.tier.further).map(one => [kindsOf(one), one.kinds])).entries()])
+const furtherKinds = computed(() => [...new Map(columns.value.flatMap(one => one.tier.further).map(one => [kindsOf(one), one.kinds])).entries()])
 const rows = computed(() => [
   ...([['parties', '当事人'], ['when', '适用条件'], ['duty', '违反的条款'], ['penalty', '处罚依据'], ['fine', '罚款']] as const)
     .map(([row, label]) => ({ row, label, kinds: undefined })),
-  ...further.value.map(([label, kinds]) => ({ row: 'further' as const, label, kinds })),
+  ...furtherKinds.value.map(([label, kinds]) => ({ row: 'further' as const, label, kinds })),
   { row: 'persons' as const, label: '对责任人罚款', kinds: undefined },
 ])
 
-const adding = ref<string[]>([])
+const kindsToAdd = ref<string[]>([])
 function addFurther() {
-  entry.value.bases[chosen.value.basis]?.tiers[chosen.value.tier]?.further.push(newFurther(adding.value))
-  adding.value = []
+  entry.value.bases[chosen.value.basis]?.tiers[chosen.value.tier]?.further.push(newFurther(kindsToAdd.value))
+  kindsToAdd.value = []
 }
 const choose = (basis: number, tier: number) => { chosen.value = { basis, tier } }
-const days = (from: string | null, until: string | null) => (until ? `至 ${until}` : from && from > today() ? `${dayName(from)}起` : '')
+const describeValidity = (from: string | null, until: string | null) => (until ? `至 ${until}` : from && from > today() ? `${dayName(from)}起` : '')
 </script>
 
 <template>
@@ -58,7 +58,7 @@ const days = (from: string | null, until: string | null) => (until ? `至 ${unti
             <button type="button" :aria-pressed="one.chosen" @click="choose(one.at, one.step)">
               <b>{{ one.basis.until && one.basis.until < today() ? '旧法' : '' }}{{ tierName(one.step) }}</b>
               <span>{{ plainText(one.law) }}</span>
-              <span>{{ days(one.basis.from, one.basis.until) }}</span>
+              <span>{{ describeValidity(one.basis.from, one.basis.until) }}</span>
               <span v-if="one.basis.itemName && items.length < 2">{{ plainText(one.basis.itemName) }}</span>
             </button>
           </th>
@@ -85,10 +85,10 @@ const days = (from: string | null, until: string | null) => (until ? `至 ${unti
           <th scope="row">加其他处罚</th>
           <td v-for="one in columns" :key="`${one.at}-${one.step}`" :class="{ chosen: one.chosen }">
             <template v-if="one.chosen">
-              <el-select v-model="adding" size="small" multiple placeholder="几种择一的，一起选" aria-label="加其他处罚">
+              <el-select v-model="kindsToAdd" size="small" multiple placeholder="几种择一的，一起选" aria-label="加其他处罚">
                 <el-option v-for="kind in penalties" :key="kind" :value="kind" />
               </el-select>
-              <el-button v-if="adding.length" size="small" @click="addFurther">加上</el-button>
+              <el-button v-if="kindsToAdd.length" size="small" @click="addFurther">加上</el-button>
             </template>
           </td>
         </tr>

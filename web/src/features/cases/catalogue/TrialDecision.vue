@@ -14,14 +14,14 @@ const load = useLoad(async () => {
   return get(`/api/causes/${props.code}/trial`, { number: props.number ?? undefined, basis: props.place.basis, tier: props.place.tier })
 }, false)
 
-function show() {
+function openDrawer() {
   open.value = true
   void load.reload()
 }
 </script>
 
 <template>
-  <el-button class="no-print" @click="show">试出决定书</el-button>
+  <el-button class="no-print" @click="openDrawer">试出决定书</el-button>
   <el-drawer v-model="open" :title="`试出决定书（${tierName(place.tier)}）`" size="min(860px, 96vw)" append-to-body>
     <p v-if="load.problem.value" class="hint" role="alert">{{ load.problem.value.title }}</p>
     <LoadState v-else :load="load">

@@ -11,10 +11,10 @@ export type Fine = Whole<Schemas['StatutoryFine']>
 export type Further = Whole<Schemas['FurtherPenalty']>
 export type Reading = Schemas['CauseReading']
 
-/** One column of the table: the places of a basis and of one of its tiers. */
+/** One column of the table: the index of a basis and of one of its tiers. */
 export interface Place { basis: number, tier: number }
 
-/** What selected words of an article can become. */
+/** The fields that text selected in an article can fill. */
 export type Use = 'tier' | 'newTier' | 'further' | 'persons' | 'duty' | 'penalty'
 
 export const newFine = (): Fine => ({ min: null, max: null, basis: 'yuan', of: null, floor: null, least: null, most: null, order: 'shall' })
@@ -35,7 +35,7 @@ export const newBasis = (area: string | null, title: string | null): Basis => ({
 
 export const tierName = (at: number) => `第${'一二三四五六七八九十'[at] ?? at + 1}档`
 
-/** Alternatives stand in one row of the table. */
+/** Joins alternative penalties, which share one row of the table. */
 export const kindsOf = (further: Further) => further.kinds.join('或者')
 
 export const conditionOf = (one: Pick<Further, 'if' | 'when'>) => one.when ?? (one.if ? words.Aggravation[one.if].word : '')
@@ -47,13 +47,13 @@ const checkedParts: Readonly<Record<string, string>> = {
   duty: '违反的条款', penalty: '处罚依据', fine: '罚款', persons: '对责任人罚款', further: '其他处罚的条款', detention: '移送拘留的条款',
 }
 
-/** What of a tier agrees with the text, and which of its parts have no text to be held against. */
+/** Describes whether a tier agrees with the statute text, and which of its parts have no text to be compared with. */
 export function checkedText(checks: readonly { field: string, result: string }[]) {
-  const open = [...new Set(checks.filter(check => check.result === 'notLoaded').map(check => check.field))]
+  const uncheckedFields = [...new Set(checks.filter(check => check.result === 'notLoaded').map(check => check.field))]
   if (!checks.some(check => check.result === 'agrees')) return { word: '无原文，未核对', tone: 'near', rest: '' } as const
-  if (!open.length) return { word: '与原文一致', tone: 'good', rest: '' } as const
-  const word = open.includes('penalty') || open.includes('fine') ? '罚则未核对' : '罚则与原文一致'
-  return { word, tone: 'near', rest: `无原文，未核对：${open.map(field => checkedParts[field] ?? '').join('、')}` } as const
+  if (!uncheckedFields.length) return { word: '与原文一致', tone: 'good', rest: '' } as const
+  const word = uncheckedFields.includes('penalty') || uncheckedFields.includes('fine') ? '罚则未核对' : '罚则与原文一致'
+  return { word, tone: 'near', rest: `无原文，未核对：${uncheckedFields.map(field => checkedParts[field] ?? '').join('、')}` } as const
 }
 
 /** A citation without the law that heads its column. */
@@ -76,21 +76,22 @@ export function barOf(fine: Fine | null) {
   return { left: `${left}%`, width: `${Math.max(3, at(fine.max) - left)}%` }
 }
 
-/** The bases in the order of the columns: what holds or will hold first, the old law last. */
+/** The bases in column order: current and future law first, the old law last. */
 export const inOrder = (bases: readonly Basis[]) =>
   bases.map((basis, at) => ({ basis, at })).sort((one, other) => (other.basis.until ?? '9').localeCompare(one.basis.until ?? '9'))
 
-/** Puts what some selected words say into a tier. False where they say nothing of that kind. */
-export function fill(tier: Tier, use: Use, said: Whole<Schemas['ReadSelectionAnswer']>): boolean {
+/** Fills a tier from the parsed selection. Returns false if the selection contains nothing for the given use. */
+export function fill(tier: Tier, use: Use, parsed: Whole<Schemas['ReadSelectionAnswer']>): boolean {
   if (use === 'persons') {
-    if (said.fine) tier.persons = { ...newPersons(), ...tier.persons, ...said.fine, if: said.if, when: said.when, ...(said.who ? { who: said.who } : {}) }
-    return Boolean(said.fine)
+    if (parsed.fine) tier.persons = { ...newPersons(), ...tier.persons, ...parsed.fine, if: parsed.if, when: parsed.when,
+      ...(parsed.who ? { who: parsed.who } : {}) }
+    return Boolean(parsed.fine)
   }
-  const ranged = use !== 'further' && said.fine
-  if (use !== 'further' && !ranged) return false
-  if (ranged) Object.assign(tier, { fine: ranged }, said.if ? { if: said.if, when: said.when } : {})
+  const fineRange = use !== 'further' && parsed.fine
+  if (use !== 'further' && !fineRange) return false
+  if (fineRange) Object.assign(tier, { fine: fineRange }, parsed.if ? { if: parsed.if, when: parsed.when } : {})
   // The condition of the tier is not repeated on its penalties.
-  const found = said.further.map(one => (one.if === tier.if ? { ...one, if: null, when: null } : one))
-  tier.further = [...tier.further.filter(one => !found.some(other => kindsOf(other) === kindsOf(one) && other.if === one.if)), ...found]
-  return Boolean(ranged) || found.length > 0
+  const penalties = parsed.further.map(one => (one.if === tier.if ? { ...one, if: null, when: null } : one))
+  tier.further = [...tier.further.filter(one => !penalties.some(other => kindsOf(other) === kindsOf(one) && other.if === one.if)), ...penalties]
+  return Boolean(fineRange) || penalties.length > 0
 }

@@ -8,9 +8,9 @@ import { useLoad } from '@/ui/useLoad'
 import { useUnloadWarning } from '@/ui/useUnloadWarning'
 import type { Entry, Reading } from './cause'
 
-/** One cause as its page shows it. What is typed into a draft is held against the texts at once, and saved after a pause. */
+/** The state of one cause's page. Edits to a draft are checked against the statute texts at once, and saved after a pause. */
 export function useCause(code: string) {
-  /** The version that was asked for, nought for the shipped one. */
+  /** The requested version number; 0 is the shipped version. */
   const number = ref<number>()
   const load = useLoad(() => get(`/api/causes/${code}`, { number: number.value }))
   const entry = ref<Entry>()
@@ -21,15 +21,15 @@ export function useCause(code: string) {
   const text = computed(() => JSON.stringify(entry.value))
   const unsaved = computed(() => editing.value && text.value !== saved.value.text)
   const problem = shallowRef<Problem>()
-  const checking = useTimeoutFn(() => void check(), 350, { immediate: false })
-  const saving = useTimeoutFn(() => void save(), 1500, { immediate: false })
-  const waiting = useTimeoutFn(() => void load.reload(), 1500, { immediate: false })
+  const checkTimer = useTimeoutFn(() => void check(), 350, { immediate: false })
+  const saveTimer = useTimeoutFn(() => void save(), 1500, { immediate: false })
+  const reloadTimer = useTimeoutFn(() => void load.reload(), 1500, { immediate: false })
   let queue = Promise.resolve()
 
   watch(load.data, data => {
     if (!data) return
-    if (data.enacting) waiting.start()
-    // The server's tidied copy must not take the place of what somebody is typing.
+    if (data.enacting) reloadTimer.start()
+    // The server's normalised copy must not overwrite what the user is typing.
     if (editing.value && shown.value?.id === saved.value.id && (unsaved.value || shown.value.version <= saved.value.version)) return
     entry.value = copyOf(data.entry)
     reading.value = data.reading
@@ -38,27 +38,27 @@ export function useCause(code: string) {
   }, { flush: 'sync' })
 
   watch(text, () => {
-    checking.stop()
-    saving.stop()
+    checkTimer.stop()
+    saveTimer.stop()
     if (!editing.value) return
-    checking.start()
-    saving.start()
+    checkTimer.start()
+    saveTimer.start()
   })
 
   async function check() {
-    const asked = text.value
-    // A failure shows when the draft is saved.
+    const checkedJson = text.value
+    // A failed check is ignored here; the failure shows when the draft is saved.
     const answer = await call('POST', `/api/cause-drafts/${saved.value.id}/check`, { entry: entry.value! }).catch(() => undefined)
-    if (answer && asked === text.value) reading.value = answer
+    if (answer && checkedJson === text.value) reading.value = answer
   }
 
   /** Resolves once all that was typed is saved, or `problem` says why not. */
   function save() {
     queue = queue.then(async () => {
       if (!unsaved.value) return
-      const [{ id, version }, sent] = [saved.value, text.value]
+      const [{ id, version }, sentJson] = [saved.value, text.value]
       try {
-        saved.value = { id, ...await call('PUT', `/api/cause-drafts/${id}`, { version, entry: entry.value! }), text: sent }
+        saved.value = { id, ...await call('PUT', `/api/cause-drafts/${id}`, { version, entry: entry.value! }), text: sentJson }
         problem.value = undefined
       }
       catch (thrown) { problem.value = asProblem(thrown) }

@@ -9,15 +9,15 @@ import TierCards from './TierCards.vue'
 import TypedBasisFields from './TypedBasisFields.vue'
 import { articleOf, fits, plainTier, shortCite, TYPED, type CauseOffer, type Picked, type TierOffer } from './pick'
 
-/** The one way to choose a cause: those that the facts point to, a search by officers' words, and the article beside them. */
+/** The shared cause picker: causes suggested by the facts, a search by officers' own words, and the article beside them. */
 const { id = undefined, facts = '', actDay, element = '', suggested = [], own = null, withTiers = false, form = null, only = undefined } = defineProps<{
-  /** Of the search box. */
+  /** The id of the search box. */
   id?: string
   facts?: string
   /** Last day of the act. */
   actDay: string
   element?: string
-  /** Codes that are offered besides what the facts point to. */
+  /** Codes of causes to offer in addition to those that the facts suggest. */
   suggested?: readonly string[]
   /** The cause of the verdict. */
   own?: string | null
@@ -29,73 +29,74 @@ const { id = undefined, facts = '', actDay, element = '', suggested = [], own = 
 }>()
 const picked = defineModel<Picked>({ required: true })
 const emit = defineEmits<{ tier: [tier: TierOffer | undefined] }>()
-const put = (part: Partial<Picked>) => { picked.value = { ...picked.value, ...part } }
+const updatePicked = (part: Partial<Picked>) => { picked.value = { ...picked.value, ...part } }
 
 const FIRST = 3
 const name = useId()
 const words = ref('')
-const all = ref(false)
+const showsAll = ref(false)
 const load = useLoad(async () => {
   const asked = words.value.trim()
   const keep = [picked.value.code, ...asked ? [] : [own ?? '', ...suggested]].filter(Boolean)
   return { asked, ...await call('POST', '/api/cause-search', { actDay, words: asked, facts, element, keep }) }
 }, false)
 
-let asking: ReturnType<typeof setTimeout> | undefined
-let noting: ReturnType<typeof setTimeout> | undefined
+let searchTimer: ReturnType<typeof setTimeout> | undefined
+let missTimer: ReturnType<typeof setTimeout> | undefined
 watch([words, () => facts, () => actDay], (_, before) => {
-  clearTimeout(asking)
-  clearTimeout(noting)
-  asking = setTimeout(() => void load.reload(), before.length ? 300 : 0)
+  clearTimeout(searchTimer)
+  clearTimeout(missTimer)
+  searchTimer = setTimeout(() => void load.reload(), before.length ? 300 : 0)
 }, { immediate: true })
-onBeforeUnmount(() => { clearTimeout(asking); clearTimeout(noting) })
+onBeforeUnmount(() => { clearTimeout(searchTimer); clearTimeout(missTimer) })
 
 const offers = computed(() => {
   const { asked = '', found = [], kept = [] } = load.data.value ?? {}
   const list = asked ? [...found, ...kept] : [...found.slice(0, 3), ...kept, ...found.slice(3)]
   return asked ? list : list.sort((one, other) => Number(other.code === own) - Number(one.code === own))
 })
-const shown = computed(() => offers.value.filter((one, at) => all.value || at < FIRST || one.code === picked.value.code))
+const shownOffers = computed(() => offers.value.filter((one, at) => showsAll.value || at < FIRST || one.code === picked.value.code))
 const offer = computed(() => offers.value.find(one => one.code === picked.value.code))
 const row = computed(() => offer.value?.rows.find((one, _, rows) => one.key === picked.value.row || rows.length === 1))
 const tier = computed(() => row.value?.tiers.find(one => one.key === picked.value.tier))
-/** The tier whose words are lit: before a choice the only one. */
-const read = computed(() => tier.value ?? (row.value?.tiers.length === 1 ? row.value.tiers[0] : undefined))
+/** The tier whose words are highlighted: the chosen tier or, before a choice, the only tier. */
+const litTier = computed(() => tier.value ?? (row.value?.tiers.length === 1 ? row.value.tiers[0] : undefined))
 
-const barred = (one: TierOffer) => (only && !only.includes(one.key) ? '不能当场处罚' : fits(one, form) ? undefined : `${partyWords[form!].word}不适用`)
-const shut = (one: CauseOffer) => !!only && !one.rows.some(each => each.tiers.some(({ key }) => only.includes(key)))
+const whyBarred = (one: TierOffer) => (only && !only.includes(one.key) ? '不能当场处罚' : fits(one, form) ? undefined : `${partyWords[form!].word}不适用`)
+const isBarred = (one: CauseOffer) => !!only && !one.rows.some(each => each.tiers.some(({ key }) => only.includes(key)))
 const rowOf = (one: CauseOffer) => (one === offer.value ? row.value : undefined) ?? one.rows.find(each => each.key === one.key)!
 const itemOf = (key: string) => key.split('/')[2]
-function lineOf(one: CauseOffer) {
+function describeOffer(one: CauseOffer) {
   const { key, name: item, penalty } = rowOf(one)
-  return [itemOf(key) ? item : one.hint, articleOf(penalty), shut(one) && '不能当场处罚'].filter(Boolean).join(' · ')
+  return [itemOf(key) ? item : one.hint, articleOf(penalty), isBarred(one) && '不能当场处罚'].filter(Boolean).join(' · ')
 }
 
-/** Of several items none is taken unless the words point to it. */
+/** When a cause has several items, none is preselected unless the search matched it. */
 function choose(one: CauseOffer, offered = false) {
-  const pointed = load.data.value?.found.includes(one) || !itemOf(one.key) || one.rows.length === 1
-  put({ code: one.code, row: pointed ? one.key : '', tier: '', offered })
+  const isRowKnown = load.data.value?.found.includes(one) || !itemOf(one.key) || one.rows.length === 1
+  updatePicked({ code: one.code, row: isRowKnown ? one.key : '', tier: '', offered })
 }
 
 watch(load.data, answer => {
   if (!answer) return
-  all.value = false
+  showsAll.value = false
   const { code, row: key, offered } = picked.value
   if (!answer.asked && (!code || offered)) {
-    const sure = offers.value.find(one => (own ? one.code === own : one.sure) && !shut(one))
-    if (!sure) put({ code: '', row: '', tier: '', offered: false })
-    else if (sure.code !== code || sure.key !== key) choose(sure, true)
+    const sureOffer = offers.value.find(one => (own ? one.code === own : one.sure) && !isBarred(one))
+    if (!sureOffer) updatePicked({ code: '', row: '', tier: '', offered: false })
+    else if (sureOffer.code !== code || sureOffer.key !== key) choose(sureOffer, true)
   }
-  // Another last day may bring another law.
-  else if (key && !offer.value?.rows.some(one => one.key === key)) put({ row: offer.value?.rows.find(one => itemOf(one.key) === itemOf(key))?.key ?? '' })
-  // Words that stay in the box were meant; those on the way to them were not. The search works whether or not they are noted.
+  // A different last day of the act may mean that a different law applies.
+  else if (key && !offer.value?.rows.some(one => one.key === key)) updatePicked({ row: offer.value?.rows.find(one => itemOf(one.key) === itemOf(key))?.key
+    ?? '' })
+  // A search without results is recorded only if its words stay in the box, so half-typed words are skipped. A failure to record does not affect the search.
   if (answer.asked && answer.found.length === 0)
-    noting = setTimeout(() => void call('POST', '/api/cause-search/missed', { words: answer.asked }).catch(() => undefined), 2500)
+    missTimer = setTimeout(() => void call('POST', '/api/cause-search/missed', { words: answer.asked }).catch(() => undefined), 2500)
 })
 watch([row, () => form, () => picked.value.tier], () => {
-  if (!withTiers || !load.data.value || (tier.value && !barred(tier.value))) return
-  const key = plainTier(row.value?.tiers.filter(one => !barred(one)) ?? [])?.key ?? ''
-  if (key !== picked.value.tier) put({ tier: key })
+  if (!withTiers || !load.data.value || (tier.value && !whyBarred(tier.value))) return
+  const key = plainTier(row.value?.tiers.filter(one => !whyBarred(one)) ?? [])?.key ?? ''
+  if (key !== picked.value.tier) updatePicked({ tier: key })
 })
 watch(tier, now => emit('tier', now))
 </script>
@@ -113,30 +114,32 @@ watch(tier, now => emit('tier', now))
         {{ load.data.value.asked ? '没有找到，请换一种说法，或者输入条号。' : '写明案情后，这里列出可能的案由；也可以直接查找。' }}
       </p>
       <div role="radiogroup" aria-label="案由">
-        <label v-for="one in shown" :key="one.code" class="offer" :class="{ on: one.code === picked.code, shut: shut(one) }">
-          <input type="radio" :name="name" :checked="one.code === picked.code" :disabled="shut(one)" @change="choose(one)">
+        <label v-for="one in shownOffers" :key="one.code" class="offer" :class="{ on: one.code === picked.code, shut: isBarred(one) }">
+          <input type="radio" :name="name" :checked="one.code === picked.code" :disabled="isBarred(one)" @change="choose(one)">
           <span>
             <b>{{ one.name }}</b>
-            <small>{{ lineOf(one) }}</small>
+            <small>{{ describeOffer(one) }}</small>
             <small v-if="rowOf(one).authority" class="near">处罚权：{{ rowOf(one).authority }}</small>
           </span>
         </label>
-        <button v-if="shown.length < offers.length" type="button" class="as-link more" @click="all = true">还有 {{ offers.length - shown.length }} 个</button>
+        <button v-if="shownOffers.length < offers.length" type="button" class="as-link more"
+          @click="showsAll = true">还有 {{ offers.length - shownOffers.length }} 个</button>
         <label class="offer" :class="{ on: picked.code === TYPED }">
-          <input type="radio" :name="name" :checked="picked.code === TYPED" @change="put({ code: TYPED, row: '', tier: '', offered: false })">
+          <input type="radio" :name="name" :checked="picked.code === TYPED" @change="updatePicked({ code: TYPED, row: '', tier: '', offered: false })">
           <span><b>都不合适，自填依据</b></span>
         </label>
       </div>
     </div>
     <template v-if="picked.code === TYPED">
-      <slot name="typed"><TypedBasisFields :model-value="picked.typed" @update:model-value="put({ typed: $event })" /></slot>
+      <slot name="typed"><TypedBasisFields :model-value="picked.typed" @update:model-value="updatePicked({ typed: $event })" /></slot>
     </template>
     <div v-else-if="offer" class="article">
       <el-select v-if="offer.rows.length > 1" :model-value="row?.key" filterable placeholder="请选择是其中哪一种情形" aria-label="具体情形"
-        @update:model-value="put({ row: $event, tier: '', offered: false })">
+        @update:model-value="updatePicked({ row: $event, tier: '', offered: false })">
         <el-option v-for="one in offer.rows" :key="one.key" :value="one.key" :label="`${one.name}（${shortCite(one.penalty)}）`" />
       </el-select>
-      <CitedWords v-if="row" :penalty="read?.penalty ?? row.penalty" :duty="(read ?? row.tiers[0])?.duty" :day="actDay" :lit="read?.lit" :marked="read?.marked">
+      <CitedWords v-if="row" :penalty="litTier?.penalty ?? row.penalty" :duty="(litTier ?? row.tiers[0])?.duty" :day="actDay" :lit="litTier?.lit"
+        :marked="litTier?.marked">
         <p v-if="row.note" class="hint">{{ row.note }}</p>
         <p v-if="picked.offered" class="hint">{{ offer.code === own ? '按超标判定' : '按案情' }}预选，请对照条文核对。</p>
       </CitedWords>
@@ -145,7 +148,7 @@ watch(tier, now => emit('tier', now))
       {{ picked.code && load.data.value ? '原来的案由在行为终了日不适用，请重新选择。' : '选中一个案由，这里显示它的条文。' }}
     </p>
     <div v-if="withTiers && row" class="whole">
-      <TierCards :model-value="picked.tier" :tiers="row.tiers" :barred="barred" @update:model-value="put({ tier: $event, offered: false })" />
+      <TierCards :model-value="picked.tier" :tiers="row.tiers" :barred="whyBarred" @update:model-value="updatePicked({ tier: $event, offered: false })" />
       <p class="beside">
         <template v-if="tier?.further.length">这一档还有：<b>{{ tier.further.join('；') }}</b>。</template>
         <template v-if="row.detention && !only">符合{{ shortCite(row.detention) }}的，<b>移送公安机关拘留</b>。</template>

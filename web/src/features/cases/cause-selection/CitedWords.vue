@@ -4,36 +4,36 @@ import { get } from '@/api/client'
 import { useLoad } from '@/ui/useLoad'
 import { piecesOf, shortCite } from './pick'
 
-/** The penalty article as it read on a day, with the words of one tier lit; the article of the duty is one click away. */
+/** The penalty article as it read on a given day, with one tier's words highlighted. A button switches to the article that was violated. */
 const { penalty, duty = null, day, lit = [], marked = [] } = defineProps<{
   penalty: string, duty?: string | null, day: string, lit?: readonly string[], marked?: readonly string[]
 }>()
-const ofDuty = ref(false)
-const whole = ref(false)
-const cite = computed(() => (ofDuty.value && duty ? duty : penalty))
+const showsDuty = ref(false)
+const showsWhole = ref(false)
+const cite = computed(() => (showsDuty.value && duty ? duty : penalty))
 const load = useLoad(() => get('/api/statutes/words', { cite: cite.value, day }), false)
-watch(() => penalty, () => { ofDuty.value = whole.value = false })
+watch(() => penalty, () => { showsDuty.value = showsWhole.value = false })
 watch([cite, () => day], () => void load.reload(), { immediate: true })
-const more = computed(() => load.data.value?.articles.some(article => article.lines.some(line => !line.cited)))
+const hasMore = computed(() => load.data.value?.articles.some(article => article.lines.some(line => !line.cited)))
 </script>
 
 <template>
   <section class="cited" aria-label="条文">
     <header>
       <b>{{ cite }}</b>
-      <button v-if="duty" type="button" class="as-link" @click="ofDuty = !ofDuty">{{ ofDuty ? '处罚的条款' : `违反${shortCite(duty)}` }} ›</button>
+      <button v-if="duty" type="button" class="as-link" @click="showsDuty = !showsDuty">{{ showsDuty ? '处罚的条款' : `违反${shortCite(duty)}` }} ›</button>
     </header>
     <p v-if="load.problem.value" class="hint">{{ load.problem.value.title }}</p>
     <div v-else class="words" tabindex="0">
       <template v-for="article in load.data.value?.articles" :key="article.law + article.number">
         <p v-if="article.note" class="unloaded">《{{ article.title }}》{{ article.label }}：{{ article.note }}</p>
-        <p v-for="(line, at) in article.lines.filter(one => whole || one.cited)" :key="at" :class="{ other: !line.cited }">
+        <p v-for="(line, at) in article.lines.filter(one => showsWhole || one.cited)" :key="at" :class="{ other: !line.cited }">
           <span v-for="(piece, place) in piecesOf(line.text, line.cited ? lit : [], line.cited ? marked : [])" :key="place" :class="piece.look">{{
             piece.words }}</span>
         </p>
       </template>
     </div>
-    <button v-if="more" type="button" class="as-link whole" @click="whole = !whole">{{ whole ? '只看所引的款项' : '查看全条' }}</button>
+    <button v-if="hasMore" type="button" class="as-link whole" @click="showsWhole = !showsWhole">{{ showsWhole ? '只看所引的款项' : '查看全条' }}</button>
     <slot />
   </section>
 </template>

@@ -2,12 +2,12 @@
 import FormField from '@/ui/FormField.vue'
 import type { BasisTyped } from './pick'
 
-type Provided = Pick<BasisTyped, 'fineMin' | 'fineMax' | 'shall' | 'may'>
+type PenaltyTerms = Pick<BasisTyped, 'fineMin' | 'fineMax' | 'shall' | 'may'>
 
 /** The kinds and the range of penalty that a typed article provides for, inside a FormPage. `field` names the part of the request that holds them. */
 defineProps<{ field: string }>()
-const typed = defineModel<Provided>({ required: true })
-const put = (part: Partial<Provided>) => { typed.value = { ...typed.value, ...part } }
+const typed = defineModel<PenaltyTerms>({ required: true })
+const updateTyped = (part: Partial<PenaltyTerms>) => { typed.value = { ...typed.value, ...part } }
 /** 生态环境行政处罚办法 art 8, without fine and detention. */
 const kinds = [
   '警告', '通报批评', '没收违法所得', '没收非法财物', '暂扣许可证件', '降低资质等级', '吊销许可证件', '一定时期内不得申请行政许可', '限制开展生产经营活动', '责令停产整治',
@@ -18,13 +18,13 @@ const kinds = [
 <template>
   <div class="provided">
     <FormField v-slot="{ id }" :field="`${field}.fineMin`" label="罚款最低额（元）" hint="条文没有下限的不填">
-      <el-input-number :id="id" :model-value="typed.fineMin" :min="0" :controls="false" @update:model-value="put({ fineMin: $event ?? null })" />
+      <el-input-number :id="id" :model-value="typed.fineMin" :min="0" :controls="false" @update:model-value="updateTyped({ fineMin: $event ?? null })" />
     </FormField>
     <FormField v-slot="{ id }" :field="`${field}.fineMax`" label="罚款最高额（元）" hint="按倍数、比例的，折算成元">
-      <el-input-number :id="id" :model-value="typed.fineMax" :min="0" :controls="false" @update:model-value="put({ fineMax: $event ?? null })" />
+      <el-input-number :id="id" :model-value="typed.fineMax" :min="0" :controls="false" @update:model-value="updateTyped({ fineMax: $event ?? null })" />
     </FormField>
     <FormField v-for="(word, key) in { shall: '应当并处', may: '可以并处' }" :key="key" v-slot="{ id }" :field="`${field}.${key}`" :label="word">
-      <el-select :id="id" :model-value="typed[key]" multiple placeholder="没有" @update:model-value="put({ [key]: $event })">
+      <el-select :id="id" :model-value="typed[key]" multiple placeholder="没有" @update:model-value="updateTyped({ [key]: $event })">
         <el-option v-for="kind in kinds" :key="kind" :value="kind" :label="kind" />
       </el-select>
     </FormField>

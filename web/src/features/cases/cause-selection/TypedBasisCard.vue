@@ -7,16 +7,16 @@ import { rangeText } from '../ordinary/range'
 import CitedWords from './CitedWords.vue'
 import { TYPED } from './pick'
 
-/** What was typed as the basis of a case, beside the article where that is loaded: legal review holds the one against the other. */
+/** The hand-typed legal basis of a case, beside the article's text if that is loaded, so that legal review can compare the two. */
 const props = defineProps<{ file: CaseFileView }>()
-const typed = computed(() => props.file.violations.flatMap(one => (one.causeCode === TYPED && one.law ? [{ ...one, law: one.law }] : [])))
+const typedViolations = computed(() => props.file.violations.flatMap(one => (one.causeCode === TYPED && one.law ? [{ ...one, law: one.law }] : [])))
 const confirmedBy = computed(() => (props.file.case.legalReview?.confirmsTypedBasis ? props.file.case.legalReview.byName : undefined))
 </script>
 
 <template>
-  <section v-if="typed.length" id="case-typed" class="card">
+  <section v-if="typedViolations.length" id="case-typed" class="card">
     <h2>自填依据 <StateTag :word="confirmedBy ? `${confirmedBy}已确认` : '待法制审核确认'" :tone="confirmedBy ? 'good' : 'near'" /></h2>
-    <div v-for="{ number, law, actTo } in typed" :key="number" class="one">
+    <div v-for="{ number, law, actTo } in typedViolations" :key="number" class="one">
       <dl>
         <dt>违法行为</dt><dd>{{ plainText(law.chosen.name) }}</dd>
         <dt>违反的条款</dt><dd>{{ plainText(law.chosen.violatedLaw) }}</dd>

@@ -5,22 +5,22 @@ import type { BasisTyped } from './pick'
 
 /** 自填依据, inside a FormPage. */
 const typed = defineModel<BasisTyped>({ required: true })
-const put = (part: Partial<BasisTyped>) => { typed.value = { ...typed.value, ...part } }
+const updateTyped = (part: Partial<BasisTyped>) => { typed.value = { ...typed.value, ...part } }
 </script>
 
 <template>
   <div class="typed">
     <p class="whole note">只用于本案。不论罚款多少，都须经法制审核确认后才能告知；法制人员会收到把它加入目录的待办。</p>
     <FormField v-slot="{ id }" class="whole" field="typedBasis.name" label="违法行为的名称" required>
-      <el-input :id="id" :model-value="typed.name" maxlength="40" placeholder="写入案件名称，例如：在禁养区内从事畜禽养殖" @update:model-value="put({ name: $event })" />
+      <el-input :id="id" :model-value="typed.name" maxlength="40" placeholder="写入案件名称，例如：在禁养区内从事畜禽养殖" @update:model-value="updateTyped({ name: $event })" />
     </FormField>
     <FormField v-slot="{ id }" class="whole" field="typedBasis.duty" label="违反的条款" required>
-      <el-input :id="id" :model-value="typed.duty" maxlength="200" placeholder="例如：某省某条例第20条第1款" @update:model-value="put({ duty: $event })" />
+      <el-input :id="id" :model-value="typed.duty" maxlength="200" placeholder="例如：某省某条例第20条第1款" @update:model-value="updateTyped({ duty: $event })" />
     </FormField>
     <FormField v-slot="{ id }" class="whole" field="typedBasis.penalty" label="处罚的条款" required>
-      <el-input :id="id" :model-value="typed.penalty" maxlength="200" placeholder="例如：某省某条例第45条第2项" @update:model-value="put({ penalty: $event })" />
+      <el-input :id="id" :model-value="typed.penalty" maxlength="200" placeholder="例如：某省某条例第45条第2项" @update:model-value="updateTyped({ penalty: $event })" />
     </FormField>
-    <PenaltyFields :model-value="typed" field="typedBasis" class="whole" @update:model-value="put" />
+    <PenaltyFields :model-value="typed" field="typedBasis" class="whole" @update:model-value="updateTyped" />
   </div>
 </template>
 

@@ -12,7 +12,7 @@ export interface BasisTyped { name: string, duty: string, penalty: string, fineM
 /** What the picker holds: the cause, and its row and tier by their keys where they are known. */
 export interface Picked { code: string, row: string, tier: string, /** Nobody has clicked it, so it follows the facts. */ offered: boolean, typed: BasisTyped }
 
-/** Before anything is picked, or as a violation has it. */
+/** The picker's initial value: empty, or taken from an existing violation. */
 export function pickedOf(one?: Partial<Pick<Schemas['Violation'], 'causeCode' | 'causeKey' | 'law'>>): Picked {
   const chosen = one?.law?.chosen.code === one?.causeCode ? one?.law?.chosen : undefined
   const typed = chosen?.code === TYPED ? chosen : undefined
@@ -30,27 +30,27 @@ export function pickedOf(one?: Partial<Pick<Schemas['Violation'], 'causeCode' | 
 export const causeBody = ({ code, row, typed }: Picked) =>
   ({ causeCode: code, causeKey: code === TYPED ? null : row || null, typedBasis: code === TYPED ? typed : null })
 
-/** What it still lacks, for the `check` of a form; the server reads the articles. */
+/** The message for what the selection still lacks, for the `check` of a form. The server validates the articles. */
 export function pickFault({ code, typed }: Picked): string | undefined {
   if (!code) return '请选择案由'
   return code === TYPED && [typed.name, typed.duty, typed.penalty].some(text => !text.trim()) ? '请填写违法行为的名称、违反的条款和处罚的条款' : undefined
 }
 
-/** Whether a tier holds for a kind of party; any does while the kind is not said. */
+/** Whether a tier applies to a kind of party; every tier applies while the kind is unknown. */
 export const fits = (tier: TierOffer, form?: Schemas['PartyForm'] | null) => !form || tier.parties.length === 0 || tier.parties.includes(form)
 
-/** The tier that leaves nothing to choose: the only one that fits, or the only one of those without an aggravation. */
+/** The default tier: the only tier given, or the only tier without an aggravation. */
 export function plainTier(tiers: readonly TierOffer[]): TierOffer | undefined {
-  const plain = tiers.length === 1 ? tiers : tiers.filter(tier => !tier.aggravated)
-  return plain.length === 1 ? plain[0] : undefined
+  const plainTiers = tiers.length === 1 ? tiers : tiers.filter(tier => !tier.aggravated)
+  return plainTiers.length === 1 ? plainTiers[0] : undefined
 }
 
-/** A line of an article in pieces: the fine lit, what is imposed besides marked. */
+/** Splits a line of an article into pieces: the fine is `lit`, and additional penalties are `marked`. */
 export function piecesOf(text: string, lit: readonly string[], marked: readonly string[]) {
   return text.split(/([，；。：])/).filter(Boolean).map(words => ({ words, look: lit.includes(words) ? 'lit' : marked.includes(words) ? 'marked' : '' }))
 }
 
-/** 法典第1178条第1款 */
+/** Shortens the name of the code in a citation, as in 法典第1178条第1款. */
 export const shortCite = (cite: string) => cite.replace(/生态环境法典/g, '法典')
 
 /** 法典第1178条: its first article, without paragraph and item. */

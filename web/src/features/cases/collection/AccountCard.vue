@@ -10,18 +10,18 @@ import CourtLines from './CourtLines.vue'
 
 /** 执行 on the page of a case: its money on any day, the court, and the archive. */
 const props = defineProps<{ file: CaseFileView }>()
-const on = ref<string | null>(null)
-const moneyed = computed(() => props.file.debt !== null || props.file.undone.some(one => one.account))
-const load = useLoad(async () => (moneyed.value ? get(`/api/cases/${props.file.case.id}/account`, { on: on.value ?? undefined }) : undefined))
-watch([on, () => props.file.case.version], () => void load.reload())
+const asOfDay = ref<string | null>(null)
+const hasAccount = computed(() => props.file.debt !== null || props.file.undone.some(one => one.account))
+const load = useLoad(async () => (hasAccount.value ? get(`/api/cases/${props.file.case.id}/account`, { on: asOfDay.value ?? undefined }) : undefined))
+watch([asOfDay, () => props.file.case.version], () => void load.reload())
 const archived = computed(() => props.file.case.closing?.archived)
 </script>
 
 <template>
-  <section v-if="moneyed || archived" id="case-account" class="card execution">
+  <section v-if="hasAccount || archived" id="case-account" class="card execution">
     <h2>
       执行
-      <el-date-picker v-if="moneyed" v-model="on" size="small" value-format="YYYY-MM-DD" placeholder="截至今天" aria-label="截止日期"
+      <el-date-picker v-if="hasAccount" v-model="asOfDay" size="small" value-format="YYYY-MM-DD" placeholder="截至今天" aria-label="截止日期"
         :disabled-date="(cell: Date) => dayOfCell(cell) > today()" />
     </h2>
     <AccountParts v-if="load.data.value" :account="load.data.value" files />

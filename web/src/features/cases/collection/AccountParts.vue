@@ -13,7 +13,7 @@ import { fen, sumsOf } from './shares'
 /** The money of a case as the office and the party both see it: its sums, the plan, and what was paid. */
 const props = defineProps<{ account: Schemas['ReadAccountView'], /** The reader may open the files. */ files?: boolean }>()
 const parts = computed(() => props.account.parts.map((part, at) => ({ ...part, name: props.account.parts.length > 1 ? `第 ${at + 1} 期` : '罚款' })))
-const standing = (part: Schemas['FinePart']) =>
+const describeStatus = (part: Schemas['FinePart']) =>
   part.paidOn ? `${part.paidOn} 缴清` : props.account.debt?.total === 0 ? '已核销' : part.dueOn && part.dueOn < props.account.on ? '逾期未缴清' : '未到期'
 function explain() {
   const debt = props.account.debt
@@ -47,7 +47,7 @@ function explain() {
       <TableColumn v-slot="{ row }" :of="parts" label="加处罚款（元）" align="right">
         <Money :fen="fen(row.fee?.fee ?? 0)" bare />{{ row.fee?.capped ? '（已到上限）' : row.fee?.overdueDays ? `（${row.fee.overdueDays} 日）` : '' }}
       </TableColumn>
-      <TableColumn v-slot="{ row }" :of="parts" label="情况">{{ standing(row) }}</TableColumn>
+      <TableColumn v-slot="{ row }" :of="parts" label="情况">{{ describeStatus(row) }}</TableColumn>
     </el-table>
     <ul>
       <li v-if="account.debt?.confiscated">没收的违法所得待缴 {{ yuan(account.debt.confiscated) }}，不计加处罚款</li>

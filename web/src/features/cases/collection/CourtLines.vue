@@ -3,7 +3,7 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { plainText } from '@/ui/format'
 
-/** What was asked of the court, and what it ruled. */
+/** The application to the court for enforcement, and the court's rulings. */
 defineProps<{ execution: Schemas['Execution'] }>()
 </script>
 

@@ -10,7 +10,7 @@ import { today } from '@/ui/format'
 import { yuan } from '../ordinary/case'
 import { monthly, shortOf, type Step } from './plan'
 
-/** The head's approval of a deferral or of instalments. Count, first day and distance propose the plan; each line can be changed. */
+/** The head's approval of a deferral or of instalments. The plan is proposed from the count, first day and interval; each line can be changed. */
 const props = defineProps<{
   at: `/api/cases/${string}` | `/api/spot-penalties/${string}`
   version: number
@@ -18,24 +18,24 @@ const props = defineProps<{
 }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
-const owed = computed(() => props.debt?.principal ?? 0)
+const owedAmount = computed(() => props.debt?.principal ?? 0)
 const model = ref<{ reason: string, instalments: Step[], items: Schemas['ReviewItem'][] }>({ reason: '', instalments: [], items: [] })
-const shape = reactive({ count: 3, first: '', months: 1 })
-function propose() { model.value.instalments = monthly(owed.value, shape.count, shape.first, shape.months) }
+const planTerms = reactive({ count: 3, first: '', months: 1 })
+function proposePlan() { model.value.instalments = monthly(owedAmount.value, planTerms.count, planTerms.first, planTerms.months) }
 watch(open, now => {
   if (!now) return
-  // No instalment may fall before the day that the decision gave.
+  // No instalment may fall before the due date set by the decision.
   const from = [props.debt?.dueOn ?? '', today()].sort()[1]!
-  Object.assign(shape, { count: 3, first: monthly(0, 2, from)[1]!.on, months: 1 })
+  Object.assign(planTerms, { count: 3, first: monthly(0, 2, from)[1]!.on, months: 1 })
   Object.assign(model.value, { reason: '', items: [] })
-  propose()
+  proposePlan()
 }, { immediate: true })
-watch(shape, propose)
+watch(planTerms, proposePlan)
 
-const short = computed(() => shortOf(owed.value, model.value.instalments))
-const apart = computed(() => `比尚欠罚款${short.value > 0 ? '少' : '多'} ${yuan(Math.abs(short.value))}`)
+const shortfall = computed(() => shortOf(owedAmount.value, model.value.instalments))
+const gapText = computed(() => `比尚欠罚款${shortfall.value > 0 ? '少' : '多'} ${yuan(Math.abs(shortfall.value))}`)
 const check = (now: typeof model.value) => ({
-  instalments: !now.instalments.every(step => step.on && step.amount) ? ['请填写每一期的日期和金额。'] : short.value ? [`各期合计${apart.value}，请调整。`] : undefined,
+  instalments: !now.instalments.every(step => step.on && step.amount) ? ['请填写每一期的日期和金额。'] : shortfall.value ? [`各期合计${gapText.value}，请调整。`] : undefined,
   reason: now.reason.trim() ? undefined : ['请填写审查意见。'],
 })
 const body = computed(() => ({ ...model.value, version: props.version }))
@@ -49,13 +49,13 @@ const preview = computed(() => `/api/previews/${props.at.startsWith('/api/cases/
     <TickList v-model="model.items" :path="`${at}/approve-deferral`" />
     <div class="shape">
       <FormField v-slot="{ id }" field="count" label="期数（1 期即延期）">
-        <el-input-number :id="id" v-model="shape.count" :min="1" :max="60" :precision="0" :value-on-clear="1" />
+        <el-input-number :id="id" v-model="planTerms.count" :min="1" :max="60" :precision="0" :value-on-clear="1" />
       </FormField>
-      <FormField v-slot="{ id }" field="first" :label="shape.count > 1 ? '第一期的期限' : '延至'">
-        <el-date-picker :id="id" v-model="shape.first" value-format="YYYY-MM-DD" :clearable="false" />
+      <FormField v-slot="{ id }" field="first" :label="planTerms.count > 1 ? '第一期的期限' : '延至'">
+        <el-date-picker :id="id" v-model="planTerms.first" value-format="YYYY-MM-DD" :clearable="false" />
       </FormField>
-      <FormField v-if="shape.count > 1" v-slot="{ id }" field="months" label="每期相隔（月）">
-        <el-input-number :id="id" v-model="shape.months" :min="1" :max="12" :precision="0" :value-on-clear="1" />
+      <FormField v-if="planTerms.count > 1" v-slot="{ id }" field="months" label="每期相隔（月）">
+        <el-input-number :id="id" v-model="planTerms.months" :min="1" :max="12" :precision="0" :value-on-clear="1" />
       </FormField>
     </div>
     <FormField field="instalments" label="各期安排" hint="可以逐期修改；最后一日是节假日的顺延。">
@@ -66,7 +66,7 @@ const preview = computed(() => `/api/previews/${props.at.startsWith('/api/cases/
           <el-input-number v-model="step.amount" :controls="false" :min="0" :precision="2" :aria-label="`第${nth + 1}期的金额`" /> 元
         </p>
       </div>
-      <p role="status"><b>合计 {{ yuan(owed - short) }}</b>，<span :class="{ apart: short }">{{ short ? apart : '与尚欠罚款相等' }}</span></p>
+      <p role="status"><b>合计 {{ yuan(owedAmount - shortfall) }}</b>，<span :class="{ apart: shortfall }">{{ shortfall ? gapText : '与尚欠罚款相等' }}</span></p>
     </FormField>
     <FormField v-slot="{ id }" field="reason" label="审查意见" required><el-input :id="id" v-model="model.reason" type="textarea" :rows="2" /></FormField>
     <template #beside><PaperPreview :path="preview" :body="Object.values(check(model)).some(Boolean) ? undefined : body" /></template>

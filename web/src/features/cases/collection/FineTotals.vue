@@ -13,14 +13,14 @@ import { shares } from './shares'
 const props = defineProps<{ on?: string, q?: string, from?: string, to?: string }>()
 const emit = defineEmits<{ choose: [day: string] }>()
 const divisions = useDivisions()
-const asked = computed(() => ({
+const query = computed(() => ({
   on: props.on || undefined, q: props.q || undefined, from: props.from || undefined, to: props.to || undefined, ...divisions.scope,
 }))
-const load = useLoad(() => get('/api/fines/totals', asked.value))
-watch(asked, () => void load.reload())
+const load = useLoad(() => get('/api/fines/totals', query.value))
+watch(query, () => void load.reload())
 useLive('cases', () => void load.reload())
-const most = computed(() => Math.max(1, ...(load.data.value?.months ?? []).map(month => month.imposed + month.lateFee)))
-const said = (month: Schemas['ReadFinesSums']) => `截至 ${month.on}：${shares.map(({ key, word }) => `${word} ${moneyText(month[key], '万元')}`).join('，')}`
+const maxTotal = computed(() => Math.max(1, ...(load.data.value?.months ?? []).map(month => month.imposed + month.lateFee)))
+const describeMonth = (month: Schemas['ReadFinesSums']) => `截至 ${month.on}：${shares.map(({ key, word }) => `${word} ${moneyText(month[key], '万元')}`).join('，')}`
 </script>
 
 <template>
@@ -30,9 +30,9 @@ const said = (month: Schemas['ReadFinesSums']) => `截至 ${month.on}：${shares
       <FineEquation :sums="load.data.value.total" />
     </div>
     <div class="months" role="group" aria-label="各月月末的累计数">
-      <button v-for="month in load.data.value.months" :key="month.on" type="button" :title="said(month)" :aria-label="said(month)"
+      <button v-for="month in load.data.value.months" :key="month.on" type="button" :title="describeMonth(month)" :aria-label="describeMonth(month)"
         @click="emit('choose', month.on)">
-        <i v-for="{ key, colour } in [...shares].reverse()" :key="key" :style="{ height: `${month[key] / most * 68}px`, background: colour }" />
+        <i v-for="{ key, colour } in [...shares].reverse()" :key="key" :style="{ height: `${month[key] / maxTotal * 68}px`, background: colour }" />
         <span>{{ Number(month.on.slice(5, 7)) }}月</span>
       </button>
     </div>

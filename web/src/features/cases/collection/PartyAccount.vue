@@ -5,23 +5,24 @@ import RequestForm from '@/ui/RequestForm.vue'
 import { useLoad } from '@/ui/useLoad'
 import AccountParts from './AccountParts.vue'
 
-/** On the party's page of its case: what it owes and by when, its application to pay later, and what it says to a demand. */
+/** On the party's page of its case: what it owes and by when, its application for a deferral, and its objections to a demand. */
 const props = defineProps<{ id: string, version: number }>()
 const emit = defineEmits<{ done: [] }>()
 const load = useLoad(() => get(`/api/my/cases/${props.id}/account`))
 watch(() => props.version, () => void load.reload())
-const asking = ref(false)
-const objecting = ref(false)
+const isDeferralOpen = ref(false)
+const isObjectionOpen = ref(false)
 </script>
 
 <template>
   <div v-if="load.data.value?.balance.imposed" class="party">
     <AccountParts :account="load.data.value" />
-    <p v-if="load.data.value.mayDefer"><el-button @click="asking = true">申请延期（分期）缴纳</el-button></p>
-    <RequestForm v-model:open="asking" :path="`/api/my/cases/${id}/apply-for-deferral`" title="申请延期（分期）缴纳" verb="提交申请" :along="{ version }"
+    <p v-if="load.data.value.mayDefer"><el-button @click="isDeferralOpen = true">申请延期（分期）缴纳</el-button></p>
+    <RequestForm v-model:open="isDeferralOpen" :path="`/api/my/cases/${id}/apply-for-deferral`" title="申请延期（分期）缴纳" verb="提交申请" :along="{ version }"
       next="批准以前，缴纳期限不变。" @done="emit('done')" @stale="emit('done')" />
-    <p v-if="load.data.value.mayObject"><el-button @click="objecting = true">对催告陈述申辩</el-button></p>
-    <RequestForm v-model:open="objecting" :path="`/api/my/cases/${id}/object-to-demand`" title="对催告陈述申辩" verb="提交" :along="{ version }" :fit="{ on: null }"
+    <p v-if="load.data.value.mayObject"><el-button @click="isObjectionOpen = true">对催告陈述申辩</el-button></p>
+    <RequestForm v-model:open="isObjectionOpen" :path="`/api/my/cases/${id}/object-to-demand`" title="对催告陈述申辩" verb="提交" :along="{ version }"
+      :fit="{ on: null }"
       next="办案机关复核后答复；加处罚款照常计算。" @done="emit('done')" @stale="emit('done')" />
   </div>
 </template>

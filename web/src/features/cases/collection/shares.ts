@@ -3,7 +3,7 @@ import type { Schemas } from '@/api/served'
 /** The amounts of the ledger, in fen. */
 export type Sums = Record<'imposed' | 'lateFee' | 'paid' | 'writtenOff' | 'cancelled' | 'notYetDue' | 'overdue' | 'toRefund', number>
 
-/** What becomes of fines and late fees; together they are all of them. */
+/** The categories into which fines and late fees are divided; they add up to the total. */
 export const shares = [
   { key: 'paid', word: '已缴', colour: 'var(--accent)' },
   { key: 'writtenOff', word: '核销', colour: 'var(--series-4)' },

@@ -13,10 +13,10 @@ import ConditionTable from './ConditionTable.vue'
 
 const load = useLoad(() => get('/api/case-conditions'))
 const query = ref('')
-const shown = computed(() => arrange(load.data.value ?? [], query.value))
-const cited = ref('')
+const arrangedConditions = computed(() => arrange(load.data.value ?? [], query.value))
+const openCitation = ref('')
 const print = () => window.print()
-const jump = (stage: string) => document.getElementById(`stage-${stage}`)?.scrollIntoView()
+const scrollToStage = (stage: string) => document.getElementById(`stage-${stage}`)?.scrollIntoView()
 </script>
 
 <template>
@@ -29,17 +29,18 @@ const jump = (stage: string) => document.getElementById(`stage-${stage}`)?.scrol
       </div>
       <p class="hint">下列条件不满足的，任何人都办不了，其他系统通过接口办理也一样。查封扣押、移送、复议诉讼等程序只列出发起的一步，此后各步的条件不在这一页。</p>
       <nav class="line no-print" aria-label="阶段">
-        <button v-for="stage in shown.stages" :key="stage.key" type="button" class="as-link" @click="jump(stage.key)">{{ stage.title }}</button>
+        <button v-for="stage in arrangedConditions.stages" :key="stage.key" type="button" class="as-link"
+          @click="scrollToStage(stage.key)">{{ stage.title }}</button>
       </nav>
     </header>
     <LoadState :load="load">
       <div class="conditions">
-        <section v-if="shown.shared.length" class="card">
+        <section v-if="arrangedConditions.shared.length" class="card">
           <h2>各步骤共同的条件</h2>
-          <ConditionTable :conditions="shown.shared" @read="cited = $event" />
+          <ConditionTable :conditions="arrangedConditions.shared" @read="openCitation = $event" />
         </section>
-        <p v-else-if="!shown.stages.length" class="card hint" role="status">没有找到。请换一个词，或者只输入条号。</p>
-        <section v-for="stage in shown.stages" :id="`stage-${stage.key}`" :key="stage.key" class="card">
+        <p v-else-if="!arrangedConditions.stages.length" class="card hint" role="status">没有找到。请换一个词，或者只输入条号。</p>
+        <section v-for="stage in arrangedConditions.stages" :id="`stage-${stage.key}`" :key="stage.key" class="card">
           <h2>{{ stage.title }}</h2>
           <article v-for="(step, at) in stage.steps" :key="at" class="keep">
             <div class="line">
@@ -47,14 +48,14 @@ const jump = (stage: string) => document.getElementById(`stage-${stage}`)?.scrol
               <span class="hint">办理人：{{ step.by.map(role => roleWords[role]).join('、') }}</span>
               <span class="hint">{{ step.from.length ? `案件状态：${step.from.map(state => words.CaseState[state].word).join('、')}` : '在线索上办理' }}</span>
             </div>
-            <ConditionTable v-if="step.conditions.length" :conditions="step.conditions" @read="cited = $event" />
+            <ConditionTable v-if="step.conditions.length" :conditions="step.conditions" @read="openCitation = $event" />
             <p v-else class="hint">没有其他条件。</p>
           </article>
         </section>
       </div>
     </LoadState>
-    <el-dialog :model-value="Boolean(cited)" title="条文原文" width="720px" append-to-body @close="cited = ''">
-      <CitedWords v-if="cited" :penalty="citable(cited)" :day="today()" />
+    <el-dialog :model-value="Boolean(openCitation)" title="条文原文" width="720px" append-to-body @close="openCitation = ''">
+      <CitedWords v-if="openCitation" :penalty="citable(openCitation)" :day="today()" />
     </el-dialog>
   </div>
 </template>

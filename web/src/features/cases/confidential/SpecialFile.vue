@@ -9,17 +9,17 @@ import { minuteText, plainText } from '@/ui/format'
 import TrackParts from '../ordinary/TrackParts.vue'
 import TeamAct from './TeamAct.vue'
 
-type Special = RowOf<'/api/special-cases'>
+type SpecialCase = RowOf<'/api/special-cases'>
 
 /** One special case: its team, its plan, and whether it is sealed. */
 const id = String(useRoute().params.id)
-const asked = ref('')
+const actionName = ref('')
 const open = ref(false)
-function ask(name: string) {
-  asked.value = name
+function openAction(name: string) {
+  actionName.value = name
   open.value = true
 }
-const onlyOpen = ({ tasks }: Special) => {
+const prefillOnlyTask = ({ tasks }: SpecialCase) => {
   const left = tasks.filter(task => !task.doneOn)
   return left.length === 1 ? { number: left[0]?.number } : {}
 }
@@ -27,11 +27,11 @@ const onlyOpen = ({ tasks }: Special) => {
 
 <template>
   <WorkflowPage :path="`/api/special-cases/${id}`" topic="special-cases" own-papers :title="it => it.name" :subtitle="it => it.partyName"
-    :state="it => words.SpecialState[it.state]" :looks="{ finish: { primary: true } }" :given="(it, act) => act === 'finish' ? onlyOpen(it) : {}"
+    :state="it => words.SpecialState[it.state]" :looks="{ finish: { primary: true } }" :given="(it, act) => act === 'finish' ? prefillOnlyTask(it) : {}"
     :facts="it => [
       ['保密', it.isSealed ? '保密：专案组以外的人员查不到本案及其线索、任务和笔录，须派发、检查、审查、审批的人员请先加入' : '不保密'], ['成立', minuteText(it.begunAt)],
       ['专案组', it.members.map(one => `${one.name}（${one.part}）`).join('、')], ['目标和方案', it.aim], ['查办结果', it.result],
-    ]" :own-forms="['plan', 'addMember', 'removeMember']" @act="ask">
+    ]" :own-forms="['plan', 'addMember', 'removeMember']" @act="openAction">
     <template #default="{ thing, reload }">
       <h3>计划</h3>
       <p v-if="!thing.tasks.length" class="hint">尚未安排任务。</p>
@@ -48,7 +48,7 @@ const onlyOpen = ({ tasks }: Special) => {
         </tbody>
       </table>
       <TrackParts :track="thing" @done="reload" />
-      <TeamAct v-if="asked" v-model:open="open" :name="asked" :special="thing" @done="reload" />
+      <TeamAct v-if="actionName" v-model:open="open" :name="actionName" :special="thing" @done="reload" />
     </template>
   </WorkflowPage>
 </template>

@@ -24,12 +24,12 @@ import SpreadChart from './SpreadChart.vue'
 import SwayChart from './SwayChart.vue'
 import { firstTable, notApplicable, worthOf } from './tables'
 
-/** 裁量: the file proposes the grades, the table suggests, the person confirms the amount and says why. */
+/** 裁量: the case file proposes the grades, the table suggests an amount, and the user confirms the amount and gives the reason. */
 const props = defineProps<{ file: CaseFileView, violation?: number }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
 const id = props.file.case.id
-const weighed = computed(() => violationOf(props.file, props.violation))
+const thisViolation = computed(() => violationOf(props.file, props.violation))
 
 interface Model {
   tableId: string, followed: boolean, chosen: Record<string, string | undefined>, evidence: Record<string, string[] | undefined>
@@ -38,24 +38,24 @@ interface Model {
 const adjustments: Record<Model['adjustment'], string> = { none: '不作调整', heavier: '从重', lighter: '从轻', mitigated: '减轻' }
 const model = ref<Model>({ tableId: '', followed: false, chosen: {}, evidence: {}, adjustment: 'none', reason: '', deviation: '', outlierReason: '' })
 const suggestion = shallowRef<Schemas['SuggestFineSuggestion']>()
-const refused = ref('')
+const refusalText = ref('')
 
 const load = useLoad(async () => {
-  const of = { violation: props.violation }
+  const query = { violation: props.violation }
   const [{ tables }, aid, like, other] = await Promise.all([
-    get(`/api/cases/${id}/choices`, of), get(`/api/cases/${id}/weighing`, of), get(`/api/cases/${id}/like`, of), otherLaw(),
+    get(`/api/cases/${id}/choices`, query), get(`/api/cases/${id}/weighing`, query), get(`/api/cases/${id}/like`, query), compareLaws(),
   ])
-  const was = weighed.value.assessment
-  const kept = tables.some(one => one.id === was?.tableId) ? was : undefined
-  const tableId = kept?.tableId ?? firstTable(tables)
-  const owed = aid.grounds.map(ground => ground.kind)
+  const previous = thisViolation.value.assessment
+  const reusable = tables.some(one => one.id === previous?.tableId) ? previous : undefined
+  const tableId = reusable?.tableId ?? firstTable(tables)
+  const groundKinds = aid.grounds.map(ground => ground.kind)
   model.value = {
-    tableId, followed: !!kept, percent: aid.cut?.least,
-    reason: was?.reason ?? drafted(aid, tables.find(one => one.id === tableId)?.exampleOnly === false),
-    confirmed: was?.confirmed, deviation: was?.deviation ?? '', outlierReason: was?.outlierReason ?? '',
-    chosen: kept ? Object.fromEntries(kept.choices.map(one => [one.factorId, one.optionId])) : proposed(aid, tableId),
-    evidence: Object.fromEntries((kept?.choices ?? []).map(one => [one.factorId, [...one.evidenceIds]])),
-    adjustment: owed.includes('mitigated') ? 'mitigated' : owed.includes('lighter') ? 'lighter' : 'none',
+    tableId, followed: !!reusable, percent: aid.cut?.least,
+    reason: previous?.reason ?? draftReason(aid, tables.find(one => one.id === tableId)?.exampleOnly === false),
+    confirmed: previous?.confirmed, deviation: previous?.deviation ?? '', outlierReason: previous?.outlierReason ?? '',
+    chosen: reusable ? Object.fromEntries(reusable.choices.map(one => [one.factorId, one.optionId])) : proposeChoices(aid, tableId),
+    evidence: Object.fromEntries((reusable?.choices ?? []).map(one => [one.factorId, [...one.evidenceIds]])),
+    adjustment: groundKinds.includes('mitigated') ? 'mitigated' : groundKinds.includes('lighter') ? 'lighter' : 'none',
   }
   return { tables, aid, like, other }
 }, false)
@@ -64,71 +64,72 @@ watch(open, now => {
   if (now) void load.reload()
 }, { immediate: true })
 
-// Where the law has changed since the act. A basis that no longer fits the facts has nothing to be compared with.
-async function otherLaw() {
-  const { law } = weighed.value
+// Fetches the comparison with the other law if the law has changed since the act. There is no comparison for a basis that no longer fits the facts.
+async function compareLaws() {
+  const { law } = thisViolation.value
   if (!law?.candidates.some(one => !one.inForceOnActDay)) return undefined
-  const asked = { key: law.chosen.key, counted: law.counted ?? undefined, compared: law.compared ?? undefined, found: law.found?.join(',') || undefined }
-  return get(`/api/cases/${id}/basis-outlook`, { ...asked, violation: props.violation }).then(ahead => ahead.comparison, () => undefined)
+  const request = { key: law.chosen.key, counted: law.counted ?? undefined, compared: law.compared ?? undefined, found: law.found?.join(',') || undefined }
+  return get(`/api/cases/${id}/basis-outlook`, { ...request, violation: props.violation }).then(outlook => outlook.comparison, () => undefined)
 }
-// A paper tells the circumstances of a binding table itself. That nobody complained is none, and one day is only what the visit saw.
-function drafted({ known }: Schemas['ReadWeighingAid'], byTable: boolean) {
-  const told = known.filter(one => !(one.fact === 'complaints' && one.value === 0) && !(one.fact === 'days' && one.value === 1))
+// With a binding table, the paper states the circumstances itself. Zero complaints is not a circumstance, nor is a duration of one day, which is only what the
+// visit saw.
+function draftReason({ known }: Schemas['ReadWeighingAid'], byTable: boolean) {
+  const circumstances = known.filter(one => !(one.fact === 'complaints' && one.value === 0) && !(one.fact === 'days' && one.value === 1))
     .map(one => one.onPaper ?? one.said)
-  return byTable ? '按上述情节依裁量表确定。' : told.length ? `综合考虑以下情节：${told.join('；')}。` : ''
+  return byTable ? '按上述情节依裁量表确定。' : circumstances.length ? `综合考虑以下情节：${circumstances.join('；')}。` : ''
 }
 
-const proposed = (aid: Schemas['ReadWeighingAid'], tableId: string) =>
+const proposeChoices = (aid: Schemas['ReadWeighingAid'], tableId: string) =>
   Object.fromEntries(aid.proposals.filter(one => one.tableId === tableId).map(one => [one.factorId, one.optionId]))
 const table = computed(() => load.data.value?.tables.find(one => one.id === model.value.tableId))
 const proposalOf = (factorId: string) => load.data.value?.aid.proposals.find(one => one.tableId === model.value.tableId && one.factorId === factorId)
 function changeTable() {
   const [{ aid }, { tableId }] = [load.data.value!, model.value]
-  Object.assign(model.value, { chosen: proposed(aid, tableId), evidence: {}, followed: false })
+  Object.assign(model.value, { chosen: proposeChoices(aid, tableId), evidence: {}, followed: false })
 }
 
-// An example is a basis of the amount only where the officer takes it up.
-const used = computed(() => !!table.value && (!table.value.exampleOnly || model.value.followed || model.value.adjustment !== 'none'))
-const asked = computed(() => ({
+// An example table is a basis of the amount only if the officer adopts it.
+const usesTable = computed(() => !!table.value && (!table.value.exampleOnly || model.value.followed || model.value.adjustment !== 'none'))
+const request = computed(() => ({
   choices: Object.entries(model.value.chosen).flatMap(([factorId, optionId]) =>
     optionId ? [{ factorId, optionId, evidenceIds: model.value.evidence[factorId] ?? [] }] : []),
   adjustment: model.value.adjustment, adjustmentPercent: model.value.percent ?? 0,
 }))
-const delayedAsk = useTimeoutFn((mine: number) => void ask(mine), 200, { immediate: false })
-let turn = 0
-watch([table, asked], () => {
-  delayedAsk.stop()
-  const mine = ++turn
-  if (table.value) delayedAsk.start(mine)
-  else [suggestion.value, refused.value] = [undefined, '']
+const suggestTimer = useTimeoutFn((requestNumber: number) => void fetchSuggestion(requestNumber), 200, { immediate: false })
+let latestRequest = 0
+watch([table, request], () => {
+  suggestTimer.stop()
+  const requestNumber = ++latestRequest
+  if (table.value) suggestTimer.start(requestNumber)
+  else [suggestion.value, refusalText.value] = [undefined, '']
 })
-async function ask(mine: number) {
+async function fetchSuggestion(requestNumber: number) {
   try {
     const answer = await call('POST', `/api/cases/${id}/assess/suggest`, {
-      tableId: model.value.tableId, ...asked.value, reason: '（计算预览）', violation: props.violation,
+      tableId: model.value.tableId, ...request.value, reason: '（计算预览）', violation: props.violation,
     })
-    if (mine === turn) [suggestion.value, refused.value] = [answer, '']
+    if (requestNumber === latestRequest) [suggestion.value, refusalText.value] = [answer, '']
   }
   catch (thrown) {
-    if (mine === turn) [suggestion.value, refused.value] = [undefined, asProblem(thrown).message]
+    if (requestNumber === latestRequest) [suggestion.value, refusalText.value] = [undefined, asProblem(thrown).message]
   }
 }
 
-const deviates = computed(() => used.value && !!suggestion.value && !!model.value.confirmed && model.value.confirmed !== suggestion.value.final
+const deviates = computed(() => usesTable.value && !!suggestion.value && !!model.value.confirmed && model.value.confirmed !== suggestion.value.final
   && !(suggestion.value.interval && model.value.adjustment !== 'none'))
-const standsOut = computed(() => {
+const isOutlier = computed(() => {
   const [spread, amount] = [load.data.value?.like.spread, model.value.confirmed]
   return !!spread && !!amount && (amount < spread.usualFrom || amount > spread.usualTo)
 })
 const check = (now: Model) => ({
   confirmed: now.confirmed ? undefined : ['请确认罚款数额'], reason: now.reason.trim() ? undefined : ['请写明裁量理由'],
   deviation: deviates.value && !now.deviation.trim() ? ['请写明为什么不按计算结果'] : undefined,
-  outlierReason: standsOut.value && !now.outlierReason.trim() ? ['请写明本案与类案有什么不同'] : undefined,
+  outlierReason: isOutlier.value && !now.outlierReason.trim() ? ['请写明本案与类案有什么不同'] : undefined,
 })
 async function save() {
   const { tableId, confirmed, reason, deviation, outlierReason } = model.value
   await call('POST', `/api/cases/${id}/assess`, {
-    ...asked.value, ...used.value ? { tableId } : { tableId: null, choices: [] }, confirmed: confirmed ?? 0, reason, deviation, outlierReason,
+    ...request.value, ...usesTable.value ? { tableId } : { tableId: null, choices: [] }, confirmed: confirmed ?? 0, reason, deviation, outlierReason,
     violation: props.violation, version: props.file.case.version,
   })
   showSuccess('已保存裁量')
@@ -143,10 +144,10 @@ async function save() {
       <template #default="{ data: { tables, aid, like, other } }">
         <div class="scales">
           <FormPage v-model="model" name="" :save="save" :check="check" verb="确认裁量" @cancel="close"
-            :next="deviates ? '偏离计算结果，须经负责人批准；超出裁量表幅度的须集体讨论。' : used ? '裁量表、各因素的选择和计算过程一并存档。' : '数额和理由一并存档。'">
-            <p v-if="weighed.law" class="hint">
-              依据 {{ weighed.law.chosen.penaltyLaw }}{{ weighed.law.chosen.tier?.when ? `（${weighed.law.chosen.tier.when}）` : '' }}，法定幅度
-              {{ rangeText(weighed.law.chosen, weighed.law.counted) }}{{ weighed.law.chosen.tier?.fine?.order === 'may' ? '；也可以不罚款' : '' }}
+            :next="deviates ? '偏离计算结果，须经负责人批准；超出裁量表幅度的须集体讨论。' : usesTable ? '裁量表、各因素的选择和计算过程一并存档。' : '数额和理由一并存档。'">
+            <p v-if="thisViolation.law" class="hint">
+              依据 {{ thisViolation.law.chosen.penaltyLaw }}{{ thisViolation.law.chosen.tier?.when ? `（${thisViolation.law.chosen.tier.when}）` : '' }}，法定幅度
+              {{ rangeText(thisViolation.law.chosen, thisViolation.law.counted) }}{{ thisViolation.law.chosen.tier?.fine?.order === 'may' ? '；也可以不罚款' : '' }}
             </p>
             <p v-if="other?.ceiling === 0" class="fault">{{ other.said }}</p>
             <p v-else-if="other?.ceiling" class="fault">从旧兼从轻：罚款不得超过{{ other.other?.penaltyLaw }}的最高额 {{ yuan(other.ceiling) }}。</p>
@@ -158,7 +159,7 @@ async function save() {
             </FormField>
             <div v-if="table?.exampleOnly" class="note">
               {{ table.nationalFactors ? '因素和档次取自国家参考；折算成数额的公式是示例，' : '示例表：数值' }}不属于任何省份，文书不引用该表。
-              <el-checkbox :model-value="used" :disabled="model.adjustment !== 'none'" @change="model.followed = !model.followed">本案按此表裁量</el-checkbox>
+              <el-checkbox :model-value="usesTable" :disabled="model.adjustment !== 'none'" @change="model.followed = !model.followed">本案按此表裁量</el-checkbox>
             </div>
             <template v-if="table">
               <FormField v-for="factor in table.factors" :key="factor.id" v-slot="{ id: field }" :field="factor.id" :label="factor.name">
@@ -200,12 +201,12 @@ async function save() {
             <FormField v-if="deviates" v-slot="{ id: field }" field="deviation" label="偏离计算结果的原因" required hint="送负责人批准，并写入文书。">
               <el-input :id="field" v-model="model.deviation" type="textarea" :rows="2" maxlength="500" />
             </FormField>
-            <FormField v-if="standsOut" v-slot="{ id: field }" field="outlierReason" label="与类案不同的原因" required hint="数额在类案的通常范围以外；供审查人员核对。">
+            <FormField v-if="isOutlier" v-slot="{ id: field }" field="outlierReason" label="与类案不同的原因" required hint="数额在类案的通常范围以外；供审查人员核对。">
               <el-input :id="field" v-model="model.outlierReason" type="textarea" :rows="2" maxlength="500" />
             </FormField>
           </FormPage>
           <aside>
-            <p v-if="refused" class="fault" role="alert">{{ refused }}</p>
+            <p v-if="refusalText" class="fault" role="alert">{{ refusalText }}</p>
             <section v-if="suggestion" aria-live="polite">
               <p class="sum">
                 <b>建议 {{ yuan(suggestion.final) }}</b>

@@ -15,16 +15,16 @@ import { titled } from '../ordinary/violations'
 import EvidencePicker from './EvidencePicker.vue'
 import KnownLine from './KnownLine.vue'
 
-/** An item of the lists of leniency, with the proof of each of its conditions. The one that fits best stands first. */
+/** Claims an item from the leniency lists, with the proof of each of its conditions. The best-fitting item is listed first. */
 const props = defineProps<{ file: CaseFileView, violation?: number }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
 interface Model { itemId: string, kind: Schemas['LeniencyKind'], notes: Record<string, string | undefined>, evidence: Record<string, string[] | undefined> }
-const about = (item?: Schemas['ItemFit']): Model => ({ itemId: item?.id ?? '', kind: item?.kinds[0] ?? 'may', notes: {}, evidence: {} })
-const model = ref(about())
+const modelFor = (item?: Schemas['ItemFit']): Model => ({ itemId: item?.id ?? '', kind: item?.kinds[0] ?? 'may', notes: {}, evidence: {} })
+const model = ref(modelFor())
 const load = useLoad(async () => {
   const { items } = await get(`/api/cases/${props.file.case.id}/weighing`, { violation: props.violation })
-  model.value = about(items.find(one => one.proposed))
+  model.value = modelFor(items.find(one => one.proposed))
   return items
 }, false)
 watch(open, now => { if (now) void load.reload() }, { immediate: true })
@@ -53,7 +53,7 @@ async function save() {
         <FormPage v-model="model" name="" :save="save" :check="check" verb="适用" next="条件和证据一并存档。不予处罚的由负责人在审查后决定；从轻、减轻的须重新裁量。" @cancel="close">
           <FormField v-slot="{ id }" field="itemId" label="事项" required :hint="item?.article">
             <el-select :id="id" :model-value="model.itemId" placeholder="请选择"
-              @change="(chosen: string) => { model = about(items.find(one => one.id === chosen)) }">
+              @change="(chosen: string) => { model = modelFor(items.find(one => one.id === chosen)) }">
               <el-option v-for="one in items" :key="one.id" :value="one.id" :label="labelOf(one)" :disabled="one.barred" />
             </el-select>
           </FormField>

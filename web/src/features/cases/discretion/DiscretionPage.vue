@@ -16,16 +16,16 @@ import { plainText } from '@/ui/format'
 import FindPenalty from './FindPenalty.vue'
 import { keepsTables } from './tables'
 
-/** The article for an offence, the tables that fines go by, and the lists of leniency with the decisions that rest on each item. */
+/** The article for an offence, the discretion tables for fines, and the leniency lists with the decisions based on each item. */
 const session = useSession()
 const divisions = useDivisions()
 const [from, to] = [ref<string>(), ref<string>()]
-const own = useLoad(() => get('/api/discretion-tables', { size: 6 }))
-const shipped = useLoad(() => get('/api/shipped-discretion-tables'))
-const lines = useLoad(() => get('/api/case-grounds/counts', { ...divisions.scope, from: from.value, to: to.value }))
-watch([from, to, () => divisions.scope], () => void lines.reload())
-useLive('discretion-tables', () => void own.reload())
-useLive('cases', () => void lines.reload())
+const ownTables = useLoad(() => get('/api/discretion-tables', { size: 6 }))
+const shippedTables = useLoad(() => get('/api/shipped-discretion-tables'))
+const groundCounts = useLoad(() => get('/api/case-grounds/counts', { ...divisions.scope, from: from.value, to: to.value }))
+watch([from, to, () => divisions.scope], () => void groundCounts.reload())
+useLive('discretion-tables', () => void ownTables.reload())
+useLive('cases', () => void groundCounts.reload())
 </script>
 
 <template>
@@ -39,7 +39,7 @@ useLive('cases', () => void lines.reload())
     <div class="tables">
       <section class="card">
         <h2>本地裁量表 <RouterLink to="/discretion-tables">全部 ›</RouterLink></h2>
-        <LoadState :load="own">
+        <LoadState :load="ownTables">
           <template #default="{ data }">
             <p v-if="!data.total" class="hint">尚未导入本省的裁量基准。导入并经法制人员确认以前，案件只能参考下面的随附表。</p>
             <ul>
@@ -54,7 +54,7 @@ useLive('cases', () => void lines.reload())
       <section class="card">
         <h2>随附裁量表</h2>
         <p class="hint">国家参考因子转引自环执法〔2019〕42号；折算成数额的办法是示例，不是任何省份的裁量基准。</p>
-        <LoadState :load="shipped">
+        <LoadState :load="shippedTables">
           <template #default="{ data }">
             <ul>
               <li v-for="one in data" :key="one.id">
@@ -69,7 +69,7 @@ useLive('cases', () => void lines.reload())
     </div>
     <section class="card">
       <h2>不予处罚、从轻减轻、不予强制事项清单 <DayRange v-model:from="from" v-model:to="to" /></h2>
-      <LoadState :load="lines">
+      <LoadState :load="groundCounts">
         <template #default="{ data }">
           <el-table :data="data" size="small">
             <TableColumn v-slot="{ row }" :of="data" label="处理" width="112"><StateTag v-bind="words.LeniencyKind[row.kind]" /></TableColumn>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { CaseFileView } from '../ordinary/case'
 
-/** Chooses among the evidence of a case that still counts. */
+/** Selects from the evidence of a case that has not been excluded. */
 defineProps<{ file: CaseFileView, label: string }>()
 const ids = defineModel<string[] | undefined>({ required: true })
 </script>

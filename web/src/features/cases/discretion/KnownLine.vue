@@ -2,7 +2,7 @@
 import type { Schemas } from '@/api/served'
 import { plainText } from '@/ui/format'
 
-/** What the file knows, with the way to where it stands. */
+/** A fact from the case file, with links to its sources. */
 defineProps<{ known: Schemas['Known'] }>()
 </script>
 

@@ -9,11 +9,11 @@ import { plainText } from '@/ui/format'
 import { yuan } from '../ordinary/case'
 import SpreadChart from './SpreadChart.vue'
 
-/** The nearest decisions of the same cause, and how each distance came about. */
+/** The most similar decisions of the same cause, and how each distance was calculated. */
 const props = defineProps<{ caseId: string, violation: number, own?: number | null }>()
 const load = useLoad(() => get(`/api/cases/${props.caseId}/like`, { violation: props.violation }))
 const fineText = (fine: number | null) => fine === null ? '未载明' : fine ? yuan(fine) : '未罚款'
-const apartText = (like: Schemas['LikeCasesLike'], terms: readonly Schemas['DistanceTerm'][]) =>
+const describeDistance = (like: Schemas['LikeCasesLike'], terms: readonly Schemas['DistanceTerm'][]) =>
   terms.flatMap((term, at) => typeof like.apart[at] === 'number' ? [`${term.name} ${like.apart[at].toFixed(2)}`] : []).join('，')
 </script>
 
@@ -30,7 +30,7 @@ const apartText = (like: Schemas['LikeCasesLike'], terms: readonly Schemas['Dist
             <br><span class="hint">{{ words.LikeOrigin[row.origin].word }} · {{ row.on ?? '日期不详' }}</span>
           </TableColumn>
           <TableColumn v-slot="{ row }" :of="data.cases" label="违法事实和各项差异">
-            <span class="facts" :title="row.facts">{{ plainText(row.facts) }}</span><span class="hint">{{ apartText(row, data.terms) }}</span>
+            <span class="facts" :title="row.facts">{{ plainText(row.facts) }}</span><span class="hint">{{ describeDistance(row, data.terms) }}</span>
           </TableColumn>
           <TableColumn v-slot="{ row }" :of="data.cases" label="罚款" width="110" align="right">{{ fineText(row.fine) }}</TableColumn>
           <TableColumn v-slot="{ row }" :of="data.cases" label="距离" width="64" align="right">{{ row.distance.toFixed(2) }}</TableColumn>

@@ -15,7 +15,7 @@ import { roundings } from './tables'
 
 type Line = Schemas['ImportSheetsLine']
 
-/** A province's table or list, laid out as it is printed: first what would come in, sheet by sheet, then the import. */
+/** Imports a province's table or list in its printed layout: first a preview, sheet by sheet, then the import. */
 const session = useSession()
 interface Model {
   title: string, issuer: string, document: string, firstDay: string, lastDay?: string | null, files: StoredFile[], text: string
@@ -23,33 +23,33 @@ interface Model {
 }
 const model = ref<Model>({ title: '', issuer: '', document: '', firstDay: '', files: [], text: '', formula: '' })
 const lines = shallowRef<Line[]>()
-const [kept, busy] = [ref(false), ref(false)]
-const shown = ref<Line['fate'] | ''>('')
-const opened = ref<Line>()
+const [isImported, busy] = [ref(false), ref(false)]
+const fateFilter = ref<Line['fate'] | ''>('')
+const openedLine = ref<Line>()
 watch(model, () => { lines.value = undefined }, { deep: true })
 
 // Office programs also put the table on the clipboard with its merged cells, which plain text has lost.
-let copied = { text: '', table: '' }
-const bare = (text: string) => text.replace(/\s/g, '')
+let clipboard = { text: '', table: '' }
+const stripSpaces = (text: string) => text.replace(/\s/g, '')
 function paste({ clipboardData }: ClipboardEvent) {
   const table = /<table[\s\S]*<\/table>/i.exec(clipboardData?.getData('text/html') ?? '')?.[0] ?? ''
-  copied = { text: bare(clipboardData?.getData('text/plain') ?? ''), table }
+  clipboard = { text: stripSpaces(clipboardData?.getData('text/plain') ?? ''), table }
 }
 
 async function send(preview: boolean) {
   const { files, text, rounding, ...head } = model.value
-  const pasted = files.length ? undefined : copied.table && copied.text === bare(text) ? copied.table : text
+  const pasted = files.length ? undefined : clipboard.table && clipboard.text === stripSpaces(text) ? clipboard.table : text
   lines.value = await call('POST', '/api/discretion-tables/sheets', { ...head, rounding: roundings.get(rounding ?? ''), fileId: files[0]?.id, pasted, preview })
-  ;[kept.value, shown.value] = [!preview, '']
+  ;[isImported.value, fateFilter.value] = [!preview, '']
 }
-async function take() {
+async function runImport() {
   busy.value = true
   await perform(() => send(false), '已导入')
   busy.value = false
 }
 const check = (now: Model) => ({ firstDay: now.firstDay ? undefined : ['请填写施行日期'] })
 const count = (...fates: Line['fate'][]) => lines.value?.filter(line => fates.includes(line.fate)).length ?? 0
-const listed = computed(() => lines.value?.filter(line => !shown.value || line.fate === shown.value) ?? [])
+const listedLines = computed(() => lines.value?.filter(line => !fateFilter.value || line.fate === fateFilter.value) ?? [])
 </script>
 
 <template>
@@ -90,24 +90,24 @@ const listed = computed(() => lines.value?.filter(line => !shown.value || line.f
     </section>
     <section v-if="lines" class="card" aria-live="polite">
       <header>
-        <el-radio-group v-model="shown" size="small">
+        <el-radio-group v-model="fateFilter" size="small">
           <el-radio-button value="">全部 {{ lines.length }}</el-radio-button>
           <el-radio-button v-for="({ word }, fate) in words.ImportSheetsSheetFate" :key="fate" :value="fate">
             {{ word }} {{ count(fate) }}
           </el-radio-button>
         </el-radio-group>
-        <el-button v-if="!kept" type="primary" :loading="busy" :disabled="!count('matched', 'unmatched')" @click="take">
+        <el-button v-if="!isImported" type="primary" :loading="busy" :disabled="!count('matched', 'unmatched')" @click="runImport">
           导入 {{ count('matched', 'unmatched') }} 张
         </el-button>
         <el-button v-else @click="$router.push('/discretion-tables?state=drafted')">查看待确认的</el-button>
       </header>
-      <p v-if="kept" class="hint">另一名法制审核人员或者局领导确认以后才用于案件。读不出的改好以后再导入一次，已经导入的不会重复。</p>
+      <p v-if="isImported" class="hint">另一名法制审核人员或者局领导确认以后才用于案件。读不出的改好以后再导入一次，已经导入的不会重复。</p>
       <ul>
-        <li v-for="(line, at) in listed" :key="at">
+        <li v-for="(line, at) in listedLines" :key="at">
           <p>
             <StateTag v-bind="words.ImportSheetsSheetFate[line.fate]" /> <b>{{ plainText(`${line.clause} ${line.name}`) }}</b>
             <RouterLink v-if="line.id" :to="`/discretion-tables/${line.id}`" target="_blank">打开</RouterLink>
-            <el-button v-else-if="line.sheet" link type="primary" @click="opened = line">查看</el-button>
+            <el-button v-else-if="line.sheet" link type="primary" @click="openedLine = line">查看</el-button>
           </p>
           <p v-if="line.sheet && line.fate !== 'unmatched'">{{ plainText(line.sheet.causes) }}</p>
           <p v-else-if="line.cited">{{ plainText(line.cited) }}</p>
@@ -132,8 +132,9 @@ const listed = computed(() => lines.value?.filter(line => !shown.value || line.f
       </dl>
       <p v-if="session.may('dispatchTasks')">用其他公式计算的表，请<RouterLink to="/discretion-tables/import">按模板导入</RouterLink>。</p>
     </section>
-    <el-drawer :model-value="!!opened" :title="opened && `${opened.clause} ${opened.name}`" size="min(900px, 96vw)" @close="opened = undefined">
-      <TableSheet v-if="opened?.sheet" :sheet="opened.sheet" />
+    <el-drawer :model-value="!!openedLine" :title="openedLine && `${openedLine.clause} ${openedLine.name}`" size="min(900px, 96vw)"
+      @close="openedLine = undefined">
+      <TableSheet v-if="openedLine?.sheet" :sheet="openedLine.sheet" />
     </el-drawer>
   </div>
 </template>

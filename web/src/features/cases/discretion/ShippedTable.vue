@@ -11,14 +11,14 @@ const title = ref<string>()
 const id = usePage(() => title.value).param('id')
 const load = useLoad(() => get(`/api/shipped-discretion-tables/${id}/sheet`))
 watch(load.data, sheet => { title.value = sheet?.title })
-const save = () => perform(() => download(`/api/shipped-discretion-tables/${id}/workbook`), '已下载')
+const downloadWorkbook = () => perform(() => download(`/api/shipped-discretion-tables/${id}/workbook`), '已下载')
 </script>
 
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
       <article class="card">
-        <header><h1>{{ data.title }}</h1><el-button @click="save">下载表格</el-button></header>
+        <header><h1>{{ data.title }}</h1><el-button @click="downloadWorkbook">下载表格</el-button></header>
         <p class="hint">{{ data.source }}</p>
         <TableSheet :sheet="data" />
       </article>

@@ -4,15 +4,16 @@ import type { Schemas } from '@/api/served'
 import { yuan } from '../ordinary/case'
 import { axisOf, shortYuan } from './axis'
 
-/** The fines of like cases on one line, the nearest case on top, with what is usual behind them and this case's own amount across. */
+/** The fines of similar cases on one axis, the most similar on top, with the usual range as a background band and this case's amount as a line across. */
 const props = defineProps<{ found: Schemas['LikeCasesFound'], own?: number | null }>()
-const fined = computed(() => props.found.cases.flatMap(one => one.fine ? [{ ...one, fine: one.fine }] : []))
+const finedCases = computed(() => props.found.cases.flatMap(one => one.fine ? [{ ...one, fine: one.fine }] : []))
 const axis = computed(() => axisOf([
-  ...fined.value.map(one => one.fine), ...props.own ? [props.own] : [], ...props.found.spread ? [props.found.spread.usualFrom, props.found.spread.usualTo] : [],
+  ...finedCases.value.map(one => one.fine), ...props.own ? [props.own] : [], ...props.found.spread ? [props.found.spread.usualFrom, props.found.spread.usualTo]
+    : [],
 ]))
-const at = (amount: number) => `${axis.value.at(amount)}%`
-const between = (from: number, to: number) => ({ left: at(from), width: `${axis.value.at(to) - axis.value.at(from)}%` })
-const depth = (place: number) => `${22 + (place + 0.5) / fined.value.length * 52}px`
+const leftOf = (amount: number) => `${axis.value.at(amount)}%`
+const spanStyle = (from: number, to: number) => ({ left: leftOf(from), width: `${axis.value.at(to) - axis.value.at(from)}%` })
+const topOf = (place: number) => `${22 + (place + 0.5) / finedCases.value.length * 52}px`
 </script>
 
 <template>
@@ -26,16 +27,17 @@ const depth = (place: number) => `${22 + (place + 0.5) / fined.value.length * 52
       </span>
       <span v-else class="hint">本地有罚款的类案不足 5 件，不判断是否偏离</span>
     </figcaption>
-    <template v-if="fined.length">
+    <template v-if="finedCases.length">
       <div class="plot">
         <template v-if="found.spread">
-          <i class="usual" :style="between(found.spread.usualFrom, found.spread.usualTo)" />
-          <i class="half" :style="between(found.spread.lower, found.spread.upper)" />
+          <i class="usual" :style="spanStyle(found.spread.usualFrom, found.spread.usualTo)" />
+          <i class="half" :style="spanStyle(found.spread.lower, found.spread.upper)" />
         </template>
-        <i v-for="(one, place) in fined" :key="one.name + place" class="dot" :class="one.origin" :style="{ left: at(one.fine), top: depth(place) }" role="img"
+        <i v-for="(one, place) in finedCases" :key="one.name + place" class="dot" :class="one.origin" :style="{ left: leftOf(one.fine), top: topOf(place) }"
+          role="img"
           :title="`${one.name}：${yuan(one.fine)}`" :aria-label="`${one.name}：${yuan(one.fine)}`" />
-        <b v-if="own" class="own" :style="{ left: at(own) }"><span>本案</span></b>
-        <small v-for="mark in axis.marks" :key="mark" :style="{ left: at(mark) }" aria-hidden="true">{{ shortYuan(mark) }}</small>
+        <b v-if="own" class="own" :style="{ left: leftOf(own) }"><span>本案</span></b>
+        <small v-for="mark in axis.marks" :key="mark" :style="{ left: leftOf(mark) }" aria-hidden="true">{{ shortYuan(mark) }}</small>
       </div>
       <p class="hint">实心为您可以查看的本地决定，空心为外地公开（不计入）；越靠上越相近。浅底为通常范围，深底为中间一半。类案适用的条款可能不同，罚款以本案的法定幅度为限。</p>
     </template>

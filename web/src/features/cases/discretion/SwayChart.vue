@@ -5,14 +5,14 @@ import { plainText } from '@/ui/format'
 import { yuan } from '../ordinary/case'
 import { axisOf, shortYuan } from './axis'
 
-/** Each factor as a line from its mildest to its gravest grade: the longer, the more hangs on it. */
+/** Each factor as a line from its mildest to its gravest grade: the longer the line, the more the factor affects the fine. */
 const props = defineProps<{ sways: readonly Schemas['Sway'][], now: number }>()
 const axis = computed(() => axisOf([props.now, ...props.sways.flatMap(sway => sway.steps.map(step => step.yuan))]))
 const rows = computed(() => props.sways.filter(sway => sway.steps.length).map(sway => {
   const amounts = sway.steps.map(step => step.yuan)
   return { ...sway, least: Math.min(...amounts), most: Math.max(...amounts) }
 }))
-const at = (amount: number) => `${axis.value.at(amount)}%`
+const leftOf = (amount: number) => `${axis.value.at(amount)}%`
 </script>
 
 <template>
@@ -21,15 +21,15 @@ const at = (amount: number) => `${axis.value.at(amount)}%`
     <div v-for="row in rows" :key="row.factorId" class="row">
       <span class="name" :title="row.name">{{ plainText(row.name) }}</span>
       <span class="track">
-        <i class="now" :style="{ left: at(now) }" />
-        <i class="reach" :style="{ left: at(row.least), width: `${axis.at(row.most) - axis.at(row.least)}%` }" />
-        <i v-for="step in row.steps" :key="step.optionId" class="step" :class="{ chosen: step.chosen }" :style="{ left: at(step.yuan) }" role="img"
+        <i class="now" :style="{ left: leftOf(now) }" />
+        <i class="reach" :style="{ left: leftOf(row.least), width: `${axis.at(row.most) - axis.at(row.least)}%` }" />
+        <i v-for="step in row.steps" :key="step.optionId" class="step" :class="{ chosen: step.chosen }" :style="{ left: leftOf(step.yuan) }" role="img"
           :title="`${step.text}：${yuan(step.yuan)}`" :aria-label="`${step.text}：${yuan(step.yuan)}`" />
       </span>
       <span class="ends">{{ shortYuan(row.least) }}–{{ shortYuan(row.most) }}</span>
     </div>
     <div class="row" aria-hidden="true">
-      <span /><span class="track"><small v-for="mark in axis.marks" :key="mark" :style="{ left: at(mark) }">{{ shortYuan(mark) }}</small></span><span />
+      <span /><span class="track"><small v-for="mark in axis.marks" :key="mark" :style="{ left: leftOf(mark) }">{{ shortYuan(mark) }}</small></span><span />
     </div>
   </figure>
 </template>

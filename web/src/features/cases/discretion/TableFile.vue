@@ -13,32 +13,33 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import TableSheet from './TableSheet.vue'
 
-/** A table or an item that a bureau loaded; as a draft, the preview that a second person holds against the text. */
+/** A table or a leniency item that a bureau imported. For a draft, this is the preview that a second person compares with the original text. */
 const id = String(useRoute().params.id)
 const page = ref<{ reload: () => Promise<void> }>()
 const sheet = useLoad(() => get(`/api/discretion-tables/${id}/sheet`))
-const save = () => perform(() => download(`/api/discretion-tables/${id}/workbook`), '已下载')
+const downloadWorkbook = () => perform(() => download(`/api/discretion-tables/${id}/workbook`), '已下载')
 
-const amending = ref(false)
+const isAmendOpen = ref(false)
 const model = ref<{ version: number, firstDay: string, lastDay?: string | null, tiers: string[] }>({ version: 0, firstDay: '', tiers: [] })
-const offered = shallowRef<Schemas['ShowTablesTier'][]>([])
-const sought = ref('')
-let bound = false
-async function seek() {
-  const found = await perform(() => get(`/api/discretion-tables/${id}/tiers`, { q: sought.value })) ?? []
-  const ticked = offered.value.filter(one => model.value.tiers.includes(one.key))
-  offered.value = [...ticked, ...found.filter(one => !ticked.some(kept => kept.key === one.key))]
+const tierOptions = shallowRef<Schemas['ShowTablesTier'][]>([])
+const searchText = ref('')
+let hadTiers = false
+async function searchTiers() {
+  const found = await perform(() => get(`/api/discretion-tables/${id}/tiers`, { q: searchText.value })) ?? []
+  const ticked = tierOptions.value.filter(one => model.value.tiers.includes(one.key))
+  tierOptions.value = [...ticked, ...found.filter(one => !ticked.some(kept => kept.key === one.key))]
 }
-async function amend(table: Schemas['ShowTablesRow']) {
-  [sought.value, offered.value] = ['', []]
-  await seek()
-  const tiers = offered.value.filter(one => one.chosen).map(one => one.key)
-  bound = tiers.length > 0
+async function openAmend(table: Schemas['ShowTablesRow']) {
+  [searchText.value, tierOptions.value] = ['', []]
+  await searchTiers()
+  const tiers = tierOptions.value.filter(one => one.chosen).map(one => one.key)
+  hadTiers = tiers.length > 0
   model.value = { version: table.version, firstDay: table.firstDay, lastDay: table.lastDay, tiers }
-  amending.value = true
+  isAmendOpen.value = true
 }
-const send = () => call('POST', `/api/discretion-tables/${id}/amend`, { ...model.value, tiers: bound || model.value.tiers.length ? model.value.tiers : null })
-const again = () => Promise.all([page.value?.reload(), sheet.reload()])
+const send = () =>
+  call('POST', `/api/discretion-tables/${id}/amend`, { ...model.value, tiers: hadTiers || model.value.tiers.length ? model.value.tiers : null })
+const reloadAll = () => Promise.all([page.value?.reload(), sheet.reload()])
 </script>
 
 <template>
@@ -46,13 +47,13 @@ const again = () => Promise.all([page.value?.reload(), sheet.reload()])
     :state="table => words.OwnTableState[table.state]" :own-forms="['amend']"
     :facts="table => [['发布机关', table.issuer], ['文号', table.document], ['施行日期', table.firstDay], ['有效期至', table.lastDay],
                       ['引用条款', table.cited], ['适用区域', table.area], ['导入人', table.importedByName]]"
-    @act="(_, file) => amend(file.thing)">
+    @act="(_, file) => openAmend(file.thing)">
     <template #default="{ thing }">
       <LoadState :load="sheet"><template #default="{ data }"><TableSheet :sheet="data" class="below" /></template></LoadState>
-      <p v-if="!thing.cited && !thing.isItem" class="below"><el-button @click="save">下载表格</el-button></p>
+      <p v-if="!thing.cited && !thing.isItem" class="below"><el-button @click="downloadWorkbook">下载表格</el-button></p>
     </template>
   </WorkflowPage>
-  <ActionDialog v-model="model" v-model:open="amending" title="更正适用范围" verb="更正" wide next="更正以后须由另一人确认才适用。" :save="send" @done="again">
+  <ActionDialog v-model="model" v-model:open="isAmendOpen" title="更正适用范围" verb="更正" wide next="更正以后须由另一人确认才适用。" :save="send" @done="reloadAll">
     <FormField v-slot="{ id: field }" field="firstDay" label="施行日期" required>
       <el-date-picker :id="field" v-model="model.firstDay" value-format="YYYY-MM-DD" :clearable="false" />
     </FormField>
@@ -60,13 +61,13 @@ const again = () => Promise.all([page.value?.reload(), sheet.reload()])
       <el-date-picker :id="field" v-model="model.lastDay" value-format="YYYY-MM-DD" />
     </FormField>
     <FormField v-slot="{ id: field }" field="tiers" label="案由和档次" hint="只用于勾选的法律依据。只列出法定幅度与表中数额相符的档次。">
-      <el-input :id="field" v-model="sought" placeholder="查找其他案由：名称、编号或者条款" @keydown.enter.prevent="seek">
-        <template #append><el-button @click="seek">查找</el-button></template>
+      <el-input :id="field" v-model="searchText" placeholder="查找其他案由：名称、编号或者条款" @keydown.enter.prevent="searchTiers">
+        <template #append><el-button @click="searchTiers">查找</el-button></template>
       </el-input>
       <el-checkbox-group v-model="model.tiers" class="tiers">
-        <el-checkbox v-for="one in offered" :key="one.key" :value="one.key">{{ plainText(one.said) }}</el-checkbox>
+        <el-checkbox v-for="one in tierOptions" :key="one.key" :value="one.key">{{ plainText(one.said) }}</el-checkbox>
       </el-checkbox-group>
-      <p v-if="!offered.length" class="hint">没有相符的档次。地方性法规的条款请先在<RouterLink to="/causes">案由库</RouterLink>补充。</p>
+      <p v-if="!tierOptions.length" class="hint">没有相符的档次。地方性法规的条款请先在<RouterLink to="/causes">案由库</RouterLink>补充。</p>
     </FormField>
   </ActionDialog>
 </template>

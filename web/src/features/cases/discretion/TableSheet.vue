@@ -6,7 +6,7 @@ import { plainText } from '@/ui/format'
 import { yuan } from '../ordinary/case'
 import { worthOf } from './tables'
 
-/** A discretion table whole: its rule, its grades, and its test vectors as they come out now. */
+/** A complete discretion table: its rule, its grades, and the current results of its test vectors. */
 defineProps<{ sheet: Schemas['ShowTablesSheet'] }>()
 const fromText = (factor: Schemas['DiscretionFactor'], option: Schemas['DiscretionOption']) =>
   option.from.map((least, at) => `${words.KnownFact[factor.facts[at]!].word} ≥ ${least}`).join('；') || '人工选定'

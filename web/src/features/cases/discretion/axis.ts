@@ -1,9 +1,9 @@
 import { numberText } from '@/ui/format'
 
-/** 17.5万, 8,000 */
+/** Formats an amount briefly, for example 17.5万 or 8,000. */
 export const shortYuan = (yuan: number) => yuan >= 10_000 ? `${numberText(yuan / 10_000, 2)}万` : numberText(yuan, 2)
 
-/** A line of amounts with round ends and three to six marks; `at` says where an amount lies on it, in percent. */
+/** An axis of amounts with round ends and three to six marks; `at` gives an amount's position on it, in percent. */
 export function axisOf(amounts: readonly number[]) {
   const [least, most] = amounts.length ? [Math.min(...amounts), Math.max(...amounts)] : [0, 0]
   const rough = (most - least || most || 4) / 4

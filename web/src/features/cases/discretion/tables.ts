@@ -7,7 +7,7 @@ export function firstTable(tables: readonly { id: string, element?: string | nul
   return !first || (first.element && tables.some(one => one.element && one.element !== first.element)) ? '' : first.id
 }
 
-/** What a grade counts: a range of fines, a grade of a formula, or per cent. */
+/** A grade's value as text: a range of fines, a grade in a formula, or a percentage. */
 export const worthOf = (option: Pick<Schemas['DiscretionOption'], 'percent' | 'grade'> & { band?: { said: string } | null }) =>
   option.band?.said ?? (option.grade === null ? `${Number(option.percent.toFixed(2))}%` : `${option.grade}级`)
 

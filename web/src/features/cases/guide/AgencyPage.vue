@@ -15,7 +15,7 @@ import ProposedUnits from './ProposedUnits.vue'
 import SampleSheet from './SampleSheet.vue'
 import UsedNumbers from './UsedNumbers.vue'
 
-/** The bureau as its papers need it: its record, the numbers that it has used this year and its units, beside the decision that would go out. */
+/** The bureau's details that its papers need: its record, the numbers used this year and its units, beside a sample decision. */
 const { route } = usePage()
 const router = useRouter()
 const divisions = useDivisions()
@@ -23,20 +23,20 @@ const editable = useSession().may('managePeople')
 const home = computed(() => (divisions.tree.length === 1 ? divisions.tree[0]!.code : undefined))
 
 const load = useLoad(async () => {
-  const [all, proposals] = await Promise.all([
+  const [organisations, proposals] = await Promise.all([
     get('/api/organisations', { size: 200 }), editable && home.value ? get('/api/organisations/proposals', { division: home.value }) : [],
   ])
-  const agencies = all.items.filter(one => !one.closed && (one.kind === 'bureau' || one.kind === 'branch'))
+  const agencies = organisations.items.filter(one => !one.closed && (one.kind === 'bureau' || one.kind === 'branch'))
   const bureau = agencies.find(one => one.kind === 'bureau')
   const agency = agencies.find(one => one.id === route.query.id) ?? bureau ?? agencies[0]
-  // The names are proposed from the division, so that is asked first.
+  // The names are proposed from the division, so the user is asked for the division first.
   const place = editable && !agency && !home.value ? await get('/api/place') : undefined
   return { agencies, bureau, agency, proposals, place, sample: await get('/api/opening/sample', { agency: agency?.id }) }
 })
 watch([() => route.query.id, home], () => void load.reload())
 
 const page = ref<HTMLElement>()
-// A refusal, or a mark in the sample, names the field.
+// Focuses the field named in the address, which comes from a refusal or a mark in the sample.
 watch([() => route.query.field, page], async ([field]) => {
   await nextTick()
   const input = [...page.value?.querySelectorAll<HTMLElement>('[data-field]') ?? []].find(one => one.dataset.field === field)

@@ -14,29 +14,29 @@ import StageBar from './StageBar.vue'
 import StepTable from './StepTable.vue'
 import { useOwnWork } from './useOwnWork'
 
-/** 开通向导: what keeps this installation from its first decision. */
+/** 开通向导: what this installation still lacks before it can issue its first decision. */
 const mostCards = 3
 const [session, choices, { otherPost, go }] = [useSession(), useMenuChoices(), useOwnWork()]
 const load = useLoad(() => get('/api/opening'))
 const sample = useLoad(() => get('/api/opening/sample'))
 const reload = () => Promise.all([load.reload(), sample.reload()])
-// Whoever comes back has just done a step.
+// Reloads on return to the page, because the user has just completed a step.
 onActivated(() => { if (!load.loading.value) void reload() })
 
 const stops = computed(() => (load.data.value ? stopsOf(load.data.value) : []))
-const large = computed(() => (load.data.value ? largeOf(load.data.value) : []))
-// What stops every case comes first, and alone.
-const cards = computed(() => (stops.value.length ? stops.value : large.value))
+const largeCaseStops = computed(() => (load.data.value ? largeOf(load.data.value) : []))
+// While any gap blocks every case, only those gaps are shown.
+const cards = computed(() => (stops.value.length ? stops.value : largeCaseStops.value))
 const stages = computed(() => load.data.value?.trial.map(({ stage, state, who }) => ({
   word: words.TrialStage[stage].word, said: (state === 'passes' && plainText(who.join('、'))) || words.TrialState[state].word, look: state,
 })) ?? [])
-const incomplete = computed(() => load.data.value?.steps.filter(step => step.state === 'incomplete').length)
-const allStops = ref(false)
-const whole = ref(false)
-// Whoever has outlets has loggers to expect.
+const incompleteCount = computed(() => load.data.value?.steps.filter(step => step.state === 'incomplete').length)
+const showsAllStops = ref(false)
+const isSampleOpen = ref(false)
+// A bureau with outlets should expect loggers, so switching loggers off is offered only without outlets.
 const noOutlets = computed(() => load.data.value?.steps.some(step => step.lacks.some(lack => lack.path === '/sources/import?kind=outlets')))
 
-async function sayLoggers(none: boolean) {
+async function setNoLoggers(none: boolean) {
   await perform(() => call('PUT', '/api/opening/loggers', { none }))
   await Promise.all([choices.load(), reload()])
 }
@@ -53,8 +53,8 @@ const print = () => window.print()
             <em>还差 {{ stops.length }} 项</em>，才能办理超标案件<small>；其他案件可以办理</small>
           </h1>
           <h1 v-else-if="stops.length"><em>还差 {{ stops.length }} 项</em>，才能作出第一份处罚决定</h1>
-          <h1 v-else-if="large.length">能办一般案件<small>，较大的案件还差 {{ large.length }} 项</small></h1>
-          <h1 v-else>能办案，可以正式使用<small v-if="incomplete">；另有 {{ incomplete }} 步的缺项请尽早补齐</small></h1>
+          <h1 v-else-if="largeCaseStops.length">能办一般案件<small>，较大的案件还差 {{ largeCaseStops.length }} 项</small></h1>
+          <h1 v-else>能办案，可以正式使用<small v-if="incompleteCount">；另有 {{ incompleteCount }} 步的缺项请尽早补齐</small></h1>
           <p class="hint">
             <template v-if="guide.day">开通第 {{ guide.day }} 天 · </template>按 {{ minuteText(guide.at).slice(11) }} 的数据算出
             <button type="button" class="as-link no-print" @click="reload">重新计算</button>
@@ -64,7 +64,7 @@ const print = () => window.print()
           <h2>办案条件检查 <small>按现有的人员、规则和机关信息，试走一个一般案件和一个有听证、集体讨论的较大案件</small></h2>
           <StageBar :stages="stages" />
           <ul v-if="cards.length" class="cards" :class="{ large: !stops.length }">
-            <li v-for="(stop, at) in allStops ? cards : cards.slice(0, mostCards)" :key="`${stop.step} ${stop.title}`" :class="{ first: at === 0 }">
+            <li v-for="(stop, at) in showsAllStops ? cards : cards.slice(0, mostCards)" :key="`${stop.step} ${stop.title}`" :class="{ first: at === 0 }">
               <h3>{{ plainText(stop.title) }}</h3>
               <p>{{ plainText(stop.detail) }}</p>
               <footer>
@@ -77,8 +77,8 @@ const print = () => window.print()
               </footer>
             </li>
           </ul>
-          <button v-if="cards.length > mostCards" type="button" class="as-link more no-print" @click="allStops = !allStops">
-            {{ allStops ? '收起' : `另有 ${cards.length - mostCards} 件 ›` }}
+          <button v-if="cards.length > mostCards" type="button" class="as-link more no-print" @click="showsAllStops = !showsAllStops">
+            {{ showsAllStops ? '收起' : `另有 ${cards.length - mostCards} 件 ›` }}
           </button>
         </section>
         <div class="below">
@@ -91,17 +91,17 @@ const print = () => window.print()
             <div class="scroll"><StepTable :steps="guide.steps" /></div>
             <p v-if="choices.noLoggers || noOutlets" class="hint loggers no-print">
               {{ choices.noLoggers ? '本局不接收自动监测数据，相关的步骤、菜单和手册在登记第一个排放口后显示。' : '没有自动监测设备，或者数据直接传上级平台？' }}
-              <button v-if="session.may('managePeople')" type="button" class="as-link" @click="sayLoggers(!choices.noLoggers)">
+              <button v-if="session.may('managePeople')" type="button" class="as-link" @click="setNoLoggers(!choices.noLoggers)">
                 {{ choices.noLoggers ? '现在就显示' : '本局不接收自动监测数据' }}
               </button>
               <template v-else-if="!choices.noLoggers">请安全管理员在这里登记。</template>
             </p>
           </section>
           <section v-if="sample.data.value" class="card paper no-print">
-            <h2>现在出决定书会是这样 <button type="button" class="as-link" @click="whole = true">查看完整样张 ›</button></h2>
+            <h2>现在出决定书会是这样 <button type="button" class="as-link" @click="isSampleOpen = true">查看完整样张 ›</button></h2>
             <SampleSheet :sample="sample.data.value" short />
-            <el-dialog v-model="whole" title="处罚决定书样张（不占文号）" width="min(820px, 96vw)" top="4vh">
-              <SampleSheet :sample="sample.data.value" @click="whole = !($event.target as HTMLElement).closest('a')" />
+            <el-dialog v-model="isSampleOpen" title="处罚决定书样张（不占文号）" width="min(820px, 96vw)" top="4vh">
+              <SampleSheet :sample="sample.data.value" @click="isSampleOpen = !($event.target as HTMLElement).closest('a')" />
             </el-dialog>
           </section>
         </div>

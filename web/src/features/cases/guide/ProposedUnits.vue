@@ -10,18 +10,18 @@ const emit = defineEmits<{ saved: [] }>()
 const rowsOf = () => props.proposals.map(one => ({ ...one, wanted: true }))
 const rows = ref(rowsOf())
 watch(() => props.proposals.map(one => one.name).join(), () => { rows.value = rowsOf() })
-const wanted = computed(() => rows.value.filter(one => one.wanted))
+const tickedRows = computed(() => rows.value.filter(one => one.wanted))
 
 const busy = ref(false)
 async function save() {
   busy.value = true
   await perform(async () => {
-    for (const { name, shortName, kind, division } of wanted.value) {
+    for (const { name, shortName, kind, division } of tickedRows.value) {
       await call('POST', '/api/organisations', {
         name, shortName, kind, division, parentId: props.bureau, documentPrefix: null, address: null, phone: null, creditCode: null, closed: false, version: 0,
       })
     }
-  }, `已登记 ${wanted.value.length} 个机构`)
+  }, `已登记 ${tickedRows.value.length} 个机构`)
   busy.value = false
   emit('saved')
 }
@@ -36,7 +36,7 @@ async function save() {
       <el-input v-model="row.name" maxlength="100" aria-label="机构名称" />
       <el-input v-model="row.shortName" maxlength="50" aria-label="简称" />
     </div>
-    <el-button type="primary" :loading="busy" :disabled="!wanted.length" @click="save">登记这 {{ wanted.length }} 个机构</el-button>
+    <el-button type="primary" :loading="busy" :disabled="!tickedRows.length" @click="save">登记这 {{ tickedRows.length }} 个机构</el-button>
   </section>
 </template>
 

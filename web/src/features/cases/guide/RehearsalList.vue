@@ -12,11 +12,11 @@ import ListPage from '@/ui/ListPage.vue'
 const router = useRouter()
 const session = useSession()
 const open = ref(false)
-// A county has no choice to make.
+// In a county's installation, that county is preselected.
 const [home, second] = useDivisions().tree
 const model = ref({ division: home && !second && !home.code.endsWith('00') ? home.code : null })
-let begun = ''
-const save = async () => { begun = (await call('POST', '/api/rehearsals', { division: model.value.division ?? '' })).id }
+let rehearsalId = ''
+const save = async () => { rehearsalId = (await call('POST', '/api/rehearsals', { division: model.value.division ?? '' })).id }
 </script>
 
 <template>
@@ -25,7 +25,7 @@ const save = async () => { begun = (await call('POST', '/api/rehearsals', { divi
     <template #actions><el-button v-if="session.may('managePeople')" type="primary" @click="open = true">开始演练</el-button></template>
   </ListPage>
   <ActionDialog v-model="model" v-model:open="open" title="开始演练" verb="开始" next="第一步送到执法负责人的待办。" :save="save"
-    @done="router.push(`/rehearsals/${begun}`)">
+    @done="router.push(`/rehearsals/${rehearsalId}`)">
     <FormField v-slot="{ id }" field="division" label="案发的区县" required hint="管得到这个区县的岗位都会轮到。">
       <CountyPicker :id="id" v-model="model.division" />
     </FormField>

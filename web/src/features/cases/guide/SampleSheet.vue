@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { paperDate } from '@/ui/format'
 import { piecesOf, type Sample } from './guide'
 
-/** The sample decision. What the agency lacks is marked, and opens its field. */
+/** The sample decision. Each detail that the agency lacks is marked and links to its field. */
 const props = defineProps<{ sample: Sample, /** Only the passages that speak of the agency. */ short?: boolean }>()
 const lines = computed(() => props.sample.lines.filter((line, at) => !props.short || at === 0 || /缴纳罚款。|申请行政复议，/.test(line.text))
   .map(line => ({ ...line, text: props.short ? line.text.replace(/。.+/, '。') : line.text })))

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The stages of a case side by side, each with how it stands. */
+/** The stages of a case side by side, each with its status. */
 defineProps<{ stages: readonly { word: string, said: string, look: 'passes' | 'stops' | 'stopsToo' | 'stopsLarge' | 'ready' | 'waits' }[] }>()
 </script>
 

@@ -5,13 +5,13 @@ import { plainText } from '@/ui/format'
 import { whoOf, type Step } from './guide'
 import { useOwnWork } from './useOwnWork'
 
-/** The steps: how each stands, what it lacks, and who does it. */
+/** The setup steps, each with its status, its gaps and the person responsible. */
 defineProps<{ steps: readonly Step[] }>()
 const { otherPost, go } = useOwnWork()
 const mostLacks = 2
-const opened = reactive(new Set<Step['step']>())
+const expandedSteps = reactive(new Set<Step['step']>())
 const toneOf = (step: Step) => words.OpeningState[step.state].tone ?? 'plain'
-const share = (step: Step) => `${step.of ? Math.round(100 * step.ready / step.of) : 0}%`
+const readyPercent = (step: Step) => `${step.of ? Math.round(100 * step.ready / step.of) : 0}%`
 </script>
 
 <template>
@@ -27,18 +27,19 @@ const share = (step: Step) => `${step.of ? Math.round(100 * step.ready / step.of
         <th scope="row"><i aria-hidden="true">{{ at + 1 }}</i>{{ words.OpeningStep[step.step].word }}</th>
         <td class="state">{{ words.OpeningState[step.state].word }}</td>
         <td>
-          <template v-for="lack in opened.has(step.step) ? step.lacks : step.lacks.slice(0, mostLacks)" :key="lack.title">
+          <template v-for="lack in expandedSteps.has(step.step) ? step.lacks : step.lacks.slice(0, mostLacks)" :key="lack.title">
             <RouterLink v-if="lack.mine" :to="lack.path" class="lack" :title="lack.detail">{{ plainText(lack.title) }}</RouterLink>
             <a v-else-if="otherPost(lack)" :href="lack.path" class="lack" :title="lack.detail" @click.prevent="go(lack)">{{ plainText(lack.title) }}</a>
             <span v-else class="lack" :title="`${lack.detail}（${whoOf(lack)}）`">{{ plainText(lack.title) }}</span>
           </template>
-          <button v-if="step.lacks.length > mostLacks && !opened.has(step.step)" type="button" class="as-link rest" @click="opened.add(step.step)">
+          <button v-if="step.lacks.length > mostLacks && !expandedSteps.has(step.step)" type="button" class="as-link rest"
+            @click="expandedSteps.add(step.step)">
             另有 {{ step.lacks.length - mostLacks }} 项
           </button>
           <span class="summary">{{ plainText(step.summary) }}</span>
         </td>
         <td class="count">
-          <span class="bar" :class="{ empty: !step.ready }" aria-hidden="true"><span :style="{ width: share(step) }" /></span>
+          <span class="bar" :class="{ empty: !step.ready }" aria-hidden="true"><span :style="{ width: readyPercent(step) }" /></span>
           {{ step.of ? `${step.ready}/${step.of} ${step.unit}` : '还没有' }}
         </td>
         <td class="who">{{ whoOf(step) }}</td>

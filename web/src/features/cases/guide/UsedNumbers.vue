@@ -7,27 +7,28 @@ import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
-/** How far each series of an agency had come this year before it was numbered here. */
+/** The last number that each of an agency's series had reached this year before this system took over the numbering. */
 const props = defineProps<{ id: string, editable: boolean }>()
 const emit = defineEmits<{ saved: [] }>()
 const path = `/api/organisations/${props.id}/numbers` as const
 const load = useLoad(() => get(path))
 
 // The papers that nearly every case has.
-const usual = /^立案审批表|责令改正违法行为决定书|事先.*告知书|^行政处罚决定书/
-const typed = ref<Record<string, { lead: string, used: number }>>({})
+const usualPapers = /^立案审批表|责令改正违法行为决定书|事先.*告知书|^行政处罚决定书/
+const inputs = ref<Record<string, { lead: string, used: number }>>({})
 watch(load.data, now => {
-  typed.value = Object.fromEntries(now?.series.map(one => [one.kind, { lead: one.lead, used: Math.max(one.entered ?? 0, one.brought) }]) ?? [])
+  inputs.value = Object.fromEntries(now?.series.map(one => [one.kind, { lead: one.lead, used: Math.max(one.entered ?? 0, one.brought) }]) ?? [])
 }, { flush: 'sync' })
-const all = ref(false)
-const rows = computed(() => load.data.value?.series.filter(one => all.value || usual.test(one.papers) || one.entered || one.brought || one.given) ?? [])
+const showsAll = ref(false)
+const rows = computed(() => load.data.value?.series.filter(one => showsAll.value || usualPapers.test(one.papers) || one.entered || one.brought || one.given)
+  ?? [])
 
 const busy = ref(false)
 async function save() {
   busy.value = true
-  // What follows from papers that were brought in is not entered too: it goes when they are taken back.
+  // A number derived from imported papers is not also stored as entered, so that it disappears when those papers are taken back.
   const series = load.data.value!.series.map(({ kind, brought, entered }) => {
-    const { lead, used } = typed.value[kind]!
+    const { lead, used } = inputs.value[kind]!
     return { kind, lead, used: used === brought && !entered ? 0 : used }
   })
   if (await perform(() => call('PUT', path, { series }).then(() => true), '已登记今年已用的文号')) {
@@ -52,14 +53,14 @@ async function save() {
           <tbody>
             <tr v-for="one in rows" :key="one.kind">
               <th scope="row" :title="one.papers">{{ one.papers.split('、')[0] }}{{ one.papers.includes('、') ? '等' : '' }}</th>
-              <td><el-input v-model="typed[one.kind]!.lead" :disabled="!editable" maxlength="20" :aria-label="`${one.papers}的代字`" /></td>
+              <td><el-input v-model="inputs[one.kind]!.lead" :disabled="!editable" maxlength="20" :aria-label="`${one.papers}的代字`" /></td>
               <td>
-                <el-input-number v-model="typed[one.kind]!.used" :disabled="!editable" :min="one.brought" :max="99999" :precision="0" :controls="false"
+                <el-input-number v-model="inputs[one.kind]!.used" :disabled="!editable" :min="one.brought" :max="99999" :precision="0" :controls="false"
                   value-on-clear="min" :aria-label="`${one.papers}已用到第几号`" />
               </td>
               <td>
-                {{ plainText(typed[one.kind]!.lead) }}〔{{ data.year }}〕{{
-                  String(Math.max(typed[one.kind]!.used, one.given) + 1).padStart(one.padded ? 3 : 1, '0') }}号
+                {{ plainText(inputs[one.kind]!.lead) }}〔{{ data.year }}〕{{
+                  String(Math.max(inputs[one.kind]!.used, one.given) + 1).padStart(one.padded ? 3 : 1, '0') }}号
                 <small v-if="one.brought" class="hint">导入的最大是 {{ one.brought }} 号</small>
               </td>
             </tr>
@@ -70,7 +71,7 @@ async function save() {
         </p>
         <footer>
           <el-button v-if="editable" type="primary" :loading="busy" @click="save">已核对，从下一号接着编</el-button>
-          <button v-if="!all" type="button" class="as-link" @click="all = true">其他 {{ data.series.length - rows.length }} 种文书 ›</button>
+          <button v-if="!showsAll" type="button" class="as-link" @click="showsAll = true">其他 {{ data.series.length - rows.length }} 种文书 ›</button>
         </footer>
       </template>
     </LoadState>

@@ -5,21 +5,21 @@ export type Step = Schemas['ReadGuideStepLine']
 export type Sample = Schemas['SampleDecisionSample']
 export type Stop = Schemas['ReadGuideLackLine'] & { /** Number of its step, from 1. */ step: number }
 
-/** What would stop the first case, in the order of the steps: people cannot be brought in before their bureau. */
+/** The gaps that would block the first case, in the order of the steps: people cannot be imported before their bureau. */
 export function stopsOf(guide: Guide): Stop[] {
-  const place = (stop: Stop) => guide.trial.findIndex(one => one.stage === stop.stops)
+  const stageIndex = (stop: Stop) => guide.trial.findIndex(one => one.stage === stop.stops)
   return guide.steps.flatMap((step, at) => step.lacks.filter(lack => lack.stops).map(lack => ({ ...lack, step: at + 1 })))
-    .sort((one, other) => one.step - other.step || place(one) - place(other))
+    .sort((one, other) => one.step - other.step || stageIndex(one) - stageIndex(other))
 }
 
-/** What only a case with a hearing, a legal review or a 集体讨论 would lack. */
+/** The gaps that block only cases with a hearing, a legal review or a 集体讨论. */
 export const largeOf = (guide: Guide): Stop[] =>
   guide.steps.flatMap((step, at) => step.lacks.filter(lack => lack.stopsLarge).map(lack => ({ ...lack, step: at + 1 })))
 
-/** Who does it, as the reader is told. */
+/** The text that tells the reader who is responsible. */
 export const whoOf = ({ mine, who }: { mine: boolean, who: readonly string[] }) => (mine ? '您来办' : who.join('、') || '还没有人')
 
-/** A text of the sample in pieces; those that stand for something missing have the address of its field. */
+/** Splits a text of the sample into pieces; a placeholder for a missing detail gets the address of its field. */
 export function piecesOf(text: string, holes: Sample['holes']): { text: string, path?: string }[] {
   return text.split(/(【[^【】]+】)/).filter(Boolean).map(piece => {
     const hole = holes.find(one => `【${one.word}】` === piece)

@@ -5,7 +5,7 @@ import { useSwitchPost } from '@/frame/useSwitchPost'
 
 interface Work { mine: boolean, duty: string, path: string }
 
-/** Leads to a step of the guide that the reader may do in any of his posts, and changes to that post on the way. */
+/** Opens a step of the guide that the user may do in one of their posts, switching to that post first if necessary. */
 export function useOwnWork() {
   const [router, session, choices, switchPost] = [useRouter(), useSession(), useMenuChoices(), useSwitchPost()]
   const otherPost = (work: Work) => (work.mine ? undefined : session.posts.find(post => choices.rolesOf(work.duty).includes(post.role)))

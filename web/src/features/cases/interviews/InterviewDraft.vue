@@ -15,43 +15,43 @@ import { useUnloadWarning } from '@/ui/useUnloadWarning'
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ saved: [] }>()
 const pauseMs = 2000
-const lines = { person: '被询问人姓名', identity: '身份证件号码', place: '询问地点', employer: '工作单位', duty: '职务', phone: '联系电话', address: '住址' } as const
-const needed = ['person', 'identity', 'place']
+const fieldLabels = { person: '被询问人姓名', identity: '身份证件号码', place: '询问地点', employer: '工作单位', duty: '职务', phone: '联系电话', address: '住址' } as const
+const requiredFields = ['person', 'identity', 'place']
 
 const text = ref<Required<Schemas['InterviewText']>>()
 const unsaved = ref(false)
 const fault = ref('')
 let version = 0
-let kept = ''
+let savedJson = ''
 let timer: ReturnType<typeof setTimeout> | undefined
 let queue: Promise<unknown> = Promise.resolve()
 
 const load = useLoad(async () => {
   const draft = await get(`/api/interviews/${props.id}/draft`)
   version = draft.version
-  kept = JSON.stringify(draft.text)
-  text.value = JSON.parse(kept) as Required<Schemas['InterviewText']>
+  savedJson = JSON.stringify(draft.text)
+  text.value = JSON.parse(savedJson) as Required<Schemas['InterviewText']>
   return draft
 })
 
 async function send() {
   const now = JSON.stringify(text.value)
-  if (!text.value || now === kept) return
+  if (!text.value || now === savedJson) return
   version = (await call('PUT', `/api/interviews/${props.id}/draft`, { version, text: text.value })).version
-  kept = now
+  savedJson = now
   emit('saved')
 }
-// One after the other, for each needs the version that the last one got.
+// Saves are queued, because each needs the version returned by the previous save.
 function save() {
   clearTimeout(timer)
   const sent = queue.then(send)
   queue = sent.then(() => { fault.value = '' }, (thrown: unknown) => { fault.value = asProblem(thrown).message })
-    .then(() => { unsaved.value = !!text.value && JSON.stringify(text.value) !== kept })
+    .then(() => { unsaved.value = !!text.value && JSON.stringify(text.value) !== savedJson })
   return sent
 }
 const saveQuietly = () => void save().catch(() => undefined)
 watch(text, now => {
-  unsaved.value = JSON.stringify(now) !== kept
+  unsaved.value = JSON.stringify(now) !== savedJson
   clearTimeout(timer)
   timer = setTimeout(saveQuietly, pauseMs)
 }, { deep: true })
@@ -72,7 +72,7 @@ const finish = () => perform(async () => {
     <template #default="{ data }">
       <div v-if="text" class="draft">
         <div class="head">
-          <FormField v-for="(word, key) in lines" :key="key" v-slot="{ id: field }" :field="key" :label="word" :required="needed.includes(key)">
+          <FormField v-for="(word, key) in fieldLabels" :key="key" v-slot="{ id: field }" :field="key" :label="word" :required="requiredFields.includes(key)">
             <el-input :id="field" v-model="text[key]" maxlength="200" />
           </FormField>
         </div>

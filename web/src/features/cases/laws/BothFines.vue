@@ -4,13 +4,13 @@ import { numberText, plainText } from '@/ui/format'
 import type { Violation } from '../ordinary/violations'
 import type { Side } from './laws'
 
-/** The fine line by line under both laws. Without a table the amount is carried to the same place in the other range. */
+/** The fine line by line under both laws. Without a table, the amount is mapped to the same relative position in the other range. */
 const props = defineProps<{
   sides: readonly Side[], weighed: NonNullable<Violation['assessment']>, /** Names of the evidence by its id. */ evidence: Map<string, string>
 }>()
-const figure = (yuan?: number | null) => (yuan === null || yuan === undefined ? '—' : numberText(yuan, 2))
+const formatYuan = (yuan?: number | null) => (yuan === null || yuan === undefined ? '—' : numberText(yuan, 2))
 
-function place({ range, fine }: Side) {
+function describePosition({ range, fine }: Side) {
   if (!range?.max || !fine || range.max === range.min) return '—'
   return fine < range.min ? `下限的 ${numberText(fine / range.min * 100, 1)}%` : `${numberText((fine - range.min) / (range.max - range.min) * 100, 1)}%`
 }
@@ -25,11 +25,11 @@ const rows = computed(() => {
     }))
   const row = (name: string, inCase: string, value: (side: Side) => string) => ({ name, inCase, factorId: null, values: props.sides.map(value) })
   return [
-    row('法定下限', '', side => figure(side.range?.min)), row('法定上限', '', side => figure(side.range?.max)),
-    row('在幅度中的位置', props.weighed.reason, place), row('罚款', '', side => figure(side.fine)),
+    row('法定下限', '', side => formatYuan(side.range?.min)), row('法定上限', '', side => formatYuan(side.range?.max)),
+    row('在幅度中的位置', props.weighed.reason, describePosition), row('罚款', '', side => formatYuan(side.fine)),
   ]
 })
-const provedBy = (factorId?: string | null) =>
+const evidenceNames = (factorId?: string | null) =>
   props.weighed.choices.filter(one => one.factorId === factorId).flatMap(one => one.evidenceIds.map(id => props.evidence.get(id))).filter(Boolean).join('、')
 </script>
 
@@ -44,7 +44,7 @@ const provedBy = (factorId?: string | null) =>
     <tbody>
       <tr v-for="(row, line) in rows" :key="line">
         <th scope="row" :class="{ factor: row.factorId }">{{ plainText(row.name) }}</th>
-        <td class="case">{{ plainText(row.inCase) }} <small>{{ plainText(provedBy(row.factorId)) }}</small></td>
+        <td class="case">{{ plainText(row.inCase) }} <small>{{ plainText(evidenceNames(row.factorId)) }}</small></td>
         <td v-for="(value, at) in row.values" :key="at" class="number" :class="{ applies: sides[at]!.applies }">{{ value }}</td>
       </tr>
     </tbody>

@@ -2,7 +2,7 @@
 import type { Schemas } from '@/api/served'
 import StateTag from '@/ui/StateTag.vue'
 
-/** What the two laws provide beside the fine, and whether it touches this case. */
+/** The consequences other than the fine under each law, and whether they affect this case. */
 defineProps<{ rows: readonly Schemas['Consequence'][] }>()
 </script>
 

@@ -24,24 +24,24 @@ const violation = computed(() => Number(page.route.query.violation ?? 1))
 const load = useLoad(() => get(`/api/cases/${id}`))
 useLiveFor(load, 'cases', () => void load.reload())
 
-const shown = computed(() => {
+const compareView = computed(() => {
   const file = load.data.value
   const found = file?.laws.find(each => each.violation === violation.value)
   const one = file && violationOf(file, violation.value)
   return found && one?.law ? { ...found, one, law: one.law, sides: sidesOf(one.law.chosen, found.comparison, one.assessment) } : undefined
 })
-const newer = computed(() => shown.value?.sides.find(side => side.word === '新法')?.basis)
-/** The law that applies, where the case rests on the other one. */
-const right = computed(() => shown.value?.sides.find(side => side.applies && side.basis.key !== shown.value?.law.chosen.key))
+const newLawBasis = computed(() => compareView.value?.sides.find(side => side.word === '新法')?.basis)
+/** The law that applies, set only when the case is currently based on the other law. */
+const correctSide = computed(() => compareView.value?.sides.find(side => side.applies && side.basis.key !== compareView.value?.law.chosen.key))
 const may = (name: string) => load.data.value?.next.some(next => next.act === name && !next.blocked)
 const evidence = computed(() => new Map(load.data.value?.evidence.map(one => [one.evidence.id, one.evidence.name])))
-const [choosing, weighing, reading, busy] = [ref(false), ref(false), ref(false), ref(false)]
+const [isBasisOpen, isAssessOpen, isTextOpen, busy] = [ref(false), ref(false), ref(false), ref(false)]
 
 const adjustments: Record<string, Schemas['AdjustmentKind']> = { 从重: 'heavier', 从轻: 'lighter', 减轻: 'mitigated' }
 
-/** Chooses the other law, and weighs the same facts under it. */
-async function change() {
-  const [{ one: { assessment: was }, law, comparison }, { basis, fine }] = [shown.value!, right.value!]
+/** Switches to the other law, and assesses the fine under it with the same facts. */
+async function switchLaw() {
+  const [{ one: { assessment: was }, law, comparison }, { basis, fine }] = [compareView.value!, correctSide.value!]
   busy.value = true
   await perform(async () => {
     const { version } = await call('POST', `/api/cases/${id}/basis`, {
@@ -62,63 +62,64 @@ async function change() {
 
 <template>
   <LoadState v-slot="{ data: file }" :load="load">
-    <p v-if="!shown" class="card">
+    <p v-if="!compareView" class="card">
       {{ violationOf(file, violation).law ? '这项违法行为终了以后法律没有变化，不必比较。' : '还没有选定法律依据，选定以后在这里比较新旧法。' }}
       <RouterLink :to="`/cases/${id}`">回到案件</RouterLink>
     </p>
     <article v-else class="laws">
       <header>
         <div>
-          <h1>按本案情节，<em :class="shown.comparison.applies">{{ verdictOf(shown.comparison) }}</em></h1>
+          <h1>按本案情节，<em :class="compareView.comparison.applies">{{ verdictOf(compareView.comparison) }}</em></h1>
           <p class="hint"><RouterLink :to="`/cases/${id}`">{{ plainText(file.heading) }}</RouterLink> {{ file.case.number }}</p>
         </div>
         <dl>
-          <div><dt>行为起止</dt><dd>{{ [...new Set([shown.one.actFrom, shown.one.actTo])].map(paperDate).join('至') }}</dd></div>
-          <div v-if="newer?.validFrom"><dt>新法施行</dt><dd>{{ paperDate(newer.validFrom) }}</dd></div>
-          <div><dt>发现</dt><dd>{{ paperDate(shown.one.foundOn) }}</dd></div>
+          <div><dt>行为起止</dt><dd>{{ [...new Set([compareView.one.actFrom, compareView.one.actTo])].map(paperDate).join('至') }}</dd></div>
+          <div v-if="newLawBasis?.validFrom"><dt>新法施行</dt><dd>{{ paperDate(newLawBasis.validFrom) }}</dd></div>
+          <div><dt>发现</dt><dd>{{ paperDate(compareView.one.foundOn) }}</dd></div>
         </dl>
       </header>
       <section class="card whole">
         <h2>
-          两个罚款幅度 <small>{{ shown.comparison.said }}</small>
-          <button type="button" class="as-link" @click="reading = true">看两条原文 ›</button>
+          两个罚款幅度 <small>{{ compareView.comparison.said }}</small>
+          <button type="button" class="as-link" @click="isTextOpen = true">看两条原文 ›</button>
         </h2>
-        <RangeScale :sides="shown.sides" :counted="shown.law.counted" />
+        <RangeScale :sides="compareView.sides" :counted="compareView.law.counted" />
       </section>
       <section class="card steps">
         <h2>
-          罚款逐行计算 <small>{{ plainText(shown.one.assessment?.tableTitle || '没有按裁量表计算') }} · 单位：元</small>
-          <button v-if="may('assessFine')" type="button" class="as-link" @click="weighing = true">{{ shown.one.assessment ? '调整情节' : '裁量' }}</button>
+          罚款逐行计算 <small>{{ plainText(compareView.one.assessment?.tableTitle || '没有按裁量表计算') }} · 单位：元</small>
+          <button v-if="may('assessFine')" type="button" class="as-link" @click="isAssessOpen = true">{{ compareView.one.assessment ? '调整情节' : '裁量' }}</button>
         </h2>
-        <BothFines v-if="shown.one.assessment" :sides="shown.sides" :weighed="shown.one.assessment" :evidence="evidence" />
-        <p class="hint">{{ shown.one.assessment ? '情节或者数额一有改动，即重新比较。两边相等的，适用行为时的法律。' : '还没有裁量。裁量以后，按相同情节在两部法律下各算一次。' }}</p>
+        <BothFines v-if="compareView.one.assessment" :sides="compareView.sides" :weighed="compareView.one.assessment" :evidence="evidence" />
+        <p class="hint">{{ compareView.one.assessment ? '情节或者数额一有改动，即重新比较。两边相等的，适用行为时的法律。' : '还没有裁量。裁量以后，按相同情节在两部法律下各算一次。' }}</p>
       </section>
       <section class="card">
         <h2>罚款以外的后果</h2>
-        <ConsequenceTable :rows="shown.comparison.consequences" />
+        <ConsequenceTable :rows="compareView.comparison.consequences" />
       </section>
       <section class="card wording">
-        <h2>{{ shown.comparison.otherIsLighter ? '现在所选的依据不能使用' : '告知书和决定书这样写' }}</h2>
-        <p v-if="shown.comparison.otherIsLighter">所选的是{{ shown.law.chosen.penaltyLaw }}。{{ shown.comparison.said }}</p>
-        <p v-else class="paper">{{ plainText(shown.wording) }}</p>
+        <h2>{{ compareView.comparison.otherIsLighter ? '现在所选的依据不能使用' : '告知书和决定书这样写' }}</h2>
+        <p v-if="compareView.comparison.otherIsLighter">所选的是{{ compareView.law.chosen.penaltyLaw }}。{{ compareView.comparison.said }}</p>
+        <p v-else class="paper">{{ plainText(compareView.wording) }}</p>
         <footer v-if="may('chooseBasis')">
-          <el-button v-if="right" type="primary" :loading="busy" @click="change">
-            适用{{ right.word }}{{ right.fine ? `，罚款 ${shortYuan(right.fine)}` : '' }}
+          <el-button v-if="correctSide" type="primary" :loading="busy" @click="switchLaw">
+            适用{{ correctSide.word }}{{ correctSide.fine ? `，罚款 ${shortYuan(correctSide.fine)}` : '' }}
           </el-button>
-          <el-button :type="shown.comparison.needsReason && !shown.law.oldLawReason ? 'primary' : undefined" @click="choosing = true">
-            {{ shown.comparison.needsReason ? '写明理由' : '重新选定依据' }}
+          <el-button :type="compareView.comparison.needsReason && !compareView.law.oldLawReason ? 'primary' : undefined" @click="isBasisOpen = true">
+            {{ compareView.comparison.needsReason ? '写明理由' : '重新选定依据' }}
           </el-button>
-          <small>{{ shown.comparison.needsReason ? '作出决定前须经法制审核' : `听证：${file.hearingThreshold}` }}</small>
+          <small>{{ compareView.comparison.needsReason ? '作出决定前须经法制审核' : `听证：${file.hearingThreshold}` }}</small>
         </footer>
       </section>
-      <el-drawer v-model="reading" title="两条原文" size="min(720px, 96vw)" append-to-body>
+      <el-drawer v-model="isTextOpen" title="两条原文" size="min(720px, 96vw)" append-to-body>
         <div class="texts">
-          <BasisWords v-for="{ basis } in shown.sides" :key="basis.key" :cite="basis.penaltyLaw" :day="basis.inForceOnActDay ? shown.one.actTo : undefined" />
+          <BasisWords v-for="{ basis } in compareView.sides" :key="basis.key" :cite="basis.penaltyLaw"
+            :day="basis.inForceOnActDay ? compareView.one.actTo : undefined" />
         </div>
       </el-drawer>
     </article>
-    <BasisDrawer v-if="choosing" v-model:open="choosing" :file="file" :violation="violation" @done="load.reload()" />
-    <AssessDrawer v-if="weighing" v-model:open="weighing" :file="file" :violation="violation" @done="load.reload()" />
+    <BasisDrawer v-if="isBasisOpen" v-model:open="isBasisOpen" :file="file" :violation="violation" @done="load.reload()" />
+    <AssessDrawer v-if="isAssessOpen" v-model:open="isAssessOpen" :file="file" :violation="violation" @done="load.reload()" />
   </LoadState>
 </template>
 

@@ -4,12 +4,12 @@ import { numberText } from '@/ui/format'
 import { rangeText } from '../ordinary/range'
 import { scaleOf, shortYuan, type Side } from './laws'
 
-/** Both ranges of fines on one scale, each with what this case costs under it. */
+/** Both ranges of fines on one scale, each with this case's fine under that law. */
 const props = defineProps<{ sides: readonly Side[], counted?: number | null }>()
 const scale = computed(() => scaleOf(props.sides))
 const unit = computed(() => (scale.value.end >= 50_000 ? 10_000 : 1))
-const share = (yuan: number) => Math.min(100, yuan / scale.value.end * 100)
-const bar = ({ min, max }: NonNullable<Side['range']>) => ({ left: `${share(min)}%`, width: `${share(max ?? scale.value.end) - share(min)}%` })
+const toPercent = (yuan: number) => Math.min(100, yuan / scale.value.end * 100)
+const barStyle = ({ min, max }: NonNullable<Side['range']>) => ({ left: `${toPercent(min)}%`, width: `${toPercent(max ?? scale.value.end) - toPercent(min)}%` })
 </script>
 
 <template>
@@ -17,14 +17,14 @@ const bar = ({ min, max }: NonNullable<Side['range']>) => ({ left: `${share(min)
     <template v-for="{ word, basis, range, fine, applies } in sides" :key="word">
       <p class="name"><small>{{ word }} · {{ rangeText(basis, counted) }}</small><b>{{ basis.penaltyLaw }}</b></p>
       <div class="track" :class="{ applies }" role="img" :aria-label="`${word}${rangeText(basis, counted)}${fine ? `，本案 ${shortYuan(fine)}` : ''}`">
-        <i v-for="mark in scale.marks" :key="mark" :style="{ left: `${share(mark)}%` }" />
-        <span v-if="range?.max !== 0 && range" class="bar" :style="bar(range)" />
-        <b v-if="fine" class="fine" :class="{ late: share(fine) > 70 }" :style="{ left: `${share(fine)}%` }"><span>本案 {{ shortYuan(fine) }}</span></b>
+        <i v-for="mark in scale.marks" :key="mark" :style="{ left: `${toPercent(mark)}%` }" />
+        <span v-if="range?.max !== 0 && range" class="bar" :style="barStyle(range)" />
+        <b v-if="fine" class="fine" :class="{ late: toPercent(fine) > 70 }" :style="{ left: `${toPercent(fine)}%` }"><span>本案 {{ shortYuan(fine) }}</span></b>
       </div>
     </template>
     <small class="unit">单位：{{ unit > 1 ? '万元' : '元' }}</small>
     <div class="axis" aria-hidden="true">
-      <small v-for="mark in scale.marks" :key="mark" :style="{ left: `${share(mark)}%` }">{{ numberText(mark / unit) }}</small>
+      <small v-for="mark in scale.marks" :key="mark" :style="{ left: `${toPercent(mark)}%` }">{{ numberText(mark / unit) }}</small>
     </div>
   </div>
 </template>

@@ -15,17 +15,17 @@ export interface Side {
   applies: boolean
 }
 
-/** 63.4 万元, 8,000 元 */
+/** Formats an amount briefly, for example 63.4 万元 or 8,000 元. */
 export const shortYuan = (yuan: number) => (yuan >= 10_000 ? `${numberText(yuan / 10_000, 4)} 万元` : `${numberText(yuan, 2)} 元`)
 
-/** The old law, then the new one; one alone where the other has nothing for the act. */
-export function sidesOf(chosen: Candidate, comparison: Comparison, weighed?: Violation['assessment']): Side[] {
+/** The old law, then the new law; only one side if the other law has no provision for the act. */
+export function sidesOf(chosen: Candidate, comparison: Comparison, assessment?: Violation['assessment']): Side[] {
   return [chosen, ...comparison.other ? [comparison.other] : []].map((basis): Side => {
-    const under = basis.inForceOnActDay ? comparison.old : comparison.new
-    const computed = basis === chosen ? { fine: weighed?.confirmed, steps: weighed?.steps } : weighed?.otherLaw
+    const lawResult = basis.inForceOnActDay ? comparison.old : comparison.new
+    const calculation = basis === chosen ? { fine: assessment?.confirmed, steps: assessment?.steps } : assessment?.otherLaw
     return {
-      word: basis.inForceOnActDay ? '旧法' : '新法', basis, range: under?.range, fine: under?.fine,
-      steps: computed?.fine === under?.fine ? computed?.steps ?? [] : [], applies: comparison.applies === (basis.inForceOnActDay ? 'old' : 'new'),
+      word: basis.inForceOnActDay ? '旧法' : '新法', basis, range: lawResult?.range, fine: lawResult?.fine,
+      steps: calculation?.fine === lawResult?.fine ? calculation?.steps ?? [] : [], applies: comparison.applies === (basis.inForceOnActDay ? 'old' : 'new'),
     }
   }).sort((one, other) => Number(other.basis.inForceOnActDay) - Number(one.basis.inForceOnActDay))
 }

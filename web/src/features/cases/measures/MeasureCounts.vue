@@ -24,10 +24,10 @@ const load = useLoad(() => get('/api/measures/statistics', query.value))
 watch(query, () => void load.reload())
 useLive('cases', () => void load.reload())
 
-/** Places of the kinds that have any; the others would be columns of noughts. */
-const shown = computed(() => (load.data.value?.sum ?? []).flatMap((figure, at) => (figure.value ? [at] : [])))
+/** The indexes of the kinds that have records; the other kinds would be columns of zeros. */
+const shownIndexes = computed(() => (load.data.value?.sum ?? []).flatMap((figure, at) => (figure.value ? [at] : [])))
 /** Bars of one table share one scale. */
-const share = (lines: readonly Line[], figure: Schemas['Figure']) =>
+const barWidth = (lines: readonly Line[], figure: Schemas['Figure']) =>
   `${100 * (figure.value ?? 0) / Math.max(1, ...lines.flatMap(line => line.figures.map(one => one.value ?? 0)))}%`
 </script>
 
@@ -44,20 +44,20 @@ const share = (lines: readonly Line[], figure: Schemas['Figure']) =>
             {{ figure.title }}<p><b><FigureLink :figure="figure" /></b> {{ figure.unit }}</p><span class="hint">{{ figure.definition }}</span>
           </li>
         </ul>
-        <section v-if="!shown.length" class="card"><EmptyState kind="nothing-found" title="这段时间没有配套措施的记录" detail="换一段时间或者区域再看。" /></section>
+        <section v-if="!shownIndexes.length" class="card"><EmptyState kind="nothing-found" title="这段时间没有配套措施的记录" detail="换一段时间或者区域再看。" /></section>
         <template v-else>
-          <p v-if="shown.length < data.sum.length" class="hint">这段时间没有记录的：{{ data.sum.filter(one => !one.value).map(one => one.title).join('、') }}。</p>
+          <p v-if="shownIndexes.length < data.sum.length" class="hint">这段时间没有记录的：{{ data.sum.filter(one => !one.value).map(one => one.title).join('、') }}。</p>
           <section v-for="(lines, by) in { 月份: data.months, 区域: data.areas }" :key="by" class="card">
             <h2>按{{ by }}</h2>
             <table>
-              <thead><tr><th scope="col">{{ by }}</th><th v-for="at in shown" :key="at" scope="col">{{ data.sum[at]!.title }}（件）</th></tr></thead>
+              <thead><tr><th scope="col">{{ by }}</th><th v-for="at in shownIndexes" :key="at" scope="col">{{ data.sum[at]!.title }}（件）</th></tr></thead>
               <tbody>
                 <tr v-for="line in lines" :key="line.name">
                   <th scope="row">{{ line.name }}</th>
-                  <td v-for="at in shown" :key="at">
+                  <td v-for="at in shownIndexes" :key="at">
                     <span class="cell">
                       <FigureLink :figure="line.figures[at]!" />
-                      <i :style="{ width: share(lines, line.figures[at]!), background: `var(--series-${at % 6 + 1})` }" />
+                      <i :style="{ width: barWidth(lines, line.figures[at]!), background: `var(--series-${at % 6 + 1})` }" />
                     </span>
                   </td>
                 </tr>

@@ -11,15 +11,15 @@ import { plainText } from '@/ui/format'
 import ClockTable from '../ordinary/ClockTable.vue'
 import { filingFit } from './filings'
 
-/** What holds against the enterprise in one case, and what it may hand in. */
+/** The measures against the enterprise in one case, and the documents that it may submit. */
 const id = usePage().param('id')
 const load = useLoad(() => get(`/api/my/cases/${id}/measures`))
 useLive('seizures', () => void load.reload())
 useLive('curbs', () => void load.reload())
 const open = ref(false)
-const asked = shallowRef({ path: '', act: '', word: '', version: 0 })
-function ask(path: string, act: string, word: string, version: number) {
-  asked.value = { path: pathOf(path, act), act, word, version }
+const action = shallowRef({ path: '', act: '', word: '', version: 0 })
+function openForm(path: string, act: string, word: string, version: number) {
+  action.value = { path: pathOf(path, act), act, word, version }
   open.value = true
 }
 </script>
@@ -34,7 +34,7 @@ function ask(path: string, act: string, word: string, version: number) {
           <div class="line">
             <h2>{{ one.facts.measure }} {{ one.facts.number }}（{{ one.state }}）</h2>
             <el-button v-for="next in one.next.filter(each => !each.blocked)" :key="next.act" type="primary"
-              @click="ask(one.path, next.act, next.word, one.version)">
+              @click="openForm(one.path, next.act, next.word, one.version)">
               {{ next.word }}
             </el-button>
           </div>
@@ -45,8 +45,8 @@ function ask(path: string, act: string, word: string, version: number) {
         </section>
       </template>
     </LoadState>
-    <RequestForm v-model:open="open" :path="asked.path" :title="asked.word" :verb="asked.word" :along="{ version: asked.version }"
-      :fit="filingFit(asked.act, true)" @done="load.reload()" />
+    <RequestForm v-model:open="open" :path="action.path" :title="action.word" :verb="action.word" :along="{ version: action.version }"
+      :fit="filingFit(action.act, true)" @done="load.reload()" />
   </div>
 </template>
 

@@ -11,10 +11,10 @@ const props = defineProps<{ file: CaseFileView }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
 const rules = useLoad(() => get('/api/measures/rules'))
-const imposed = (kind: string) => props.file.case.decision?.penalty.other.includes(kind)
+const isImposed = (kind: string) => props.file.case.decision?.penalty.other.includes(kind)
 const choices = computed(() => ({
-  ...(imposed('限制开展生产经营活动') ? groundsFor(rules.data.value, 'limit', '限制生产：') : {}),
-  ...(imposed('责令停产整治') ? groundsFor(rules.data.value, 'stop', '停产整治：') : {}),
+  ...(isImposed('限制开展生产经营活动') ? groundsFor(rules.data.value, 'limit', '限制生产：') : {}),
+  ...(isImposed('责令停产整治') ? groundsFor(rules.data.value, 'stop', '停产整治：') : {}),
 }))
 </script>
 

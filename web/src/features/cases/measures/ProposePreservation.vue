@@ -10,9 +10,9 @@ import ThingsInput from './ThingsInput.vue'
 const props = defineProps<{ file: CaseFileView }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
-const blank = () => ({ reason: '', things: [{ ...blankThing(), place: props.file.case.place }] })
-const model = ref(blank())
-watch(open, now => { if (now) model.value = blank() })
+const blankForm = () => ({ reason: '', things: [{ ...blankThing(), place: props.file.case.place }] })
+const model = ref(blankForm())
+watch(open, now => { if (now) model.value = blankForm() })
 const save = () => call('POST', `/api/cases/${props.file.case.id}/propose-preservation`, { ...model.value, version: props.file.case.version })
 </script>
 

@@ -14,10 +14,10 @@ const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
 const rules = useLoad(() => get('/api/measures/rules'))
 const grounds = computed(() => rules.data.value?.grounds.filter(ground => ground.measure === 'seizure') ?? [])
-const blank = (): Omit<Schemas['ProposeSeizureRequest'], 'version'> =>
+const blankForm = (): Omit<Schemas['ProposeSeizureRequest'], 'version'> =>
   ({ kind: 'sealing', groundId: '', reason: '', things: [{ ...blankThing(), place: props.file.case.place }], related: false, notSeizedElsewhere: false })
-const model = ref(blank())
-watch(open, now => { if (now) model.value = blank() })
+const model = ref(blankForm())
+watch(open, now => { if (now) model.value = blankForm() })
 const save = () => call('POST', `/api/cases/${props.file.case.id}/propose-seizure`, { ...model.value, version: props.file.case.version })
 </script>
 

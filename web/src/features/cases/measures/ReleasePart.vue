@@ -11,15 +11,15 @@ import type { Seizure } from './seizure'
 
 interface Line { freed: boolean, amount?: number | null }
 
-/** 部分解除: which lines of the list are set free, whole or by an amount, with the decision beside them. */
+/** 部分解除: selects which lines of the list are released, wholly or by an amount, beside a preview of the decision. */
 const props = defineProps<{ file: EntityDetails<Seizure> }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
 const grounds = ['unrelated', 'corrected', 'decided', 'other'] as const
-const blank = (): { lines: Line[], ground: Schemas['ReleaseGround'], reason: string } =>
+const blankForm = (): { lines: Line[], ground: Schemas['ReleaseGround'], reason: string } =>
   ({ lines: props.file.thing.held.map(() => ({ freed: false })), ground: 'unrelated', reason: '' })
-const model = ref(blank())
-watch(open, now => { if (now) model.value = blank() })
+const model = ref(blankForm())
+watch(open, now => { if (now) model.value = blankForm() })
 
 const body = computed(() => ({
   parts: model.value.lines.flatMap((line, at) => (line.freed ? [{ line: at + 1, amount: line.amount ?? null }] : [])),
@@ -28,7 +28,7 @@ const body = computed(() => ({
   version: props.file.version,
 }))
 const preview = computed(() => props.file.next.find(one => one.act === 'releasePart')?.previewPath)
-const named = (at: number) => {
+const describeThing = (at: number) => {
   const thing = props.file.thing.held[at]
   return plainText([thing?.name, thing?.quantity, thing?.model].filter(Boolean).join(' '))
 }
@@ -39,7 +39,7 @@ const save = () => call('POST', `/api/seizures/${props.file.thing.id}/release-pa
   <ActionDialog v-model="model" v-model:open="open" title="部分解除" verb="部分解除" next="制作决定书，由承办人送达；其余的期限不变。" :save="save" @done="emit('done')">
     <FormField v-slot="{ id }" field="parts" label="解除的对象" required hint="只解除一项中的一部分的，填写数量">
       <div v-for="(line, at) in model.lines" :key="at" class="line">
-        <el-checkbox :id="at ? undefined : id" v-model="line.freed">{{ named(at) }}</el-checkbox>
+        <el-checkbox :id="at ? undefined : id" v-model="line.freed">{{ describeThing(at) }}</el-checkbox>
         <el-input-number v-if="line.freed" v-model="line.amount" :min="0" :controls="false" placeholder="全部" :aria-label="`第${at + 1}项解除的数量`" />
       </div>
     </FormField>

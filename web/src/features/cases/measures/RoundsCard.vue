@@ -11,22 +11,22 @@ import DayStrip from './DayStrip.vue'
 const props = defineProps<{ file: CaseFileView }>()
 defineEmits<{ done: [] }>()
 const orders = computed(() => props.file.orders)
-const defied = computed(() => orders.value.some(order => order.finding === 'continuing' || order.finding === 'refused'))
-const load = useLoad(async () => (defied.value ? await get(`/api/cases/${props.file.case.id}/rounds`) : undefined))
+const isDefied = computed(() => orders.value.some(order => order.finding === 'continuing' || order.finding === 'refused'))
+const load = useLoad(async () => (isDefied.value ? await get(`/api/cases/${props.file.case.id}/rounds`) : undefined))
 watch(() => props.file.case.version, () => void load.reload())
-const daily = computed(() => props.file.daily)
+const dailyFine = computed(() => props.file.daily)
 const sheet = computed(() => load.data.value)
 const findings = { corrected: '已改正', continuing: '仍在继续', stopped: '已停止排放', refused: '拒绝、阻挠复查' }
 </script>
 
 <template>
-  <section v-if="daily" class="card rounds" aria-label="按日计罚">
-    <h2>按日计罚：{{ daily.days }} 日，{{ yuan(daily.total) }}</h2>
-    <DayStrip :spans="spansOfRounds(daily.stretches)" between="不计" />
-    <ol><li v-for="line in daily.working" :key="line">{{ plainText(line) }}</li></ol>
-    <p>原处罚决定：<RouterLink :to="`/cases/${file.originalId}`">{{ daily.originalNumber }}</RouterLink></p>
+  <section v-if="dailyFine" class="card rounds" aria-label="按日计罚">
+    <h2>按日计罚：{{ dailyFine.days }} 日，{{ yuan(dailyFine.total) }}</h2>
+    <DayStrip :spans="spansOfRounds(dailyFine.stretches)" between="不计" />
+    <ol><li v-for="line in dailyFine.working" :key="line">{{ plainText(line) }}</li></ol>
+    <p>原处罚决定：<RouterLink :to="`/cases/${file.originalId}`">{{ dailyFine.originalNumber }}</RouterLink></p>
   </section>
-  <section v-else-if="orders.length > 1 || defied || file.case.rectification?.plannedOn" class="card rounds" aria-label="责令改正和复查">
+  <section v-else-if="orders.length > 1 || isDefied || file.case.rectification?.plannedOn" class="card rounds" aria-label="责令改正和复查">
     <h2>责令改正和复查</h2>
     <p v-for="(order, at) in orders" :key="order.paperId">
       <RouterLink :to="`/papers/${order.paperId}`">第{{ at + 1 }}轮</RouterLink>

@@ -18,41 +18,42 @@ import ThingsTable from './ThingsTable.vue'
 const id = String(useRoute().params.id)
 const page = ref<{ reload: () => Promise<void> }>()
 const rules = useLoad(() => get('/api/measures/rules'))
-const open = ref(false)
-const releasing = ref(false)
-const shown = shallowRef<EntityDetails<Seizure>>()
+const isSeizeOpen = ref(false)
+const isReleaseOpen = ref(false)
+const shownSeizure = shallowRef<EntityDetails<Seizure>>()
 
-function ask(act: string, file: EntityDetails<Seizure>) {
-  shown.value = file
-  if (act === 'releasePart') releasing.value = true
-  else open.value = true
+function openForm(act: string, file: EntityDetails<Seizure>) {
+  shownSeizure.value = file
+  if (act === 'releasePart') isReleaseOpen.value = true
+  else isSeizeOpen.value = true
 }
-const given = (one: Seizure, act: string) =>
+const initialValues = (one: Seizure, act: string) =>
   (act === 'release' && one.state === 'overdue' ? { ground: 'expired' }
     : ['handBack', 'handBackPart', 'reportBrokenSeal'].includes(act) ? { on: today() } : {})
-const stand = (part: Schemas['PartRelease'], { kind }: Seizure) =>
+const describeRelease = (part: Schemas['PartRelease'], { kind }: Seizure) =>
   (part.returnedOn ? `${part.returnedOn} 领回` : !part.servedOn ? '待送达' : kind === 'impounding' ? '待领回' : `${part.servedOn} 送达`)
 </script>
 
 <template>
   <WorkflowPage ref="page" :path="`/api/seizures/${id}`" topic="seizures" own-papers :title="one => `${words.SeizureKind[one.kind].word} ${one.number}`"
-    :subtitle="one => one.partyName" :state="one => words.SeizureState[one.state]" :due="one => one.dueAt ?? undefined" :given="given"
+    :subtitle="one => one.partyName" :state="one => words.SeizureState[one.state]" :due="one => one.dueAt ?? undefined" :given="initialValues"
     :own-forms="['releasePart', 'seize']" :fit="act => (act === 'refuse' ? refusalFit(rules.data.value) : {})"
     :facts="one => [['法定情形', `${one.ground}（${one.required ? '应当' : '可以'}实施）`], ['依据', one.basis], ['理由', one.reason],
       ['批准', one.approvedAt && minuteText(one.approvedAt)], ['实施', one.inEffectAt && minuteText(one.inEffectAt)], ['期限至', one.endsOn],
-      ['批准延长', one.extendedOn], ['停止排污', one.haltedOn], ['解除申请', one.application], ['承办人报告', one.report], ['解除', one.endedOn]]" @act="ask">
+      ['批准延长', one.extendedOn], ['停止排污', one.haltedOn], ['解除申请', one.application], ['承办人报告', one.report], ['解除', one.endedOn]]" @act="openForm">
     <template #default="{ thing, reload }">
       <DayStrip :spans="spansOf(thing)" between="不计" />
       <ThingsTable v-if="thing.releases.length" :things="thing.releases[thing.releases.length - 1]!.left" sealed
         :caption="thing.endedOn ? `${thing.endedOn} 解除` : `仍在${words.SeizureKind[thing.kind].word}`" />
       <ThingsTable v-else :things="thing.things" sealed />
       <ThingsTable v-for="part in thing.releases" :key="part.paperId" :things="part.things" sealed
-        :caption="`${part.on} 部分解除（${part.number}），${stand(part, thing)}`" />
+        :caption="`${part.on} 部分解除（${part.number}），${describeRelease(part, thing)}`" />
       <FileLinks :ids="thing.fileIds" />
       <TrackParts :track="thing" @done="reload" />
     </template>
   </WorkflowPage>
-  <ReleasePart v-if="shown" v-model:open="releasing" :file="shown" @done="page?.reload()" />
-  <RequestForm v-if="shown" v-model:open="open" v-bind="seizeAsking(shown.thing)" title="实施查封扣押" :along="{ version: shown.version }" tells
+  <ReleasePart v-if="shownSeizure" v-model:open="isReleaseOpen" :file="shownSeizure" @done="page?.reload()" />
+  <RequestForm v-if="shownSeizure" v-model:open="isSeizeOpen" v-bind="seizeAsking(shownSeizure.thing)" title="实施查封扣押" :along="{ version: shownSeizure.version }"
+    tells
     @done="page?.reload()" />
 </template>

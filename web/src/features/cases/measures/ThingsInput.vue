@@ -4,8 +4,8 @@ import { blankThing, type Thing } from './things'
 /** The list of what is registered or seized, line by line. */
 defineProps<{ id: string, /** What the law lets be seized; without it no sort is asked. */ sorts?: readonly string[] }>()
 const things = defineModel<Thing[]>({ required: true })
-const add = () => { things.value = [...things.value, { ...blankThing(), place: things.value[things.value.length - 1]?.place ?? '' }] }
-const drop = (at: number) => { things.value = things.value.filter((_, each) => each !== at) }
+const addThing = () => { things.value = [...things.value, { ...blankThing(), place: things.value[things.value.length - 1]?.place ?? '' }] }
+const removeThing = (at: number) => { things.value = things.value.filter((_, each) => each !== at) }
 </script>
 
 <template>
@@ -18,9 +18,9 @@ const drop = (at: number) => { things.value = things.value.filter((_, each) => e
       @update:model-value="(sort: string) => { thing.sort = sort }">
       <el-option v-for="sort in sorts" :key="sort" :value="sort" :label="sort" />
     </el-select>
-    <el-button v-if="things.length > 1" text @click="drop(at)">删除这一项</el-button>
+    <el-button v-if="things.length > 1" text @click="removeThing(at)">删除这一项</el-button>
   </div>
-  <el-button class="add" size="small" @click="add">添加一项</el-button>
+  <el-button class="add" size="small" @click="addThing">添加一项</el-button>
 </template>
 
 <style scoped>

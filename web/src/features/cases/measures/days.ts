@@ -3,23 +3,23 @@ import { DAY, dateText, toMillis } from '@/ui/format'
 
 export type Look = 'counted' | 'more' | 'free' | 'bad' | 'event'
 
-/** Beijing days of one meaning, both ends included. */
+/** A range of days in Beijing time that share one meaning, both ends included. */
 export interface Span { from: string, to: string, word: string, look: Look }
 export interface Day { day: string, word: string, look: Look }
 
-/** More days than these are not drawn. */
-const MOST = 732
+/** The maximum number of days drawn. */
+const MAX_DAYS = 732
 
 export const later = (day: string, days: number) => dateText(toMillis(day) + days * DAY)
 
-/** Every day from the first span to the last. The first span that holds a day names it; a day of none bears the word `between`. */
+/** Every day from the first span to the last. Each day takes the label of the first span that contains it, or `between` if no span does. */
 export function daysOf(spans: readonly Span[], between: string): Day[] {
-  const real = spans.filter(span => span.from <= span.to)
-  const last = real.map(span => span.to).sort().pop() ?? ''
+  const validSpans = spans.filter(span => span.from <= span.to)
+  const last = validSpans.map(span => span.to).sort().pop() ?? ''
   const days: Day[] = []
-  for (let day = real.map(span => span.from).sort()[0]; day && day <= last && days.length < MOST; day = later(day, 1)) {
+  for (let day = validSpans.map(span => span.from).sort()[0]; day && day <= last && days.length < MAX_DAYS; day = later(day, 1)) {
     const at = day
-    const span = real.find(one => one.from <= at && at <= one.to)
+    const span = validSpans.find(one => one.from <= at && at <= one.to)
     days.push({ day, word: span?.word ?? between, look: span?.look ?? 'free' })
   }
   return days
@@ -38,13 +38,13 @@ type Curb = Pick<Schemas['ListCurbsRow'], 'inEffectAt' | 'state' | 'endsOn' | 'e
 /** The days of a limit or stop of production and of its follow-up. As in their clocks, the day from which each runs is not counted. */
 export function spansOfCurb({ inEffectAt, state, endsOn, endedOn, followedUpOn, dueAt }: Curb, word: string, today: string): Span[] {
   if (!inEffectAt) return []
-  const served = dateText(inEffectAt)
-  const checked = followedUpOn ?? (state === 'lifted' && dueAt ? dateText(dueAt) : undefined)
+  const servedDay = dateText(inEffectAt)
+  const followUpDay = followedUpOn ?? (state === 'lifted' && dueAt ? dateText(dueAt) : undefined)
   const spans: Span[] = [
-    { from: served, to: served, word: '送达当日，不计', look: 'event' },
-    { from: later(served, 1), to: endedOn ? later(endedOn, -1) : endsOn ?? today, word, look: 'counted' },
+    { from: servedDay, to: servedDay, word: '送达当日，不计', look: 'event' },
+    { from: later(servedDay, 1), to: endedOn ? later(endedOn, -1) : endsOn ?? today, word, look: 'counted' },
   ]
   if (endedOn) spans.push({ from: endedOn, to: endedOn, word: '解除当日，不计', look: 'event' })
-  if (endedOn && checked) spans.push({ from: later(endedOn, 1), to: checked, word: followedUpOn ? '解除至跟踪检查' : '解除至跟踪检查期满', look: 'more' })
+  if (endedOn && followUpDay) spans.push({ from: later(endedOn, 1), to: followUpDay, word: followedUpOn ? '解除至跟踪检查' : '解除至跟踪检查期满', look: 'more' })
   return spans
 }

@@ -1,5 +1,5 @@
 import type { FieldOverrides } from '@/ui/formOptions'
 
-/** The form of what is handed in on a measure. Only an officer, who enters it from paper, gives the day of receipt. */
+/** Field overrides for a submission on a measure. Only an officer, who enters it from paper, gives the day of receipt. */
 export const filingFit = (act: string, byParty: boolean): FieldOverrides =>
   ({ receivedOn: byParty ? null : { hint: '不填为今天' }, ...(act === 'fileCompletion' ? { fileIds: { required: true } } : {}) })

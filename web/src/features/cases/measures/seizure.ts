@@ -8,7 +8,7 @@ import { thingsText } from './things'
 
 export type Seizure = Schemas['ListSeizuresRow']
 
-/** The term of a seizure: what counts, what a test took out, what lies beyond its last day. */
+/** The term of a seizure: the days that count, the days excluded for tests, and the days overdue. */
 export function spansOf({ inEffectAt, endsOn, endedOn, warnOn, tests }: Seizure): Span[] {
   if (!inEffectAt || !endsOn || !warnOn) return []
   const first = dateText(inEffectAt)
@@ -24,19 +24,19 @@ export function spansOf({ inEffectAt, endsOn, endedOn, warnOn, tests }: Seizure)
 
 /** The form asks for the seal of each item on the list. */
 export function seizeAsking({ id, things, approvedAt }: Seizure): FormOptions {
-  const adds = things.map((thing, at) => ownField(`seal${at}`, `封条编号：${thing.name}${thing.quantity}`, 'text'))
+  const sealFields = things.map((thing, at) => ownField(`seal${at}`, `封条编号：${thing.name}${thing.quantity}`, 'text'))
   return {
     path: `/api/seizures/${id}/seize`, given: { at: isoText(), until: isoText(), presence: 'signed' }, next: '制作决定书、清单和现场笔录，期限开始计算。',
     fit: { urgency: approvedAt ? {} : { required: true, hint: '尚未批准：情况紧急的才可以当场实施，之后须补办审批' }, rightsTold: tick, haltsDischarge: tick },
     order: ['at', 'until', 'urgency', 'presence', 'attendee', 'witness', 'rightsTold', 'statement'],
-    adds, more: entered => ({ seals: adds.map(({ key }) => entered[key]) }),
+    adds: sealFields, more: entered => ({ seals: sealFields.map(({ key }) => entered[key]) }),
   }
 }
 
-/** The grounds on which a seizure is left out are those of the law. */
+/** Offers the statutory grounds for not carrying out a seizure. */
 export const refusalFit = (rules: Schemas['MeasureRules'] | undefined): FieldOverrides =>
   ({ exemptionId: { kind: 'choice', choices: groundsFor(rules, 'exemption'), hint: '应当实施的情形须选一项，或者确认所报情形不成立' } })
 
-/** What is held today, and what a release of a part has set free. */
+/** The items still held, and the items freed by partial releases. */
 export const heldText = ({ things, held, releases }: Seizure) =>
   (releases.length && held.length ? `${thingsText(held)}（已解除${thingsText(releases.flatMap(part => part.things))}）` : thingsText(things))

@@ -5,7 +5,7 @@ import { words } from '@/api/words'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { minuteText } from '@/ui/format'
 
-/** A receipt that was signed on a phone, and what to do where it does not fit its paper. */
+/** A receipt of service signed on a phone, with advice for when it does not match its paper. */
 const id = String(useRoute().params.id)
 const folders: Record<string, string> = { 'case': 'cases', 'spot-penalty': 'spot-penalties', 'task': 'tasks', 'site-order': 'site-orders' }
 const facts = (it: RowOf<'/api/phone-services'>) => [

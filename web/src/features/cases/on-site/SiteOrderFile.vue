@@ -12,7 +12,7 @@ const id = String(useRoute().params.id)
 const facts = (it: RowOf<'/api/site-orders'>) => [
   ['案由', it.cause], ['改正内容', it.demand], ['改正期限', it.mendBy === dateText(it.madeAt) ? '立即' : it.mendBy], ['执法人员', it.officers],
   ['作出时间', minuteText(it.madeAt)], ['审核人', it.reviewedBy ?? '未审核'],
-  // From then on the case has the service, and corrects it.
+  // Once the order belongs to a case, its service is shown and corrected in that case.
   ['送达', it.state === 'inCase' ? null : `${it.servedOn}，${it.receiver}（${it.relation}）`],
   ['复查', it.finding && `${it.reinspectedOn}，${words.ReinspectionFinding[it.finding].word}：${it.findingNote}`],
 ] as const

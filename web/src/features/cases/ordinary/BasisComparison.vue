@@ -7,7 +7,7 @@ import RangeScale from '../laws/RangeScale.vue'
 import type { Candidate } from './basis'
 import { yuan } from './case'
 
-/** 从旧兼从轻: the chosen tier beside the one of the other law that answers to it, with all that each imposes. */
+/** 从旧兼从轻: the chosen tier beside the corresponding tier of the other law, with all the penalties of each. */
 const props = defineProps<{ chosen: Candidate, comparison: Schemas['LawComparison'], counted?: number | null }>()
 const sides = computed(() => sidesOf(props.chosen, props.comparison))
 </script>

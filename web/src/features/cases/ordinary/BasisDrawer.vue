@@ -25,18 +25,18 @@ interface Model {
 }
 const model = ref<Model>({ key: '', reason: '', found: [], condition: '', compared: '', oldLawReason: '' })
 const [item, row] = [ref(''), ref('')]
-const weighed = computed(() => violationOf(props.file, props.violation))
+const thisViolation = computed(() => violationOf(props.file, props.violation))
 const load = useLoad(async () => {
   const choices = await get(`/api/cases/${props.file.case.id}/choices`, { violation: props.violation })
-  const { law, causeKey } = weighed.value
-  const was = choices.candidates.find(one => one.key === law?.chosen.key)
+  const { law, causeKey } = thisViolation.value
+  const previous = choices.candidates.find(one => one.key === law?.chosen.key)
   const all = rowsOf(choices.candidates)
-  item.value = (was ?? all.find(one => rowOf(one.key) === causeKey) ?? all[0])?.item ?? ''
-  const shown = all.length > few ? rowsFor(all, item.value) : all
-  row.value = rowOf((was ?? (shown.length === 1 && (all.length === 1 || causeKey) ? shown[0] : undefined))?.key ?? '')
+  item.value = (previous ?? all.find(one => rowOf(one.key) === causeKey) ?? all[0])?.item ?? ''
+  const shownRows = all.length > maxRows ? rowsFor(all, item.value) : all
+  row.value = rowOf((previous ?? (shownRows.length === 1 && (all.length === 1 || causeKey) ? shownRows[0] : undefined))?.key ?? '')
   model.value = {
-    key: was?.key ?? plainTier(choices.candidates.filter(one => rowOf(one.key) === row.value)), reason: law?.reason ?? '', counted: law?.counted,
-    violated: was && law?.dutyReason ? law.chosen.violatedLaw : '', ownDuty: !!was && !!law?.dutyReason, dutyReason: law?.dutyReason ?? '',
+    key: previous?.key ?? plainTier(choices.candidates.filter(one => rowOf(one.key) === row.value)), reason: law?.reason ?? '', counted: law?.counted,
+    violated: previous && law?.dutyReason ? law.chosen.violatedLaw : '', ownDuty: !!previous && !!law?.dutyReason, dutyReason: law?.dutyReason ?? '',
     found: [...law?.found ?? []], condition: law?.condition ?? '', compared: law?.compared ?? '', oldLawReason: law?.oldLawReason ?? '',
   }
   return choices
@@ -46,62 +46,62 @@ watch(open, now => {
   if (now) void load.reload()
 }, { immediate: true })
 
-/** So many rows are shown without asking for the item first. */
-const few = 4
+/** Up to this many rows are shown without asking for the item first. */
+const maxRows = 4
 const regimes: Record<string, string> = { pre_code: '法典施行前的法律', code: '生态环境法典', regulation: '其他法律法规', local: '地方性法规、规章' }
 const candidates = computed(() => load.data.value?.candidates ?? [])
 const allRows = computed(() => rowsOf(candidates.value))
-const items = computed(() => new Map(allRows.value.length > few ? allRows.value.map(one => [one.item ?? '', one.itemName ?? one.title ?? one.name]) : []))
+const items = computed(() => new Map(allRows.value.length > maxRows ? allRows.value.map(one => [one.item ?? '', one.itemName ?? one.title ?? one.name]) : []))
 const rows = computed(() => (items.value.size ? rowsFor(allRows.value, item.value) : allRows.value))
 const tiersOf = (key: string) => candidates.value.filter(one => rowOf(one.key) === key)
 const unfitting = computed(() => (load.data.value?.unfitting ?? []).filter(one => rowOf(one.key) === row.value))
-const chosen = computed(() => candidates.value.find(one => one.key === model.value.key))
-const cited = computed(() => chosen.value ?? tiersOf(row.value)[0])
+const chosenBasis = computed(() => candidates.value.find(one => one.key === model.value.key))
+const citedBasis = computed(() => chosenBasis.value ?? tiersOf(row.value)[0])
 function pickRow(key: string) {
   row.value = key
   Object.assign(model.value, { key: plainTier(tiersOf(key)), compared: '', ownDuty: false })
 }
 
 const outlook = useLoad(async () => {
-  const { key, counted, compared, found } = model.value
-  const asked = { key, counted: counted ?? undefined, compared: compared || undefined, found: found.join(',') || undefined, violation: props.violation }
-  return chosen.value && get(`/api/cases/${props.file.case.id}/basis-outlook`, asked)
+  const { key, counted, compared: comparedKey, found } = model.value
+  const query = { key, counted: counted ?? undefined, compared: comparedKey || undefined, found: found.join(',') || undefined, violation: props.violation }
+  return chosenBasis.value && get(`/api/cases/${props.file.case.id}/basis-outlook`, query)
 }, false)
-watch(() => [chosen.value, model.value.counted, model.value.compared, `${model.value.found}`], () => void outlook.reload())
-const ahead = computed(() => (chosen.value ? outlook.data.value : undefined))
-const comparison = computed(() => ahead.value?.comparison)
-const found = computed(() => model.value.found.filter(kind => ahead.value?.conditions.includes(kind)))
-const conditions = computed(() => !chosen.value ? [] : [
-  ...chosen.value.tier?.if ? [chosen.value.tier.when ?? conditionText(chosen.value, chosen.value.tier.if)] : [],
-  ...found.value.map(kind => conditionText(chosen.value!, kind)),
+watch(() => [chosenBasis.value, model.value.counted, model.value.compared, `${model.value.found}`], () => void outlook.reload())
+const preview = computed(() => (chosenBasis.value ? outlook.data.value : undefined))
+const comparison = computed(() => preview.value?.comparison)
+const found = computed(() => model.value.found.filter(kind => preview.value?.conditions.includes(kind)))
+const conditions = computed(() => !chosenBasis.value ? [] : [
+  ...chosenBasis.value.tier?.if ? [chosenBasis.value.tier.when ?? conditionText(chosenBasis.value, chosenBasis.value.tier.if)] : [],
+  ...found.value.map(kind => conditionText(chosenBasis.value!, kind)),
   ...comparison.value?.only ? [comparison.value.only] : [],
 ])
 // An article that fines only on a condition is also the basis of a case that ends without a penalty.
-const mustProve = computed(() => found.value.length > 0 || (!!chosen.value?.tier?.if && !!chosen.value.tier.id))
-const compared = computed(() => comparison.value?.options.find(one => one.key === model.value.compared)?.key)
-// Papers name the duty of the old tier as broken, so it is asked for even where the ranges are the same.
+const mustProve = computed(() => found.value.length > 0 || (!!chosenBasis.value?.tier?.if && !!chosenBasis.value.tier.id))
+const comparedKey = computed(() => comparison.value?.options.find(one => one.key === model.value.compared)?.key)
+// Papers cite the old tier's duty as the one violated, so that tier must be chosen even when the ranges are the same.
 const mustCompare = computed(() => comparison.value?.undecided
-  || (!chosen.value?.inForceOnActDay && new Set(comparison.value?.options.map(one => one.violatedLaw)).size > 1))
-// A penalty that an article only allows may turn the comparison once the report proposes it.
+  || (!chosenBasis.value?.inForceOnActDay && new Set(comparison.value?.options.map(one => one.violatedLaw)).size > 1))
+// An optional penalty may reverse the result of the comparison once the report proposes it.
 const mayReason = computed(() => comparison.value?.needsReason || comparison.value?.consequences.some(one => !one.old !== !one.new))
-const ownDuty = computed(() => !!chosen.value?.violatedLaw && !!model.value.ownDuty)
+const ownDuty = computed(() => !!chosenBasis.value?.violatedLaw && !!model.value.ownDuty)
 
-const lacks = (needed: unknown, given: string | undefined, fault: string) => (needed && !given?.trim() ? [fault] : undefined)
+const requireText = (needed: unknown, given: string | undefined, fault: string) => (needed && !given?.trim() ? [fault] : undefined)
 const check = (now: Model) => ({
-  row: lacks(true, row.value, '请选定一项依据'), key: lacks(row.value, now.key, '请选定档次'), reason: lacks(true, now.reason, '请写明选择的理由'),
-  violated: lacks(ownDuty.value || (chosen.value && !chosen.value.violatedLaw), now.violated, '请填写违反的条款'),
-  dutyReason: lacks(ownDuty.value, now.dutyReason, '请写明改写的理由'),
-  counted: ahead.value?.counts && !now.counted ? [`请填写${ahead.value.counts}`] : undefined,
-  condition: lacks(mustProve.value, now.condition, '请写明认定这一情形的事实'),
-  compared: lacks(mustCompare.value, compared.value, '请选出本案对照的一档'),
-  oldLawReason: lacks(comparison.value?.needsReason, now.oldLawReason, '请写明适用所选法律的理由'),
+  row: requireText(true, row.value, '请选定一项依据'), key: requireText(row.value, now.key, '请选定档次'), reason: requireText(true, now.reason, '请写明选择的理由'),
+  violated: requireText(ownDuty.value || (chosenBasis.value && !chosenBasis.value.violatedLaw), now.violated, '请填写违反的条款'),
+  dutyReason: requireText(ownDuty.value, now.dutyReason, '请写明改写的理由'),
+  counted: preview.value?.counts && !now.counted ? [`请填写${preview.value.counts}`] : undefined,
+  condition: requireText(mustProve.value, now.condition, '请写明认定这一情形的事实'),
+  compared: requireText(mustCompare.value, comparedKey.value, '请选出本案对照的一档'),
+  oldLawReason: requireText(comparison.value?.needsReason, now.oldLawReason, '请写明适用所选法律的理由'),
 })
 async function submit() {
   const { id, version } = props.file.case
   const { key, reason, violated, condition, oldLawReason, dutyReason } = model.value
   await call('POST', `/api/cases/${id}/basis`, {
     key, reason, violated, condition, oldLawReason, dutyReason: ownDuty.value ? dutyReason : null,
-    counted: ahead.value?.counts ? model.value.counted : null, found: found.value, compared: compared.value ?? null,
+    counted: preview.value?.counts ? model.value.counted : null, found: found.value, compared: comparedKey.value ?? null,
     violation: props.violation, version,
   })
   open.value = false
@@ -141,40 +141,40 @@ async function submit() {
                 <span v-if="unfitting.includes(one)" class="more">本案当事人不适用</span>
               </el-radio>
             </el-radio-group>
-            <p v-if="chosen && besideFine(chosen).length" class="beside"><b>这一档另有：</b>{{ besideFine(chosen).join('；') }}。</p>
+            <p v-if="chosenBasis && besideFine(chosenBasis).length" class="beside"><b>这一档另有：</b>{{ besideFine(chosenBasis).join('；') }}。</p>
           </FormField>
-          <p v-if="ahead?.powerless" class="note" role="alert">
-            {{ ahead.powerless }}<RouterLink :to="`/causes/${chosen?.code}`">打开案由 ›</RouterLink>
+          <p v-if="preview?.powerless" class="note" role="alert">
+            {{ preview.powerless }}<RouterLink :to="`/causes/${chosenBasis?.code}`">打开案由 ›</RouterLink>
           </p>
-          <FormField v-if="ahead?.counts" v-slot="{ id }" field="counted" :label="ahead.counts" required
-            :hint="chosen && model.counted ? `罚款幅度 ${rangeText(chosen, model.counted)}` : '用来换算罚款幅度。'">
-            <el-input-number :id="id" v-model="model.counted" :min="0" :precision="ahead.counts.endsWith('（元）') ? 2 : undefined" :controls="false" />
+          <FormField v-if="preview?.counts" v-slot="{ id }" field="counted" :label="preview.counts" required
+            :hint="chosenBasis && model.counted ? `罚款幅度 ${rangeText(chosenBasis, model.counted)}` : '用来换算罚款幅度。'">
+            <el-input-number :id="id" v-model="model.counted" :min="0" :precision="preview.counts.endsWith('（元）') ? 2 : undefined" :controls="false" />
           </FormField>
-          <FormField v-if="chosen && ahead?.conditions.length" field="found" label="本案另有的情形" hint="勾选的，条文为这一情形规定的处罚随之适用。">
+          <FormField v-if="chosenBasis && preview?.conditions.length" field="found" label="本案另有的情形" hint="勾选的，条文为这一情形规定的处罚随之适用。">
             <el-checkbox-group v-model="model.found" aria-label="本案另有的情形">
-              <el-checkbox v-for="kind in ahead.conditions" :key="kind" :value="kind">{{ conditionText(chosen, kind) }}</el-checkbox>
+              <el-checkbox v-for="kind in preview.conditions" :key="kind" :value="kind">{{ conditionText(chosenBasis, kind) }}</el-checkbox>
             </el-checkbox-group>
           </FormField>
           <FormField v-if="conditions.length" v-slot="{ id }" field="condition" :label="`认定“${conditions.join('；')}”的事实`" :required="mustProve"
             :hint="`${mustProve ? '' : '建议处罚的必须填写。'}写入告知书和决定书；证据在“对应证据”中勾选。`">
             <el-input :id="id" v-model="model.condition" type="textarea" :rows="2" maxlength="500" />
           </FormField>
-          <FormField v-if="comparison && (mustCompare || (compared && comparison.options.length > 1))" field="compared" required
-            :label="`按本案事实，${chosen?.inForceOnActDay ? '新法' : '旧法'}中对照哪一档`">
+          <FormField v-if="comparison && (mustCompare || (comparedKey && comparison.options.length > 1))" field="compared" required
+            :label="`按本案事实，${chosenBasis?.inForceOnActDay ? '新法' : '旧法'}中对照哪一档`">
             <el-radio-group v-model="model.compared" aria-label="对照的档次" class="options">
               <el-radio v-for="one in comparison.options" :key="one.key" :value="one.key">
                 {{ one.penaltyLaw }}（{{ one.tier?.when ?? one.itemName ?? one.title }}）{{ shortRange(one) }}
               </el-radio>
             </el-radio-group>
           </FormField>
-          <BasisComparison v-if="chosen && comparison && !comparison.undecided" :chosen="chosen" :comparison="comparison" :counted="model.counted" />
+          <BasisComparison v-if="chosenBasis && comparison && !comparison.undecided" :chosen="chosenBasis" :comparison="comparison" :counted="model.counted" />
           <FormField v-if="mayReason" v-slot="{ id }" field="oldLawReason" label="新旧法互有轻重时，适用所选法律的理由" :required="comparison?.needsReason"
             hint="互有轻重的才须填写，写入告知书和决定书，并须经法制审核。">
             <el-input :id="id" v-model="model.oldLawReason" type="textarea" :rows="2" maxlength="500" />
           </FormField>
-          <el-checkbox v-if="chosen?.violatedLaw" v-model="model.ownDuty">本案违反的不是目录所列的条款（改写后须经法制审核）</el-checkbox>
-          <FormField v-if="ownDuty || (chosen && !chosen.violatedLaw)" v-slot="{ id }" field="violated" label="违反的条款" required
-            :hint="`${ownDuty ? '' : '目录中没有，'}请查对行为发生时的法律原文，如“${chosen?.inForceOnActDay ? '生态环境法典' : '水污染防治法'}第10条第1款”。`">
+          <el-checkbox v-if="chosenBasis?.violatedLaw" v-model="model.ownDuty">本案违反的不是目录所列的条款（改写后须经法制审核）</el-checkbox>
+          <FormField v-if="ownDuty || (chosenBasis && !chosenBasis.violatedLaw)" v-slot="{ id }" field="violated" label="违反的条款" required
+            :hint="`${ownDuty ? '' : '目录中没有，'}请查对行为发生时的法律原文，如“${chosenBasis?.inForceOnActDay ? '生态环境法典' : '水污染防治法'}第10条第1款”。`">
             <el-input :id="id" v-model="model.violated" maxlength="100" />
           </FormField>
           <FormField v-if="ownDuty" v-slot="{ id }" field="dutyReason" label="改写理由" required hint="写入案件审查意见表和法制审核意见书。">
@@ -185,8 +185,8 @@ async function submit() {
           </FormField>
         </FormPage>
         <aside aria-label="条文">
-          <BasisWords v-if="cited" :cite="[cited.penaltyLaw, cited.violatedLaw].filter(Boolean).join('；')"
-            :day="cited.inForceOnActDay ? weighed.actTo : undefined" />
+          <BasisWords v-if="citedBasis" :cite="[citedBasis.penaltyLaw, citedBasis.violatedLaw].filter(Boolean).join('；')"
+            :day="citedBasis.inForceOnActDay ? thisViolation.actTo : undefined" />
           <p v-else class="hint">选定一项依据后，在这里对照条文。</p>
         </aside>
       </div>

@@ -37,7 +37,7 @@ import { offersOf, stepsOf, withoutForm, type Offer } from './next'
 import { paperAsking } from './paperAsking'
 import { forgetEdits } from './reportDraft'
 
-/** One page carries the case: what is known, the report, the next step and what later steps demand; below it everything in full. */
+/** The page of a case: the known facts, the report, the next step and what later steps require, with the full file below. */
 const tabTitle = ref<string>()
 const page = usePage(() => tabTitle.value)
 const router = useRouter()
@@ -50,26 +50,26 @@ useLive('stamp-requests', () => { if (load.data.value?.papers.some(paper => pape
 
 const open = ref(false)
 const title = ref('')
-const asking = shallowRef<FormOptions>()
+const formOptions = shallowRef<FormOptions>()
 /** The form of a neighbouring feature. */
-const own = shallowRef<Component>()
-const ownOpen = ref(false)
+const ownForm = shallowRef<Component>()
+const isOwnFormOpen = ref(false)
 const violation = ref<number>()
-/** What this person just did. */
-const done = ref<string>()
-let taken = ''
+/** The title of the action that the user has just completed. */
+const doneTitle = ref<string>()
+let currentAct = ''
 
 async function reload() {
   await Promise.all([load.reload(), choices.reload()])
 }
-async function finish() {
-  done.value = title.value
-  if (taken === 'submitReport') forgetEdits(load.data.value!)
-  const [, path] = await Promise.all([reload(), leads.get(taken)?.(id)])
+async function onActionDone() {
+  doneTitle.value = title.value
+  if (currentAct === 'submitReport') forgetEdits(load.data.value!)
+  const [, path] = await Promise.all([reload(), leads.get(currentAct)?.(id)])
   if (path) await router.push(path)
 }
 
-// An action that changes the case and a sub-procedure at once is in the history of both.
+// Removes duplicates: an action that changes both the case and a sub-procedure appears in both histories.
 const steps = computed(() => [...new Map(load.data.value?.steps.map(step => [`${step.at} ${step.title}`, step])).values()])
 const entries = computed(() =>
   steps.value.map((step, at) => ({
@@ -83,36 +83,36 @@ const entries = computed(() =>
   })),
 )
 
-// After an action the page still shows the old version for a moment. A press waits for the new one, or its form would begin from the old.
-const stale = computed(() => load.loading.value || choices.loading.value)
-let waiting: Offer | undefined
-watch(stale, () => { if (waiting) take(waiting) }, { flush: 'post' })
+// After an action the page briefly shows the old version. A click waits for the new version, so that its form does not start from old data.
+const isReloading = computed(() => load.loading.value || choices.loading.value)
+let pendingOffer: Offer | undefined
+watch(isReloading, () => { if (pendingOffer) startAction(pendingOffer) }, { flush: 'post' })
 
-function take(offer: Offer) {
+function startAction(offer: Offer) {
   const file = load.data.value
-  waiting = stale.value ? offer : undefined
-  if (waiting || !file || !choices.data.value) return
-  done.value = undefined
+  pendingOffer = isReloading.value ? offer : undefined
+  if (pendingOffer || !file || !choices.data.value) return
+  doneTitle.value = undefined
   title.value = offer.word
-  taken = offer.act
+  currentAct = offer.act
   violation.value = offer.violation
   const form = offer.act === 'chooseBasis' ? BasisDrawer : ownForms.get(offer.act)
-  if (form) [own.value, ownOpen.value] = [form, true]
+  if (form) [ownForm.value, isOwnFormOpen.value] = [form, true]
   else if (withoutForm[offer.act]) void send(askingOf(offer, file, choices.data.value)!.path, { ...withoutForm[offer.act], version: file.case.version })
   else {
-    asking.value = offer.paper
+    formOptions.value = offer.paper
       ? paperAsking(offer, `/api/cases/${id}`, offer.paper, file.papers, file.case.party)
       : askingOf(offer, file, choices.data.value)
     open.value = true
   }
 }
 
-let sending = false
+let isSending = false
 async function send(path: string, body: Record<string, unknown>) {
-  if (sending) return
-  sending = true
-  await (await perform(() => post(path, body).then(() => true)) ? finish() : reload())
-  sending = false
+  if (isSending) return
+  isSending = true
+  await (await perform(() => post(path, body).then(() => true)) ? onActionDone() : reload())
+  isSending = false
 }
 
 /** The file in full, one part at a time; all of them in print. */
@@ -126,18 +126,19 @@ async function goTo(anchor?: string) {
 }
 provide(showPart, anchor => void goTo(anchor))
 watch([() => page.route.hash, () => !!load.data.value], ([hash, loaded]) => { if (loaded && /^#case-[a-z]+$/.test(hash)) void goTo(hash.slice(1)) })
-// A refusal links here when the party lacks something, and the workbench for the form of the next step. An address never takes a step by itself.
+// A refusal links here when the party's details are incomplete, and the workbench links here to open the next step's form. A link never performs a step by
+// itself.
 watch([() => page.route.hash, () => !!load.data.value && !!choices.data.value], ([hash, loaded]) => {
   if (loaded && hash === '#next-step') void openNextStep()
   if (!loaded || hash !== '#correct-party') return
   const offer = offersOf(load.data.value!).find(one => one.act === 'correctParty' && !one.blocked)
   void router.replace({ hash: offer ? '' : '#case-facts' })
-  if (offer) take(offer)
+  if (offer) startAction(offer)
 })
 async function openNextStep() {
   await router.replace({ hash: '' })
   const { first } = stepsOf(load.data.value!)
-  if (first && !withoutForm[first.act]) take(first)
+  if (first && !withoutForm[first.act]) startAction(first)
 }
 const recordsOf = (file: CaseFileView) => file.evidence.filter(one => one.evidence.origin === 'inspection').map(one => one.evidence.originId)
 </script>
@@ -160,18 +161,18 @@ const recordsOf = (file: CaseFileView) => file.evidence.filter(one => one.eviden
         <CaseProblems :file="file" />
         <div class="grid">
           <div class="steps">
-            <NextSteps :file="file" :choices="choices.data.value" :done="done" @take="take" />
+            <NextSteps :file="file" :choices="choices.data.value" :done="doneTitle" @take="startAction" />
             <section class="card" aria-label="最近办理">
               <h2>最近办理</h2>
               <p v-for="entry in entries.slice(0, 5)" :key="entry.id" class="hint">{{ shortText(entry.at) }} {{ plainText(entry.title) }}</p>
             </section>
           </div>
-          <CaseMaterials :file="file" @take="take"><OfferSourceFile :file="file" @done="reload()" /></CaseMaterials>
-          <CaseReport :file="file" @take="take" />
+          <CaseMaterials :file="file" @take="startAction"><OfferSourceFile :file="file" @done="reload()" /></CaseMaterials>
+          <CaseReport :file="file" @take="startAction" />
         </div>
-        <ViolationList :file="file" @take="take" />
+        <ViolationList :file="file" @take="startAction" />
         <VisitList :visits="file.visits" />
-        <TrackList :file="file" @take="next => take({ ...next, key: next.act })" />
+        <TrackList :file="file" @take="next => startAction({ ...next, key: next.act })" />
         <component :is="card" v-for="{ card, order } in cards" :key="order" :file="file" @done="reload()" />
         <section id="case-parts" class="card" aria-label="案卷">
           <el-radio-group v-model="part" class="no-print" aria-label="案卷的部分">
@@ -179,9 +180,9 @@ const recordsOf = (file: CaseFileView) => file.evidence.filter(one => one.eviden
           </el-radio-group>
           <div v-for="(word, key) in parts" :key="key" class="part" :class="{ shown: key === part }">
             <h2>{{ word }}</h2>
-            <PaperTable v-if="key === 'papers'" :papers="file.papers" @act="(next, paper) => take({ ...next, key: next.act, paper })" />
+            <PaperTable v-if="key === 'papers'" :papers="file.papers" @act="(next, paper) => startAction({ ...next, key: next.act, paper })" />
             <EvidenceTable v-else-if="key === 'evidence'" :evidence="file.evidence" :samplings="file.samplings"
-              @act="(next, evidence) => take(offersOf(file).find(one => one.evidenceId === evidence && one.act === next.act)!)" />
+              @act="(next, evidence) => startAction(offersOf(file).find(one => one.evidenceId === evidence && one.act === next.act)!)" />
             <ClockTable v-else-if="key === 'clocks'" :clocks="file.clocks" />
             <CaseStages v-else-if="key === 'stages'" :file="file" />
             <CaseFacts v-else-if="key === 'facts'" :file="file" />
@@ -192,9 +193,9 @@ const recordsOf = (file: CaseFileView) => file.evidence.filter(one => one.eviden
           </div>
         </section>
       </article>
-      <component :is="own" v-if="own" v-model:open="ownOpen" v-bind="violation ? { violation } : {}" :file="file" @done="finish()" />
-      <RequestForm v-if="asking" v-model:open="open" v-bind="asking" :title="title" :along="{ version: file.case.version }" tells
-        @done="finish()" @stale="reload()" />
+      <component :is="ownForm" v-if="ownForm" v-model:open="isOwnFormOpen" v-bind="violation ? { violation } : {}" :file="file" @done="onActionDone()" />
+      <RequestForm v-if="formOptions" v-model:open="open" v-bind="formOptions" :title="title" :along="{ version: file.case.version }" tells
+        @done="onActionDone()" @stale="reload()" />
     </template>
   </LoadState>
 </template>

@@ -10,29 +10,29 @@ import { caseStates, closedElsewhere, originOf, pauseOf, penaltyText, whyOf, yua
 import { turnOf } from './next'
 import { weighedSum } from './violations'
 
-/** Which case it is, what is special about it, its penalty and its nearest limit. */
+/** The header of a case: its title, tags, penalty and nearest deadline. */
 const props = defineProps<{ file: CaseFileView }>()
 const emit = defineEmits<{ done: [] }>()
-const it = computed(() => props.file.case)
+const thisCase = computed(() => props.file.case)
 const turn = computed(() => turnOf(props.file))
-const handlers = computed(() => it.value.roles.filter(role => role.role === 'investigator').map(role => role.name).join('、'))
+const handlers = computed(() => thisCase.value.roles.filter(role => role.role === 'investigator').map(role => role.name).join('、'))
 const clock = computed(() => props.file.clocks.find(one => !one.doneOn && one.name === props.file.clockName))
 const pauses = computed(() => props.file.clocks.flatMap(one => {
   const pause = pauseOf(one, today())
   if (!pause) return []
   return [{ id: one.id, word: `${one.name}期限 ${dayText(pause.from)}起暂停${pause.until ? `，${dayText(pause.until)}恢复` : ''}`, why: pause.reason }]
 }))
-const special = computed(() => props.file.tracks.filter(track => track.path.startsWith('/special-cases/')).pop())
-/** The penalty as it stands, with the word for how far it has come. */
+const specialTrack = computed(() => props.file.tracks.filter(track => track.path.startsWith('/special-cases/')).pop())
+/** The current penalty, with a label for the stage that it has reached. */
 const penalty = computed(() => {
-  const { decision, notice, report } = it.value
+  const { decision, notice, report } = thisCase.value
   const undone = props.file.papers.find(paper => paper.id === decision?.paperId)?.undone
   if (props.file.revoked) return ['处罚', '决定已撤销']
   if (decision) return [undone ? `处罚（${undone}）` : '处罚', penaltyText(decision.penalty)]
   if (notice) return [notice.receivedOn ? '已告知' : '拟处罚', penaltyText(notice.penalty)]
   if (report) return ['拟处罚', penaltyText(report.proposed)]
-  const weighed = weighedSum(props.file)
-  return weighed ? ['裁量', `罚款 ${yuan(weighed)}`] : undefined
+  const assessedSum = weighedSum(props.file)
+  return assessedSum ? ['裁量', `罚款 ${yuan(assessedSum)}`] : undefined
 })
 </script>
 
@@ -41,23 +41,23 @@ const penalty = computed(() => {
     <div class="name">
       <div class="title"><h1>{{ plainText(file.heading) }}</h1><p v-if="turn" class="turn">{{ plainText(turn) }}</p></div>
       <div class="line">
-        <StateTag v-bind="caseStates[it.state]" />
-        <RouterLink v-if="special && (special.step || file.sealed)" :to="special.path" :title="file.sealed ? '只有专案组成员看得到本案' : undefined">
+        <StateTag v-bind="caseStates[thisCase.state]" />
+        <RouterLink v-if="specialTrack && (specialTrack.step || file.sealed)" :to="specialTrack.path" :title="file.sealed ? '只有专案组成员看得到本案' : undefined">
           <StateTag :word="file.sealed ? '专案 · 保密' : '专案'" :tone="file.sealed ? 'bad' : 'blue'" />
         </RouterLink>
         <StateTag v-if="file.violations.some(one => one.causeCode === TYPED)" word="自填依据" tone="near" />
         <StateTag v-for="pause in pauses" :key="pause.id" :word="pause.word" tone="near" :title="pause.why" />
         <p v-if="closedElsewhere(file)" class="hint">
-          {{ it.decision?.number }} · {{ it.decision?.on }} 作出
-          <template v-if="it.enterpriseId"> · <RouterLink :to="`/sources/${it.enterpriseId}`">企业档案</RouterLink></template>
+          {{ thisCase.decision?.number }} · {{ thisCase.decision?.on }} 作出
+          <template v-if="thisCase.enterpriseId"> · <RouterLink :to="`/sources/${thisCase.enterpriseId}`">企业档案</RouterLink></template>
         </p>
         <p v-else class="hint">
-          {{ it.number || '待立案' }} · 承办 {{ handlers }} · 来源
-          <template v-if="it.orderId"><RouterLink :to="`/orders/${it.orderId}`">{{ file.orderNumber ?? '督办单' }}</RouterLink> → </template>
-          <RouterLink :to="originOf(file)">{{ it.clueNumber }}</RouterLink>
+          {{ thisCase.number || '待立案' }} · 承办 {{ handlers }} · 来源
+          <template v-if="thisCase.orderId"><RouterLink :to="`/orders/${thisCase.orderId}`">{{ file.orderNumber ?? '督办单' }}</RouterLink> → </template>
+          <RouterLink :to="originOf(file)">{{ thisCase.clueNumber }}</RouterLink>
         </p>
-        <CaseLabels :id="it.id" :labels="file.labels" @done="emit('done')" />
-        <CorrectionBar :id="it.id" />
+        <CaseLabels :id="thisCase.id" :labels="file.labels" @done="emit('done')" />
+        <CorrectionBar :id="thisCase.id" />
       </div>
     </div>
     <dl class="figures">

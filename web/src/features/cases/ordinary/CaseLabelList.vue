@@ -14,10 +14,10 @@ const session = useSession()
 const router = useRouter()
 
 async function remove(row: Row, reload: () => Promise<void>) {
-  const sure = await ElMessageBox.confirm(`标签“${row.name}”从 ${row.cases} 件案件上移除，案件不受影响。`, '删除标签', {
+  const isConfirmed = await ElMessageBox.confirm(`标签“${row.name}”从 ${row.cases} 件案件上移除，案件不受影响。`, '删除标签', {
     confirmButtonText: '删除', cancelButtonText: '取消', type: 'warning',
   }).then(() => true, () => false)
-  if (!sure) return
+  if (!isConfirmed) return
   await perform(() => call('DELETE', `/api/case-labels/${row.id}`), '已删除')
   await reload()
 }

@@ -7,21 +7,21 @@ import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
-/** The labels of a case: those of conditions as they are, those set by hand to be changed. */
+/** The labels of a case: automatic labels are read-only, and labels set by hand can be edited. */
 const props = defineProps<{ id: string, labels: readonly Schemas['ReadCaseLabelView'][] }>()
 const emit = defineEmits<{ done: [] }>()
 const session = useSession()
-const known = useLoad(() => get('/api/case-labels/names'), false)
-const chosen = ref<string[]>()
+const labelNames = useLoad(() => get('/api/case-labels/names'), false)
+const editedLabels = ref<string[]>()
 
 function edit() {
-  chosen.value = props.labels.filter(label => label.byHand).map(label => label.name)
-  void known.reload()
+  editedLabels.value = props.labels.filter(label => label.byHand).map(label => label.name)
+  void labelNames.reload()
 }
 async function save() {
   await perform(async () => {
-    await call('PUT', `/api/cases/${props.id}/labels`, { labels: chosen.value ?? [] })
-    chosen.value = undefined
+    await call('PUT', `/api/cases/${props.id}/labels`, { labels: editedLabels.value ?? [] })
+    editedLabels.value = undefined
     emit('done')
   }, '标签已保存')
 }
@@ -30,16 +30,17 @@ async function save() {
 <template>
   <div class="labels">
     <template v-for="label in labels" :key="label.name">
-      <RouterLink v-if="!chosen || !label.byHand" :to="`/cases?label=${encodeURIComponent(label.name)}`" :title="label.byHand ? '手工标签' : '按条件自动带上'">
+      <RouterLink v-if="!editedLabels || !label.byHand" :to="`/cases?label=${encodeURIComponent(label.name)}`" :title="label.byHand ? '手工标签' : '按条件自动带上'">
         <el-tag size="small" :type="label.byHand ? 'info' : 'primary'" effect="plain">{{ plainText(label.name) }}</el-tag>
       </RouterLink>
     </template>
-    <template v-if="chosen">
-      <el-select v-model="chosen" multiple filterable allow-create default-first-option size="small" placeholder="选择，或输入后回车" aria-label="手工标签" class="choice">
-        <el-option v-for="name in known.data.value" :key="name" :value="name" :label="name" />
+    <template v-if="editedLabels">
+      <el-select v-model="editedLabels" multiple filterable allow-create default-first-option size="small" placeholder="选择，或输入后回车" aria-label="手工标签"
+        class="choice">
+        <el-option v-for="name in labelNames.data.value" :key="name" :value="name" :label="name" />
       </el-select>
       <el-button size="small" type="primary" @click="save">保存</el-button>
-      <el-button size="small" text @click="chosen = undefined">取消</el-button>
+      <el-button size="small" text @click="editedLabels = undefined">取消</el-button>
     </template>
     <el-button v-else-if="session.may('handleTasks')" size="small" text class="no-print" @click="edit">{{ labels.length ? '修改标签' : '添加标签' }}</el-button>
   </div>

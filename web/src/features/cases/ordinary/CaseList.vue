@@ -15,31 +15,31 @@ import CaseLabelForm from './CaseLabelForm.vue'
 
 const session = useSession()
 const divisions = useDivisions()
-const labelling = ref(false)
+const isLabelOpen = ref(false)
 const labels = useLoad(() => get('/api/case-labels/names'))
 const forms = {
   async replaceOfficer() {
-    const all = (await get('/api/people', { size: 200 })).items
-    const named = (some: typeof all) => Object.fromEntries(some.map(one => [one.id, `${one.name}（${one.organisation}）`]))
+    const people = (await get('/api/people', { size: 200 })).items
+    const toChoices = (some: typeof people) => Object.fromEntries(some.map(one => [one.id, `${one.name}（${one.organisation}）`]))
     return [
-      { ...ownField('personId', '不再承办', 'choice'), choices: named(all) },
-      { ...ownField('successorId', '接替的承办人', 'choice'), choices: named(all.filter(one => one.onPost)) },
+      { ...ownField('personId', '不再承办', 'choice'), choices: toChoices(people) },
+      { ...ownField('successorId', '接替的承办人', 'choice'), choices: toChoices(people.filter(one => one.onPost)) },
       ownField('reason', '理由', 'long'),
     ]
   },
 }
 
 // The usual stages as tabs; rare ones are found by the filter.
-const rare: readonly string[] = [
+const rareStates: readonly string[] = [
   'suspended', 'demanded', 'court', 'noPenalty', 'terminated', 'transferred', 'notFiled', 'filingRevoked', 'revoked', 'hearing',
 ]
-// In these no fine is to come.
-const ended: readonly string[] = ['closed', 'noPenalty', 'terminated', 'transferred', 'notFiled', 'filingRevoked', 'revoked']
+// States in which no fine will be imposed any more.
+const endedStates: readonly string[] = ['closed', 'noPenalty', 'terminated', 'transferred', 'notFiled', 'filingRevoked', 'revoked']
 const stages = tabsOf(caseStates)
 const list = ref<{ filter: Filter }>()
 const notUnderway = (key: string) => Boolean(list.value?.filter.underway) && ['filing', 'closed'].includes(key)
-const tabs = computed(() => stages.map(one => ({ ...one, hidden: rare.includes(one.key) || notUnderway(one.key) })))
-const others = stages.filter(one => rare.includes(one.key))
+const tabs = computed(() => stages.map(one => ({ ...one, hidden: rareStates.includes(one.key) || notUnderway(one.key) })))
+const rareStages = stages.filter(one => rareStates.includes(one.key))
 </script>
 
 <template>
@@ -52,7 +52,7 @@ const others = stages.filter(one => rare.includes(one.key))
     <template #filters="{ filter, state }">
       <el-checkbox :model-value="!filter.underway" label="含待立案和已结案的" @change="all => { filter.underway = all ? '' : 'true' }" />
       <el-select v-model="filter.stage" clearable placeholder="其他阶段" aria-label="其他阶段" @change="filter.underway = ''">
-        <el-option v-for="one in others" :key="one.key" :value="one.key" :label="one.word" />
+        <el-option v-for="one in rareStages" :key="one.key" :value="one.key" :label="one.word" />
       </el-select>
       <el-select :model-value="filter.label ? filter.label.split(',') : []" multiple collapse-tags clearable filterable placeholder="标签" aria-label="标签"
         @update:model-value="(names: string[]) => { filter.label = names.join(',') }">
@@ -61,13 +61,13 @@ const others = stages.filter(one => rare.includes(one.key))
       <el-tag v-if="filter.person" closable @close="filter.person = undefined">只看一人参与的</el-tag>
       <el-tag v-if="filter.late" closable @close="filter.late = undefined">只看逾期的</el-tag>
       <template v-if="session.may('handleTasks') && !filter.underway">
-        <el-button text @click="labelling = true">存为标签</el-button>
-        <CaseLabelForm v-model:open="labelling" :asked="{ ...filter, state, ...divisions.scope }" @done="labels.reload()" />
+        <el-button text @click="isLabelOpen = true">存为标签</el-button>
+        <CaseLabelForm v-model:open="isLabelOpen" :asked="{ ...filter, state, ...divisions.scope }" @done="labels.reload()" />
       </template>
     </template>
     <template #cell-fine="{ row }">
       <Money v-if="typeof row.fine === 'number'" :fen="Math.round(row.fine * 100)" bare />
-      <span v-else class="hint">{{ row.decidedOn || ended.includes(row.state) ? '无' : '未定' }}</span>
+      <span v-else class="hint">{{ row.decidedOn || endedStates.includes(row.state) ? '无' : '未定' }}</span>
     </template>
     <template #cell-clockDue="{ row }">
       <span class="clock">

@@ -16,10 +16,10 @@ const goTo = inject(showPart)!
 const party = computed(() => props.file.case.party)
 const words = computed(() => partyWords[party.value.form ?? (party.value.kind === 'person' ? 'naturalPerson' : 'legalPerson')])
 const offers = computed(() => offersOf(props.file).filter(one => !one.blocked))
-const [correcting, linking] = ['correctParty', 'linkEvidence'].map(act => computed(() => offers.value.find(one => one.act === act)))
+const [correctOffer, linkOffer] = ['correctParty', 'linkEvidence'].map(act => computed(() => offers.value.find(one => one.act === act)))
 const papers = computed(() => props.file.papers.filter(paper => paper.code !== 'DOC36').reverse())
 const verdict = computed(() => props.file.evidence.find(one => one.evidence.origin === 'verdict')?.evidence.originId)
-const proven = computed(() => props.file.elements.filter(one => one.evidenceIds.length).length)
+const provenCount = computed(() => props.file.elements.filter(one => one.evidenceIds.length).length)
 </script>
 
 <template>
@@ -29,7 +29,7 @@ const proven = computed(() => props.file.elements.filter(one => one.evidenceIds.
       <h3>
         当事人
         <RouterLink v-if="file.case.enterpriseId" :to="`/sources/${file.case.enterpriseId}`" class="source">污染源档案</RouterLink>
-        <button v-if="correcting" type="button" class="as-link" @click="emit('take', correcting)">更正</button>
+        <button v-if="correctOffer" type="button" class="as-link" @click="emit('take', correctOffer)">更正</button>
       </h3>
       <dl>
         <dt>{{ words.name }}</dt><dd>{{ plainText(party.name) }}</dd>
@@ -55,8 +55,8 @@ const proven = computed(() => props.file.elements.filter(one => one.evidenceIds.
     </div>
     <div class="block list evidence">
       <h3>
-        证据 <small v-if="!decidedElsewhere(file)">{{ file.elements.length }} 个要件，{{ proven }} 个有证据</small>
-        <button v-if="linking" type="button" class="as-link" @click="emit('take', linking)">对应证据</button>
+        证据 <small v-if="!decidedElsewhere(file)">{{ file.elements.length }} 个要件，{{ provenCount }} 个有证据</small>
+        <button v-if="linkOffer" type="button" class="as-link" @click="emit('take', linkOffer)">对应证据</button>
         <button type="button" class="as-link" @click="goTo('case-evidence')">全部 ›</button>
       </h3>
       <p v-if="decidedElsewhere(file)" class="hint">本案在导入前已作出决定，证据见原案卷。</p>

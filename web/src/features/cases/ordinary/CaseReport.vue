@@ -8,32 +8,33 @@ import { rangeText } from './range'
 import ReportPart from './ReportPart.vue'
 import { ordinalOf, penaltyOf, several } from './violations'
 
-/** What the case says, in the order of its report: drafted while it is investigated, and as it was submitted afterwards. */
+/** The content of the case in the order of its report: the draft during the investigation, and the submitted text afterwards. */
 const props = defineProps<{ file: CaseFileView }>()
 const emit = defineEmits<{ take: [offer: Offer] }>()
-const it = computed(() => props.file.case)
-const written = computed(() => !!props.file.draft || !!it.value.report?.course)
-const writes = computed(() => props.file.next.some(next => ['beginInvestigation', 'submitReport'].includes(next.act)))
-const offer = (act: string) => (several(props.file) ? undefined : offersOf(props.file).find(one => one.act === act && !one.blocked))
-const [facts, assess] = ['recordFacts', 'assessFine'].map(act => computed(() => offer(act)))
-const paper = computed(() => props.file.papers.find(one => one.id === it.value.report?.paperId && !props.file.draft))
+const thisCase = computed(() => props.file.case)
+const hasReport = computed(() => !!props.file.draft || !!thisCase.value.report?.course)
+const canWrite = computed(() => props.file.next.some(next => ['beginInvestigation', 'submitReport'].includes(next.act)))
+const findOffer = (act: string) => (several(props.file) ? undefined : offersOf(props.file).find(one => one.act === act && !one.blocked))
+const [editFacts, editFine] = ['recordFacts', 'assessFine'].map(act => computed(() => findOffer(act)))
+const paper = computed(() => props.file.papers.find(one => one.id === thisCase.value.report?.paperId && !props.file.draft))
 const evidence = computed(() => [...new Map(props.file.elements.flatMap(one => one.items).map(item => [item.name, item])).values()])
-const which = (number: number) => (several(props.file) ? `${ordinalOf(number)}：` : '')
-const weighed = computed(() => props.file.violations.filter(one => one.law))
+const prefixOf = (number: number) => (several(props.file) ? `${ordinalOf(number)}：` : '')
+const basedViolations = computed(() => props.file.violations.filter(one => one.law))
 const outcome = computed(() => (props.file.draft || props.file.revoked ? undefined : penaltyOf(props.file)))
 </script>
 
 <template>
   <section class="card report" aria-label="案情">
     <h2>
-      {{ written ? '调查报告' : '案情' }}
+      {{ hasReport ? '调查报告' : '案情' }}
       <small v-if="file.draft">已按材料起草；点蓝底的字看出处</small>
       <RouterLink v-if="paper" :to="`/papers/${paper.id}`">看原件 ›</RouterLink>
     </h2>
     <div class="text">
-      <ReportPart v-if="written" :file="file" part="course" title="调查经过" :writes="writes" />
-      <h3>{{ written ? '查明的事实和证据' : '事实' }}<button v-if="facts" type="button" class="as-link" aria-label="修改事实" @click="emit('take', facts)">修改</button></h3>
-      <p v-for="one in file.violations" :key="one.number">{{ which(one.number) }}{{ plainText(one.facts) }}</p>
+      <ReportPart v-if="hasReport" :file="file" part="course" title="调查经过" :writes="canWrite" />
+      <h3>{{ hasReport ? '查明的事实和证据' : '事实' }}<button v-if="editFacts" type="button" class="as-link" aria-label="修改事实"
+        @click="emit('take', editFacts)">修改</button></h3>
+      <p v-for="one in file.violations" :key="one.number">{{ prefixOf(one.number) }}{{ plainText(one.facts) }}</p>
       <p v-if="evidence.length">
         以上事实有<template v-for="(item, at) in evidence" :key="at">
           {{ at ? '、' : '' }}<RouterLink v-if="item.path" :to="item.path">{{ plainText(item.name) }}</RouterLink>
@@ -41,15 +42,15 @@ const outcome = computed(() => (props.file.draft || props.file.revoked ? undefin
         </template>等证据。
       </p>
       <FactCurve v-if="file.curve" :curve="file.curve" />
-      <ReportPart v-if="written" :file="file" part="conclusion" title="调查结论" :writes="writes" />
-      <template v-else><h3>立案理由</h3><p>{{ plainText(it.filing.reason) }}</p></template>
-      <template v-if="outcome"><h3>{{ it.decision ? '处理决定' : '处理意见' }}</h3><p><b>{{ penaltyText(outcome) }}</b>。</p></template>
+      <ReportPart v-if="hasReport" :file="file" part="conclusion" title="调查结论" :writes="canWrite" />
+      <template v-else><h3>立案理由</h3><p>{{ plainText(thisCase.filing.reason) }}</p></template>
+      <template v-if="outcome"><h3>{{ thisCase.decision ? '处理决定' : '处理意见' }}</h3><p><b>{{ penaltyText(outcome) }}</b>。</p></template>
     </div>
-    <div v-if="weighed.length" class="fine">
-      <h3>罚款的计算过程<button v-if="assess && it.assessment" type="button" class="as-link" @click="emit('take', assess)">调整情节</button></h3>
-      <template v-for="{ number, law, assessment } in weighed" :key="number">
+    <div v-if="basedViolations.length" class="fine">
+      <h3>罚款的计算过程<button v-if="editFine && thisCase.assessment" type="button" class="as-link" @click="emit('take', editFine)">调整情节</button></h3>
+      <template v-for="{ number, law, assessment } in basedViolations" :key="number">
         <p class="hint">
-          {{ which(number) }}法定 {{ rangeText(law!.chosen, law!.counted) }}{{ assessment?.tableTitle ? ` · ${plainText(assessment.tableTitle)}` : '' }}
+          {{ prefixOf(number) }}法定 {{ rangeText(law!.chosen, law!.counted) }}{{ assessment?.tableTitle ? ` · ${plainText(assessment.tableTitle)}` : '' }}
         </p>
         <p v-if="assessment">{{ plainText(assessment.paragraph ?? assessment.reason) }} <b>{{ yuan(assessment.confirmed) }}</b></p>
         <p v-else-if="file.draft">还没有裁量。</p>

@@ -6,10 +6,10 @@ import { answerWord } from './answers'
 import { findingWords, penaltyText, type CaseFileView } from './case'
 import { titled } from './violations'
 
-/** What each stage came to, in order of the procedure; stages not reached are not shown. */
+/** The outcome of each stage, in the order of the procedure; stages not reached are not shown. */
 const props = defineProps<{ file: CaseFileView }>()
 const c = computed(() => props.file.case)
-const votes = (agrees: boolean) => c.value.discussion?.votes.filter(vote => vote.agrees === agrees).length ?? 0
+const countVotes = (agrees: boolean) => c.value.discussion?.votes.filter(vote => vote.agrees === agrees).length ?? 0
 </script>
 
 <template>
@@ -120,7 +120,7 @@ const votes = (agrees: boolean) => c.value.discussion?.votes.filter(vote => vote
       <dd>
         {{
           c.discussion
-            ? `${c.discussion.on} ${votes(true)} 人同意、${votes(false)} 人不同意：${c.discussion.conclusion}`
+            ? `${c.discussion.on} ${countVotes(true)} 人同意、${countVotes(false)} 人不同意：${c.discussion.conclusion}`
             : '未讨论'
         }}<br>
         <span class="hint">{{ file.discussionNeeded ? `须讨论：${file.discussionNeeded}` : '' }}</span>

@@ -10,18 +10,18 @@ import { dayText } from '@/ui/format'
 const props = defineProps<{ side?: string, limit?: string, mine: boolean, chosen?: string }>()
 const emit = defineEmits<{ choose: [day: string] }>()
 const divisions = useDivisions()
-const asked = computed(() => ({ side: props.side, key: props.limit, mine: props.mine, ...divisions.scope }))
-const load = useLoad(() => get('/api/clocks/days', asked.value))
-watch(asked, () => void load.reload())
+const query = computed(() => ({ side: props.side, key: props.limit, mine: props.mine, ...divisions.scope }))
+const load = useLoad(() => get('/api/clocks/days', query.value))
+watch(query, () => void load.reload())
 useLive('cases', () => void load.reload())
-const most = computed(() => Math.max(1, ...(load.data.value ?? []).map(day => day.count)))
+const maxCount = computed(() => Math.max(1, ...(load.data.value ?? []).map(day => day.count)))
 </script>
 
 <template>
   <div class="days" role="group" aria-label="今后四周每天届满的期限">
     <button v-for="(day, at) in load.data.value" :key="day.on" type="button" :class="{ rest: !day.workday, near: at <= 3 }" :aria-pressed="day.on === chosen"
       :aria-label="`${dayText(day.on)}届满 ${day.count} 项`" @click="emit('choose', day.on === chosen ? '' : day.on)">
-      <b>{{ day.count || '' }}</b><i :style="{ height: `${day.count / most * 40}px` }" />
+      <b>{{ day.count || '' }}</b><i :style="{ height: `${day.count / maxCount * 40}px` }" />
       <span>{{ at === 0 ? '今天' : day.on.endsWith('-01') ? `${Number(day.on.slice(5, 7))}月` : Number(day.on.slice(8)) }}</span>
     </button>
   </div>

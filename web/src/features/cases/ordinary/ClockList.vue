@@ -10,7 +10,7 @@ import WhatIf from './WhatIf.vue'
 
 /** Every statutory clock that runs in the area, the nearest first. */
 const limits = useLoad(() => get('/api/clocks/limits'))
-const supposing = ref(false)
+const isWhatIfOpen = ref(false)
 const tabs = [{ key: 'overdue', word: '已逾期' }, { key: 'near', word: '7 日内届满' }, { key: 'later', word: '以后届满' }, { key: 'open', word: '暂停或待定' }]
 const sides = { agency: '本机关', party: '当事人', outside: '其他机关' }
 </script>
@@ -28,7 +28,7 @@ const sides = { agency: '本机关', party: '当事人', outside: '其他机关'
       </el-select>
       <el-checkbox :model-value="filter.mine === 'true'" @update:model-value="(on: unknown) => { filter.mine = on ? 'true' : '' }">我经办的</el-checkbox>
     </template>
-    <template #actions><el-button @click="supposing = true">期限试算</el-button><WhatIf v-model:open="supposing" /></template>
+    <template #actions><el-button @click="isWhatIfOpen = true">期限试算</el-button><WhatIf v-model:open="isWhatIfOpen" /></template>
     <template #above="{ filter }">
       <ClockDays :side="filter.side" :limit="filter.key" :mine="filter.mine === 'true'" :chosen="filter.from"
         @choose="day => { filter.from = day; filter.to = day }" />

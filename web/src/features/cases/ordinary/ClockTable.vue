@@ -6,10 +6,10 @@ import { today } from '@/ui/format'
 import { lapsed, pauseOf, whyOf, type Clock } from './case'
 import WhatIf from './WhatIf.vue'
 
-/** Every clock of the case with its working behind 依据. */
+/** Every clock of the case; 依据 opens its calculation. */
 defineProps<{ clocks: readonly Clock[] }>()
-const supposed = shallowRef<Clock>()
-const supposing = ref(false)
+const whatIfClock = shallowRef<Clock>()
+const isWhatIfOpen = ref(false)
 </script>
 
 <template>
@@ -22,7 +22,7 @@ const supposing = ref(false)
         <td>
           {{ clock.startOn }}
           <button v-if="!clock.dueAt" type="button" class="as-link no-print" :aria-label="`试算${clock.name}`"
-            @click="supposed = clock; supposing = true">试算</button>
+            @click="whatIfClock = clock; isWhatIfOpen = true">试算</button>
         </td>
         <td>
           {{ clock.dueOn ?? (clock.notBefore ? `不早于 ${clock.notBefore}` : '不能确定') }}<span v-if="clock.unshiftedOn && clock.unshiftedOn !== clock.dueOn"
@@ -39,7 +39,7 @@ const supposing = ref(false)
       </tr>
     </tbody>
   </table>
-  <WhatIf v-if="supposed" v-model:open="supposing" :limit="supposed.key" :on="supposed.startOn" />
+  <WhatIf v-if="whatIfClock" v-model:open="isWhatIfOpen" :limit="whatIfClock.key" :on="whatIfClock.startOn" />
 </template>
 
 <style scoped>

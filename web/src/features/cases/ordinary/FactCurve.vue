@@ -6,18 +6,18 @@ import { useWidth } from '@/ui/list/useWidth'
 import { useLoad } from '@/ui/useLoad'
 import { DAY, dayText, isoText, numberText, shortText, toMillis, unitText } from '@/ui/format'
 
-/** The values behind the facts: what was measured, with the limit and what lay above it. */
+/** The measured values that support the facts, with the limit and the exceedances marked. */
 const props = defineProps<{ curve: Schemas['ReadCaseFactCurve'] }>()
 const HEIGHT = 108
 const [TOP, BOTTOM, LEFT] = [8, 20, 36]
 const STEPS = [DAY / 24, DAY / 8, DAY / 4, DAY / 2, DAY, 2 * DAY, 5 * DAY, 10 * DAY]
 
 const [from, to] = [toMillis(props.curve.from), toMillis(props.curve.to)]
-const around = Math.max((to - from) / 5, DAY / 2)
-const long = to - from > 40 * DAY
+const margin = Math.max((to - from) / 5, DAY / 2)
+const isLong = to - from > 40 * DAY
 const load = useLoad(() => get('/api/readings/series', {
-  outlet: props.curve.outletId, codes: props.curve.factor, kind: long ? 'day' : 'hour', value: 'judged', from: isoText(from - around),
-    to: isoText(to + around), points: 500,
+  outlet: props.curve.outletId, codes: props.curve.factor, kind: isLong ? 'day' : 'hour', value: 'judged', from: isoText(from - margin),
+    to: isoText(to + margin), points: 500,
 }))
 const box = ref<HTMLElement>()
 const width = useWidth(box)
@@ -25,34 +25,34 @@ const factor = computed(() => load.data.value?.factors[0])
 const points = computed(() => (factor.value?.points ?? []).map(one => [toMillis(one.at), one.value ?? null] as const))
 const values = computed(() => points.value.flatMap(([, value]) => (value === null ? [] : [value])))
 
-const drawn = computed(() => {
+const geometry = computed(() => {
   const first = points.value[0]?.[0] ?? from
   const last = points.value[points.value.length - 1]?.[0] ?? to
   const top = Math.max(props.curve.limit * 1.3, ...values.value) * 1.05
   const x = (at: number) => LEFT + (width.value - LEFT) * (at - first) / Math.max(1, last - first)
   const y = (value: number) => TOP + (HEIGHT - TOP - BOTTOM) * (1 - value / top)
-  let open = false
+  let isPenDown = false
   const line = points.value.map(([at, value]) => {
-    if (value === null) { open = false; return '' }
-    const step = `${open ? 'L' : 'M'}${x(at).toFixed(1)} ${y(value).toFixed(1)}`
-    open = true
+    if (value === null) { isPenDown = false; return '' }
+    const step = `${isPenDown ? 'L' : 'M'}${x(at).toFixed(1)} ${y(value).toFixed(1)}`
+    isPenDown = true
     return step
   }).join('')
   // Marks begin at midnight of Beijing, 16:00 of UTC.
-  const every = STEPS.find(step => (last - first) / step <= 6) ?? 30 * DAY
-  const begin = Math.ceil((first - DAY * 2 / 3) / every) * every + DAY * 2 / 3
-  const marks = Array.from({ length: 8 }, (_, at) => begin + at * every).filter(at => at <= last && x(at) > LEFT + 20 && x(at) < width.value - 20)
+  const markStep = STEPS.find(step => (last - first) / step <= 6) ?? 30 * DAY
+  const firstMark = Math.ceil((first - DAY * 2 / 3) / markStep) * markStep + DAY * 2 / 3
+  const marks = Array.from({ length: 8 }, (_, at) => firstMark + at * markStep).filter(at => at <= last && x(at) > LEFT + 20 && x(at) < width.value - 20)
   const limit = y(props.curve.limit)
   const [left, right] = [x(first).toFixed(1), x(last).toFixed(1)]
   return {
-    line, limit, floor: y(0), marks: marks.map(at => ({ x: x(at), word: every < DAY ? shortText(at).split(' ')[1] : dayText(at) })),
+    line, limit, floor: y(0), marks: marks.map(at => ({ x: x(at), word: markStep < DAY ? shortText(at).split(' ')[1] : dayText(at) })),
     scale: [0, props.curve.limit, top / 1.05].map(value => ({ y: y(value), word: numberText(value, value < 10 ? 2 : 0) })),
-    // Between the line and the limit; what lies below the limit is cut off.
+    // The area between the curve and the limit; the part below the limit is clipped.
     over: points.value.length > 1 ? `${line.replace(/M/g, 'L').replace('L', 'M')}L${right} ${limit}L${left} ${limit}Z` : '',
   }
 })
 const unit = computed(() => unitText(factor.value?.unit))
-const said = computed(() => [
+const ariaLabel = computed(() => [
   factor.value?.name ?? '', `限值 ${numberText(props.curve.limit)} ${unit.value}`, `最高 ${numberText(Math.max(...values.value))} ${unit.value}`,
 ].join('，'))
 const clip = `over-${props.curve.outletId}`
@@ -61,17 +61,17 @@ const clip = `over-${props.curve.outletId}`
 <template>
   <div ref="box" class="curve">
     <template v-if="values.length && width">
-      <p class="hint">{{ factor?.name }}{{ long ? '日均值' : '小时值' }}，{{ unit }}</p>
-      <svg :width="width" :height="HEIGHT" role="img" :aria-label="said">
-        <clipPath :id="clip"><rect :x="LEFT" y="0" :width="width" :height="drawn.limit" /></clipPath>
-        <g v-for="one in drawn.scale" :key="one.y">
+      <p class="hint">{{ factor?.name }}{{ isLong ? '日均值' : '小时值' }}，{{ unit }}</p>
+      <svg :width="width" :height="HEIGHT" role="img" :aria-label="ariaLabel">
+        <clipPath :id="clip"><rect :x="LEFT" y="0" :width="width" :height="geometry.limit" /></clipPath>
+        <g v-for="one in geometry.scale" :key="one.y">
           <line :x1="LEFT" :x2="width" :y1="one.y" :y2="one.y" class="grid" /><text :x="LEFT - 6" :y="one.y + 4" text-anchor="end">{{ one.word }}</text>
         </g>
-        <path :d="drawn.over" class="over" :clip-path="`url(#${clip})`" />
-        <path :d="drawn.line" class="value" />
-        <line :x1="LEFT" :x2="width" :y1="drawn.limit" :y2="drawn.limit" class="limit" />
-        <text :x="LEFT + 4" :y="drawn.limit - 4" class="limit-word">限值 {{ numberText(curve.limit) }}</text>
-        <text v-for="one in drawn.marks" :key="one.x" :x="one.x" :y="HEIGHT - 4" text-anchor="middle">{{ one.word }}</text>
+        <path :d="geometry.over" class="over" :clip-path="`url(#${clip})`" />
+        <path :d="geometry.line" class="value" />
+        <line :x1="LEFT" :x2="width" :y1="geometry.limit" :y2="geometry.limit" class="limit" />
+        <text :x="LEFT + 4" :y="geometry.limit - 4" class="limit-word">限值 {{ numberText(curve.limit) }}</text>
+        <text v-for="one in geometry.marks" :key="one.x" :x="one.x" :y="HEIGHT - 4" text-anchor="middle">{{ one.word }}</text>
       </svg>
     </template>
     <p v-else-if="load.data.value" class="hint">当时的监测数据不在本系统中。</p>

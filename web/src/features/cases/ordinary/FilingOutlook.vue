@@ -4,7 +4,7 @@ import type { Schemas } from '@/api/served'
 import FileLinks from '@/ui/FileLinks.vue'
 import { plainText } from '@/ui/format'
 
-/** Beside the proposal: what the file will lack, which step that stops, and what it has. */
+/** Shown beside the filing proposal: what the case file will lack, which step each gap blocks, and what the file already has. */
 const props = defineProps<{ outlook: Schemas['PreviewFilingOutlook'] }>()
 const groups = computed(() => [
   { step: '交调查报告前：补上，或者写明理由', gaps: props.outlook.beforeReport }, { step: '事先告知前：必须补上', gaps: props.outlook.beforeNotice },

@@ -5,7 +5,7 @@ import { plainText } from '@/ui/format'
 
 /** What the steps up to the decision will demand, and whether the law or the bureau demands it. */
 defineProps<{ steps: readonly Schemas['LaterStep'][] }>()
-const mends = useSession().may('managePeople')
+const canFix = useSession().may('managePeople')
 </script>
 
 <template>
@@ -13,7 +13,7 @@ const mends = useSession().may('managePeople')
     <h2>后续程序的要求 <small>现在就可以准备</small></h2>
     <div v-for="one in steps" :key="one.title" :class="{ lacks: one.lacks }">
       <h3>{{ one.title }}<small :title="one.basis ?? undefined">{{ !one.basis ? '提醒' : one.basis === '本局规定' ? one.basis : '法定' }}</small></h3>
-      <p>{{ plainText(one.says) }} <RouterLink v-if="one.path && mends" :to="one.path">去补全 ›</RouterLink></p>
+      <p>{{ plainText(one.says) }} <RouterLink v-if="one.path && canFix" :to="one.path">去补全 ›</RouterLink></p>
     </div>
   </section>
 </template>

@@ -26,18 +26,19 @@ const load = useLoad(() => get(base))
 watch(load.data, () => { tabTitle.value = load.data.value?.title })
 useLive('cases', () => void load.reload())
 const open = ref(false)
-const asking = shallowRef<FormOptions & { title: string }>()
-const waives = (right: string) => ({ ...tick, label: `已收到并知悉告知书的内容，自愿放弃${right}的权利` })
+const formOptions = shallowRef<FormOptions & { title: string }>()
+const waiverField = (right: string) => ({ ...tick, label: `已收到并知悉告知书的内容，自愿放弃${right}的权利` })
 const forms: Record<string, () => FormOptions & { title: string }> = {
   state: () => ({
     title: '提交陈述申辩', path: `${base}/statement`, fit: { fileIds: { label: '证据材料' }, on: null }, next: '办案机关将逐条复核并说明是否采纳；不会因陈述申辩加重处罚。',
   }),
   waive: () => ({
-    title: '放弃陈述申辩', path: `${base}/waiver`, fit: { hearing: tick, confirmed: waives('陈述申辩'), fileId: null }, order: ['hearing'],
+    title: '放弃陈述申辩', path: `${base}/waiver`, fit: { hearing: tick, confirmed: waiverField('陈述申辩'), fileId: null }, order: ['hearing'],
     next: '放弃后办案机关可以不再等待期满即作出决定。',
   }),
   waiveHearing: () => ({
-    title: '放弃听证', path: `${base}/waiver`, fit: { hearing: null, confirmed: waives('听证'), fileId: null }, more: () => ({ hearing: true }), next: '放弃后不能再申请听证。',
+    title: '放弃听证', path: `${base}/waiver`, fit: { hearing: null, confirmed: waiverField('听证'), fileId: null }, more: () => ({ hearing: true }),
+      next: '放弃后不能再申请听证。',
   }),
   recuse: () => ({
     title: '申请回避', path: `${base}/request-recusal`, fit: { name: among(load.data.value?.mayRecuse ?? []), own: null }, next: '由机关负责人决定并书面通知您；决定以前不停止调查。',
@@ -66,15 +67,15 @@ const acts = computed<PageAction[]>(() => [
   ...(load.data.value?.mayNameAgent ? [{ key: 'agent', word: '委托听证代理人' }] : []),
   ...(load.data.value?.mayRecuse.length ? [{ key: 'recuse', word: '申请回避' }] : []),
 ])
-const window_ = computed(() => load.data.value?.clocks.filter(clock => clock.key === 'statement' && !clock.doneOn && !lapsed(clock))[0])
+const openClock = computed(() => load.data.value?.clocks.filter(clock => clock.key === 'statement' && !clock.doneOn && !lapsed(clock))[0])
 const demand = computed(() => (load.data.value?.debt?.total ? load.data.value.clocks.find(clock => clock.key === 'demand' && !clock.doneOn) : undefined))
 const toneOf = (word: string) => Object.values(caseStates).find(state => state.word === word)?.tone ?? 'accent'
 async function acknowledge(paper: string, version: number) {
   await perform(() => call('POST', `${base}/papers/${paper}/acknowledge`, { version }), '已确认收到')
   await load.reload()
 }
-function start(key: string) {
-  asking.value = forms[key]?.()
+function openForm(key: string) {
+  formOptions.value = forms[key]?.()
   open.value = true
 }
 </script>
@@ -83,8 +84,8 @@ function start(key: string) {
   <LoadState :load="load">
     <template #default="{ data: file }">
       <DetailPage :title="file.title" :subtitle="`${file.agency} · 联系电话 ${file.agencyPhone}`" :state="{ word: file.stateWord, tone: toneOf(file.stateWord) }"
-        :due="window_ ? window_.dueOn ?? null : undefined" :acts="acts"
-        :sections="[{ key: 'now', title: '情况' }, { key: 'papers', title: '文书', count: file.papers.length }, { key: 'clocks', title: '期限' }]" @act="start">
+        :due="openClock ? openClock.dueOn ?? null : undefined" :acts="acts"
+        :sections="[{ key: 'now', title: '情况' }, { key: 'papers', title: '文书', count: file.papers.length }, { key: 'clocks', title: '期限' }]" @act="openForm">
         <template #section-now>
           <p v-for="(said, at) in file.undone" :key="at" class="undone">{{ plainText(said) }}。</p>
           <dl>
@@ -153,7 +154,8 @@ function start(key: string) {
         </template>
         <template #section-clocks><ClockTable :clocks="file.clocks" /></template>
       </DetailPage>
-      <RequestForm v-if="asking" v-model:open="open" v-bind="asking" :along="{ version: file.version }" tells @done="load.reload()" @stale="load.reload()" />
+      <RequestForm v-if="formOptions" v-model:open="open" v-bind="formOptions" :along="{ version: file.version }" tells @done="load.reload()"
+        @stale="load.reload()" />
     </template>
   </LoadState>
 </template>

@@ -15,12 +15,12 @@ const emit = defineEmits<{ take: [offer: Offer] }>()
 const steps = computed(() => stepsOf(props.file))
 const goal = computed(() => props.file.goal)
 // The goal needs no lines of its own while it is itself the first button.
-const waits = computed(() => goal.value && (goal.value.act !== steps.value.first?.act || goal.value.lacks.length > 0) ? goal.value : undefined)
+const pendingGoal = computed(() => goal.value && (goal.value.act !== steps.value.first?.act || goal.value.lacks.length > 0) ? goal.value : undefined)
 const hindrance = computed(() => props.file.next.find(next => next.act === goal.value?.act)?.blocked)
-const sentBack = computed(() => props.file.case.state === 'investigating' && props.file.returnedReport
+const returnReason = computed(() => props.file.case.state === 'investigating' && props.file.returnedReport
   && props.file.steps.find(step => step.kind === 'case.return-to-investigation')?.reason)
-const beside = computed(() => waitingTracks(props.file))
-const others = computed(() => [...steps.value.more, ...steps.value.aside])
+const sideTracks = computed(() => waitingTracks(props.file))
+const otherOffers = computed(() => [...steps.value.more, ...steps.value.aside])
 const hint = (offer: Offer) => (props.choices ? hintOf(offer, props.file, props.choices) : '')
 </script>
 
@@ -28,28 +28,28 @@ const hint = (offer: Offer) => (props.choices ? hintOf(offer, props.file, props.
   <section class="card next acts" aria-label="下一步">
     <h2>下一步</h2>
     <p v-if="done" class="done" role="status">已{{ done }}。{{ !steps.first && goal ? thenOf(goal, file) : '' }}</p>
-    <p v-if="sentBack" class="goal count">调查报告已被退回：{{ plainText(sentBack) }}</p>
+    <p v-if="returnReason" class="goal count">调查报告已被退回：{{ plainText(returnReason) }}</p>
     <div v-if="steps.first" class="first">
       <el-button type="primary" @click="emit('take', steps.first)">{{ steps.first.word }}</el-button>
       <p>{{ hint(steps.first) }}</p>
     </div>
-    <p v-else-if="!beside[0]?.mine && !(done && goal)" class="first">
-      {{ goal || beside.length ? `现在没有等您办理的步骤。${goal ? thenOf(goal, file) : ''}` : `本案${file.stateWord}，不再办理。` }}
+    <p v-else-if="!sideTracks[0]?.mine && !(done && goal)" class="first">
+      {{ goal || sideTracks.length ? `现在没有等您办理的步骤。${goal ? thenOf(goal, file) : ''}` : `本案${file.stateWord}，不再办理。` }}
     </p>
     <p v-if="goal?.warning" class="goal count" role="alert">{{ plainText(goal.warning) }}</p>
-    <ul v-if="beside.length" class="goal beside" aria-label="配套措施、移送和救济的下一步">
-      <li v-for="track in beside" :key="track.id">
+    <ul v-if="sideTracks.length" class="goal beside" aria-label="配套措施、移送和救济的下一步">
+      <li v-for="track in sideTracks" :key="track.id">
         <RouterLink :to="track.path"><b>{{ track.kind }}</b> {{ plainText(track.step!) }} ›</RouterLink>
         <span><StateTag v-if="track.mine" word="您" tone="near" /> <DeadlineTag v-if="track.dueAt" :due="track.dueAt" /></span>
       </li>
     </ul>
     <component :is="lines" v-for="(lines, at) in stepLines" :key="at" :file="file" class="goal" />
-    <div v-if="waits" class="goal">
-      <h3>{{ waits.word }} <small>由{{ namesOf(waits.by, file) }}办理</small></h3>
-      <template v-if="waits.lacks.length">
-        <b class="count">还缺 {{ waits.lacks.length }} 项</b>
+    <div v-if="pendingGoal" class="goal">
+      <h3>{{ pendingGoal.word }} <small>由{{ namesOf(pendingGoal.by, file) }}办理</small></h3>
+      <template v-if="pendingGoal.lacks.length">
+        <b class="count">还缺 {{ pendingGoal.lacks.length }} 项</b>
         <ul>
-          <li v-for="lack in waits.lacks" :key="lack.what">
+          <li v-for="lack in pendingGoal.lacks" :key="lack.what">
             <i aria-hidden="true">×</i><p>{{ plainText(lack.what) }}<small v-if="lack.why">{{ lack.why }}</small>
               <RouterLink v-if="lack.path && !lack.act" :to="lack.path">去办理 ›</RouterLink></p>
             <span>{{ lack.on ? `${lack.act === 'servePaper' ? '最迟' : ''}${dayText(lack.on)}` : namesOf(lack.by ?? '', file) }}</span>
@@ -57,8 +57,8 @@ const hint = (offer: Offer) => (props.choices ? hintOf(offer, props.file, props.
         </ul>
       </template>
       <p v-else-if="hindrance" class="count">{{ hindrance }}</p>
-      <p v-else-if="waits.why">{{ waits.why }}</p>
-      <p v-else-if="!waits.warning" class="ready">条件已齐</p>
+      <p v-else-if="pendingGoal.why">{{ pendingGoal.why }}</p>
+      <p v-else-if="!pendingGoal.warning" class="ready">条件已齐</p>
     </div>
     <div v-if="steps.later.length" class="goal">
       <h3>暂不能办</h3>
@@ -70,9 +70,9 @@ const hint = (offer: Offer) => (props.choices ? hintOf(offer, props.file, props.
     </div>
   </section>
   <LaterSteps :steps="file.later" />
-  <section v-if="others.length" class="card acts aside" aria-label="其他操作">
+  <section v-if="otherOffers.length" class="card acts aside" aria-label="其他操作">
     <span class="hint">也可以</span>
-    <button v-for="one in others" :key="one.key" type="button" class="as-link" :title="hint(one)" @click="emit('take', one)">{{ one.word }}</button>
+    <button v-for="one in otherOffers" :key="one.key" type="button" class="as-link" :title="hint(one)" @click="emit('take', one)">{{ one.word }}</button>
   </section>
 </template>
 

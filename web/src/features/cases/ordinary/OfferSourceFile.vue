@@ -2,7 +2,7 @@
 import type { CaseFileView } from './case'
 import SourceOffer from './SourceOffer.vue'
 
-/** Offers a file to the party of a case that lies in none. The offer is read anew when the party changes. */
+/** Offers a source file for the party of a case that is not linked to any. The offer is reloaded when the party changes. */
 defineProps<{ file: CaseFileView }>()
 const emit = defineEmits<{ done: [] }>()
 </script>

@@ -13,17 +13,17 @@ import SignaturePage from '../../platform/official-seals/SignaturePage.vue'
 /** A paper as it reads, for the screen and the browser's print. */
 const tabTitle = ref<string>()
 const page = usePage(() => tabTitle.value)
-const owner = page.route.params.case
-const base = owner ? `/api/my/cases/${String(owner)}/papers/${page.param('id')}` as const : `/api/papers/${page.param('id')}` as const
+const myCaseId = page.route.params.case
+const base = myCaseId ? `/api/my/cases/${String(myCaseId)}/papers/${page.param('id')}` as const : `/api/papers/${page.param('id')}` as const
 const load = useLoad(() => get(base))
 const plain = useLoad(() => get(`${base}/plain`))
-const receipt = useLoad(async () => (owner ? null : (await get(`/api/papers/${page.param('id')}/receipt`)).sheet))
+const receipt = useLoad(async () => (myCaseId ? null : (await get(`/api/papers/${page.param('id')}/receipt`)).sheet))
 watch(load.data, () => { tabTitle.value = load.data.value ? load.data.value.number ?? load.data.value.title : undefined })
-const stamps = useStamps(() => (owner ? [] : [page.param('id')]))
+const stamps = useStamps(() => (myCaseId ? [] : [page.param('id')]))
 watch(() => stamps.stamped(page.param('id')), () => void load.reload())
-// The page itself, under whatever address the console was opened.
+// Drops the origin, so that the verification page opens under whatever address the console was opened at.
 const checkPath = (address: string) => new URL(address).pathname + new URL(address).search
-const wayTo = (id: string) => owner ? `/my-cases/${String(owner)}/papers/${id}` : `/papers/${id}`
+const paperPath = (id: string) => myCaseId ? `/my-cases/${String(myCaseId)}/papers/${id}` : `/papers/${id}`
 const print = () => window.print()
 </script>
 
@@ -42,7 +42,7 @@ const print = () => window.print()
           <el-button @click="perform(() => download(`${base}/ofd`))">下载盖章的 OFD</el-button>
         </template>
         <el-button v-else @click="perform(() => download(`${base}/pdf`))">下载 PDF</el-button>
-        <el-button v-if="!owner && plain.data.value?.sheet" @click="perform(() => download(`/api/papers/${paper.id}/plain/docx`))">下载说明页</el-button>
+        <el-button v-if="!myCaseId && plain.data.value?.sheet" @click="perform(() => download(`/api/papers/${paper.id}/plain/docx`))">下载说明页</el-button>
         <el-button v-if="receipt.data.value" @click="perform(() => download(`/api/papers/${paper.id}/receipt/docx`))">下载空白送达回证</el-button>
         <el-button :type="paper.stampedWith ? 'default' : 'primary'" @click="print()">打印</el-button>
       </div>
@@ -50,10 +50,10 @@ const print = () => window.print()
       <p v-else-if="paper.stampedWith" class="seal hint no-print">已加盖“{{ paper.stampedWith }}”。印章在 PDF 和 OFD 文件中；本页和 Word 文档不带印章。</p>
       <p v-else-if="paper.forParty" class="seal hint no-print">本文书没有加盖电子印章，下载和打印的都不带印章。</p>
       <p v-if="paper.corrects" class="near">
-        本补正书补正的文书：<RouterLink :to="wayTo(paper.corrects.id)">{{ paper.corrects.title }} {{ paper.corrects.number }}</RouterLink>
+        本补正书补正的文书：<RouterLink :to="paperPath(paper.corrects.id)">{{ paper.corrects.title }} {{ paper.corrects.number }}</RouterLink>
       </p>
       <p v-for="one in paper.correctedBy" :key="one.id" class="near">
-        本文书已有补正，须与补正书一并阅读：<RouterLink :to="wayTo(one.id)">{{ one.title }} {{ one.number }}</RouterLink>（{{ one.printedOn }}）
+        本文书已有补正，须与补正书一并阅读：<RouterLink :to="paperPath(one.id)">{{ one.title }} {{ one.number }}</RouterLink>（{{ one.printedOn }}）
       </p>
       <div :class="{ beside: plain.data.value?.sheet }">
         <PaperSheet :agency="paper.agency" :title="paper.title" :number="paper.number" :lines="paper.lines" :head="paper.head"
@@ -61,7 +61,7 @@ const print = () => window.print()
         <PaperSheet v-if="plain.data.value?.sheet" v-bind="plain.data.value.sheet" class="plain" />
         <PaperSheet v-if="receipt.data.value" v-bind="receipt.data.value" class="receipt" />
       </div>
-      <SignaturePage v-if="!owner" :paper-id="paper.id" />
+      <SignaturePage v-if="!myCaseId" :paper-id="paper.id" />
     </template>
   </LoadState>
 </template>

@@ -13,22 +13,22 @@ const props = withDefaults(defineProps<{
   papers: readonly PaperRow[]
   base?: '/api/papers' | `/api/my/cases/${string}/papers`
   page?: string
-  /** For the party: the name of the seal by the id of each paper that bears one. */
+  /** For the party: the name of the seal on each stamped paper, by paper id. */
   seals?: Readonly<Record<string, string>>
 }>(), {
   base: '/api/papers', page: '/papers', seals: undefined,
 })
 defineEmits<{ act: [next: NextAction, paper: PaperRow] }>()
-const busy = ref('')
+const busyId = ref('')
 const stamps = useStamps(() => (props.base === '/api/papers' ? props.papers.filter(paper => !paper.cancelledReason).map(paper => paper.id) : []))
-const stamped = (paper: PaperRow) => Boolean(props.seals?.[paper.id]) || stamps.stamped(paper.id)
+const isStamped = (paper: PaperRow) => Boolean(props.seals?.[paper.id]) || stamps.stamped(paper.id)
 
-async function pdf(paper: PaperRow) {
-  busy.value = paper.id
+async function downloadPdf(paper: PaperRow) {
+  busyId.value = paper.id
   await perform(() => download(`${props.base}/${paper.id}/pdf`))
-  busy.value = ''
+  busyId.value = ''
 }
-const waits = (paper: PaperRow) => paper.forParty && !paper.served && !paper.cancelledReason
+const awaitsService = (paper: PaperRow) => paper.forParty && !paper.served && !paper.cancelledReason
 const numberOf = (id?: string | null) => props.papers.find(paper => paper.id === id)?.number
 </script>
 
@@ -50,10 +50,10 @@ const numberOf = (id?: string | null) => props.papers.find(paper => paper.id ===
           <StateTag v-if="paper.cancelledReason" word="已作废" tone="paused" :title="paper.cancelledReason" />
           <StateTag v-else-if="paper.service && paper.unproved" :word="`${paper.service.receivedOn} 收到，缺送达凭证`" tone="near" :title="`缺${paper.unproved}`" />
           <StateTag v-else-if="paper.service" :word="`${paper.service.receivedOn} ${paper.service.portal ? '到达' : '收到'}`" tone="good" />
-          <StateTag v-else-if="waits(paper)" word="待送达" tone="near" />
+          <StateTag v-else-if="awaitsService(paper)" word="待送达" tone="near" />
           <StateTag v-else :word="['DOC36', 'DOC37'].includes(paper.code) ? '留卷' : '内部文书'" />
           <StateTag v-if="paper.undone && !paper.cancelledReason" :word="paper.undone" tone="bad" class="undone" />
-          <div v-if="seals" class="hint">{{ stamped(paper) ? '已盖电子印章' : '未盖电子印章' }}</div>
+          <div v-if="seals" class="hint">{{ isStamped(paper) ? '已盖电子印章' : '未盖电子印章' }}</div>
           <div v-else><StampState :stamp="stamps.of(paper.id)" @asked="stamps.reload()" /></div>
           <div v-if="paper.service?.portal" class="hint">网上送达，{{ paper.service.portal.acknowledgedAt ? '已' : '尚未' }}确认收到</div>
         </td>
@@ -68,11 +68,12 @@ const numberOf = (id?: string | null) => props.papers.find(paper => paper.id ===
               其他方式送达
             </button>
             <slot :paper="paper" />
-            <button v-if="stamped(paper)" type="button" class="as-link" @click="perform(() => download(`${base}/${paper.id}/ofd`))">OFD</button>
+            <button v-if="isStamped(paper)" type="button" class="as-link" @click="perform(() => download(`${base}/${paper.id}/ofd`))">OFD</button>
             <button v-else type="button" class="as-link" @click="perform(() => download(`${base}/${paper.id}/docx`))">Word</button>
-            <button type="button" class="as-link" :disabled="busy === paper.id" @click="pdf(paper)">{{ busy === paper.id ? '生成中…' : 'PDF' }}</button>
+            <button type="button" class="as-link" :disabled="busyId === paper.id"
+              @click="downloadPdf(paper)">{{ busyId === paper.id ? '生成中…' : 'PDF' }}</button>
             <template v-if="base === '/api/papers'">
-              <button v-if="waits(paper) || paper.unproved" type="button" class="as-link"
+              <button v-if="awaitsService(paper) || paper.unproved" type="button" class="as-link"
                 @click="perform(() => download(`/api/papers/${paper.id}/receipt/pdf`))">
                 空白回证
               </button>

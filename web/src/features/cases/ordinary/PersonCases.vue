@@ -8,12 +8,12 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
 const props = defineProps<{ person: string }>()
-const may = useSession().may('readCases')
-const load = useLoad(() => get('/api/cases', { person: props.person, size: 5 }), may)
+const canRead = useSession().may('readCases')
+const load = useLoad(() => get('/api/cases', { person: props.person, size: 5 }), canRead)
 </script>
 
 <template>
-  <p v-if="!may" class="hint">您的岗位不查看案件。</p>
+  <p v-if="!canRead" class="hint">您的岗位不查看案件。</p>
   <LoadState v-else v-slot="{ data }" :load="load">
     <p v-for="one in data.items" :key="one.id" class="line">
       <span>{{ one.filedOn ?? '未立案' }}</span><RouterLink :to="`/cases/${one.id}`">{{ plainText(one.title) }}</RouterLink>

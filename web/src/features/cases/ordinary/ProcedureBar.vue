@@ -4,12 +4,12 @@ import type { Schemas } from '@/api/served'
 import { DAY, dayText, plainText, toMillis } from '@/ui/format'
 import type { CaseFileView } from './case'
 
-/** The stages of a case from the visit on, each with its people and its day. Days ahead are those that the bureau usually takes. */
+/** The stages of a case from the visit on, each with its people and its date. Future dates are estimated from the time that the bureau usually takes. */
 const props = defineProps<{ file: CaseFileView }>()
 type Stage = Pick<Schemas['ProcedureStage'], 'name' | 'standing' | 'to' | 'by' | 'undone'>
 
-// The stages of the procedure begin where the case is filed.
-const before = computed(() => {
+// The procedure's own stages begin at filing, so the visit and the filing are added in front.
+const earlierStages = computed(() => {
   const { case: it, evidence, orders } = props.file
   const visit = evidence.find(one => one.evidence.origin === 'inspection')?.evidence
   const name = orders.some(order => order.siteOrderId) ? '检查、责令改正' : '现场检查'
@@ -18,7 +18,7 @@ const before = computed(() => {
   if (it.filedOn) stages.push({ name: '立案', standing: 'done', to: it.filedOn, by: it.filing.decidedByName, undone: null })
   return stages
 })
-const stages = computed(() => [...before.value, ...props.file.procedure.stages].map(stage => ({
+const stages = computed(() => [...earlierStages.value, ...props.file.procedure.stages].map(stage => ({
   ...stage, lacks: stage.standing === 'done' ? undefined : props.file.later.find(step => step.stage === stage.name && step.lacks)?.lacks,
 })))
 const clocks = computed(() => {
@@ -27,7 +27,7 @@ const clocks = computed(() => {
   return [...governing, ...others.slice(0, 3)].map(({ name, to }) => ({ name, to, rest: Math.round((toMillis(to) - toMillis(today)) / DAY) }))
 })
 
-function when({ standing, to, name }: Stage) {
+function describeDate({ standing, to, name }: Stage) {
   if (standing === 'done') return to ? dayText(to) : ''
   if (standing === 'now') return name === '陈述申辩' && to ? `至 ${dayText(to)}` : '现在'
   return to ? `约 ${dayText(to)}` : ''
@@ -40,7 +40,7 @@ function when({ standing, to, name }: Stage) {
       <li v-for="(one, at) in stages" :key="at" :class="[one.standing, { undone: one.undone, lacks: one.lacks }]"
         :aria-current="one.standing === 'now' ? 'step' : undefined">
         <div><b>{{ one.name }}</b><span :title="one.by ?? undefined">{{ one.undone ?? one.lacks ?? plainText(one.by ?? '') }}</span></div>
-        <small>{{ when(one) }}</small>
+        <small>{{ describeDate(one) }}</small>
       </li>
     </ol>
     <p v-if="clocks.length" class="clocks">

@@ -21,74 +21,74 @@ import ResponsibleFields from './ResponsibleFields.vue'
 import { harms } from './case'
 import { noResponsible, partyFaults, partyTyped, personTyped, responsibleFaults } from './party'
 
-/** 提请立案: against whom, for what and in which range; beside it what the file still lacks. What the clue and the inspection say is taken over. */
+/** 提请立案: the party, the cause and the tier, beside what the case file still lacks. The form is prefilled from the clue and the inspection. */
 const tabTitle = ref<string>()
 const page = usePage(() => tabTitle.value)
 const router = useRouter()
 // Opened from a clue by its path, or as /cases/new?clue=…
 const clue = String(page.route.params.clue ?? page.route.query.clue)
-const fresh = (draft?: Schemas['CaseDraft']) => ({
+const initialModel = (draft?: Schemas['CaseDraft']) => ({
   party: partyTyped(draft?.party), facts: draft?.facts ?? '', actFrom: draft?.actFrom ?? '', actTo: draft?.actTo ?? '',
   cause: pickedOf({ causeCode: draft?.orderedCause?.split('/')[0], causeKey: draft?.orderedCause }),
   responsible: noResponsible(), /** The words of the article for which the persons were ticked. */ tickedFor: '', personsUnknown: false,
   reason: draft?.reason ?? '', anotherAct: '', second: '', ownName: false, harm: 'none' as Schemas['HarmDone'],
   conditions: { primaFacie: false, punishable: false, ownJurisdiction: false, withinLimitation: false },
 })
-const model = ref(fresh())
+const model = ref(initialModel())
 type Model = typeof model.value
 
-// What was typed comes back by itself. Nothing is kept before somebody types, so that a draft never hides a later record.
+// Typed input is restored automatically. Nothing is stored before the user types, so that a draft never hides a later record.
 const draftKey = `draft.proposal.${clue}`
-const kept = recall<{ at: number, model: Model }>(draftKey)
-const keptAt = ref(kept?.at)
-const round = ref(0)
-let touched = false
-const touch = () => { touched = true }
+const savedDraft = recall<{ at: number, model: Model }>(draftKey)
+const savedAt = ref(savedDraft?.at)
+const formKey = ref(0)
+let isTouched = false
+const markTouched = () => { isTouched = true }
 watch(model, () => {
-  if (!touched) return
-  keptAt.value = Date.now()
-  remember(draftKey, { at: keptAt.value, model: toRaw(model.value) })
+  if (!isTouched) return
+  savedAt.value = Date.now()
+  remember(draftKey, { at: savedAt.value, model: toRaw(model.value) })
 }, { deep: true })
-function forget() {
-  touched = false
-  keptAt.value = undefined
+function discardDraft() {
+  isTouched = false
+  savedAt.value = undefined
   remember(draftKey, undefined)
 }
-function beginAnew() {
-  forget()
-  model.value = fresh(load.data.value)
+function resetForm() {
+  discardDraft()
+  model.value = initialModel(load.data.value)
   tier.value = undefined
-  round.value++
+  formKey.value++
 }
 
 const people = shallowRef<Schemas['ListPeopleRow'][]>([])
 const load = useLoad(async () => {
   const draft = await get(`/api/clues/${clue}/case-draft`)
-  if (!tabTitle.value) model.value = { ...fresh(draft), ...kept?.model, reason: kept?.model.reason || draft.reason }
+  if (!tabTitle.value) model.value = { ...initialModel(draft), ...savedDraft?.model, reason: savedDraft?.model.reason || draft.reason }
   tabTitle.value = `提请立案 ${draft.clueNumber}`
   if (draft.officers.length < 2) people.value = (await get('/api/people', { size: 200 })).items.filter(one => one.certificate)
   return draft
 })
-// Only an act of long ago is asked what harm it did: the time to punish hangs on it.
-const longAgo = computed(() => load.data.value && model.value.actTo && toMillis(load.data.value.foundOn) - toMillis(model.value.actTo) > 365 * DAY)
+// The harm done is asked only for an act long past, because the limitation period depends on it.
+const isOldAct = computed(() => load.data.value && model.value.actTo && toMillis(load.data.value.foundOn) - toMillis(model.value.actTo) > 365 * DAY)
 
-// Who inspected points to no cause.
-const act = computed(() => model.value.facts.replace(/[^。]*我局执法人员[^。]*?现场检查时发现，/, ''))
+// The facts without the clause about the inspecting officers, which does not help to find a cause.
+const actText = computed(() => model.value.facts.replace(/[^。]*我局执法人员[^。]*?现场检查时发现，/, ''))
 
 const tier = shallowRef<TierOffer>()
-const persons = computed(() => (model.value.party.form === 'naturalPerson' ? undefined : tier.value?.persons ?? undefined))
-// A trader answers in person already; his staff are for the officer to name.
-const ordered = computed(() => !!persons.value && !!tier.value?.personsOrdered && model.value.party.form !== 'individualBusiness')
-watch(persons, said => {
+const personsClause = computed(() => (model.value.party.form === 'naturalPerson' ? undefined : tier.value?.persons ?? undefined))
+// An individual trader is already personally liable, so the officer decides whether to name any staff.
+const mustFinePersons = computed(() => !!personsClause.value && !!tier.value?.personsOrdered && model.value.party.form !== 'individualBusiness')
+watch(personsClause, said => {
   const { party, responsible, tickedFor } = model.value
-  if (!said || tickedFor || !ordered.value) return
+  if (!said || tickedFor || !mustFinePersons.value) return
   model.value.tickedFor = said
-  const named = said.includes('法定代表人') && party.representative
+  const personName = said.includes('法定代表人') && party.representative
   const position = party.form === 'otherOrganisation' ? '主要负责人' : '法定代表人'
-  if (responsible.persons.length === 0) responsible.persons = [named ? personTyped(named, position) : personTyped()]
+  if (responsible.persons.length === 0) responsible.persons = [personName ? personTyped(personName, position) : personTyped()]
 })
-const untickedOrdered = computed(() => ordered.value && model.value.responsible.persons.length === 0)
-const cases = computed(() => (persons.value ? model.value.responsible.persons.length + Number(!model.value.responsible.alone) : 1))
+const lacksPersons = computed(() => mustFinePersons.value && model.value.responsible.persons.length === 0)
+const caseCount = computed(() => (personsClause.value ? model.value.responsible.persons.length + Number(!model.value.responsible.alone) : 1))
 
 const doubles = shallowRef<readonly Schemas['SameAct'][]>([])
 const body = computed(() => {
@@ -97,22 +97,22 @@ const body = computed(() => {
     ...causeBody(now.cause), basisKey: now.cause.tier || null, party: now.party, reason: now.reason, facts: now.facts, actFrom: now.actFrom || null,
     anotherAct: doubles.value.length ? now.anotherAct : null,
     actTo: now.actTo || null, secondOfficerId: now.second || null, ownName: now.ownName, conditions: { ...now.conditions, harm: now.harm },
-    responsible: persons.value ? { ...now.responsible, whyNot: now.personsUnknown ? '' : now.responsible.whyNot } : null,
+    responsible: personsClause.value ? { ...now.responsible, whyNot: now.personsUnknown ? '' : now.responsible.whyNot } : null,
   }
 })
 const outlook = useLoad(() => call('POST', `/api/clues/${clue}/case-preview`, body.value), false)
-watch(outlook.data, seen => { if (JSON.stringify(seen?.doubles ?? []) !== JSON.stringify(doubles.value)) doubles.value = seen?.doubles ?? [] })
+watch(outlook.data, preview => { if (JSON.stringify(preview?.doubles ?? []) !== JSON.stringify(doubles.value)) doubles.value = preview?.doubles ?? [] })
 const delayedPreview = useTimeoutFn(() => void outlook.reload(), () => (outlook.data.value ? 500 : 50), { immediate: false })
 watch([body, load.data], () => delayedPreview.start(), { deep: true })
 const sheetOpen = ref(false)
 
-function meetAll() {
+function tickAll() {
   for (const { key } of conditions.value) model.value.conditions[key] = true
 }
 const conditions = computed(() => {
-  const [{ cause, actTo, ownName }, draft, seen] = [model.value, load.data.value, outlook.data.value]
+  const [{ cause, actTo, ownName }, draft, preview] = [model.value, load.data.value, outlook.data.value]
   return [
-    { key: 'primaFacie', word: '有涉嫌违法行为的初步证据', said: seen?.has.length ? `${seen.has.length} 项` : '' },
+    { key: 'primaFacie', word: '有涉嫌违法行为的初步证据', said: preview?.has.length ? `${preview.has.length} 项` : '' },
     { key: 'punishable', word: '依法应当或者可以给予行政处罚', said: cause.code === TYPED ? '自填依据' : articleOf(tier.value?.penalty ?? '') },
     { key: 'ownJurisdiction', word: '属于本机关管辖', said: (ownName ? draft?.branch : draft?.agency)?.shortName ?? '' },
     { key: 'withinLimitation', word: '未超过追责期限', said: actTo ? `${dayText(actTo)}终了` : '' },
@@ -122,17 +122,17 @@ const conditions = computed(() => {
 const fault = (text?: string | false) => (text ? [text] : undefined)
 const check = (now: Model) => ({
   ...partyFaults(now.party), facts: fault(!now.facts.trim() && '请填写案情'), actTo: fault(!(now.actFrom && now.actTo) && '请填写起止日期'),
-  causeCode: fault(pickFault(now.cause)), ...persons.value ? responsibleFaults(now.responsible) : {},
-  'responsible.whyNot': fault(untickedOrdered.value && !now.personsUnknown && !now.responsible.whyNot.trim() && '条文规定应当处罚责任人员，不立案的请写明理由'),
+  causeCode: fault(pickFault(now.cause)), ...personsClause.value ? responsibleFaults(now.responsible) : {},
+  'responsible.whyNot': fault(lacksPersons.value && !now.personsUnknown && !now.responsible.whyNot.trim() && '条文规定应当处罚责任人员，不立案的请写明理由'),
   anotherAct: fault(doubles.value.length > 0 && !now.anotherAct.trim() && '是同一行为的不能再立案；是另一行为的，请写明理由'),
   secondOfficerId: fault((load.data.value?.officers.length ?? 0) < 2 && !now.second && '请选择另一名承办人'),
   reason: fault(!now.reason.trim() && '请写明立案理由'), conditions: fault(!Object.values(now.conditions).every(Boolean) && '立案须同时具备四项条件，请逐项确认'),
 })
 async function save() {
   delayedPreview.stop()
-  const done = await call('POST', `/api/clues/${clue}/case`, body.value)
-  forget()
-  await router.push(`/cases/${done.id}`)
+  const createdCase = await call('POST', `/api/clues/${clue}/case`, body.value)
+  discardDraft()
+  await router.push(`/cases/${createdCase.id}`)
   await page.close()
 }
 </script>
@@ -146,13 +146,13 @@ async function save() {
           <p class="hint">
             来源 <RouterLink :to="`/clues/${clue}`">{{ draft.clueNumber }}</RouterLink>（{{ dayText(draft.foundOn) }}发现）·
             承办 {{ draft.officers.map(one => one.name).join('、') || '本人' }} · {{ plainText(draft.place) }}
-            <template v-if="keptAt"> · 草稿 {{ shortText(keptAt) }} 已存 <button type="button" class="as-link" @click="beginAnew">清空重填</button></template>
+            <template v-if="savedAt"> · 草稿 {{ shortText(savedAt) }} 已存 <button type="button" class="as-link" @click="resetForm">清空重填</button></template>
           </p>
         </div>
         <p v-if="draft.dueOn" class="due"><span class="hint">{{ dayText(draft.dueOn) }}前决定是否立案</span><DeadlineTag :due="draft.dueOn" /></p>
       </header>
-      <div class="filing" @input.capture="touch" @change.capture="touch" @pointerdown.capture="touch">
-        <FormPage :key="round" v-model="model" name="" :save="save" :check="check" :verb="cases > 1 ? `提请立案（${cases} 件）` : '提请立案'"
+      <div class="filing" @input.capture="markTouched" @change.capture="markTouched" @pointerdown.capture="markTouched">
+        <FormPage :key="formKey" v-model="model" name="" :save="save" :check="check" :verb="caseCount > 1 ? `提请立案（${caseCount} 件）` : '提请立案'"
           :next="outlook.data.value?.toUnitHead ? '先送承办机构负责人签意见，再送局领导审批。' : '送局领导审批。'" @cancel="page.close()">
           <div class="card main">
             <section>
@@ -178,7 +178,7 @@ async function save() {
                       <el-date-picker v-model="model.actTo" value-format="YYYY-MM-DD" aria-label="终了日" />
                     </span>
                   </FormField>
-                  <FormField v-if="longAgo" v-slot="{ id }" class="harm" field="harm" label="危害后果（决定追责期限）">
+                  <FormField v-if="isOldAct" v-slot="{ id }" class="harm" field="harm" label="危害后果（决定追责期限）">
                     <el-select :id="id" v-model="model.harm"><el-option v-for="(word, key) in harms" :key="key" :value="key" :label="word" /></el-select>
                   </FormField>
                 </div>
@@ -190,7 +190,7 @@ async function save() {
               <div>
                 <p v-if="draft.sources.cause && model.cause.row === draft.orderedCause" class="hint">取自{{ draft.sources.cause }}。</p>
                 <FormField v-slot="{ id }" class="bare" field="causeCode" label="案由（违法行为）">
-                  <CausePicker :id="id" v-model="model.cause" :facts="act" :act-day="model.actTo || draft.actTo" :element="draft.element"
+                  <CausePicker :id="id" v-model="model.cause" :facts="actText" :act-day="model.actTo || draft.actTo" :element="draft.element"
                     :suggested="draft.suggestedCauses" :own="draft.verdictCause" :form="model.party.form" with-tiers @tier="tier = $event" />
                 </FormField>
                 <p v-if="outlook.data.value?.law" class="near" role="status">{{ outlook.data.value.law }}</p>
@@ -208,12 +208,12 @@ async function save() {
                 </FormField>
               </div>
             </section>
-            <section v-if="persons">
+            <section v-if="personsClause">
               <h2>责任人</h2>
               <div>
-                <ResponsibleFields v-model="model.responsible" :said="persons" :ordered="ordered && !model.personsUnknown"
+                <ResponsibleFields v-model="model.responsible" :said="personsClause" :ordered="mustFinePersons && !model.personsUnknown"
                   :representative="model.party.form === 'individualBusiness' ? '' : model.party.representative" />
-                <el-checkbox v-if="untickedOrdered" v-model="model.personsUnknown">尚未查清是谁，调查中再立案</el-checkbox>
+                <el-checkbox v-if="lacksPersons" v-model="model.personsUnknown">尚未查清是谁，调查中再立案</el-checkbox>
               </div>
             </section>
             <section>
@@ -242,7 +242,7 @@ async function save() {
               <p v-for="{ key, word, said } in conditions" :key="key">
                 <el-checkbox v-model="model.conditions[key]">{{ word }}</el-checkbox><small>{{ said }}</small>
               </p>
-              <el-button v-if="conditions.some(({ key }) => !model.conditions[key])" size="small" @click="meetAll">已逐项核对，均符合</el-button>
+              <el-button v-if="conditions.some(({ key }) => !model.conditions[key])" size="small" @click="tickAll">已逐项核对，均符合</el-button>
               <div v-if="outlook.data.value?.lapsed" class="bad" role="alert">{{ outlook.data.value.lapsed }}</div>
               <div v-if="outlook.problem.value" class="bad" role="alert">{{ outlook.problem.value.title }}</div>
             </FormField>

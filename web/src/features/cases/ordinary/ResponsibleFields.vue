@@ -4,22 +4,23 @@ import { personTyped, type ResponsibleTyped } from './party'
 
 /** 双罚 inside a FormPage: who gets a case of his own, or why nobody does. Start it with `noResponsible`, check it with `responsibleFaults`. */
 const { at = 'responsible.', said = '', ordered = false, representative = '', later = false } = defineProps<{
-  /** What the names of the fields begin with. */
+  /** The prefix of the field names. */
   at?: string
-  /** What the article says of the persons. */
+  /** The article's wording on the responsible persons. */
   said?: string
-  /** The article leaves no choice. */
+  /** Whether the article requires the persons to be penalised. */
   ordered?: boolean
-  /** Offered as the first person. */
+  /** The party's representative, offered as the first person. */
   representative?: string
-  /** Asked from a running case: persons only. */
+  /** Set when used from a running case: only the persons are asked for. */
   later?: boolean
 }>()
 const typed = defineModel<ResponsibleTyped>({ required: true })
 const positions = ['法定代表人', '主要负责人', '总经理', '分管环保的副总经理', '厂长', '环保负责人', '项目负责人']
-const offer = (text: string, show: (found: { value: string }[]) => void) => { show(positions.filter(one => one.includes(text)).map(value => ({ value }))) }
+const suggestPositions = (text: string, show: (found: { value: string }[]) =>
+  void) => { show(positions.filter(one => one.includes(text)).map(value => ({ value }))) }
 
-function tick(on: unknown) {
+function togglePersons(on: unknown) {
   typed.value.persons = on ? [personTyped(representative, representative ? '法定代表人' : '')] : []
   typed.value.alone = false
 }
@@ -28,14 +29,14 @@ function tick(on: unknown) {
 <template>
   <div class="responsible">
     <FormField :field="`${at}persons`" label="责任人员" :hint="`${said ? `${said}。` : ''}每人一案，共用证据，分别告知、听证和决定。`">
-      <el-checkbox v-if="!later" :model-value="typed.persons.length > 0" @update:model-value="tick">同时对责任人员立案</el-checkbox>
+      <el-checkbox v-if="!later" :model-value="typed.persons.length > 0" @update:model-value="togglePersons">同时对责任人员立案</el-checkbox>
     </FormField>
     <div v-for="(one, index) in typed.persons" :key="index" class="person">
       <FormField v-slot="{ id }" :field="`${at}persons.${index}.name`" label="责任人员姓名" required>
         <el-input :id="id" v-model="one.name" maxlength="50" />
       </FormField>
       <FormField v-slot="{ id }" :field="`${at}persons.${index}.position`" label="当时的职务" required>
-        <el-autocomplete :id="id" v-model="one.position" :fetch-suggestions="offer" maxlength="50" />
+        <el-autocomplete :id="id" v-model="one.position" :fetch-suggestions="suggestPositions" maxlength="50" />
       </FormField>
       <FormField v-slot="{ id }" :field="`${at}persons.${index}.idNumber`" label="本人身份证件号码">
         <el-input :id="id" v-model="one.idNumber" maxlength="30" placeholder="事先告知前须补上" />

@@ -19,23 +19,23 @@ const model = ref({ kind: 'plant' as Schemas['FoundKind'], name: '', address: ''
 watch(offer, now => { if (now && !open.value) model.value = { kind: 'plant', name: now.name, address: now.address } })
 
 const save = (knownId: string | null = null) => call('POST', `/api/source-offers/${id}`, { ...model.value, knownId })
-async function done() {
+async function onLinked() {
   showSuccess('已归入污染源档案')
   emit('done')
   await load.reload()
 }
-async function join(knownId: string) {
-  if (await perform(() => save(knownId))) await done()
+async function linkToSource(knownId: string) {
+  if (await perform(() => save(knownId))) await onLinked()
 }
 </script>
 
 <template>
   <div v-if="offer" class="source-offer no-print">
     <span>{{ plainText(offer.party) }}{{ offer.known.length ? '可能已有档案，这一件还没有归入。' : '还没有污染源档案，抽查和下次举报都找不到它。' }}</span>
-    <el-button v-for="one in offer.known" :key="one.id" size="small" @click="join(one.id)">归入{{ plainText(one.name) }}</el-button>
+    <el-button v-for="one in offer.known" :key="one.id" size="small" @click="linkToSource(one.id)">归入{{ plainText(one.name) }}</el-button>
     <el-button size="small" @click="open = true">建立污染源档案</el-button>
     <ActionDialog v-model="model" v-model:open="open" title="建立污染源档案" verb="建档" next="举报件、线索、任务、责令改正和案件一并归入。建错的可以在档案里修改或者合并。"
-      :save="() => save()" @done="done">
+      :save="() => save()" @done="onLinked">
       <FormField v-slot="{ id: field }" field="kind" label="种类">
         <el-radio-group :id="field" v-model="model.kind" aria-label="种类">
           <el-radio-button v-for="({ word }, key) in words.FoundKind" :key="key" :value="key">{{ word }}</el-radio-button>

@@ -5,7 +5,7 @@ import { dayText } from '@/ui/format'
 import { beginning } from './beside'
 import type { CaseFileView } from './case'
 
-/** What runs beside the case, and what may begin beside it. */
+/** The sub-procedures of the case, and buttons to begin new ones. */
 const props = defineProps<{ file: CaseFileView }>()
 const emit = defineEmits<{ take: [next: NextAction] }>()
 const offers = computed(() => props.file.next.filter(next => beginning.has(next.act)))

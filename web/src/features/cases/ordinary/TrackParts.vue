@@ -21,12 +21,12 @@ watch(() => props.track.version, () => void load.reload())
 useLive('cases', () => void load.reload())
 
 const open = ref(false)
-const asking = shallowRef<FormOptions & { title: string }>()
-function take(next: NextAction, paper: PaperRow) {
-  asking.value = { title: next.word, ...paperAsking(next, `/api/cases/${props.track.caseId}`, paper, load.data.value?.papers ?? []) }
+const formOptions = shallowRef<FormOptions & { title: string }>()
+function openForm(next: NextAction, paper: PaperRow) {
+  formOptions.value = { title: next.word, ...paperAsking(next, `/api/cases/${props.track.caseId}`, paper, load.data.value?.papers ?? []) }
   open.value = true
 }
-async function finish() {
+async function onActionDone() {
   await load.reload()
   emit('done')
 }
@@ -41,9 +41,10 @@ async function finish() {
       <summary>证据 {{ load.data.value.evidence.length }} 份：{{ plainText(load.data.value.evidence.map(one => one.evidence.name).join('、')) }}</summary>
       <EvidenceTable :evidence="load.data.value.evidence" />
     </details>
-    <template v-if="load.data.value.papers.length"><h3>文书和送达</h3><PaperTable :papers="load.data.value.papers" @act="take" /></template>
+    <template v-if="load.data.value.papers.length"><h3>文书和送达</h3><PaperTable :papers="load.data.value.papers" @act="openForm" /></template>
     <template v-if="load.data.value.clocks.length"><h3>期限</h3><ClockTable :clocks="load.data.value.clocks" /></template>
-    <RequestForm v-if="asking" v-model:open="open" v-bind="asking" :along="{ version: load.data.value.caseVersion }" tells @done="finish()" @stale="finish()" />
+    <RequestForm v-if="formOptions" v-model:open="open" v-bind="formOptions" :along="{ version: load.data.value.caseVersion }" tells @done="onActionDone()"
+      @stale="onActionDone()" />
   </div>
 </template>
 

@@ -12,16 +12,16 @@ const emit = defineEmits<{ take: [offer: Offer] }>()
 const penalty = () => penaltyOf(props.file)
 const partOf = (one: Violation) => penalty()?.parts?.[one.number - 1]
 const fineOf = (one: Violation) => (penalty() ? partOf(one)?.fine : one.assessment?.confirmed)
-const sum = () => (penalty() ? penalty()!.fine : weighedSum(props.file))
+const totalFine = () => (penalty() ? penalty()!.fine : weighedSum(props.file))
 const actsOf = (one: Violation) => props.file.next.filter(next => ofOneViolation.has(next.act) && !next.blocked
   && (next.act !== 'dropViolation' || one.number > 1) && (next.act !== 'assessFine' || one.law))
-const take = (next: CaseFileView['next'][number], { number }: Violation) =>
+const startAction = (next: CaseFileView['next'][number], { number }: Violation) =>
   emit('take', { ...next, key: next.act, word: titled(next.word, props.file, number), violation: number })
 </script>
 
 <template>
   <section v-if="several(file)" id="case-violations" class="card violations">
-    <h2>违法行为 <small>{{ file.violations.length }} 项，分别裁量，写入同一份决定书<template v-if="sum()">；合计 {{ yuan(sum()!) }}</template></small></h2>
+    <h2>违法行为 <small>{{ file.violations.length }} 项，分别裁量，写入同一份决定书<template v-if="totalFine()">；合计 {{ yuan(totalFine()!) }}</template></small></h2>
     <ol>
       <li v-for="one in file.violations" :key="one.number">
         <b>{{ ordinalOf(one.number) }}</b>
@@ -29,7 +29,7 @@ const take = (next: CaseFileView['next'][number], { number }: Violation) =>
           <b>{{ one.causeName }}</b> <span class="hint">{{ one.actFrom }} 至 {{ one.actTo }} · {{ plainText(one.place) }}</span>
           <p>{{ plainText(one.facts) }}</p>
           <p class="does no-print">
-            <button v-for="next in actsOf(one)" :key="next.act" type="button" class="as-link" @click="take(next, one)">{{ next.word }}</button>
+            <button v-for="next in actsOf(one)" :key="next.act" type="button" class="as-link" @click="startAction(next, one)">{{ next.word }}</button>
           </p>
         </div>
         <div>

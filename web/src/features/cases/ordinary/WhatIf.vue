@@ -5,26 +5,26 @@ import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
 import { today } from '@/ui/format'
 
-/** 假如某日送达: the last days that would follow, each with its working. Nothing is kept. */
+/** 假如某日送达: the deadlines that would follow, each with its calculation. Nothing is stored. */
 const props = defineProps<{ limit?: string, on?: string }>()
 const open = defineModel<boolean>('open', { required: true })
 const limits = shallowRef<Schemas['WhatIfLimit'][]>([])
-const asked = reactive({ key: 'pay_fine', on: today(), extensions: 0, pausedDays: 0 })
-const chosen = computed(() => limits.value.find(one => one.key === asked.key))
+const query = reactive({ key: 'pay_fine', on: today(), extensions: 0, pausedDays: 0 })
+const chosenLimit = computed(() => limits.value.find(one => one.key === query.key))
 const answers = shallowRef<Schemas['WhatIfAnswer'][]>([])
 const fault = shallowRef('')
 
 watch(open, async now => {
   if (!now) return
-  Object.assign(asked, { key: props.limit ?? asked.key, on: props.on ?? asked.on })
+  Object.assign(query, { key: props.limit ?? query.key, on: props.on ?? query.on })
   if (limits.value.length === 0) limits.value = await get('/api/clocks/limits')
 }, { immediate: true })
-watch(() => asked.key, () => Object.assign(asked, { extensions: 0, pausedDays: 0 }))
-watch([open, asked], async (_, __, cleanUp) => {
+watch(() => query.key, () => Object.assign(query, { extensions: 0, pausedDays: 0 }))
+watch([open, query], async (_, __, cleanUp) => {
   if (!open.value) return
   let stale = false
   cleanUp(() => { stale = true })
-  const [found, why] = await get('/api/clocks/what-if', { ...asked }).then(all => [all, ''] as const, thrown => [[], asProblem(thrown).message] as const)
+  const [found, why] = await get('/api/clocks/what-if', { ...query }).then(all => [all, ''] as const, thrown => [[], asProblem(thrown).message] as const)
   if (!stale) [answers.value, fault.value] = [[...found], why]
 }, { immediate: true })
 </script>
@@ -32,13 +32,13 @@ watch([open, asked], async (_, __, cleanUp) => {
 <template>
   <el-dialog v-model="open" title="期限试算" width="720px" append-to-body>
     <div class="asked">
-      <el-select v-model="asked.key" filterable aria-label="期限">
+      <el-select v-model="query.key" filterable aria-label="期限">
         <el-option v-for="one in limits" :key="one.key" :value="one.key" :label="`${one.name}（${one.length}）`" />
       </el-select>
-      <span>假如 <el-date-picker v-model="asked.on" value-format="YYYY-MM-DD" :clearable="false" aria-label="假定的日期" /> {{ chosen?.event }}</span>
-      <span v-if="chosen?.extensions">延长 <el-input-number v-model="asked.extensions" :min="0" :max="chosen.extensions" :value-on-clear="0"
+      <span>假如 <el-date-picker v-model="query.on" value-format="YYYY-MM-DD" :clearable="false" aria-label="假定的日期" /> {{ chosenLimit?.event }}</span>
+      <span v-if="chosenLimit?.extensions">延长 <el-input-number v-model="query.extensions" :min="0" :max="chosenLimit.extensions" :value-on-clear="0"
         step-strictly aria-label="延长次数" /> 次</span>
-      <span v-if="chosen?.pauses">扣除 <el-input-number v-model="asked.pausedDays" :min="0" :max="3650" :value-on-clear="0" step-strictly
+      <span v-if="chosenLimit?.pauses">扣除 <el-input-number v-model="query.pausedDays" :min="0" :max="3650" :value-on-clear="0" step-strictly
         aria-label="扣除天数" /> 日</span>
     </div>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>

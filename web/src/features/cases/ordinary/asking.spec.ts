@@ -28,9 +28,9 @@ it('asks a fine for each violation that has one, and a reason once one is change
   expect(Object.keys(validateFields(fieldsIn(decide), filled(decide, { fine1: 400 })))).toEqual(['reason'])
 })
 
-it('names the way of a service even where it is empty, and its proof by the id', () => {
+it('names the way of a service, and its proof by the id', () => {
   const serve = paperAsking(next('servePaper'), '/api/cases/7', { id: 'p' } as PaperRow, [])
-  expect(bodyOf(serve, filled(serve, { proofFileId: [{ id: 'f' }] }))).toMatchObject({ method: 'direct', through: '', proofFileId: 'f' })
+  expect(bodyOf(serve, filled(serve, { proofFileId: [{ id: 'f' }] }))).toMatchObject({ method: 'direct', proofFileId: 'f' })
 })
 
 it('proposes the party itself for the first paper', () => {

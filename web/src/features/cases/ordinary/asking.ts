@@ -28,11 +28,11 @@ const routesIn = (state: CaseFileView['case']['state']): Partial<Record<string, 
 type Act = NextAction & { violation?: number, evidenceId?: string }
 
 /** The form of an action on a case; none where the action has a page part of its own. */
-export function askingOf(next: Act, view: CaseFileView, offered: Choices): FormOptions | undefined {
+export function askingOf(next: Act, view: CaseFileView, choices: Choices): FormOptions | undefined {
   const { act, asks, word, previewPath } = next
   const path = pathOf(`/api/cases/${view.case.id}`, routesIn(view.case.state)[act] ?? act)
   if (ownForms.has(act) || (asks === 'form' && !fieldsOf(path))) return undefined
-  const known = knownOf(next, view, offered)[act]?.() ?? ownAsks.get(act)?.(view)
+  const known = knownOf(next, view, choices)[act]?.() ?? ownAsks.get(act)?.(view)
   const warning = view.goal?.act === act ? view.goal.warning ?? view.goal.lacks.find(lack => lack.act === 'linkEvidence')?.why : null
   return {
     path, preview: previewPath, own: asks === 'reason' ? reasonFor(word) : undefined, ...known,
@@ -42,7 +42,7 @@ export function askingOf(next: Act, view: CaseFileView, offered: Choices): FormO
 
 const factKeys = ['facts', 'place', 'actFrom', 'actTo', 'causeCode', 'harm']
 const meetingKeys = ['on', 'place', 'votes', 'recorderName', 'conclusion']
-const each = (keys: readonly string[], fit: FieldOverrides[string]): FieldOverrides => Object.fromEntries(keys.map(key => [key, fit]))
+const fitAll = (keys: readonly string[], fit: FieldOverrides[string]): FieldOverrides => Object.fromEntries(keys.map(key => [key, fit]))
 
 function factsOf(one: Partial<Violation>, given = {}, fit: FieldOverrides = {}, violation?: number): Known {
   return {
@@ -52,29 +52,29 @@ function factsOf(one: Partial<Violation>, given = {}, fit: FieldOverrides = {}, 
   }
 }
 
-/** What only the page knows of each form. */
-function knownOf({ violation, evidenceId }: Act, view: CaseFileView, offered: Choices): Partial<Record<string, () => Known>> {
+/** The form options, by action, that only the page can supply. */
+function knownOf({ violation, evidenceId }: Act, view: CaseFileView, choices: Choices): Partial<Record<string, () => Known>> {
   const { case: it, clocks, debt } = view
-  const limit = (key: string) => offered.limits[key]?.limit ?? '法定期限'
-  const extended = clocks.find(clock => clock.key === 'decision' && !clock.doneOn)?.extensions.length ?? 0
-  const longer = offered.limits.decision?.extensions[extended] ?? ''
+  const limit = (key: string) => choices.limits[key]?.limit ?? '法定期限'
+  const extensionCount = clocks.find(clock => clock.key === 'decision' && !clock.doneOn)?.extensions.length ?? 0
+  const extraTime = choices.limits.decision?.extensions[extensionCount] ?? ''
   const officers = it.roles.filter(role => role.role === 'investigator')
   const persons = view.responsiblePersons.length ? [['责任人员', `${view.responsiblePersons.join('、')}，另案提请立案，各编文号`] as const] : []
   const linked = persons.length ? tick : null
   const proposal = [['案情', it.facts], ['立案理由', it.filing.reason], ['处罚依据', it.law?.chosen.penaltyLaw ?? '调查中选定'], ...persons] as const
   const heads = view.staff.voters
   const chairs = view.staff.chairs.map(one => [one.personId, one.name] as const)
-  // Who is filled in has not voted yet: each vote is somebody's to enter.
-  const meeting = (conclusion: string) =>
+  // The prefilled heads have no vote yet: each vote must be entered by hand.
+  const meetingDefaults = (conclusion: string) =>
     ({ on: today(), place: '局会议室', conclusion, votes: heads.filter(head => head.own).map(({ personId }) => ({ personId, agrees: null, opinion: '' })) })
-  const voting = { required: true, control: votes(heads) }
+  const votesField = { required: true, control: votes(heads) }
   return {
     endorseFiling: () => ({ given: { opinion: '同意承办人意见，报请审批。', linked: true }, fit: { linked }, about: proposal, next: '写入立案审批表，送局领导审批。' }),
     returnFiling: () => ({ fit: { reason: { label: '退回的理由' } }, about: proposal, next: '承办人修改后重新提请；立案期限照常计算。' }),
     resubmitFiling: () => ({
       ...view.daily
-        ? { given: { reason: it.filing.reason }, fit: each(factKeys, null) }
-        : factsOf(violationOf(view), { reason: it.filing.reason }, each(factKeys, { required: true })),
+        ? { given: { reason: it.filing.reason }, fit: fitAll(factKeys, null) }
+        : factsOf(violationOf(view), { reason: it.filing.reason }, fitAll(factKeys, { required: true })),
       about: [['退回的理由', it.filing.unit?.text ?? '']], next: '再送承办机构负责人签意见。',
     }),
     approveFiling: () => ({
@@ -87,7 +87,7 @@ function knownOf({ violation, evidenceId }: Act, view: CaseFileView, offered: Ch
       given: { kind: 'documentary', takenOn: today() }, fit: { monitoringReport: tick },
       order: ['kind', 'name', 'fileId', 'takenOn', 'provider', 'proves', 'point'],
     }),
-    recordSampling: () => sampling(view, offered),
+    recordSampling: () => sampling(view, choices),
     tellResult: () => ({ more: () => ({ evidenceId }), preview: null, next: '制作监测结果告知书；在“文书”中登记送达后即为已告知。' }),
     recordFacts: () => factsOf(violationOf(view, violation), {}, { facts: { draft: { caseId: it.id, field: 'facts', violation } } }, violation),
     addViolation: () => ({
@@ -111,15 +111,15 @@ function knownOf({ violation, evidenceId }: Act, view: CaseFileView, offered: Ch
       return { fit: { name: among([...officers, ...bench].map(one => one.name)), own: tick }, next: '送负责人决定；决定以前不停止调查。' }
     },
     decideRecusal: () => {
-      const asked = view.recusal!
-      const handles = officers.some(one => one.personId === asked.personId)
+      const recusal = view.recusal!
+      const isHandler = officers.some(one => one.personId === recusal.personId)
       return {
         fit: {
           granted: { kind: 'radio', choices: { yes: '同意回避', no: '驳回申请' } },
-          successorId: { required: true, when: ({ granted }) => handles && granted === 'yes' },
+          successorId: { required: true, when: ({ granted }) => isHandler && granted === 'yes' },
         },
         order: ['granted', 'successorId'], more: ({ granted }) => ({ granted: granted === 'yes' }), next: '制作回避决定书，请随后送达。',
-        about: [['被申请回避', `${asked.name}（${handles ? '承办人' : '听证主持人'}）`], ['申请人', `${asked.byName}，${asked.on}`], ['申请的理由', asked.reason]],
+        about: [['被申请回避', `${recusal.name}（${isHandler ? '承办人' : '听证主持人'}）`], ['申请人', `${recusal.byName}，${recusal.on}`], ['申请的理由', recusal.reason]],
       }
     },
     replaceOfficer: () => {
@@ -131,7 +131,7 @@ function knownOf({ violation, evidenceId }: Act, view: CaseFileView, offered: Ch
     },
     suspend: () => ({ next: '办案期限停止计算。' }),
     resume: () => ({ next: '办案期限继续计算。' }),
-    submitReport: () => report(view, offered),
+    submitReport: () => report(view, choices),
     forgoPenalty: () => ({
       fit: { step: { ...oneOf(view.ordered.map(one => [one.step, `${one.step}（${one.article}）`])), kind: 'radio' } }, next: '理由记入案卷，写入结案审批表。',
     }),
@@ -162,28 +162,29 @@ function knownOf({ violation, evidenceId }: Act, view: CaseFileView, offered: Ch
     }),
     submitToLegalReview: () => ({ next: `送${namesOf('法制审核人员', view)}审核。` }),
     passLegalReview: () => {
-      const typed = view.violations.flatMap(({ causeCode, law }) => (causeCode === TYPED && law ? [law.chosen] : []))
+      const typedBases = view.violations.flatMap(({ causeCode, law }) => (causeCode === TYPED && law ? [law.chosen] : []))
       return {
-        fit: { items: { ticksOf: `${it.id}/pass-legal-review` }, confirmsTypedBasis: typed.length ? { ...tick, required: true } : null },
+        fit: { items: { ticksOf: `${it.id}/pass-legal-review` }, confirmsTypedBasis: typedBases.length ? { ...tick, required: true } : null },
         order: ['confirmsTypedBasis'], next: '制作法制审核意见书。',
         about: [
           ...view.doubts.map(doubt => ['须核对的疑点', doubt] as const),
-          ...typed.map(one => ['自填依据', `违反${one.violatedLaw}，依据${one.penaltyLaw}：${[rangeText(one), one.aggravated].filter(Boolean).join('；')}`] as const),
+          ...typedBases.map(one => ['自填依据', `违反${one.violatedLaw}，依据${one.penaltyLaw}：${[rangeText(one), one.aggravated].filter(Boolean).join('；')}`] as const),
           ...view.violations.flatMap(({ law }) => (law?.dutyReason ? [['改写的条款', `违反${law.chosen.violatedLaw}。理由：${law.dutyReason}`] as const] : [])),
         ],
       }
     },
     submitToDiscussion: () => ({ next: '须经集体讨论的案件不用提请，负责人会收到待办。' }),
-    discuss: () => ({ given: meeting('同意拟处罚意见。'), fit: { votes: voting }, order: ['on', 'place', 'votes', 'attending'], wide: true, next: '制作集体讨论笔录。' }),
+    discuss: () => ({ given: meetingDefaults('同意拟处罚意见。'), fit: { votes: votesField }, order: ['on', 'place', 'votes', 'attending'], wide: true,
+      next: '制作集体讨论笔录。' }),
     decide: () => ({ ...decision(view), next: `编决定书文号，制作决定书；${limit('service')}内送达，${limit('disclosure')}内公开。` }),
     decideNoPenalty: () => ({ next: '制作不予行政处罚决定书。' }),
-    requestExtension: () => ({ next: `送负责人审批；批准后办案期限延长${longer}，原届满日留在期限表中。` }),
+    requestExtension: () => ({ next: `送负责人审批；批准后办案期限延长${extraTime}，原届满日留在期限表中。` }),
     extendDecision: () => {
       const reason = it.extension?.answer === null ? { hint: `${it.extension.byName} ${it.extension.on} 申请：${it.extension.reason}` } : {}
-      if (extended !== 1) return { fit: { reason, ...each([...meetingKeys, 'attending'], null) }, next: `延长${longer}，原届满日留在期限表中。` }
+      if (extensionCount !== 1) return { fit: { reason, ...fitAll([...meetingKeys, 'attending'], null) }, next: `延长${extraTime}，原届满日留在期限表中。` }
       return {
-        given: meeting(`同意再延长${longer}。`), fit: { reason, ...each(meetingKeys, { required: true }), votes: voting },
-        next: `第二次延长须经负责人集体讨论，制作集体讨论笔录；最长${offered.limits.decision?.longest}。`,
+        given: meetingDefaults(`同意再延长${extraTime}。`), fit: { reason, ...fitAll(meetingKeys, { required: true }), votes: votesField },
+        next: `第二次延长须经负责人集体讨论，制作集体讨论笔录；最长${choices.limits.decision?.longest}。`,
       }
     },
     recordPayment: () => ({

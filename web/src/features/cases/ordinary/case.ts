@@ -9,8 +9,8 @@ export type CaseFileView = Schemas['ReadCaseCaseFile']
 export type Choices = Schemas['ReadCaseChoicesView']
 export type Evidence = Schemas['ReadCaseEvidenceView']
 export type PaperRow = Schemas['ReadCasePaperView']
-/** Nobody is late when one of these ends; the server has them as `DeadlineInstance.Windows`. */
-const windows = [
+/** Keys of the periods whose expiry makes nobody late; the server has them as `DeadlineInstance.Windows`. */
+const windowKeys = [
   'statement', 'hearing_request', 'review_apply', 'litigation', 'suit_after_review', 'demand', 'crime_supplement', 'crime_reconsider', 'detention_supplement',
   'detention_return',
 ]
@@ -18,19 +18,19 @@ const windows = [
 /** The party sees less of a clock than the office. */
 export type Clock = Schemas['PartyCasesClockView'] & Partial<Schemas['ClockLine']>
 
-/** Page of what a case came from: its clue, or for a daily fine the case of the first fine. */
+/** The address of a case's origin: its clue, or for a daily fine the case of the first fine. */
 export const originOf = ({ originalId, firmCaseId, case: { clueId } }: CaseFileView) =>
   originalId ?? firmCaseId ? `/cases/${originalId ?? firmCaseId}` : `/clues/${clueId}`
 
-/** It was imported closed: there is no more to it than its row. */
+/** Whether the case was imported already closed, so that only its imported row is known. */
 export const closedElsewhere = (file: CaseFileView) => !!file.importedOn && file.case.closing?.paperId === ''
 
-/** It was imported with its decision, so its evidence lies in the paper file. */
+/** Whether the case was imported with its decision, so that its evidence is in the paper file. */
 export const decidedElsewhere = (file: CaseFileView) => !!file.importedOn && file.case.decision?.paperId === ''
 
 export const yuan = (amount: number) => moneyText(Math.round(amount * 100))
 
-/** 警告；罚款 390,000 元 */
+/** A penalty as text, for example 警告；罚款 390,000 元. */
 export function penaltyText(penalty: Schemas['Penalty'] | null | undefined): string {
   if (!penalty) return '未提出'
   const other = penalty.other.map(kind => (kind === '没收违法所得' && penalty.confiscated ? `${kind} ${yuan(penalty.confiscated)}` : kind))
@@ -49,16 +49,16 @@ export const findingWords: Record<Schemas['ReinspectionFinding'], string> = {
   corrected: '已改正', continuing: '仍在继续', stopped: '已停止排放、停产或者关闭', refused: '拒绝、阻挠复查',
 }
 
-/** 危害后果: how long an act may be punished hangs on it. */
+/** 危害后果: the harm done, which determines the limitation period for punishing an act. */
 export const harms: Record<Schemas['HarmDone'], string> = {
   none: '未造成危害后果', pollution: '造成环境污染、生态破坏等危害后果', lifeOrHealth: '涉及公民生命健康安全且有危害后果',
 }
 
-/** A time that the party had for a right is over; nobody is late by that. */
+/** Whether the party's period for exercising a right has expired; this makes nobody late. */
 export const lapsed = (clock: Clock) =>
-  !clock.doneOn && windows.includes(clock.key) && !!clock.dueOn && clock.dueOn < today()
+  !clock.doneOn && windowKeys.includes(clock.key) && !!clock.dueOn && clock.dueOn < today()
 
-/** The pause in which a running clock stands on a Beijing day. One that began after the last day stops nothing. */
+/** The pause that applies to a running clock on a given day in Beijing time. A pause that began after the last day has no effect. */
 export const pauseOf = (clock: Clock, day: string) =>
   clock.doneOn ? undefined : clock.pauses?.find(pause => pause.from <= day && pause.from <= (clock.unshiftedOn ?? day) && (!pause.until || pause.until > day))
 

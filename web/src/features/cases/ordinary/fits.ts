@@ -4,17 +4,17 @@ import type { ShownField } from '@/ui/formOptions'
 import { today } from '@/ui/format'
 import { pickFault, type Picked } from '../cause-selection/pick'
 
-type Fitted = Partial<ShownField>
+type FieldOverride = Partial<ShownField>
 
-export const tick: Fitted = { kind: 'tick' }
-/** One of these, each by the word that is sent. */
-export const oneOf = (choices: readonly (readonly [key: string, word: string])[]): Fitted => ({ kind: 'choice', choices: Object.fromEntries(choices) })
+export const tick: FieldOverride = { kind: 'tick' }
+/** A choice field from pairs of the key that is sent and its label. */
+export const oneOf = (choices: readonly (readonly [key: string, word: string])[]): FieldOverride => ({ kind: 'choice', choices: Object.fromEntries(choices) })
 export const among = (words: readonly string[]) => oneOf(words.map(word => [word, word]))
 
-// The phone reads the forms too, and must not load these controls.
+// These controls are loaded lazily, because the phone also reads the forms and must not load them.
 const FindingRows = defineAsyncComponent(() => import('./FindingRows.vue'))
 
-export const cause: Fitted['control'] = {
+export const cause: FieldOverride['control'] = {
   is: defineAsyncComponent(() => import('../cause-selection/CausePicker.vue')),
   takes: ({ facts, actTo }) => ({ facts, actDay: actTo ?? today() }),
   fault: ({ causeCode }) => pickFault(causeCode as Picked),
@@ -25,14 +25,14 @@ const VoteRows = defineAsyncComponent(() => import('./VoteRows.vue'))
 /** A vote while it is entered. */
 export interface VoteTyped { personId: string, agrees: boolean | null, opinion: string }
 
-export const votes = (heads: readonly Schemas['CaseDesksHead'][]): Fitted['control'] => ({
+export const votes = (heads: readonly Schemas['CaseDesksHead'][]): FieldOverride['control'] => ({
   is: VoteRows,
   takes: () => ({ heads }),
   fault: filled => ((filled.votes as VoteTyped[]).some(vote => vote.agrees === null) ? '请选择每位参加人是否同意；没有参加的请移除' : undefined),
 })
 
 export const firstFinding = (): Schemas['ArgumentFinding'][] => [{ argument: '', accepted: false, reason: '' }]
-export const findings = (key: string, caseId?: string): Fitted['control'] => ({
+export const findings = (key: string, caseId?: string): FieldOverride['control'] => ({
   is: FindingRows,
   takes: () => ({ caseId }),
   fault: filled => ((filled[key] as Schemas['ArgumentFinding'][]).some(one => !one.argument.trim() || !one.reason.trim()) ? '每条意见都要写明内容和理由' : undefined),

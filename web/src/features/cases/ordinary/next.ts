@@ -10,7 +10,7 @@ import { ofOneViolation, several, titled } from './violations'
 export interface Offer extends NextAction { key: string, paper?: PaperRow, evidenceId?: string, /** Number of the one it is done for. */ violation?: number }
 
 /** Actions that are rarely taken, or only answer somebody else's action: shown as links below. */
-const aside = new Set([
+const asideActs = new Set([
   'revokeFiling', 'suspend', 'terminate', 'returnToInvestigation', 'requestExtension', 'decideNoPenalty', 'recordStatement', 'waiveStatement', 'requestHearing',
   'excludeEvidence', 'requestVisit', 'requestRecusal', 'replaceOfficer', 'pauseDecision', 'nameAgent', 'addViolation', 'correctParty',
   'forgoPenalty', ...rare,
@@ -19,64 +19,65 @@ const aside = new Set([
 const isStep = (next: NextAction, file: CaseFileView) =>
   !beginning.has(next.act) || (prompted.has(next.act) && !next.blocked) || !!file.goal?.lacks.some(lack => lack.act === next.act)
 
-/** What is reviewed or discussed before the party is heard to the end has to be done again. */
-const reviews = ['submitToLegalReview', 'passLegalReview', 'submitToDiscussion', 'discuss']
-const hearing = ['answerStatement', 'noticeHearing', 'recordHearing', 'reportHearing']
-const tooEarly = (act: string, file: CaseFileView) => reviews.includes(act) && !!file.goal?.lacks.some(lack =>
-  hearing.includes(lack.act ?? '')
-  || (act === 'discuss' && file.case.state !== 'collective' && lack.act !== act && (!!lack.on || reviews.includes(lack.act ?? ''))))
+/** A review or discussion held before the party has been fully heard has to be repeated. */
+const reviewActs = ['submitToLegalReview', 'passLegalReview', 'submitToDiscussion', 'discuss']
+const hearingActs = ['answerStatement', 'noticeHearing', 'recordHearing', 'reportHearing']
+const isTooEarly = (act: string, file: CaseFileView) => reviewActs.includes(act) && !!file.goal?.lacks.some(lack =>
+  hearingActs.includes(lack.act ?? '')
+  || (act === 'discuss' && file.case.state !== 'collective' && lack.act !== act && (!!lack.on || reviewActs.includes(lack.act ?? ''))))
 // The heads may discuss any case, and legal review may be asked for any; neither is a step unless the case needs it.
-const unneeded = (act: string, file: CaseFileView) =>
+const isUnneeded = (act: string, file: CaseFileView) =>
   act === 'submitToDiscussion'
   || (['discuss', 'submitToLegalReview'].includes(act) && file.case.state !== 'collective' && !file.goal?.lacks.some(lack => lack.act === act))
-const forOthers = (act: string, file: CaseFileView) => !!file.goal?.lacks.some(lack => lack.act === act && lack.forOthers)
+const isForOthers = (act: string, file: CaseFileView) => !!file.goal?.lacks.some(lack => lack.act === act && lack.forOthers)
 
 /** Of several violations only the next that still needs the action is offered here; the others have their buttons in the list of violations. */
-function offered(next: NextAction, file: CaseFileView): Offer[] {
+function toOffers(next: NextAction, file: CaseFileView): Offer[] {
   if (next.act === 'waiveStatement' && onlyHearingLeft(file.case.defence)) return [{ ...next, key: next.act, word: '放弃听证' }]
   if (!ofOneViolation.has(next.act) || !several(file)) return [{ ...next, key: next.act }]
   const violation = file.goal?.lacks.find(lack => lack.act === next.act)?.violation
-  const early = next.act === 'assessFine' && violation && !file.violations[violation - 1]?.law
-  return violation && !early ? [{ ...next, key: next.act, word: titled(next.word, file, violation), violation }] : []
+  const lacksBasis = next.act === 'assessFine' && violation && !file.violations[violation - 1]?.law
+  return violation && !lacksBasis ? [{ ...next, key: next.act, word: titled(next.word, file, violation), violation }] : []
 }
 
-/** All that may be done now, each once. */
+/** All the actions on offer now, each listed once. */
 export function offersOf(file: CaseFileView): Offer[] {
-  const serve = file.papers.flatMap(paper => paper.next.filter(next => next.act.startsWith('serve'))
+  const serviceOffers = file.papers.flatMap(paper => paper.next.filter(next => next.act.startsWith('serve'))
     .map(next => ({ ...next, key: `${next.act} ${paper.id}`, word: `送达${paper.title.replace('行政处罚', '')}`, paper })))
-  const tell = file.evidence.flatMap(({ evidence, next }) => next.map(one => ({ ...one, key: `${one.act} ${evidence.id}`, evidenceId: evidence.id })))
-  return [...file.next.filter(next => isStep(next, file)).flatMap(next => offered(next, file)), ...tell, ...serve]
+  const evidenceOffers = file.evidence.flatMap(({ evidence, next }) => next.map(one => ({ ...one, key: `${one.act} ${evidence.id}`, evidenceId: evidence.id })))
+  return [...file.next.filter(next => isStep(next, file)).flatMap(next => toOffers(next, file)), ...evidenceOffers, ...serviceOffers]
 }
 
 export interface Steps {
   /** What to do first. */
   first?: Offer
-  /** What may be done besides. */
+  /** Other actions that may be taken now. */
   more: Offer[]
-  /** What is rarely done. */
+  /** Actions that are rarely taken. */
   aside: Offer[]
-  /** What this post does later, and why not yet. */
+  /** Actions that this post takes later, each with the reason why it is blocked. */
   later: Offer[]
 }
 
 /** Sorts what is offered: first what the goal of the case still lacks, then the goal itself. */
 export function stepsOf(file: CaseFileView): Steps {
   const offers = offersOf(file)
-  const open = offers.filter(one => !one.blocked)
+  const openOffers = offers.filter(one => !one.blocked)
   const wanted = [...(file.goal?.lacks ?? []).map(lack => lack.act), file.goal?.act]
-  // What was paid on a decision that fell goes back before anything else.
+  // Refunding a payment on an overturned decision comes before anything else.
   wanted.unshift('recordRefund')
-  // What the party said to a demand is looked into before more is asked of it.
+  // The party's objection to a demand is reviewed before anything more is demanded of the party.
   wanted.unshift('answerObjection')
   // A request for more time is waiting for somebody's answer.
   if (file.case.extension?.answer === null) wanted.unshift('extendDecision')
   if (file.recusal?.granted === null) wanted.unshift('decideRecusal')
   if (file.partyChange) wanted.unshift('approvePartyChange')
-  // Of several papers that wait, the notice of the hearing is the one that the goal lacks.
-  const openFor = (act?: string | null) => open.find(one => one.act === act && (act !== 'servePaper' || one.paper?.id === file.case.hearing?.noticePaperId))
-  const first = wanted.map(openFor).find(one => one && !tooEarly(one.act, file) && !forOthers(one.act, file))
-    ?? open.find(one => !isAside(one, file))
-  const rest = open.filter(one => one !== first)
+  // Of several papers awaiting service, the goal lacks only the notice of the hearing.
+  const findOpen = (act?: string | null) =>
+    openOffers.find(one => one.act === act && (act !== 'servePaper' || one.paper?.id === file.case.hearing?.noticePaperId))
+  const first = wanted.map(findOpen).find(one => one && !isTooEarly(one.act, file) && !isForOthers(one.act, file))
+    ?? openOffers.find(one => !isAside(one, file))
+  const rest = openOffers.filter(one => one !== first)
   return {
     first,
     more: rest.filter(one => !isAside(one, file)),
@@ -86,8 +87,8 @@ export function stepsOf(file: CaseFileView): Steps {
 }
 
 const isAside = (offer: Offer, file: CaseFileView) =>
-  aside.has(offer.act) || (file.goal?.act === 'endByTransfer' && !offer.paper) || tooEarly(offer.act, file) || forOthers(offer.act, file)
-  || unneeded(offer.act, file) || (['extendDecision', 'refuseExtension'].includes(offer.act) && file.case.extension?.answer !== null)
+  asideActs.has(offer.act) || (file.goal?.act === 'endByTransfer' && !offer.paper) || isTooEarly(offer.act, file) || isForOthers(offer.act, file)
+  || isUnneeded(offer.act, file) || (['extendDecision', 'refuseExtension'].includes(offer.act) && file.case.extension?.answer !== null)
 
 /** Sub-procedures that wait for somebody: the reader's own first, then by the nearest deadline. */
 export const waitingTracks = (file: CaseFileView) =>
@@ -103,7 +104,7 @@ export function thenOf({ lacks: [lack], by, word }: NonNullable<CaseFileView['go
 export function turnOf(file: CaseFileView): string {
   const { first } = stepsOf(file)
   if (!file.goal) return ''
-  // A review that the case does not need is waited for all the same, once it has been asked for.
+  // Once a legal review has been requested, the case waits for it even if it is not required.
   if (file.case.state === 'legalReview' && !file.legalReviewStands) {
     return first?.act === 'passLegalReview' ? `轮到您${first.word}` : `等${namesOf('法制审核人员', file)}法制审核`
   }
@@ -111,7 +112,7 @@ export function turnOf(file: CaseFileView): string {
   return wanted ? `轮到您${first.word}` : thenOf(file.goal, file).replace(/^接下来[由等]/, '等').slice(0, -1)
 }
 
-/** Steps without content are taken with one click; this is what they send. */
+/** The request bodies of the steps that have no form and are taken with one click. */
 export const withoutForm: Partial<Record<string, object>> = { beginInvestigation: { noConflict: true }, submitToLegalReview: {}, submitToDiscussion: {} }
 
 /** One line below the button: what there is to do, or what it leads to. */

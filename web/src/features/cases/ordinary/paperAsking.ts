@@ -28,7 +28,7 @@ export function paperAsking({ act }: NextAction, owner: string, paper: PaperRow,
     const isDecision = ['DOC25', 'DOC26', 'DOC28'].includes(paper.code)
     return { path: `${at}/${isDecision ? 'correct-decision' : 'correct'}`, next: '制作补正书，写明被补正的文书；原文书不作改动，两份文书互相指明。须送达的请随后送达。' }
   }
-  if (!paper.byPortal) return service(owner, paper, papers, party)
+  if (!paper.byPortal) return serviceForm(owner, paper, papers, party)
   const way = '当事人已同意网上送达：盖章的文书送到它的企业账号。不用这种方式的，请在文书旁点“其他方式送达”。'
   return {
     path: `${at}/deliver`, about: [['文书', nameOf(paper)], paper.portalWarning ? ['请注意', paper.portalWarning] : ['方式', way]],
@@ -36,25 +36,26 @@ export function paperAsking({ act }: NextAction, owner: string, paper: PaperRow,
   }
 }
 
-function inPerson({ kind, form, name, legalRepresentative, address }: Party) {
+function partyAsReceiver({ kind, form, name, legalRepresentative, address }: Party) {
   if (kind === 'person') return { receiver: name, receiverRelation: '本人', place: address }
   const head = form === 'individualBusiness' ? '经营者' : form === 'otherOrganisation' ? '负责人' : '法定代表人'
   return { receiver: legalRepresentative ?? undefined, receiverRelation: legalRepresentative ? head : undefined, place: address }
 }
 
-function service(owner: string, paper: PaperRow, papers: readonly PaperRow[], party?: Party): FormOptions {
-  // Who took the last paper takes this one too, and the party itself takes the first, until somebody says otherwise.
-  const last = papers.filter(one => one.service && !one.service.refusalReason).sort((a, b) => b.issuedAt.localeCompare(a.issuedAt))[0]?.service
-    ?? (party && inPerson(party))
-  const waiting = papers.filter(one => one.id !== paper.id && one.next.some(next => next.act.startsWith('serve')))
-  const choices = Object.fromEntries(waiting.map(one => [one.id, nameOf(one)]))
+function serviceForm(owner: string, paper: PaperRow, papers: readonly PaperRow[], party?: Party): FormOptions {
+  // The receiver defaults to the person who received the last paper or, for the first paper, to the party itself.
+  const lastReceiver = papers.filter(one => one.service && !one.service.refusalReason).sort((a, b) => b.issuedAt.localeCompare(a.issuedAt))[0]?.service
+    ?? (party && partyAsReceiver(party))
+  const unservedPapers = papers.filter(one => one.id !== paper.id && one.next.some(next => next.act.startsWith('serve')))
+  const choices = Object.fromEntries(unservedPapers.map(one => [one.id, nameOf(one)]))
   return {
     path: `${owner}/papers/${paper.id}/serve`, next: '记下送达，期限开始计算。送达后的文书不得更改。',
-    given: { method: 'direct', receivedOn: today(), receiver: last?.receiver, receiverRelation: last?.receiverRelation, place: last?.place },
+    given: { method: 'direct', receivedOn: today(), receiver: lastReceiver?.receiver, receiverRelation: lastReceiver?.receiverRelation,
+      place: lastReceiver?.place },
     fit: { method: { kind: 'choice', choices: methods } },
-    adds: [ownField('along', '一并送达', 'several', { required: false, choices, when: () => waiting.length > 0 })],
+    adds: [ownField('along', '一并送达', 'several', { required: false, choices, when: () => unservedPapers.length > 0 })],
     order: ['along', 'method', 'receivedOn', 'receiver', 'receiverRelation', 'place', 'through'],
-    // One after the other, each with a receipt of its own. A refusal leaves those served that were.
+    // Serves the papers one after the other, each with its own receipt. After a refusal, the papers already served remain served.
     async send(body, { along }) {
       let { version } = body
       for (const id of [paper.id, ...along as string[]]) {

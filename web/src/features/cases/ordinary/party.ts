@@ -17,24 +17,24 @@ export const partyWords: Record<PartyForm, { word: string, name: string, represe
   naturalPerson: { word: '自然人', name: '姓名', address: '住址', what: '个人，包括没有营业执照的养殖户和作坊的实际经营者' },
 }
 
-/** Its kind in a word; what was only guessed says so. */
+/** The party's kind as a label; a kind that was only guessed is marked as unconfirmed. */
 export const kindOf = (party: Schemas['Party']) =>
   party.form ? partyWords[party.form].word : `${party.kind === 'person' ? '公民' : '法人或者其他组织'}（待确认）`
 
 /** The fields filled from what is known. The kind stays empty unless somebody entered it. */
 export function partyTyped(known?: Schemas['Party'] | null): PartyTyped {
-  const person = known?.kind === 'person'
+  const isPerson = known?.kind === 'person'
   // An older record may hold an identity number where the credit code belongs.
-  const number = person || /^[1-6]\d{5}(19|20)\d{9}[\dX]$/.test(known?.creditCode ?? '') ? known?.creditCode : null
-  const unnamed = known?.form === 'individualBusiness' && known.name === known.legalRepresentative
+  const number = isPerson || /^[1-6]\d{5}(19|20)\d{9}[\dX]$/.test(known?.creditCode ?? '') ? known?.creditCode : null
+  const lacksTradeName = known?.form === 'individualBusiness' && known.name === known.legalRepresentative
   return {
-    form: known?.form ?? null, name: unnamed ? '' : known?.name ?? '', creditCode: number ? '' : known?.creditCode ?? '',
+    form: known?.form ?? null, name: lacksTradeName ? '' : known?.name ?? '', creditCode: number ? '' : known?.creditCode ?? '',
     representative: known?.legalRepresentative ?? '',
     idNumber: number ?? known?.operatorNumber ?? '', address: known?.address ?? '', phone: known?.phone ?? '',
   }
 }
 
-/** The kind that a credit code points to. Under 91 companies and their branches stand together, so there the name is asked too. */
+/** The kind of party that a credit code suggests. The prefix 91 covers both companies and their branches, so the name is checked too. */
 export function formProposed({ creditCode, name }: Pick<PartyTyped, 'creditCode' | 'name'>): PartyForm | undefined {
   if (creditCode.startsWith('92')) return 'individualBusiness'
   if (!/^(91|93|1[12])/.test(creditCode)) return undefined
@@ -42,7 +42,7 @@ export function formProposed({ creditCode, name }: Pick<PartyTyped, 'creditCode'
   return !creditCode.startsWith('91') || name.endsWith('公司') ? 'legalPerson' : undefined
 }
 
-/** For the `check` of a form, by the names that the server gives the fields. */
+/** Validates the party for the `check` of a form; faults are keyed by the server's field names. */
 export function partyFaults(party: PartyTyped, at = 'party.'): Record<string, string[] | undefined> {
   if (!party.form) return { [`${at}form`]: ['请选择当事人类别'] }
   if (party.name.trim()) return {}
@@ -53,7 +53,7 @@ export function partyFaults(party: PartyTyped, at = 'party.'): Record<string, st
 export const noResponsible = (): ResponsibleTyped => ({ persons: [], alone: false, whyNot: '' })
 export const personTyped = (name = '', position = ''): PersonTyped => ({ name, position, idNumber: '', address: '' })
 
-/** The same for the responsible persons. */
+/** Validates the responsible persons for the `check` of a form, like `partyFaults`. */
 export const responsibleFaults = (typed: ResponsibleTyped, at = 'responsible.'): Record<string, string[] | undefined> =>
   Object.fromEntries(typed.persons.flatMap((one, index) => [
     [`${at}persons.${index}.name`, one.name.trim() ? undefined : ['请填写责任人员的姓名']],

@@ -9,29 +9,30 @@ interface Edit { text: string, from: string }
 const edits = reactive(new Map<string, Edit | undefined>())
 const keyOf = (file: CaseFileView, part: ReportPart) => `draft.report.${file.case.id}.${part}`
 const editOf = (key: string) => (edits.has(key) ? edits.get(key) : recall<Edit>(key))
-const drafted = (file: CaseFileView, part: ReportPart) => file.draft?.[part].map(piece => piece.text).join('') ?? ''
+const draftText = (file: CaseFileView, part: ReportPart) => file.draft?.[part].map(piece => piece.text).join('') ?? ''
 
-/** A part of the report as it stands: the officer's words, else those of a report that came back, else the draft. A new draft overwrites neither. */
+/** The current text of a part of the report: the officer's edit, else the text of a returned report, else the draft. A new draft overwrites neither of the
+ * first two. */
 export function reportPart(file: CaseFileView, part: ReportPart) {
-  const [edit, draft] = [editOf(keyOf(file, part)), drafted(file, part)]
+  const [edit, draft] = [editOf(keyOf(file, part)), draftText(file, part)]
   const text = edit?.text ?? file.returnedReport?.[part] ?? draft
   return { text, own: text !== draft, /** The file has changed since he wrote. */ outdated: text !== draft && !!draft && edit?.from !== draft }
 }
 
-/** Keeps what he writes on this machine, until the report is submitted. */
+/** Stores the officer's text on this machine until the report is submitted. */
 export function writePart(file: CaseFileView, part: ReportPart, text: string) {
-  keep(keyOf(file, part), { text, from: drafted(file, part) })
+  storeEdit(keyOf(file, part), { text, from: draftText(file, part) })
 }
 
 export function redraft(file: CaseFileView, part: ReportPart) {
-  keep(keyOf(file, part), file.returnedReport ? { text: drafted(file, part), from: drafted(file, part) } : undefined)
+  storeEdit(keyOf(file, part), file.returnedReport ? { text: draftText(file, part), from: draftText(file, part) } : undefined)
 }
 
 export function forgetEdits(file: CaseFileView) {
-  for (const part of ['course', 'conclusion'] as const) keep(keyOf(file, part), undefined)
+  for (const part of ['course', 'conclusion'] as const) storeEdit(keyOf(file, part), undefined)
 }
 
-function keep(key: string, edit: Edit | undefined) {
+function storeEdit(key: string, edit: Edit | undefined) {
   edits.set(key, edit)
   remember(key, edit)
 }

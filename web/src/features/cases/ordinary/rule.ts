@@ -3,19 +3,19 @@ import { caseStates } from './case'
 
 export type CaseRule = Schemas['CaseRule']
 
-const text = (value: unknown) => (typeof value === 'string' && value ? value : null)
+const textOrNull = (value: unknown) => (typeof value === 'string' && value ? value : null)
 
-/** The condition of a label out of the address of the list of cases. */
-export const ruleOf = (asked: Readonly<Record<string, unknown>>): CaseRule => ({
-  q: text(asked.q), division: text(asked.division), state: text(asked.stage) ?? text(asked.state), late: String(asked.late) === 'true',
-  label: text(asked.label), segment: text(asked.segment),
+/** Reads a label's condition from the URL query of the case list. */
+export const ruleOf = (query: Readonly<Record<string, unknown>>): CaseRule => ({
+  q: textOrNull(query.q), division: textOrNull(query.division), state: textOrNull(query.stage) ?? textOrNull(query.state), late: String(query.late) === 'true',
+  label: textOrNull(query.label), segment: textOrNull(query.segment),
 })
 
-/** The same as the query of that address. */
+/** Converts a label's condition to the URL query of the case list. */
 export const queryOf = ({ late, ...rule }: CaseRule): Record<string, string> =>
   Object.fromEntries([...Object.entries(rule).flatMap(([key, value]) => (value ? [[key, value]] : [])), ...(late ? [['late', 'true']] : [])])
 
-/** The condition in words. */
+/** Describes the condition in words. */
 export const sayRule = (rule: CaseRule): string =>
   [
     rule.q && `含“${rule.q}”`, rule.division && `区划 ${rule.division}`, rule.state && (caseStates[rule.state as keyof typeof caseStates]?.word ?? rule.state),

@@ -9,16 +9,16 @@ export const ofOneViolation = new Set(['recordFacts', 'chooseBasis', 'assessFine
 
 export const several = (file: CaseFileView) => file.violations.length > 1
 
-/** By its number, from 1. */
+/** Finds a violation by its number, counted from 1. */
 export const violationOf = (file: CaseFileView, number = 1) => file.violations[number - 1] ?? file.violations[0]!
 
-/** Yuan confirmed so far for all of them; 0 before any is weighed. */
+/** The sum in yuan confirmed so far for all violations; 0 before any fine is assessed. */
 export const weighedSum = (file: CaseFileView) => file.violations.reduce((sum, one) => sum + (one.assessment?.confirmed ?? 0), 0)
 
-/** The penalty as far as it has come. */
+/** The latest penalty: that of the decision, else of the notice, else the one proposed in the report. */
 export const penaltyOf = ({ case: it }: CaseFileView) => it.decision?.penalty ?? it.notice?.penalty ?? it.report?.proposed
 
-/** What falls on one of several violations, with its range and a deviation; nothing where there is but one, or no penalty yet. */
+/** Describes one violation's share of the penalty, with its range and any deviation. Undefined if the case has only one violation or no penalty yet. */
 export function shareText(file: CaseFileView, { number, law, assessment }: Violation): string | undefined {
   const part = penaltyOf(file)?.parts?.[number - 1]
   if (!part || !law) return undefined
@@ -27,8 +27,8 @@ export function shareText(file: CaseFileView, { number, law, assessment }: Viola
   return [...fine, ...part.kinds, ...assessment?.deviation ? [`偏离裁量表：${assessment.deviation}`] : []].join('；') || undefined
 }
 
-/** 第二项 */
+/** Formats a number as an ordinal, such as 第二项. */
 export const ordinalOf = (number: number) => `第${'一二三四五六七八九十'[number - 1]}项`
 
-/** 裁量（第二项）; the word alone where the case has one violation. */
+/** Adds the violation's ordinal to a title, as in 裁量（第二项）. A case with one violation gets the title alone. */
 export const titled = (word: string, file: CaseFileView, number = 1) => (several(file) ? `${word}（${ordinalOf(number)}）` : word)

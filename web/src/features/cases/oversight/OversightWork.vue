@@ -12,7 +12,7 @@ import { plainText } from '@/ui/format'
 
 type Sample = Schemas['ReadOversightSample']
 
-/** The files of an oversight and what was found in them. */
+/** The case files sampled in an oversight and the findings about them. */
 const props = defineProps<{ round: RowOf<'/api/oversights'> }>()
 const emit = defineEmits<{ done: [] }>()
 const { data, reload } = useLoad(() => get(`/api/oversights/${props.round.id}/samples`))
@@ -21,17 +21,17 @@ useLive('oversight-findings', () => void reload())
 
 const samples = computed(() => data.value?.samples ?? [])
 const findings = computed(() => data.value?.findings ?? [])
-const faultsIn = (sample: Sample) => findings.value.filter(finding => finding.sampleId === sample.id && finding.state !== 'dropped').length
+const countFaults = (sample: Sample) => findings.value.filter(finding => finding.sampleId === sample.id && finding.state !== 'dropped').length
 function resultOf(sample: Sample) {
   if (!sample.examinedBy) return { word: '待查', tone: 'plain' } as const
-  return faultsIn(sample) ? { word: `${faultsIn(sample)} 个问题`, tone: 'near' } as const : { word: '没有问题', tone: 'good' } as const
+  return countFaults(sample) ? { word: `${countFaults(sample)} 个问题`, tone: 'near' } as const : { word: '没有问题', tone: 'good' } as const
 }
 
 const verbs = { examine: '查毕', find: '记录问题' }
-const asked = ref<{ act: keyof typeof verbs, sample: Sample }>()
+const pendingAct = ref<{ act: keyof typeof verbs, sample: Sample }>()
 const open = ref(false)
-function ask(act: keyof typeof verbs, sample: Sample) {
-  [asked.value, open.value] = [{ act, sample }, true]
+function openForm(act: keyof typeof verbs, sample: Sample) {
+  [pendingAct.value, open.value] = [{ act, sample }, true]
 }
 </script>
 
@@ -51,8 +51,8 @@ function ask(act: keyof typeof verbs, sample: Sample) {
       <TableColumn v-if="data.examines" v-slot="{ row }" :of="samples" label="操作" width="170">
         <span v-if="row.own" class="hint">您参与过，须回避</span>
         <template v-else>
-          <el-button size="small" @click="ask('find', row)">记录问题</el-button>
-          <el-button v-if="!row.examinedBy" size="small" @click="ask('examine', row)">查毕</el-button>
+          <el-button size="small" @click="openForm('find', row)">记录问题</el-button>
+          <el-button v-if="!row.examinedBy" size="small" @click="openForm('examine', row)">查毕</el-button>
         </template>
       </TableColumn>
     </el-table>
@@ -68,8 +68,9 @@ function ask(act: keyof typeof verbs, sample: Sample) {
       <TableColumn v-slot="{ row }" :of="findings" label="责任人" width="96">{{ row.ownerName ?? '未定' }}</TableColumn>
     </el-table>
     <p v-else class="hint">没有记录问题。</p>
-    <RequestForm v-if="asked" v-model:open="open" :path="`/api/oversights/${round.id}/${asked.act}`" :title="`${verbs[asked.act]}：${asked.sample.number}`"
-      :verb="verbs[asked.act]" :along="{ version: data.version, sampleId: asked.sample.id }" @done="emit('done')" @stale="emit('done')" />
+    <RequestForm v-if="pendingAct" v-model:open="open" :path="`/api/oversights/${round.id}/${pendingAct.act}`"
+      :title="`${verbs[pendingAct.act]}：${pendingAct.sample.number}`"
+      :verb="verbs[pendingAct.act]" :along="{ version: data.version, sampleId: pendingAct.sample.id }" @done="emit('done')" @stale="emit('done')" />
   </template>
 </template>
 

@@ -10,33 +10,33 @@ import { useChoices } from './choices'
 
 type Kind = Schemas['OversightKind']
 
-const about: Record<Kind, string> = { full: '从全部案件和检查中随机抽取', special: '从某一类案件和检查中随机抽取', directed: '针对具体问题，指定案卷' }
+const kindHints: Record<Kind, string> = { full: '从全部案件和检查中随机抽取', special: '从某一类案件和检查中随机抽取', directed: '针对具体问题，指定案卷' }
 const router = useRouter()
 const { agency, member } = useChoices()
 const kind = ref<Kind>('full')
 const open = ref(false)
-const needed = { required: true }
+const requiredField = { required: true }
 const fit = computed<FieldOverrides>(() => ({
   organisationId: agency.value,
   memberId: member.value,
-  keyword: kind.value === 'special' ? needed : null,
+  keyword: kind.value === 'special' ? requiredField : null,
   ...kind.value === 'directed'
     ? { cases: null, inspections: null, valueName: null, valueOn: null }
-    : { cases: needed, inspections: needed, valueName: needed, valueOn: needed },
+    : { cases: requiredField, inspections: requiredField, valueName: requiredField, valueOn: requiredField },
 }))
 const given = computed(() => ({ periodFrom: `${thisYear()}-01-01`, periodTo: today(), finishBy: today(30), cases: 5, inspections: 10 }))
 
-function begin(chosen: Kind) {
+function openForm(chosen: Kind) {
   [kind.value, open.value] = [chosen, true]
 }
 </script>
 
 <template>
-  <el-dropdown trigger="click" @command="begin">
+  <el-dropdown trigger="click" @command="openForm">
     <el-button type="primary">制定稽查计划</el-button>
     <template #dropdown>
       <el-dropdown-menu>
-        <el-dropdown-item v-for="(text, key) in about" :key="key" :command="key">
+        <el-dropdown-item v-for="(text, key) in kindHints" :key="key" :command="key">
           {{ words.OversightKind[key].word }}<span class="hint about">{{ text }}</span>
         </el-dropdown-item>
       </el-dropdown-menu>

@@ -4,13 +4,13 @@ import { monthAndDay, plainText } from '@/ui/format'
 import { daysOf, stands, type Numbered } from './check'
 import FindingNumber from './FindingNumber.vue'
 
-/** One finding: what is wrong, the days and the words of the law behind it, and what a person says of it. */
+/** One finding: the fault, the day count and legal text that support it, and the reviewer's assessment. */
 defineProps<{ one: Numbered, chosen: boolean, busy: boolean }>()
 const emit = defineEmits<{ choose: [], review: [confirmed: boolean | null], explain: [] }>()
-const LONG = 70
-const whole = ref(false)
+const QUOTE_LIMIT = 70
+const isExpanded = ref(false)
 
-const dayWords = (days: string[], first: boolean) =>
+const formatDays = (days: string[], first: boolean) =>
   first ? monthAndDay(days[0]!) : `${[...new Set([days[0]!, days[days.length - 1]!])].map(day => Number(day.slice(8))).join(days.length > 2 ? '至' : '、')}日`
 </script>
 
@@ -22,14 +22,14 @@ const dayWords = (days: string[], first: boolean) =>
       <template v-if="stands(one)">
         <ol v-if="one.finding.days.length" class="days" aria-label="逐日计算">
           <li v-for="(run, at) in daysOf(one.finding.days)" :key="at" :class="{ counts: run.count, wrong: run.wrong }">
-            {{ dayWords(run.days, at === 0) }} {{ run.count ? '①②③④⑤⑥⑦⑧⑨⑩'[run.count - 1] ?? run.count : '' }} {{ run.note }}
+            {{ formatDays(run.days, at === 0) }} {{ run.count ? '①②③④⑤⑥⑦⑧⑨⑩'[run.count - 1] ?? run.count : '' }} {{ run.note }}
           </li>
         </ol>
         <p v-for="{ article, words } in one.finding.quotes" :key="article" class="law">
           <span class="article">{{ article }}</span>
-          <template v-if="words">“{{ whole || words.length <= LONG + 10 ? words : `${words.slice(0, LONG)}……` }}”</template>
+          <template v-if="words">“{{ isExpanded || words.length <= QUOTE_LIMIT + 10 ? words : `${words.slice(0, QUOTE_LIMIT)}……` }}”</template>
           <RouterLink v-else to="/statutes" class="hint">原文还没有导入</RouterLink>
-          <button v-if="words && !whole && words.length > LONG + 10" type="button" class="as-link" @click="whole = true">展开</button>
+          <button v-if="words && !isExpanded && words.length > QUOTE_LIMIT + 10" type="button" class="as-link" @click="isExpanded = true">展开</button>
         </p>
       </template>
       <p v-if="one.review?.note" class="hint">{{ one.review.byName }}：{{ plainText(one.review.note) }}</p>

@@ -4,16 +4,16 @@ import { plainText } from '@/ui/format'
 import { paragraphsOf, stands, type Numbered } from './check'
 import FindingNumber from './FindingNumber.vue'
 
-/** The text as it came, set like a paper, with each finding marked at its words or where something is missing. */
+/** The original text, laid out like a paper. Each finding is marked at its words or at the place where something is missing. */
 const props = defineProps<{ text: string, findings: Numbered[], chosen?: number }>()
 const emit = defineEmits<{ choose: [number: number] }>()
 
 const paragraphs = computed(() => paragraphsOf(props.text, props.findings.filter(stands)).map((pieces, at, all) => {
   const words = pieces.map(piece => piece.words).join('').replace(/\s/g, '')
-  const bare = words.length < 32 && !/[。：:，,]/.test(words)
-  const look = bare && at < 4 && /(局|厅|部|书)$/.test(words) ? 'title'
-    : bare && at < 4 && words.endsWith('号') ? 'centred'
-      : bare && at > all.length - 5 && /(局|厅|部|府|会|[)）]|日)$/.test(words) ? 'signed'
+  const isShortLine = words.length < 32 && !/[。：:，,]/.test(words)
+  const look = isShortLine && at < 4 && /(局|厅|部|书)$/.test(words) ? 'title'
+    : isShortLine && at < 4 && words.endsWith('号') ? 'centred'
+      : isShortLine && at > all.length - 5 && /(局|厅|部|府|会|[)）]|日)$/.test(words) ? 'signed'
         : /^[^，,。]{2,30}[：:][^。]*$/.test(words) && at < 10 ? 'flush' : 'body'
   return { pieces, look }
 }))

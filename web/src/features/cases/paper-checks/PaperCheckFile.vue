@@ -18,35 +18,35 @@ const page = usePage((): string | undefined => load.data.value?.reading?.number 
 const id = page.param('id')
 const load = useLoad(() => get(`/api/paper-checks/${id}`))
 const root = ref<HTMLElement>()
-const chosen = ref<number>()
-const [correcting, explaining, busy] = [ref(false), ref(false), ref(false)]
-const explained = ref({ finding: 0, confirmed: true, note: '' })
+const chosenNumber = ref<number>()
+const [isCorrecting, isExplaining, busy] = [ref(false), ref(false), ref(false)]
+const explanation = ref({ finding: 0, confirmed: true, note: '' })
 
 const findings = computed(() => (load.data.value ? numbered(load.data.value) : []))
-const standing = computed(() => findings.value.filter(stands))
-const count = (...grades: string[]) => standing.value.filter(one => grades.includes(one.finding.grade)).length
+const activeFindings = computed(() => findings.value.filter(stands))
+const count = (...grades: string[]) => activeFindings.value.filter(one => grades.includes(one.finding.grade)).length
 const groups = computed(() => (['grave', 'defect', 'doubt'] as const)
   .map(grade => ({ grade, all: findings.value.filter(one => one.finding.grade === grade) })).filter(group => group.all.length))
-const waiting = computed(() => findings.value.filter(one => !one.review).length)
+const pendingCount = computed(() => findings.value.filter(one => !one.review).length)
 
-function show(number: number, side: 'mark' | 'finding') {
-  chosen.value = number
+function scrollToFinding(number: number, side: 'mark' | 'finding') {
+  chosenNumber.value = number
   root.value?.querySelector(`[data-${side}="${number}"]`)?.scrollIntoView({ block: 'center' })
 }
 
-async function send(said: { finding: number, confirmed: boolean | null, note?: string }) {
-  load.data.value = await call('POST', `/api/paper-checks/${id}/review`, { version: load.data.value!.version, ...said })
+async function saveReview(assessment: { finding: number, confirmed: boolean | null, note?: string }) {
+  load.data.value = await call('POST', `/api/paper-checks/${id}/review`, { version: load.data.value!.version, ...assessment })
 }
 
 async function review(one: Numbered, confirmed: boolean | null) {
   busy.value = true
-  if (!await perform(() => send({ finding: one.number, confirmed }).then(() => true))) await load.reload()
+  if (!await perform(() => saveReview({ finding: one.number, confirmed }).then(() => true))) await load.reload()
   busy.value = false
 }
 
 function explain({ number, review }: Numbered) {
-  explained.value = { finding: number, confirmed: review!.confirmed, note: review!.note ?? '' }
-  explaining.value = true
+  explanation.value = { finding: number, confirmed: review!.confirmed, note: review!.note ?? '' }
+  isExplaining.value = true
 }
 
 async function remove() {
@@ -86,10 +86,10 @@ async function remove() {
           <section class="pane paper">
             <div class="bar">
               <h2>原文</h2><span class="hint">点编号看对应的问题；身份证号已隐去</span>
-              <button type="button" class="as-link" @click="correcting = true">查看、更正读出的内容 ›</button>
+              <button type="button" class="as-link" @click="isCorrecting = true">查看、更正读出的内容 ›</button>
             </div>
             <div class="scrolls desk" tabindex="0" role="region" aria-label="原文">
-              <MarkedPaper :text="data.text" :findings="findings" :chosen="chosen" @choose="number => show(number, 'finding')" />
+              <MarkedPaper :text="data.text" :findings="findings" :chosen="chosenNumber" @choose="number => scrollToFinding(number, 'finding')" />
             </div>
           </section>
           <section class="pane">
@@ -97,8 +97,8 @@ async function remove() {
               <template v-for="{ grade, all } in groups" :key="grade">
                 <h2 class="group" :class="grade">{{ words.FindingGrade[grade].word }} <span class="hint">{{ count(grade) }}</span></h2>
                 <ul>
-                  <FindingRow v-for="one in all" :key="one.number" :one="one" :chosen="chosen === one.number" :busy="busy"
-                    @choose="show(one.number, 'mark')" @review="confirmed => review(one, confirmed)" @explain="explain(one)" />
+                  <FindingRow v-for="one in all" :key="one.number" :one="one" :chosen="chosenNumber === one.number" :busy="busy"
+                    @choose="scrollToFinding(one.number, 'mark')" @review="confirmed => review(one, confirmed)" @explain="explain(one)" />
                 </ul>
               </template>
               <h2 class="group">没能核对的 {{ data.report.unchecked.length }} 项 <span class="hint">不等于没有问题</span></h2>
@@ -111,18 +111,18 @@ async function remove() {
               </details>
             </div>
             <div class="bar foot no-print">
-              <el-button type="primary" :disabled="waiting > 0" @click="perform(() => download(`/api/paper-checks/${id}/opinion`))">生成评查意见</el-button>
+              <el-button type="primary" :disabled="pendingCount > 0" @click="perform(() => download(`/api/paper-checks/${id}/opinion`))">生成评查意见</el-button>
               <el-button @click="perform(() => download(`/api/paper-checks/${id}/commented`))">下载带批注的 Word</el-button>
               <span class="hint" role="status">
-                {{ waiting ? `还有 ${waiting} 处等您确认或者排除` : '评查意见由您署名' }}；另有 {{ data.report.unchecked.length }} 项没能核对
+                {{ pendingCount ? `还有 ${pendingCount} 处等您确认或者排除` : '评查意见由您署名' }}；另有 {{ data.report.unchecked.length }} 项没能核对
               </span>
             </div>
           </section>
-          <ReadingForm v-model:open="correcting" :check="data" @checked="checked => { load.data.value = checked }" />
-          <ActionDialog v-model="explained" v-model:open="explaining" :title="`问题 ${explained.finding} 的说明`" verb="保存" next="说明会写进评查意见"
-            :save="() => send(explained)">
+          <ReadingForm v-model:open="isCorrecting" :check="data" @checked="checked => { load.data.value = checked }" />
+          <ActionDialog v-model="explanation" v-model:open="isExplaining" :title="`问题 ${explanation.finding} 的说明`" verb="保存" next="说明会写进评查意见"
+            :save="() => saveReview(explanation)">
             <FormField v-slot="{ id: field }" field="note" label="说明">
-              <el-input :id="field" v-model="explained.note" type="textarea" :rows="3" maxlength="300" show-word-limit />
+              <el-input :id="field" v-model="explanation.note" type="textarea" :rows="3" maxlength="300" show-word-limit />
             </FormField>
           </ActionDialog>
         </div>

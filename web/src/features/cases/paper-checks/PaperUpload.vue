@@ -8,71 +8,71 @@ import { reportUploads } from '@/ui/uploads'
 import { useUnloadWarning } from '@/ui/useUnloadWarning'
 import { fullText, plainText } from '@/ui/format'
 
-/** One paper opens with its findings. Several become a batch, whose table has a row for each file. */
+/** A single uploaded paper opens with its findings. Several papers become a batch, whose table has a row for each file. */
 const emit = defineEmits<{ batch: [name: string] }>()
-const [LARGEST, MOST] = [20 << 20, 500]
+const [MAX_BYTES, MAX_FILES] = [20 << 20, 500]
 const router = useRouter()
 const [files, folder] = [ref<HTMLInputElement>(), ref<HTMLInputElement>()]
-const pasting = ref(false)
+const isPasteOpen = ref(false)
 const progress = ref<{ done: number, total: number }>()
-const failed = shallowRef<{ file?: File, batch?: string, why: string }[]>([])
-const unsent = computed(() => failed.value.filter(one => one.batch))
+const failures = shallowRef<{ file?: File, batch?: string, why: string }[]>([])
+const unsentFiles = computed(() => failures.value.filter(one => one.batch))
 reportUploads(computed(() => ({ going: progress.value ? 1 : 0, failed: 0 })))
 useUnloadWarning(() => progress.value !== undefined)
 
-function chosen(input?: HTMLInputElement) {
-  begin(input?.files)
-  // A file that was mended can be chosen again under its old name.
+function onFilesChosen(input?: HTMLInputElement) {
+  startUpload(input?.files)
+  // Clears the input so that a corrected file can be chosen again under the same name.
   if (input) input.value = ''
 }
 
-function begin(list?: FileList | null) {
+function startUpload(list?: FileList | null) {
   if (progress.value) return
-  // A folder also holds the lock files of Word and the files of the system.
+  // Skips Word's lock files and system files, which a folder may also contain.
   const all = Array.from(list ?? []).filter(file => !/^(~\$|\.|thumbs\.db$|desktop\.ini$)/i.test(file.name))
   const name = all[0]?.webkitRelativePath.split('/')[0]?.trim().slice(0, 40)
-  if (all.length > MOST) failed.value = [{ why: `选了 ${all.length} 个文件，一批最多 ${MOST} 个。请分成几批上传。` }]
-  else if (all.length) void send(all, all.length > 1 ? `${name || `${all.length}份文书`} ${fullText(Date.now())}` : undefined)
+  if (all.length > MAX_FILES) failures.value = [{ why: `选了 ${all.length} 个文件，一批最多 ${MAX_FILES} 个。请分成几批上传。` }]
+  else if (all.length) void uploadFiles(all, all.length > 1 ? `${name || `${all.length}份文书`} ${fullText(Date.now())}` : undefined)
 }
 
-async function send(all: File[], batch?: string) {
-  failed.value = []
+async function uploadFiles(all: File[], batch?: string) {
+  failures.value = []
   if (batch) emit('batch', batch)
   for (const [done, file] of all.entries()) {
     progress.value = { done, total: all.length }
     const form = new FormData()
-    // Of a file that is too large, the server needs only enough to say so.
-    form.append('file', file.slice(0, LARGEST + 1), file.name)
+    // Truncates an oversized file: the server needs only enough bytes to report that it is too large.
+    form.append('file', file.slice(0, MAX_BYTES + 1), file.name)
     if (batch) form.append('batch', batch)
     try {
       const { id } = await call('POST', '/api/paper-checks/files', form)
       if (!batch) await router.push(`/paper-checks/${id}`)
     }
-    catch (thrown) { failed.value = [...failed.value, { file, batch, why: asProblem(thrown).message }] }
+    catch (thrown) { failures.value = [...failures.value, { file, batch, why: asProblem(thrown).message }] }
   }
   progress.value = undefined
 }
 </script>
 
 <template>
-  <div class="drop" @dragover.prevent @drop.prevent="begin($event.dataTransfer?.files)">
-    <input ref="files" type="file" class="only-read" multiple tabindex="-1" aria-hidden="true" @change="chosen(files)">
-    <input ref="folder" type="file" class="only-read" webkitdirectory tabindex="-1" aria-hidden="true" @change="chosen(folder)">
+  <div class="drop" @dragover.prevent @drop.prevent="startUpload($event.dataTransfer?.files)">
+    <input ref="files" type="file" class="only-read" multiple tabindex="-1" aria-hidden="true" @change="onFilesChosen(files)">
+    <input ref="folder" type="file" class="only-read" webkitdirectory tabindex="-1" aria-hidden="true" @change="onFilesChosen(folder)">
     <el-button type="primary" :loading="progress !== undefined" @click="files?.click()">上传文书</el-button>
     <el-button :disabled="progress !== undefined" @click="folder?.click()">上传整个文件夹</el-button>
-    <el-button @click="pasting = true">粘贴文字</el-button>
+    <el-button @click="isPasteOpen = true">粘贴文字</el-button>
     <span v-if="progress" role="status">正在核查第 {{ progress.done + 1 }} 份，共 {{ progress.total }} 份，请不要关闭本页</span>
     <span v-else class="hint">
-      处罚决定书或者事先告知书，在哪个系统制作的都可以。Word（.docx）、有文字的 PDF、OFD，不支持扫描件；每份不超过 20 MB，一批不超过 {{ MOST }} 份。
+      处罚决定书或者事先告知书，在哪个系统制作的都可以。Word（.docx）、有文字的 PDF、OFD，不支持扫描件；每份不超过 20 MB，一批不超过 {{ MAX_FILES }} 份。
     </span>
   </div>
-  <div v-if="failed.length" class="failed" role="alert">
-    <p v-for="({ file, why }, at) in failed.slice(0, 5)" :key="at"><b v-if="file">{{ plainText(file.name) }}：</b>{{ why }}</p>
-    <el-button v-if="unsent.length && !progress" size="small" @click="send(unsent.map(one => one.file!), unsent[0]!.batch)">
-      重传没有传上的 {{ unsent.length }} 份
+  <div v-if="failures.length" class="failed" role="alert">
+    <p v-for="({ file, why }, at) in failures.slice(0, 5)" :key="at"><b v-if="file">{{ plainText(file.name) }}：</b>{{ why }}</p>
+    <el-button v-if="unsentFiles.length && !progress" size="small" @click="uploadFiles(unsentFiles.map(one => one.file!), unsentFiles[0]!.batch)">
+      重传没有传上的 {{ unsentFiles.length }} 份
     </el-button>
   </div>
-  <RequestForm v-model:open="pasting" path="/api/paper-checks" title="粘贴文书" verb="核查" next="文字不出本局的服务器"
+  <RequestForm v-model:open="isPasteOpen" path="/api/paper-checks" title="粘贴文书" verb="核查" next="文字不出本局的服务器"
     @done="answer => router.push(`/paper-checks/${(answer as { id: string }).id}`)" />
 </template>
 

@@ -4,7 +4,7 @@ export type Check = Schemas['ReadPaperCheckView']
 export type Reading = Schemas['PaperReading']
 export type Finding = Schemas['PaperFinding']
 
-/** A finding with the number that it has in the text and in the list, and with what a person said of it. */
+/** A finding with its number in the text and in the list, and with the reviewer's assessment. */
 export interface Numbered { number: number, finding: Finding, review?: Schemas['FindingReview'] }
 
 export const numbered = (check: Check): Numbered[] =>
@@ -12,17 +12,17 @@ export const numbered = (check: Check): Numbered[] =>
 
 export const stands = (one: Numbered) => one.review?.confirmed !== false
 
-/** Words of the text, the gravest finding that marks them, and the findings whose marks or gaps end behind them. */
+/** A run of text, the gravest finding that marks it, and the findings whose marks or gaps end right after it. */
 export interface Piece { words: string, marked?: Numbered, ends: Numbered[], gaps: Numbered[] }
 
 /** The paragraphs of a text, each cut where a mark begins or ends. Marks may overlap and may run across paragraphs. */
 export function paragraphsOf(text: string, findings: Numbered[]): Piece[][] {
   const marks = findings.flatMap(one => one.finding.marks.map(mark => ({ ...mark, one })))
   const places = [...marks.flatMap(mark => [mark.start, mark.end]), ...findings.flatMap(one => one.finding.gap?.at ?? [])]
-  let from = 0
+  let lineStart = 0
   return text.split('\n').flatMap(line => {
-    const [start, end] = [from, from + line.length]
-    from = end + 1
+    const [start, end] = [lineStart, lineStart + line.length]
+    lineStart = end + 1
     const cuts = [...new Set([start, end, ...places.filter(place => place > start && place < end)])].sort((a, b) => a - b)
     const pieces = cuts.map((cut, at): Piece => ({
       words: text.slice(cuts[at - 1] ?? cut, cut),
@@ -34,7 +34,7 @@ export function paragraphsOf(text: string, findings: Numbered[]): Piece[][] {
   })
 }
 
-/** The days of a count, with days off that follow each other taken together. */
+/** Groups the days of a day count, merging consecutive days off. */
 export function daysOf(days: Schemas['DayInCount'][]) {
   const runs: { days: string[], count: number | null, note: string, wrong: boolean }[] = []
   for (const { day, count, note, wrong } of days) {

@@ -7,20 +7,20 @@ import type { CaseFileView } from '../ordinary/case'
 import { partyFaults, partyTyped } from '../ordinary/party'
 import PartyFields from '../ordinary/PartyFields.vue'
 
-/** 补正当事人信息. What is only completed holds at once; another kind or identity goes to a head. */
+/** 补正当事人信息. Filling in missing details takes effect at once; a change of kind or identity goes to a head for approval. */
 const props = defineProps<{ file: CaseFileView }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
 
-function begun() {
+function initialModel() {
   const [party, registered] = [partyTyped(props.file.case.party), partyTyped(props.file.registeredParty)]
   for (const key of ['creditCode', 'representative', 'address'] as const) party[key] ||= registered[key]
   return { party, position: props.file.case.party.post?.position ?? '', reason: '' }
 }
-const model = ref(begun())
-watch(open, now => { if (now) model.value = begun() })
+const model = ref(initialModel())
+watch(open, now => { if (now) model.value = initialModel() })
 const post = computed(() => props.file.case.party.post)
-const otherName = computed(() => props.file.registeredParty && props.file.registeredParty.name !== props.file.case.party.name)
+const nameDiffers = computed(() => props.file.registeredParty && props.file.registeredParty.name !== props.file.case.party.name)
 const next = computed(() => (props.file.case.state === 'filing' ? '' : '更改类别、代码或者证件号码的，须经局领导批准。')
   + (props.file.case.notice && !props.file.case.notice.receivedOn ? '尚未送达的事先告知书作废，须重新制作。' : '已送达的文书不变。'))
 
@@ -37,7 +37,7 @@ function save() {
   <ActionDialog v-model="model" v-model:open="open" wide title="补正当事人信息" verb="补正当事人信息" :next="next" :save="save"
     :check="now => partyFaults(now.party, '')" @done="emit('done')">
     <p v-if="file.partyChange" class="hint">已有一份更正申请等待审批。再次提交的以这一次为准；不作改动直接提交的，即撤回申请。</p>
-    <p v-if="otherName" class="hint">企业档案中的名称是“{{ file.registeredParty?.name }}”。</p>
+    <p v-if="nameDiffers" class="hint">企业档案中的名称是“{{ file.registeredParty?.name }}”。</p>
     <PartyFields v-model="model.party" at="" :only-person="!!post" />
     <FormField v-if="post" v-slot="{ id }" field="position" :label="`当时在${post.firm}的职务`" required>
       <el-input :id="id" v-model="model.position" maxlength="50" />

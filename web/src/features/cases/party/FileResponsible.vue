@@ -7,13 +7,13 @@ import type { CaseFileView } from '../ordinary/case'
 import { noResponsible, personTyped, responsibleFaults } from '../ordinary/party'
 import ResponsibleFields from '../ordinary/ResponsibleFields.vue'
 
-/** 双罚 from a running case. */
+/** 双罚: files a case against the responsible persons from an ongoing case. */
 const props = defineProps<{ file: CaseFileView }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
-const blank = () => ({ responsible: { ...noResponsible(), persons: [personTyped()] }, reason: '' })
-const model = ref(blank())
-watch(open, now => { if (now) model.value = blank() })
+const blankModel = () => ({ responsible: { ...noResponsible(), persons: [personTyped()] }, reason: '' })
+const model = ref(blankModel())
+watch(open, now => { if (now) model.value = blankModel() })
 const save = () => call('POST', `/api/cases/${props.file.case.id}/file-responsible`, {
   persons: model.value.responsible.persons, reason: model.value.reason, version: props.file.case.version,
 })

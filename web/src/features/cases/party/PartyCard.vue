@@ -9,15 +9,15 @@ import { kindOf } from '../ordinary/party'
 import CorrectParty from './CorrectParty.vue'
 import FileResponsible from './FileResponsible.vue'
 
-/** On the page of a case: a party that is not yet confirmed or waits for a head, and the cases of firm and responsible persons beside one another. */
+/** On the page of a case, shows a party that is unconfirmed or awaits a head's approval, and lists the linked cases of the firm and its responsible persons. */
 const props = defineProps<{ file: CaseFileView }>()
 const emit = defineEmits<{ done: [] }>()
 const load = useLoad(() => get(`/api/cases/${props.file.case.id}/linked`))
 watch(() => props.file.case.version, () => void load.reload())
 const party = computed(() => props.file.case.party)
 const may = (act: string) => props.file.next.some(next => next.act === act && !next.blocked)
-const unconfirmed = computed(() => !party.value.form && !props.file.case.decision && !props.file.daily && !!props.file.goal)
-const [correcting, filing] = [ref(false), ref(false)]
+const isUnconfirmed = computed(() => !party.value.form && !props.file.case.decision && !props.file.daily && !!props.file.goal)
+const [isCorrectOpen, isFilingOpen] = [ref(false), ref(false)]
 </script>
 
 <template>
@@ -27,9 +27,9 @@ const [correcting, filing] = [ref(false), ref(false)]
       {{ plainText(file.partyChange.party.described) }}。依据：{{ plainText(file.partyChange.reason) }}
     </p>
   </section>
-  <section v-else-if="unconfirmed" class="card note" aria-label="当事人类别">
+  <section v-else-if="isUnconfirmed" class="card note" aria-label="当事人类别">
     <p><b>当事人类别待确认。</b>现在按{{ party.kind === 'person' ? '公民' : '法人或者其他组织' }}办理，这是从档案或者笔录推定的；类别决定听证门槛和文书写法。</p>
-    <el-button v-if="may('correctParty')" size="small" @click="correcting = true">确认类别</el-button>
+    <el-button v-if="may('correctParty')" size="small" @click="isCorrectOpen = true">确认类别</el-button>
   </section>
   <section v-if="party.post || load.data.value?.cases.length || load.data.value?.provided.length" class="card linked" aria-label="双罚">
     <h2>单位和责任人员（双罚）</h2>
@@ -44,10 +44,10 @@ const [correcting, filing] = [ref(false), ref(false)]
       </li>
     </ul>
     <p v-if="load.data.value?.whyNot">不处罚责任人员的理由（{{ load.data.value.whyNot.byName }}）：{{ plainText(load.data.value.whyNot.reason) }}</p>
-    <p v-if="may('fileResponsible')"><el-button size="small" @click="filing = true">对责任人员立案</el-button></p>
+    <p v-if="may('fileResponsible')"><el-button size="small" @click="isFilingOpen = true">对责任人员立案</el-button></p>
   </section>
-  <CorrectParty v-if="unconfirmed" v-model:open="correcting" :file="file" @done="emit('done')" />
-  <FileResponsible v-if="may('fileResponsible')" v-model:open="filing" :file="file" @done="emit('done')" />
+  <CorrectParty v-if="isUnconfirmed" v-model:open="isCorrectOpen" :file="file" @done="emit('done')" />
+  <FileResponsible v-if="may('fileResponsible')" v-model:open="isFilingOpen" :file="file" @done="emit('done')" />
 </template>
 
 <style scoped>

@@ -3,8 +3,8 @@ import type { Known, OnCase } from '../ordinary/beside'
 import type { CaseFileView } from '../ordinary/case'
 import { kindOf } from '../ordinary/party'
 
-/** The head reads both parties and the officer's ground before he answers. */
-const compared = ({ case: { party }, partyChange: change }: CaseFileView): Known['about'] => change
+/** Shows the head the current party, the corrected party and the officer's reason before the head decides. */
+const compareParties = ({ case: { party }, partyChange: change }: CaseFileView): Known['about'] => change
   ? [['现在', `${kindOf(party)}：${party.described}`], ['更正为', `${kindOf(change.party)}：${change.party.described}`], [`依据（${change.byName}）`, change.reason]]
   : []
 
@@ -12,10 +12,10 @@ export default {
   aside: ['fileResponsible', 'forgoResponsible'],
   asks: {
     approvePartyChange: file => ({
-      fit: { reason: { label: '审批意见' } }, given: { reason: '同意更正。' }, about: compared(file),
+      fit: { reason: { label: '审批意见' } }, given: { reason: '同意更正。' }, about: compareParties(file),
       next: file.case.report ? '案件退回调查，按更正后的当事人重新审查、告知；尚未送达的告知书和责令改正决定书作废。' : '此后按更正后的当事人办理；不再适用的档次须重新选定。',
     }),
-    refusePartyChange: file => ({ about: compared(file), next: '当事人不变，案件照常办理。' }),
+    refusePartyChange: file => ({ about: compareParties(file), next: '当事人不变，案件照常办理。' }),
   },
   forms: {
     correctParty: defineAsyncComponent(() => import('./CorrectParty.vue')),

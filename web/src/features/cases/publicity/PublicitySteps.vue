@@ -5,10 +5,10 @@ import DeadlineTag from '@/ui/DeadlineTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 
-/** Among the next steps of a case: what is still to be published or withdrawn, by whom and until when. */
+/** Shown among the next steps of a case: the items still to be published or withdrawn, who is responsible and the deadline. */
 const props = defineProps<{ file: { case: { id: string, version: number, decision?: object | null }, undone: readonly unknown[] } }>()
-const decided = computed(() => Boolean(props.file.case.decision) || props.file.undone.length > 0)
-const load = useLoad(async () => (decided.value ? get(`/api/case-publicity/${props.file.case.id}`) : undefined))
+const isDecided = computed(() => Boolean(props.file.case.decision) || props.file.undone.length > 0)
+const load = useLoad(async () => (isDecided.value ? get(`/api/case-publicity/${props.file.case.id}`) : undefined))
 watch(() => props.file.case.version, () => void load.reload())
 useLive('cases', () => void load.reload())
 const steps = computed(() => (load.data.value?.lines ?? []).flatMap(({ next, path, title }) => (next ? [{ ...next, path, title }] : [])))

@@ -6,24 +6,24 @@ import { plainText } from '@/ui/format'
 
 export interface Bar {
   name: string
-  /** Said below the name. */
+  /** Text shown below the name. */
   about?: string
-  /** Null is no data; below nought the bar runs to the left. */
+  /** Null means no data. A negative value draws the bar to the left. */
   value: number | null
-  /** A paler bar behind it. */
+  /** The value of a paler bar behind the main bar. */
   behind?: number | null
   /** The value in words. */
   text?: string
-  /** Counts beside it, each of which opens its rows. */
+  /** Counts shown beside the bar. Each count opens the rows that it counts. */
   figures: readonly Schemas['Figure'][]
 }
 
 /** A chart of bars that reads as a table too. */
 const props = defineProps<{ bars: readonly Bar[], label: string, /** Heads of the value, where it is said, and of the figures. */ heads: readonly string[] }>()
-const ends = computed(() => props.bars.flatMap(bar => [bar.value ?? 0, bar.behind ?? 0]))
-const least = computed(() => Math.min(0, ...ends.value))
-const span = computed(() => Math.max(0, ...ends.value) - least.value || 1)
-const place = (value: number) => ({ left: `${100 * (Math.min(0, value) - least.value) / span.value}%`, width: `${100 * Math.abs(value) / span.value}%` })
+const barValues = computed(() => props.bars.flatMap(bar => [bar.value ?? 0, bar.behind ?? 0]))
+const minValue = computed(() => Math.min(0, ...barValues.value))
+const span = computed(() => Math.max(0, ...barValues.value) - minValue.value || 1)
+const barStyle = (value: number) => ({ left: `${100 * (Math.min(0, value) - minValue.value) / span.value}%`, width: `${100 * Math.abs(value) / span.value}%` })
 </script>
 
 <template>
@@ -33,7 +33,7 @@ const place = (value: number) => ({ left: `${100 * (Math.min(0, value) - least.v
       <tr v-for="bar in bars" :key="bar.name">
         <th scope="row">{{ plainText(bar.name) }}<small v-if="bar.about" :title="bar.about">{{ bar.about }}</small></th>
         <td class="plot" aria-hidden="true">
-          <div><i v-if="bar.behind" class="behind" :style="place(bar.behind)" /><i v-if="bar.value" :style="place(bar.value)" /></div>
+          <div><i v-if="bar.behind" class="behind" :style="barStyle(bar.behind)" /><i v-if="bar.value" :style="barStyle(bar.value)" /></div>
         </td>
         <td v-if="bar.text !== undefined">{{ bar.value === null ? '无数据' : bar.text }}</td>
         <td v-for="figure in bar.figures" :key="figure.title"><FigureLink :figure="figure" /></td>

@@ -7,17 +7,17 @@ import { blocksOf } from './links'
 
 type Link = Schemas['EvidenceLink']
 
-/** Evidence against the elements of the violation; an element without evidence is a gap. */
+/** A table of the evidence by the elements of the violation. An element without evidence is shown as a gap. */
 const props = defineProps<{ file: CaseFileView, editing?: boolean }>()
 const links = defineModel<Link[]>({ required: true })
 const blocks = computed(() => blocksOf(props.file))
 const evidence = computed(() => props.file.evidence.filter(one => !one.excluded))
 
-const has = (elementId: string, evidenceId: string) => links.value.some(one => one.elementId === elementId && one.evidenceId === evidenceId)
+const isLinked = (elementId: string, evidenceId: string) => links.value.some(one => one.elementId === elementId && one.evidenceId === evidenceId)
 const proofOf = (elementId: string) => props.file.elements.find(one => one.element.id === elementId)
-const fits = (elementId: string, evidenceId: string) => proofOf(elementId)?.fitting.includes(evidenceId)
-const count = (elementId: string) => links.value.filter(one => one.elementId === elementId).length
-function tick(elementId: string, evidenceId: string, on: boolean) {
+const canProve = (elementId: string, evidenceId: string) => proofOf(elementId)?.fitting.includes(evidenceId)
+const countLinks = (elementId: string) => links.value.filter(one => one.elementId === elementId).length
+function setLink(elementId: string, evidenceId: string, on: boolean) {
   links.value = on ? [...links.value, { elementId, evidenceId }] : links.value.filter(one => one.elementId !== elementId || one.evidenceId !== evidenceId)
 }
 </script>
@@ -29,7 +29,7 @@ function tick(elementId: string, evidenceId: string, on: boolean) {
       <thead>
         <tr>
           <th scope="col">证据</th>
-          <th v-for="element in elements" :key="element.id" scope="col" :title="`常用证据：${element.how}`" :class="{ gap: !count(element.id) }">
+          <th v-for="element in elements" :key="element.id" scope="col" :title="`常用证据：${element.how}`" :class="{ gap: !countLinks(element.id) }">
             {{ element.own }}<small v-if="editing">{{ element.accepts ? `只能是${element.accepts}` : element.how }}</small>
           </th>
         </tr>
@@ -37,20 +37,21 @@ function tick(elementId: string, evidenceId: string, on: boolean) {
       <tbody>
         <tr v-for="{ evidence: piece } in evidence" :key="piece.id">
           <th scope="row" :title="piece.proves">{{ piece.ordinal }}. {{ plainText(piece.name) }}</th>
-          <td v-for="element in elements" :key="element.id" :class="{ gap: !count(element.id) }">
+          <td v-for="element in elements" :key="element.id" :class="{ gap: !countLinks(element.id) }">
             <template v-if="editing">
-              <el-checkbox v-if="fits(element.id, piece.id)" :model-value="has(element.id, piece.id)" :aria-label="`${piece.name}证明${element.name}`"
-                @update:model-value="on => tick(element.id, piece.id, Boolean(on))" />
-              <small>{{ fits(element.id, piece.id) ? has(element.id, piece.id) ? proofOf(element.id)?.presumed[piece.id] : '' : '不能证明' }}</small>
+              <el-checkbox v-if="canProve(element.id, piece.id)" :model-value="isLinked(element.id, piece.id)" :aria-label="`${piece.name}证明${element.name}`"
+                @update:model-value="on => setLink(element.id, piece.id, Boolean(on))" />
+              <small>{{ canProve(element.id, piece.id) ? isLinked(element.id, piece.id) ? proofOf(element.id)?.presumed[piece.id] : '' : '不能证明' }}</small>
             </template>
-            <b v-else-if="has(element.id, piece.id)" class="proves">证明</b>
+            <b v-else-if="isLinked(element.id, piece.id)" class="proves">证明</b>
           </td>
         </tr>
       </tbody>
       <tfoot>
         <tr>
           <th scope="row">合计</th>
-          <td v-for="element in elements" :key="element.id" :class="{ gap: !count(element.id) }">{{ count(element.id) ? `${count(element.id)} 份` : '缺证据' }}</td>
+          <td v-for="element in elements" :key="element.id"
+            :class="{ gap: !countLinks(element.id) }">{{ countLinks(element.id) ? `${countLinks(element.id)} 份` : '缺证据' }}</td>
         </tr>
       </tfoot>
     </table>

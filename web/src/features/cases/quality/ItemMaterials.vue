@@ -6,7 +6,7 @@ import PaperSheet from '@/ui/PaperSheet.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
-/** What the file has for one item of the score sheet, to be read while it is scored. */
+/** The case file's materials for one item of the score sheet, shown while that item is scored. */
 const props = defineProps<{ held: Schemas['ItemOnFile'] }>()
 const papers = useLoad(() => Promise.all(props.held.materials.flatMap(({ paperId }) => (paperId ? [get(`/api/papers/${paperId}`)] : []))))
 watch(() => props.held, () => {

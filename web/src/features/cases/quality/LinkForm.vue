@@ -14,11 +14,11 @@ const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
 
 const model = ref<{ links: Schemas['EvidenceLink'][] }>({ links: [] })
-let seen = 0
-watch(open, now => { if (now) [seen, model.value] = [props.file.case.version, { links: linksOf(props.file.elements) }] }, { immediate: true })
+let openedVersion = 0
+watch(open, now => { if (now) [openedVersion, model.value] = [props.file.case.version, { links: linksOf(props.file.elements) }] }, { immediate: true })
 
 async function save() {
-  await call('POST', `/api/cases/${props.file.case.id}/link-evidence`, { version: seen, links: model.value.links })
+  await call('POST', `/api/cases/${props.file.case.id}/link-evidence`, { version: openedVersion, links: model.value.links })
   open.value = false
   emit('done')
 }

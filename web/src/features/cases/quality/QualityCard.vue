@@ -11,7 +11,7 @@ import type { CaseFileView } from '../ordinary/case'
 import ElementTable from './ElementTable.vue'
 import { linksOf } from './links'
 
-/** On the page of a case: what its file still lacks, the three systems, and which evidence proves what. */
+/** On the page of a case, shows what the case file still lacks, the three systems (三项制度), and which evidence proves which element. */
 const props = defineProps<{ file: CaseFileView }>()
 const router = useRouter()
 const load = useLoad(() => get(`/api/cases/${props.file.case.id}/quality`))
@@ -19,13 +19,13 @@ watch(() => props.file, () => void load.reload())
 
 const quality = computed(() => load.data.value)
 const findings = computed(() => quality.value?.completeness.checks.flatMap(check => check.findings) ?? [])
-const unfolded = ref(false)
-const show = inject(showPart)
+const isExpanded = ref(false)
+const revealPart = inject(showPart)
 
-function go(path: string) {
+function openPath(path: string) {
   const [page, part] = path.split('#')
-  unfolded.value ||= part === 'case-elements'
-  if (page === `/cases/${props.file.case.id}`) show?.(part)
+  isExpanded.value ||= part === 'case-elements'
+  if (page === `/cases/${props.file.case.id}`) revealPart?.(part)
   else void router.push(path)
 }
 </script>
@@ -45,10 +45,10 @@ function go(path: string) {
       <ul class="lines">
         <li v-for="(defect, at) in quality.defects" :key="`defect ${at}`">
           <StateTag :word="`疑似重大问题 第${defect.ordinal}项`" tone="bad" />
-          <a :href="defect.path" @click.prevent="go(defect.path)">{{ plainText(defect.sentence) }}</a>
+          <a :href="defect.path" @click.prevent="openPath(defect.path)">{{ plainText(defect.sentence) }}</a>
         </li>
         <li v-for="(finding, at) in findings" :key="at">
-          <StateTag word="待补" tone="near" /><a :href="finding.path" @click.prevent="go(finding.path)">{{ plainText(finding.sentence) }}</a>
+          <StateTag word="待补" tone="near" /><a :href="finding.path" @click.prevent="openPath(finding.path)">{{ plainText(finding.sentence) }}</a>
         </li>
         <li v-for="review in quality.reviews" :key="review.id">
           <StateTag v-bind="words.FileReviewState[review.state]" />
@@ -62,7 +62,7 @@ function go(path: string) {
         <template v-for="system in quality.systems" :key="system.name">
           <dt>{{ system.name }} <StateTag v-bind="words.SystemStanding[system.standing]" /></dt>
           <dd>
-            <a v-for="(ground, at) in system.grounds" :key="at" :href="ground.path" :class="ground.standing" @click.prevent="go(ground.path)">
+            <a v-for="(ground, at) in system.grounds" :key="at" :href="ground.path" :class="ground.standing" @click.prevent="openPath(ground.path)">
               {{ plainText(ground.sentence) }}
             </a>
           </dd>
@@ -70,8 +70,8 @@ function go(path: string) {
       </dl>
     </div>
     <div id="case-elements" class="elements">
-      <button type="button" class="as-link" :aria-expanded="unfolded" @click="unfolded = !unfolded">{{ unfolded ? '收起' : '展开' }}要件与证据对照表</button>
-      <ElementTable v-if="unfolded" :model-value="linksOf(file.elements)" :file="file" />
+      <button type="button" class="as-link" :aria-expanded="isExpanded" @click="isExpanded = !isExpanded">{{ isExpanded ? '收起' : '展开' }}要件与证据对照表</button>
+      <ElementTable v-if="isExpanded" :model-value="linksOf(file.elements)" :file="file" />
     </div>
   </section>
   <p v-else-if="load.problem.value" id="case-quality" class="card hint">案卷完备度没有读出：{{ load.problem.value.title }}</p>

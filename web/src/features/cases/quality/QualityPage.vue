@@ -17,25 +17,25 @@ import BarRows from './BarRows.vue'
 import { newRound } from './round'
 import ScoreChart from './ScoreChart.vue'
 
-/** 案件质量: how the cases of an area and some days were handled. */
+/** 案件质量: how the cases of an area were handled in a period. */
 const router = useRouter()
 const divisions = useDivisions()
-const chosen = useAddress(usualDays())
-const asked = computed(() => ({ ...divisions.scope, ...chosen }))
-const load = useLoad(() => get('/api/case-quality', asked.value))
-watch(asked, () => void load.reload())
+const period = useAddress(usualDays())
+const query = computed(() => ({ ...divisions.scope, ...period }))
+const load = useLoad(() => get('/api/case-quality', query.value))
+watch(query, () => void load.reload())
 useLive('case-tallies', () => void load.reload())
 
-const counted = (figures: readonly Schemas['Figure'][]) => figures.map(figure => ({ name: figure.title, value: figure.value, figures: [figure] }))
-const signed = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : ''}${percent}%`
+const toBars = (figures: readonly Schemas['Figure'][]) => figures.map(figure => ({ name: figure.title, value: figure.value, figures: [figure] }))
+const signedPercent = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : ''}${percent}%`
 </script>
 
 <template>
   <div class="quality">
     <header>
       <PageTitle />
-      <DayRange v-model:from="chosen.from" v-model:to="chosen.to" />
-      <el-button @click="perform(() => download('/api/case-quality/export', asked), '已导出')">导出</el-button>
+      <DayRange v-model:from="period.from" v-model:to="period.to" />
+      <el-button @click="perform(() => download('/api/case-quality/export', query), '已导出')">导出</el-button>
       <RequestButton path="/api/review-rounds" word="发起评查" permission="scoreFiles" v-bind="newRound"
         @done="answer => router.push(`/review-rounds/${(answer as Schemas['SealRoundSealedRound']).id}`)" />
     </header>
@@ -77,19 +77,20 @@ const signed = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : ''}${pe
             <h2>裁量偏离度 <small>决定的罚款与裁量表的建议数额相比</small></h2>
             <p v-if="!data.weighing[0]?.decisions.value" class="hint">这段时间没有按裁量表算出建议数额的罚款决定。</p>
             <template v-else>
-              <BarRows label="偏离的分布" :heads="['决定']" :bars="counted(data.deviations)" />
+              <BarRows label="偏离的分布" :heads="['决定']" :bars="toBars(data.deviations)" />
               <BarRows label="各县区平均偏离" :heads="['平均偏离', '决定']" class="below"
-                :bars="data.weighing.map(row => ({ name: row.name, value: row.meanPercent, text: signed(row.meanPercent), figures: [row.decisions] }))" />
+                :bars="data.weighing.map(row => ({ name: row.name, value: row.meanPercent, text: signedPercent(row.meanPercent),
+                figures: [row.decisions] }))" />
             </template>
           </section>
           <section class="card">
             <h2>案卷评查 <small>按抽取日期</small><RouterLink to="/file-reviews">全部案卷 ›</RouterLink></h2>
-            <ScoreChart :asked="asked" />
+            <ScoreChart :asked="query" />
           </section>
           <section class="card">
             <h2>被纠正的决定 <small>变更、撤销、确认违法或者无效，按原因</small><RouterLink to="/undone-decisions">全部 ›</RouterLink></h2>
             <p v-if="!data.undone.length" class="hint">这段时间没有这样的记录。</p>
-            <BarRows v-else label="被纠正的原因" :heads="['决定']" :bars="counted(data.undone)" />
+            <BarRows v-else label="被纠正的原因" :heads="['决定']" :bars="toBars(data.undone)" />
           </section>
         </div>
         <p class="hint">作出决定和结案后随即计入，其他变动每5分钟更新。</p>

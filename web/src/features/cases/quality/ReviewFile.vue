@@ -13,7 +13,7 @@ import ScoringTable from './ScoringTable.vue'
 
 const id = String(useRoute().params.id)
 const sheet = useLoad(() => get(`/api/file-reviews/${id}/sheet`))
-const scoring = ref(false)
+const isScoringOpen = ref(false)
 const version = ref(0)
 </script>
 
@@ -25,7 +25,7 @@ const version = ref(0)
       ['案卷类型', words.DossierKind[review.kind].word], ['评查批次', review.roundNumber], ['得分', review.scoring?.score], ['算式', review.scoring?.working],
       ['评查人', review.scoring?.byName], ['评分时间', review.scoring && minuteText(review.scoring.at)],
     ]"
-    @act="(_, file) => { version = file.version; scoring = true }">
+    @act="(_, file) => { version = file.version; isScoringOpen = true }">
     <LoadState :load="sheet">
       <template #default="{ data }">
         <div class="review">
@@ -42,8 +42,8 @@ const version = ref(0)
             <details v-if="one.upheld"><summary>原评分（{{ one.against.byName }}）</summary><ScoringTable :scoring="one.against" :sheet="data" /></details>
           </section>
         </div>
-        <FormDrawer v-slot="{ close }" v-model="scoring" :title="`评分：${thing.caseNumber}`" :width="1360">
-          <ScoreForm :id="id" :version="version" :sheet="data" @cancel="close" @done="scoring = false; reload()" />
+        <FormDrawer v-slot="{ close }" v-model="isScoringOpen" :title="`评分：${thing.caseNumber}`" :width="1360">
+          <ScoreForm :id="id" :version="version" :sheet="data" @cancel="close" @done="isScoringOpen = false; reload()" />
         </FormDrawer>
       </template>
     </LoadState>

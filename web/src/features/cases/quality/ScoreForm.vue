@@ -7,40 +7,41 @@ import FormPage from '@/ui/FormPage.vue'
 import { plainText } from '@/ui/format'
 import ItemMaterials from './ItemMaterials.vue'
 
-/** 评分: item by item, with the material of the item in hand beside it. Nothing is given by itself. */
+/** 评分: scores item by item, with the current item's material alongside. No points are awarded automatically. */
 const props = defineProps<{ id: string, version: number, sheet: Schemas['ReadScoreSheetView'] }>()
 const emit = defineEmits<{ done: [], cancel: [] }>()
 
 const items = props.sheet.items.filter(one => one.present || one.item.absent !== 'skip')
-const seen = [...new Set(props.sheet.found.map(one => one.ordinal))]
+const flagged = [...new Set(props.sheet.found.map(one => one.ordinal))]
 const model = ref({
   marks: items.map(({ item }) => ({ item: item.name, points: null as number | null, waived: null as number | null, note: '' })),
   deductions: [] as number[],
-  /** By ordinal; for what a rule saw, whether the reviewer holds it to be one. */
+  /** Keyed by ordinal: whether the reviewer confirms a major defect that a rule detected. */
   verdicts: {} as Record<number, boolean | undefined>,
   others: [] as number[],
   reasons: {} as Record<number, string | undefined>,
 })
-const current = ref(0)
-const open = computed(() => [...seen, ...model.value.others])
+const currentIndex = ref(0)
+const listedDefects = computed(() => [...flagged, ...model.value.others])
 const textOf = (ordinal: number) => props.sheet.defects.find(one => one.ordinal === ordinal)?.text
 const groups = [...new Set(props.sheet.deductions.map(one => one.group))]
 
 function check(): Record<string, string[] | undefined> {
-  const silent = open.value.find(ordinal => !model.value.reasons[ordinal]?.trim() || (seen.includes(ordinal) && model.value.verdicts[ordinal] === undefined))
-  return silent === undefined ? {} : { defects: [`第${silent}项请作出认定并说明理由。`] }
+  const unanswered = listedDefects.value.find(ordinal => !model.value.reasons[ordinal]?.trim()
+    || (flagged.includes(ordinal) && model.value.verdicts[ordinal] === undefined))
+  return unanswered === undefined ? {} : { defects: [`第${unanswered}项请作出认定并说明理由。`] }
 }
 
 async function save() {
   const { marks, deductions, verdicts, reasons } = model.value
-  const said = (fatal: boolean) =>
-    open.value.filter(ordinal => (verdicts[ordinal] ?? true) === fatal).map(ordinal => ({ ordinal, reason: reasons[ordinal] ?? '' }))
+  const defectsJudged = (fatal: boolean) =>
+    listedDefects.value.filter(ordinal => (verdicts[ordinal] ?? true) === fatal).map(ordinal => ({ ordinal, reason: reasons[ordinal] ?? '' }))
   await call('POST', `/api/file-reviews/${props.id}/score`, {
     version: props.version,
     marks: marks.filter(mark => mark.points !== null || mark.waived).map(mark => ({ ...mark, points: mark.points ?? 0, waived: mark.waived ?? 0 })),
     deductions,
-    defects: said(true),
-    dismissed: said(false),
+    defects: defectsJudged(true),
+    dismissed: defectsJudged(false),
   })
   emit('done')
 }
@@ -50,29 +51,29 @@ async function save() {
   <div class="beside">
     <FormPage v-model="model" :name="`score-${id}-${version}`" verb="提交评分" next="认定重大问题的评为0分，可以不再逐项打分。" :save="save" :check="check"
       @cancel="emit('cancel')">
-      <FormField v-slot="{ id: field }" field="defects" label="合法性评查：重大问题" :hint="seen.length ? undefined : '规则没有发现重大问题；事实认定和法律适用仍须阅卷判断。'">
+      <FormField v-slot="{ id: field }" field="defects" label="合法性评查：重大问题" :hint="flagged.length ? undefined : '规则没有发现重大问题；事实认定和法律适用仍须阅卷判断。'">
         <el-select :id="field" v-model="model.others" multiple filterable placeholder="阅卷发现的其他重大问题">
-          <el-option v-for="one in sheet.defects.filter(each => !seen.includes(each.ordinal))" :key="one.ordinal" :value="one.ordinal"
+          <el-option v-for="one in sheet.defects.filter(each => !flagged.includes(each.ordinal))" :key="one.ordinal" :value="one.ordinal"
             :label="`${one.ordinal}. ${one.text}`" />
         </el-select>
-        <div v-for="ordinal in open" :key="ordinal" class="defect">
+        <div v-for="ordinal in listedDefects" :key="ordinal" class="defect">
           <b>第{{ ordinal }}项 {{ textOf(ordinal) }}</b>
           <a v-for="(one, at) in sheet.found.filter(each => each.ordinal === ordinal)" :key="at" :href="one.path" target="_blank" rel="noopener">
             规则发现：{{ plainText(one.sentence) }}
           </a>
-          <el-radio-group v-if="seen.includes(ordinal)" v-model="model.verdicts[ordinal]" :aria-label="`第${ordinal}项的认定`">
+          <el-radio-group v-if="flagged.includes(ordinal)" v-model="model.verdicts[ordinal]" :aria-label="`第${ordinal}项的认定`">
             <el-radio :value="true">属于重大问题</el-radio><el-radio :value="false">不属于</el-radio>
           </el-radio-group>
           <el-input v-model="model.reasons[ordinal]" type="textarea" :rows="2" maxlength="1000" placeholder="具体理由" :aria-label="`第${ordinal}项的理由`" />
         </div>
       </FormField>
       <FormField field="marks" label="规范性评查：各类文书" hint="点一项，右侧显示它的材料。案情不涉及的内容记入“不涉及”，不计入标准分。">
-        <div v-for="({ item, present }, at) in items" :key="item.name" class="item" :class="{ current: at === current }" @focusin="current = at">
+        <div v-for="({ item, present }, at) in items" :key="item.name" class="item" :class="{ current: at === currentIndex }" @focusin="currentIndex = at">
           <p class="head">
-            <button type="button" class="as-link" @click="current = at">{{ item.name }}</button><span class="hint">{{ item.worth }} 分</span>
+            <button type="button" class="as-link" @click="currentIndex = at">{{ item.name }}</button><span class="hint">{{ item.worth }} 分</span>
             <span v-if="!present" class="lacks">{{ item.absent === 'zero' ? '案卷中没有，得0分' : '案卷中没有' }}</span>
           </p>
-          <ul v-if="at === current"><li v-for="one in item.criteria" :key="one.text">{{ one.text }}（{{ one.worth }}）</li></ul>
+          <ul v-if="at === currentIndex"><li v-for="one in item.criteria" :key="one.text">{{ one.text }}（{{ one.worth }}）</li></ul>
           <p v-if="present || item.absent !== 'zero'" class="mark">
             <el-input-number v-model="model.marks[at]!.points" :min="0" :max="present ? item.worth : 0" :controls="false" placeholder="得分"
               :aria-label="`${item.name}得分`" />
@@ -90,7 +91,7 @@ async function save() {
         </el-checkbox-group>
       </FormField>
     </FormPage>
-    <ItemMaterials v-if="items[current]" :held="items[current]!" />
+    <ItemMaterials v-if="items[currentIndex]" :held="items[currentIndex]!" />
   </div>
 </template>
 

@@ -2,7 +2,7 @@
 import type { Schemas } from '@/api/served'
 import { plainText } from '@/ui/format'
 
-/** A scoring as it was given. */
+/** Shows a submitted scoring. */
 const props = defineProps<{ scoring: Schemas['FileScoring'], sheet: Schemas['ReadScoreSheetView'] }>()
 const markOf = (name: string) => props.scoring.marks.find(mark => mark.item === name)
 const textOf = (ordinal: number) => props.sheet.defects.find(one => one.ordinal === ordinal)?.text

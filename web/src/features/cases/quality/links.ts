@@ -1,11 +1,11 @@
 import type { Schemas } from '@/api/served'
 import { ordinalOf } from '../ordinary/violations'
 
-/** The ticks of the table of elements and evidence. */
+/** The links that are ticked in the table of elements and evidence. */
 export const linksOf = (proofs: readonly Schemas['ElementProof'][]): Schemas['EvidenceLink'][] =>
   proofs.flatMap(({ element, evidenceIds }) => evidenceIds.map(evidenceId => ({ elementId: element.id, evidenceId })))
 
-/** The elements of each violation apart, under their own names; a single violation needs no title. */
+/** Groups the elements by violation, with names that omit the violation's ordinal. A single violation needs no title. */
 export const blocksOf = ({ violations, elements }: {
   violations: readonly { number: number, causeName: string }[], elements: readonly Pick<Schemas['ElementProof'], 'element'>[]
 }) => violations.map(({ number, causeName }) => ({

@@ -3,7 +3,7 @@ import { words } from '@/api/words'
 import { plainText } from '@/ui/format'
 import { penaltyText, type CaseFileView } from '../ordinary/case'
 
-/** The decisions of a case that no longer stand as they were made. */
+/** The decisions of a case that were changed or revoked after they were made. */
 defineProps<{ file: Pick<CaseFileView, 'undone'> }>()
 </script>
 

@@ -18,7 +18,7 @@ import { yuan } from '../ordinary/case'
 import { partyFaults, partyTyped } from '../ordinary/party'
 import PartyFields from '../ordinary/PartyFields.vue'
 
-/** 简易程序: the steps on the spot, in their order. */
+/** 简易程序: the steps of an on-the-spot penalty, in order. */
 const router = useRouter()
 const page = usePage(() => '当场处罚')
 const path = `/api/clues/${page.param('clue')}/spot-penalty` as const
@@ -31,15 +31,15 @@ const model = ref({
 const load = useLoad(() => get(path, model.value.actTo ? { actTo: model.value.actTo } : {}))
 watch(() => model.value.actTo, day => { if (day && (day !== load.data.value?.clue.actTo || load.loading.value)) void load.reload() })
 watch(load.data, (draft, before) => {
-  // A later answer brings the bases of another day and must not undo what was typed.
+  // A later response brings the legal bases for another day and must not overwrite the user's input.
   if (!draft || before) return
   model.value.actTo = draft.clue.actTo
   model.value.facts = draft.clue.facts
   model.value.secondOfficerId = draft.colleagues.find(one => draft.clue.officers.some(crew => crew.personId === one.personId))?.personId ?? ''
   model.value.party = partyTyped(draft.clue.party)
 })
-const citizen = computed(() => model.value.party.form === 'naturalPerson' || model.value.party.form === 'individualBusiness')
-const most = computed(() => (citizen.value ? load.data.value?.limits.person : load.data.value?.limits.organisation) ?? 0)
+const isCitizen = computed(() => model.value.party.form === 'naturalPerson' || model.value.party.form === 'individualBusiness')
+const fineLimit = computed(() => (isCitizen.value ? load.data.value?.limits.person : load.data.value?.limits.organisation) ?? 0)
 
 const check = ({ party, cause, actTo }: typeof model.value) => ({
   ...partyFaults(party), actTo: actTo ? undefined : ['请填写违法行为终了日'],
@@ -47,21 +47,21 @@ const check = ({ party, cause, actTo }: typeof model.value) => ({
 })
 
 /** The party may have been fined for this act already. */
-const twice = ref(false)
-let made = ''
+const mayBeFinedTwice = ref(false)
+let penaltyId = ''
 async function save() {
   const { cause, fine, ground, receiptNo, note, landsOn, ...rest } = model.value
-  made = (await call('POST', path, {
+  penaltyId = (await call('POST', path, {
     ...rest, fine: fine ?? null, basisKey: cause.tier || null,
     cash: fine && ground ? { ground, receiptNo, note, landsOn: ground === 'remote' ? landsOn : null } : null,
   }).catch((thrown: unknown) => {
-    twice.value ||= ['act-twice', 'act-maybe-twice'].includes(asProblem(thrown).code)
+    mayBeFinedTwice.value ||= ['act-twice', 'act-maybe-twice'].includes(asProblem(thrown).code)
     throw thrown
   })).id
 }
-async function show() {
+async function openPenalty() {
   await load.reload()
-  await router.push(`/spot-penalties/${made}`)
+  await router.push(`/spot-penalties/${penaltyId}`)
 }
 </script>
 
@@ -71,7 +71,7 @@ async function show() {
       <p v-if="data.penaltyId" class="card">这条线索已经当场处罚。<RouterLink :to="`/spot-penalties/${data.penaltyId}`">打开决定</RouterLink></p>
       <p v-else-if="data.tooLate" class="card">{{ data.tooLate }}<RouterLink :to="`/clues/${data.clue.clueId}`">打开线索</RouterLink></p>
       <FormPage v-else v-model="model" :name="`on-spot-${data.clue.clueId}`" :title="`当场处罚：${plainText(data.clue.party.name)}`" verb="作出决定"
-        next="生成有编号的决定书和笔录，请当场打印、签名并交付。" :save="save" :check="check" @saved="show" @cancel="page.close()">
+        next="生成有编号的决定书和笔录，请当场打印、签名并交付。" :save="save" :check="check" @saved="openPenalty" @cancel="page.close()">
         <FormField v-slot="{ id }" field="secondOfficerId" label="另一名执法人员" required>
           <el-select :id="id" v-model="model.secondOfficerId" filterable placeholder="请选择">
             <el-option v-for="one in data.colleagues" :key="one.personId" :value="one.personId" :label="`${one.name}（${one.certificate}）`" />
@@ -99,12 +99,12 @@ async function show() {
             </template>
           </CausePicker>
         </FormField>
-        <FormField v-slot="{ id }" field="fine" label="处罚" required :hint="`当场罚款不超过 ${yuan(most)}`">
+        <FormField v-slot="{ id }" field="fine" label="处罚" required :hint="`当场罚款不超过 ${yuan(fineLimit)}`">
           <p class="line">
             罚款 <el-input-number :id="id" v-model="model.fine" :controls="false" /> 元 <el-checkbox v-model="model.warning">警告</el-checkbox>
           </p>
         </FormField>
-        <FormField v-if="twice || model.anotherAct" v-slot="{ id }" field="anotherAct" label="不是同一违法行为的理由" required>
+        <FormField v-if="mayBeFinedTwice || model.anotherAct" v-slot="{ id }" field="anotherAct" label="不是同一违法行为的理由" required>
           <el-input :id="id" v-model="model.anotherAct" type="textarea" :rows="2" maxlength="500" />
         </FormField>
         <FormField v-slot="{ id }" field="rightsTold" label="告知" required>

@@ -22,7 +22,7 @@ const page = useTemplateRef<{ reload: () => Promise<void> }>('page')
 const load = useLoad(() => get(`/api/spot-penalties/${id}/account`))
 const parts = load.data
 useLive('cases', () => void load.reload())
-const planning = ref(false)
+const isPlanOpen = ref(false)
 const reload = () => Promise.all([load.reload(), page.value?.reload()])
 const facts = (it: Spot) => [
   ['处罚', penaltyOf(it)], ['决定时间', minuteText(it.decidedAt)], ['执法人员', officersOf(it)], ['地点', it.place], ['违法事实', it.facts],
@@ -35,7 +35,7 @@ const facts = (it: Spot) => [
 <template>
   <WorkflowPage ref="page" v-slot="{ thing }" :path="`/api/spot-penalties/${id}`" topic="cases" :title="it => it.number" :subtitle="it => it.partyName"
     :facts="facts" :state="it => words.SpotState[it.state]" :due="it => it.dueAt ?? undefined"
-    :given="it => ({ on: today(), principal: parts?.account.debt?.principal ?? it.fine })" own-papers :own-forms="['approveDeferral']" @act="planning = true">
+    :given="it => ({ on: today(), principal: parts?.account.debt?.principal ?? it.fine })" own-papers :own-forms="['approveDeferral']" @act="isPlanOpen = true">
     <div class="parts">
       <p>来源线索：<RouterLink :to="`/clues/${thing.clueId}`">{{ thing.clueNumber }}</RouterLink></p>
       <VolumePackages v-if="thing.state === 'closed' || thing.state === 'revoked'" :case-id="id" brief />
@@ -47,7 +47,7 @@ const facts = (it: Spot) => [
         <SpotPapers :id="id" :papers="parts.papers" :version="parts.version" @done="reload()" />
         <ClockTable :clocks="parts.clocks" />
         <CasePublicity :file="{ case: { id, version: parts.version } }" />
-        <DeferralPlan v-model:open="planning" :at="`/api/spot-penalties/${id}`" :version="parts.version" :debt="parts.account.debt"
+        <DeferralPlan v-model:open="isPlanOpen" :at="`/api/spot-penalties/${id}`" :version="parts.version" :debt="parts.account.debt"
           @done="reload()" />
       </template>
     </div>

@@ -7,18 +7,18 @@ import type { PaperRow } from '../ordinary/case'
 import { paperAsking } from '../ordinary/paperAsking'
 import PaperTable from '../ordinary/PaperTable.vue'
 
-/** The papers of a penalty on the spot. Those that follow the decision are served with the form of cases, one at a time. */
+/** The papers of an on-the-spot penalty. Papers issued after the decision are served one at a time, with the form used for cases. */
 const props = defineProps<{ id: string, papers: readonly PaperRow[], version: number }>()
 const emit = defineEmits<{ done: [] }>()
 const open = ref(false)
-const asking = shallowRef<FormOptions & { title: string }>()
-function serve(next: NextAction, paper: PaperRow) {
-  asking.value = { title: next.word, ...paperAsking(next, `/api/spot-penalties/${props.id}`, paper, props.papers.filter(one => one.service)) }
+const serviceForm = shallowRef<FormOptions & { title: string }>()
+function openServiceForm(next: NextAction, paper: PaperRow) {
+  serviceForm.value = { title: next.word, ...paperAsking(next, `/api/spot-penalties/${props.id}`, paper, props.papers.filter(one => one.service)) }
   open.value = true
 }
 </script>
 
 <template>
-  <PaperTable :papers="papers" @act="serve" />
-  <RequestForm v-if="asking" v-model:open="open" v-bind="asking" :along="{ version }" tells @done="emit('done')" @stale="emit('done')" />
+  <PaperTable :papers="papers" @act="openServiceForm" />
+  <RequestForm v-if="serviceForm" v-model:open="open" v-bind="serviceForm" :along="{ version }" tells @done="emit('done')" @stale="emit('done')" />
 </template>

@@ -11,12 +11,12 @@ import { useLoad } from '@/ui/useLoad'
 
 type Series = Schemas['NumberSeriesSeries']
 
-/** Each series of the agency in this year: how far it has come, whether a number is missing, and its form. */
+/** Lists the agency's number series for this year, each with its latest number, any missing numbers, and its format. */
 const session = useSession()
 const load = useLoad(() => get('/api/paper-numbers/series'))
 const open = ref(false)
-const changed = shallowRef<Series>()
-const change = (one: Series) => { [changed.value, open.value] = [one, true] }
+const editedSeries = shallowRef<Series>()
+const editSeries = (one: Series) => { [editedSeries.value, open.value] = [one, true] }
 </script>
 
 <template>
@@ -34,7 +34,7 @@ const change = (one: Series) => { [changed.value, open.value] = [one, true] }
           <tbody>
             <tr v-for="one in data" :key="one.kind">
               <td><RouterLink :to="{ path: '/paper-numbers', query: { kind: one.kind } }">{{ one.papers }}</RouterLink></td>
-              <td>{{ one.next }} <button v-if="session.may('legalReview')" type="button" class="as-link" @click="change(one)">修改</button></td>
+              <td>{{ one.next }} <button v-if="session.may('legalReview')" type="button" class="as-link" @click="editSeries(one)">修改</button></td>
               <td>{{ one.last }}</td>
               <td>{{ one.cancelled }}</td>
               <td><StateTag v-if="one.missing" :word="`缺 ${one.missing} 个`" tone="bad" /><template v-else>{{ one.last ? '没有缺号' : '尚未编号' }}</template></td>
@@ -42,8 +42,8 @@ const change = (one: Series) => { [changed.value, open.value] = [one, true] }
           </tbody>
         </table>
       </div>
-      <RequestForm v-if="changed" v-model:open="open" path="/api/paper-numbers/series" :title="`${changed.papers}的文号`" verb="保存"
-        :given="{ lead: changed.lead, padded: changed.padded }" :along="{ kind: changed.kind }" @done="load.reload()" />
+      <RequestForm v-if="editedSeries" v-model:open="open" path="/api/paper-numbers/series" :title="`${editedSeries.papers}的文号`" verb="保存"
+        :given="{ lead: editedSeries.lead, padded: editedSeries.padded }" :along="{ kind: editedSeries.kind }" @done="load.reload()" />
     </template>
   </LoadState>
 </template>

@@ -20,28 +20,28 @@ type Edition = Schemas['ReadTemplatesEdition']
 const router = useRouter()
 const load = useLoad(() => get('/api/paper-templates'))
 const code = ref('ALL')
-const sought = ref('')
+const searchText = ref('')
 const faults = ref<string[]>([])
-/** Counts uploads, so that the same file can be chosen again once it is mended. */
-const tries = ref(0)
-const read = ref<string>()
+/** Counts uploads, so that the same file can be chosen again after it is corrected. */
+const uploadCount = ref(0)
+const viewedId = ref<string>()
 const kinds = computed(() => load.data.value?.kinds ?? [])
 const kind = computed(() => kinds.value.find(one => one.code === code.value))
-const shown = computed(() => kind.value?.editions.find(one => one.id === read.value) ?? kind.value?.editions[0])
-const sample = useLoad(async () => shown.value && await get(`/api/paper-templates/${shown.value.id}/sample`), false)
-watch(() => shown.value?.id, () => void sample.reload())
+const shownEdition = computed(() => kind.value?.editions.find(one => one.id === viewedId.value) ?? kind.value?.editions[0])
+const sample = useLoad(async () => shownEdition.value && await get(`/api/paper-templates/${shownEdition.value.id}/sample`), false)
+watch(() => shownEdition.value?.id, () => void sample.reload())
 watch(code, () => { faults.value = [] })
 
-const inForce = (one?: Kind) => one?.editions.find(edition => edition.inForce)
-const stateOf = (one: Kind) => inForce(one) ? `第${inForce(one)!.number}版` : inForce(kinds.value[0]) ? '通用模板' : '内置'
-const written = (name: string) => `{{${name}}}`
+const editionInForce = (one?: Kind) => one?.editions.find(edition => edition.inForce)
+const stateOf = (one: Kind) => editionInForce(one) ? `第${editionInForce(one)!.number}版` : editionInForce(kinds.value[0]) ? '通用模板' : '内置'
+const placeholderOf = (name: string) => `{{${name}}}`
 
 async function upload(file: File) {
   const form = new FormData()
   form.append('file', file)
   faults.value = []
   try {
-    read.value = (await call('POST', `/api/paper-templates/kinds/${code.value}`, form)).id
+    viewedId.value = (await call('POST', `/api/paper-templates/kinds/${code.value}`, form)).id
     showSuccess('模板没有问题。请核对样张，再启用。')
     await load.reload()
   }
@@ -49,10 +49,10 @@ async function upload(file: File) {
     const problem = asProblem(thrown)
     faults.value = [...problem.errors.file ?? [problem.title]]
   }
-  tries.value++
+  uploadCount.value++
 }
 
-async function put(edition: Edition) {
+async function toggleEdition(edition: Edition) {
   const verb = edition.inForce ? '停用' : '启用'
   if (!await confirmAction(`${verb}第${edition.number}版只影响此后制作的文书，已经制作的文书不变。`, verb)) return
   await perform(() => edition.inForce ? call('POST', `/api/paper-templates/${edition.id}/retire`) : call('POST', `/api/paper-templates/${edition.id}/enact`),
@@ -70,8 +70,8 @@ async function put(edition: Edition) {
       </header>
       <div v-if="kind" class="desk">
         <nav class="card" aria-label="文书种类">
-          <el-input v-model="sought" clearable placeholder="查找文书" aria-label="查找文书" />
-          <button v-for="one in kinds.filter(each => each.name.includes(sought))" :key="one.code" type="button" :aria-pressed="one.code === code"
+          <el-input v-model="searchText" clearable placeholder="查找文书" aria-label="查找文书" />
+          <button v-for="one in kinds.filter(each => each.name.includes(searchText))" :key="one.code" type="button" :aria-pressed="one.code === code"
             @click="code = one.code">
             {{ one.name }}<span class="hint">{{ stateOf(one) }}</span>
           </button>
@@ -82,10 +82,10 @@ async function put(edition: Edition) {
             <li><el-button size="small" @click="perform(() => download(`/api/paper-templates/kinds/${code}/docx`))">下载现行模板</el-button></li>
             <li>
               用 Word 或者 WPS 修改版头、字体、页边距、页眉页脚和固定文字，另存为 .docx。每页左上角留给核验码。
-              <p>单独成段、不能删去：<code v-for="name in kind.sections" :key="name">{{ written(name) }}</code></p>
-              <p>可写在句中，前三个须在首部：<code v-for="name in kind.words" :key="name">{{ written(name) }}</code></p>
+              <p>单独成段、不能删去：<code v-for="name in kind.sections" :key="name">{{ placeholderOf(name) }}</code></p>
+              <p>可写在句中，前三个须在首部：<code v-for="name in kind.words" :key="name">{{ placeholderOf(name) }}</code></p>
             </li>
-            <li>上传，不超过 2 MB <FileChoice id="template-file" :key="tries" accept=".docx,.doc,.wps,.docm" @chosen="upload" /></li>
+            <li>上传，不超过 2 MB <FileChoice id="template-file" :key="uploadCount" accept=".docx,.doc,.wps,.docm" @chosen="upload" /></li>
           </ol>
           <div v-if="faults.length" class="faults" role="alert">
             <b>没有保存，请修改后再上传：</b>
@@ -96,7 +96,7 @@ async function put(edition: Edition) {
             <thead><tr><th scope="col">版本</th><th scope="col">上传</th><th scope="col">状态</th><th scope="col">操作</th></tr></thead>
             <tbody>
               <tr v-for="edition in kind.editions" :key="edition.id">
-                <td><button type="button" class="as-link" @click="read = edition.id">第{{ edition.number }}版</button> {{ plainText(edition.fileName) }}</td>
+                <td><button type="button" class="as-link" @click="viewedId = edition.id">第{{ edition.number }}版</button> {{ plainText(edition.fileName) }}</td>
                 <td>{{ edition.uploadedByName }} {{ minuteText(edition.uploadedAt) }}</td>
                 <td>
                   <StateTag v-if="edition.inForce" word="使用中" tone="good" :title="`${edition.putByName} ${minuteText(edition.putAt!)} 启用`" />
@@ -105,13 +105,14 @@ async function put(edition: Edition) {
                 <td class="ways">
                   <button type="button" class="as-link" @click="perform(() => download(`/api/paper-templates/${edition.id}/sample/pdf`))">样张 PDF</button>
                   <button type="button" class="as-link" @click="perform(() => download(`/api/paper-templates/${edition.id}/docx`))">模板</button>
-                  <el-button size="small" :type="edition.inForce ? 'default' : 'primary'" @click="put(edition)">{{ edition.inForce ? '停用' : '启用' }}</el-button>
+                  <el-button size="small" :type="edition.inForce ? 'default' : 'primary'"
+                    @click="toggleEdition(edition)">{{ edition.inForce ? '停用' : '启用' }}</el-button>
                 </td>
               </tr>
             </tbody>
           </table>
-          <template v-if="shown && sample.data.value">
-            <h3>第{{ shown.number }}版的文字 <span class="hint">字体和版式见样张 PDF</span></h3>
+          <template v-if="shownEdition && sample.data.value">
+            <h3>第{{ shownEdition.number }}版的文字 <span class="hint">字体和版式见样张 PDF</span></h3>
             <PaperSheet v-bind="sample.data.value" />
           </template>
         </section>

@@ -3,12 +3,12 @@ import { words } from '@/api/words'
 import ListPage from '@/ui/ListPage.vue'
 import { tabsOf } from '@/ui/list/columns'
 
-const often = ['proposed', 'approved', 'delivered', 'received', 'declined', 'supervised', 'filed', 'prosecuting', 'returned', 'convicted']
+const commonStates = ['proposed', 'approved', 'delivered', 'received', 'declined', 'supervised', 'filed', 'prosecuting', 'returned', 'convicted']
 </script>
 
 <template>
   <ListPage name="crime-transfers" path="/api/crime-transfers"
-    :states="tabsOf(words.CrimeState).map(tab => ({ ...tab, hidden: !often.includes(tab.key) }))"
+    :states="tabsOf(words.CrimeState).map(tab => ({ ...tab, hidden: !commonStates.includes(tab.key) }))"
     :row-path="row => `/crime-transfers/${row.id}`" :shows="['partyName', 'state', 'charge', 'recipient', 'dueAt', 'number']"
     :empty="{ title: '没有涉嫌犯罪移送', detail: '移送由生态环境部门的承办人在案件页上提请，送出后公安机关和检察院才看得到。', from: '/cases' }" />
 </template>

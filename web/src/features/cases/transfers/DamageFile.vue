@@ -7,17 +7,17 @@ import { yuan } from '../ordinary/case'
 import TrackParts from '../ordinary/TrackParts.vue'
 import { looksOf } from './looks'
 
-/** One claim for damage: how far it has come, and every entry with its papers. */
+/** One claim for damage: its current stage, and every entry with its papers. */
 const id = String(useRoute().params.id)
 const stages = ['初步核查', '启动索赔', '鉴定评估', '磋商或者诉讼', '履行', '验收']
-const reached = { raised: 0, screened: 1, notStarted: 1, appraising: 2, negotiating: 3, suing: 3, lost: 3, performing: 4, performed: 5, accepted: 6 }
-const dated = (act: string) => ['start', 'decline', 'reject'].includes(act) ? {} : { on: today() }
+const stageOf = { raised: 0, screened: 1, notStarted: 1, appraising: 2, negotiating: 3, suing: 3, lost: 3, performing: 4, performed: 5, accepted: 6 }
+const initialDate = (act: string) => ['start', 'decline', 'reject'].includes(act) ? {} : { on: today() }
 </script>
 
 <template>
   <WorkflowPage :path="`/api/damage-claims/${id}`" topic="damage-claims" own-papers :title="it => `${it.liable}生态环境损害赔偿`" :subtitle="it => it.caseNumber"
     :state="it => words.DamageState[it.state]" :due="it => it.performBy"
-    :other-due="it => it.state === 'performing' ? null : it.dueAt" :given="(_, act) => dated(act)"
+    :other-due="it => it.state === 'performing' ? null : it.dueAt" :given="(_, act) => initialDate(act)"
     :looks="looksOf(['screen', 'start', 'appraise', 'agree', 'judge', 'perform', 'accept'])"
     :facts="it => [
       ['赔偿义务人', it.liable], ['磋商部门', it.negotiator], ['评估数额', it.appraised === null ? null : yuan(it.appraised)],
@@ -25,9 +25,9 @@ const dated = (act: string) => ['start', 'decline', 'reject'].includes(act) ? {}
     ]">
     <template #default="{ thing, reload }">
       <ol class="stages" aria-label="办理进度">
-        <li v-for="(stage, at) in stages" :key="stage" :class="{ done: at < reached[thing.state] }"
-          :aria-current="at === reached[thing.state] ? 'step' : undefined">
-          {{ at < reached[thing.state] ? '✓ ' : '' }}{{ stage }}
+        <li v-for="(stage, at) in stages" :key="stage" :class="{ done: at < stageOf[thing.state] }"
+          :aria-current="at === stageOf[thing.state] ? 'step' : undefined">
+          {{ at < stageOf[thing.state] ? '✓ ' : '' }}{{ stage }}
         </li>
       </ol>
       <ol class="entries">

@@ -8,7 +8,7 @@ import DemandStep from './DemandStep.vue'
 import { answerFit, looksOf } from './looks'
 import ReplyList from './ReplyList.vue'
 
-/** One opinion that a case be transferred, for the bureau and the prosecutor alike. */
+/** The page of one prosecutor's opinion that a case be transferred, shared by the bureau and the prosecutor. */
 const path = `/api/transfer-demands/${String(useRoute().params.id)}` as const
 const session = useSession()
 </script>

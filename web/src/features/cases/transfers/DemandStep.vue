@@ -4,12 +4,12 @@ import { get } from '@/api/client'
 import RequestForm from '@/ui/RequestForm.vue'
 import { useLoad } from '@/ui/useLoad'
 
-/** What the bureau does about an open demand: the transfer is proposed here, and goes on on its own page. */
+/** The bureau's next step on an open demand. The transfer is proposed here and continues on its own page. */
 const props = defineProps<{ demand: { caseId: string, transferId: string | null } }>()
 const emit = defineEmits<{ done: [] }>()
 const load = useLoad(() => get(`/api/cases/${props.demand.caseId}`))
-const offer = computed(() => load.data.value?.next.find(next => next.act === 'proposeCrimeTransfer'))
-const asking = ref(false)
+const proposeAction = computed(() => load.data.value?.next.find(next => next.act === 'proposeCrimeTransfer'))
+const isFormOpen = ref(false)
 </script>
 
 <template>
@@ -17,10 +17,11 @@ const asking = ref(false)
     已提请移送。<RouterLink :to="`/crime-transfers/${demand.transferId}`">去报批、送出 ›</RouterLink><span class="hint">送出后在这里回复检察院。</span>
   </p>
   <div v-else-if="load.data.value" class="next">
-    <el-button v-if="offer" type="primary" :disabled="!!offer.blocked" @click="asking = true">{{ offer.word }}</el-button>
-    <span class="hint">{{ offer?.blocked ?? `${offer ? '' : '由承办人提请移送涉嫌犯罪；'}经批准送出后，在这里回复检察院。` }}</span>
-    <RequestForm v-if="offer" v-model:open="asking" :path="`/api/cases/${demand.caseId}/propose-crime-transfer`" :title="offer.word" :verb="offer.word"
-      :along="{ version: load.data.value.case.version }" :preview="offer.previewPath" @done="emit('done')" @stale="load.reload()" />
+    <el-button v-if="proposeAction" type="primary" :disabled="!!proposeAction.blocked" @click="isFormOpen = true">{{ proposeAction.word }}</el-button>
+    <span class="hint">{{ proposeAction?.blocked ?? `${proposeAction ? '' : '由承办人提请移送涉嫌犯罪；'}经批准送出后，在这里回复检察院。` }}</span>
+    <RequestForm v-if="proposeAction" v-model:open="isFormOpen" :path="`/api/cases/${demand.caseId}/propose-crime-transfer`" :title="proposeAction.word"
+      :verb="proposeAction.word"
+      :along="{ version: load.data.value.case.version }" :preview="proposeAction.previewPath" @done="emit('done')" @stale="load.reload()" />
   </div>
 </template>
 

@@ -5,7 +5,7 @@ import RequestForm from '@/ui/RequestForm.vue'
 import { useLoad } from '@/ui/useLoad'
 import type { CaseFileView } from '../ordinary/case'
 
-/** 提请移送涉嫌犯罪, beginning with the crime and the articles that the hints point to. */
+/** The form 提请移送涉嫌犯罪, prefilled with the crime and the articles that the hints suggest. */
 const props = defineProps<{ file: CaseFileView }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()

@@ -6,7 +6,7 @@ import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
 import type { CaseFileView } from '../ordinary/case'
 
-/** 提请移送行政拘留, on one of the grounds that the law of the act's day has for the cause. */
+/** 提请移送行政拘留, on one of the grounds that the law in force on the day of the act provides for the cause. */
 const props = defineProps<{ file: CaseFileView }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
@@ -14,8 +14,8 @@ const grounds = useLoad(() => get(`/api/cases/${props.file.case.id}/detention-gr
 const model = ref({ ground: '', persons: '', noCrime: false, early: '' })
 watch(open, now => { if (now) void grounds.reload() })
 watch(grounds.data, all => { model.value.ground = all?.find(one => one.fits)?.code ?? '' })
-const chosen = computed(() => grounds.data.value?.find(one => one.code === model.value.ground))
-const hint = computed(() => chosen.value?.fits ? chosen.value.term ?? undefined
+const chosenGround = computed(() => grounds.data.value?.find(one => one.code === model.value.ground))
+const hint = computed(() => chosenGround.value?.fits ? chosenGround.value.term ?? undefined
   : grounds.data.value?.some(one => one.fits) ? '所选条文未按案由核对，请查阅原文' : '违法行为目录中，本案的案由没有拘留的规定；选择下列条文前请查阅原文')
 const save = () => call('POST', `/api/cases/${props.file.case.id}/propose-detention`, { ...model.value, version: props.file.case.version })
 </script>

@@ -3,7 +3,7 @@ import type { Schemas } from '@/api/served'
 import { plainText } from '@/ui/format'
 import EnclosureLink from './EnclosureLink.vue'
 
-/** What the bureau and another authority wrote to each other. */
+/** The correspondence between the bureau and another authority. */
 defineProps<{ path: string, replies: readonly Schemas['TransferReply'][] }>()
 </script>
 

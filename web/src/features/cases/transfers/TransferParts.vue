@@ -11,20 +11,20 @@ import TrackParts from '../ordinary/TrackParts.vue'
 import EnclosureLink from './EnclosureLink.vue'
 import ReplyList from './ReplyList.vue'
 
-/** What both sides of a transfer read: what was written to and fro, the materials, the clocks. The bureau finds its case and papers besides. */
+/** The parts that both sides of a transfer see: the correspondence, the materials and the deadlines. The bureau also sees its case and papers. */
 const props = defineProps<{
   path: `/api/${'crime-transfers' | 'detention-transfers' | 'referrals'}/${string}`
   track: { id: string, caseId: string, caseNumber: string, version: number, deliveredAt: string | null, replies: readonly Schemas['TransferReply'][] }
 }>()
 const emit = defineEmits<{ done: [] }>()
 const session = useSession()
-const adding = ref<string>()
+const addedMaterial = ref<string>()
 const open = ref(false)
-function add(material: string) {
-  adding.value = material
+function addMaterial(material: string) {
+  addedMaterial.value = material
   open.value = true
 }
-// The three kinds answer alike.
+// All three kinds of transfer return the same response shape.
 const load = useLoad(() => get(`${props.path as `/api/referrals/${string}`}/parts`))
 watch(() => props.track.version, () => void load.reload())
 </script>
@@ -39,7 +39,7 @@ watch(() => props.track.version, () => void load.reload())
           <th scope="row">{{ words.TransferMaterial[line.material].word }}</th>
           <td>
             <b v-if="line.missing" class="missing">缺：{{ line.need === 'always' ? '须补充' : '须补充，或者说明没有的原因' }}</b>
-            <el-button v-if="line.missing && !track.deliveredAt && session.may('investigateCases')" size="small" text @click="add(line.material)">
+            <el-button v-if="line.missing && !track.deliveredAt && session.may('investigateCases')" size="small" text @click="addMaterial(line.material)">
               补上这项
             </el-button>
             <p v-for="(item, at) in line.items" :key="at"><EnclosureLink :path="path" :item="item" /></p>
@@ -49,7 +49,8 @@ watch(() => props.track.version, () => void load.reload())
     </table>
     <template v-if="!session.may('readCases') && load.data.value.clocks.length"><h3>期限</h3><ClockTable :clocks="load.data.value.clocks" /></template>
   </template>
-  <RequestForm v-if="adding" :key="adding" v-model:open="open" :path="`${path}/enclose`" title="补充材料" verb="补充材料" :given="{ material: adding }"
+  <RequestForm v-if="addedMaterial" :key="addedMaterial" v-model:open="open" :path="`${path}/enclose`" title="补充材料" verb="补充材料"
+    :given="{ material: addedMaterial }"
     :along="{ version: track.version }" @done="emit('done')" />
   <TrackParts v-if="session.may('readCases')" :track="track" @done="emit('done')" />
 </template>

@@ -3,7 +3,7 @@ import { today } from '@/ui/format'
 
 defineProps<{ hasViews: boolean }>()
 
-const ways = [
+const interfaces = [
   {
     title: '监测数据接口（OGC SensorThings 1.1）',
     text: '排放口和环境点位的数值，只读。只能填用户名和密码的客户端，把令牌填作密码。例子取五个地点及其位置。',
@@ -50,7 +50,7 @@ WHERE v.outcome = 'Exceeded' GROUP BY e.id, e.name ORDER BY 2 DESC;`
 <template>
   <p class="hint">程序凭个人令牌调用，看到的范围与您的岗位相同。令牌在<RouterLink to="/me">我的会话与令牌</RouterLink>里新建。</p>
   <div class="ways">
-    <section v-for="way in ways" :key="way.path" class="card" :aria-label="way.title">
+    <section v-for="way in interfaces" :key="way.path" class="card" :aria-label="way.title">
       <h2>{{ way.title }}</h2>
       <code class="code">{{ origin }}{{ way.path }}</code>
       <p>{{ way.text }}</p>

@@ -10,7 +10,7 @@ import TableColumn from '@/ui/TableColumn.vue'
 import { perform } from '@/ui/feedback'
 import { today } from '@/ui/format'
 
-/** The catalogue at the left; beside it the slice to take and the schema. The area is the one chosen above for every page. */
+/** Shows the catalogue at the left, and beside it the export filters and the schema. The area comes from the selector at the top of every page. */
 const props = defineProps<{ tables: readonly Schemas['PackageHead'][] }>()
 const [route, divisions] = [useRoute(), useDivisions()]
 const groups = computed(() => [...new Set(props.tables.map(one => one.group))])
@@ -18,12 +18,12 @@ const table = computed(() => props.tables.find(one => one.key === route.query.ta
 
 const [from, to] = [ref<string | undefined>(today(-6)), ref<string | undefined>(today())]
 const [place, factor] = [ref(''), ref('')]
-const saving = ref(false)
-async function save() {
-  saving.value = true
+const isExporting = ref(false)
+async function exportPackage() {
+  isExporting.value = true
   const slice = { ...divisions.scope, from: from.value, to: to.value, place: place.value, factor: factor.value }
   await perform(() => download(`/api/packages/${table.value.key}/file`, slice), '数据包已导出')
-  saving.value = false
+  isExporting.value = false
 }
 </script>
 
@@ -48,7 +48,7 @@ async function save() {
           <span>地点：<el-input v-model="place" class="words" aria-label="地点" placeholder="名称包含" clearable /></span>
           <span>因子：<el-input v-model="factor" class="words" aria-label="因子" placeholder="如 氨氮、总磷" clearable /></span>
         </template>
-        <el-button type="primary" :loading="saving" @click="save">导出数据包</el-button>
+        <el-button type="primary" :loading="isExporting" @click="exportPackage">导出数据包</el-button>
         <span class="hint">一张表和它的字段说明，最多 {{ table.most / 10000 }} 万行；地区在页面顶部选择。在 Excel 里请用“从文本/CSV”导入。导出会记入审计。</span>
       </div>
       <el-table :data="[...table.columns]" row-key="name" size="small">

@@ -16,75 +16,75 @@ import { plainText } from '@/ui/format'
 
 type Cell = Schemas['ReadCopySheetCell']
 
-/** A matter in the order of the other system's fields. The button of the next field has the focus, so Enter copies one after the other. */
+/** Shows a matter in the order of the other system's fields. The next field's button has the focus, so Enter copies the fields one after another. */
 const props = defineProps<{ entry: Schemas['ListOutsideEntriesRow'] }>()
 const emit = defineEmits<{ entered: [], stale: [] }>()
 const router = useRouter()
-const reports = useSession().may('reportUpward')
-const at = `/api/outside-entries/${props.entry.id}` as const
-const load = useLoad(() => get(`${at}/sheet`))
-const open = computed(() => props.entry.state !== 'entered')
+const mayReport = useSession().may('reportUpward')
+const entryPath = `/api/outside-entries/${props.entry.id}` as const
+const load = useLoad(() => get(`${entryPath}/sheet`))
+const isPending = computed(() => props.entry.state !== 'entered')
 const root = ref<HTMLElement>()
-const small = innerWidth < 700
+const isSmallWindow = innerWidth < 700
 
-// What was copied counts while it says the same. The place is kept for a reload and for the small window; the texts are not.
-const kept = recall<{ id: string, digest: string, headings: string[], last: number }>('copy-sheet')
-const copied = ref<Record<string, string>>({})
-const isDone = (cell: Cell) => copied.value[cell.heading] === cell.text
-const changed = (cell: Cell) => typeof cell.was === 'string'
+// A field counts as copied while its text is unchanged. Progress is stored for a reload and for the small window; the texts are not stored.
+const savedProgress = recall<{ id: string, digest: string, headings: string[], last: number }>('copy-sheet')
+const copiedTexts = ref<Record<string, string>>({})
+const isDone = (cell: Cell) => copiedTexts.value[cell.heading] === cell.text
+const isChanged = (cell: Cell) => typeof cell.was === 'string'
 const cells = computed(() => load.data.value?.cells ?? [])
-const wanted = computed(() => cells.value.filter(cell => (props.entry.state === 'changed' ? changed(cell) : cell.text)))
-const everything = ref(false)
-const shown = computed(() => cells.value.map((cell, place) => ({ cell, place }))
-  .filter(({ cell }) => everything.value || wanted.value.includes(cell) || (props.entry.state !== 'changed' && cell.fault)))
-const last = ref(-1)
-const current = computed(() => (open.value ? wanted.value.find(cell => cells.value.indexOf(cell) > last.value && !isDone(cell)) : undefined))
-watch(current, async () => {
+const cellsToCopy = computed(() => cells.value.filter(cell => (props.entry.state === 'changed' ? isChanged(cell) : cell.text)))
+const showAll = ref(false)
+const shownCells = computed(() => cells.value.map((cell, place) => ({ cell, place }))
+  .filter(({ cell }) => showAll.value || cellsToCopy.value.includes(cell) || (props.entry.state !== 'changed' && cell.fault)))
+const lastCopied = ref(-1)
+const nextCell = computed(() => (isPending.value ? cellsToCopy.value.find(cell => cells.value.indexOf(cell) > lastCopied.value && !isDone(cell)) : undefined))
+watch(nextCell, async () => {
   await nextTick()
-  if (current.value ?? last.value >= 0) root.value?.querySelector<HTMLElement>(current.value ? '.current .copy' : 'footer input')?.focus()
+  if (nextCell.value ?? lastCopied.value >= 0) root.value?.querySelector<HTMLElement>(nextCell.value ? '.current .copy' : 'footer input')?.focus()
 })
 
 watch(load.data, data => {
-  if (!data || kept?.id !== props.entry.id || kept.digest !== data.digest || last.value >= 0) return
-  copied.value = Object.fromEntries(data.cells.filter(cell => kept.headings.includes(cell.heading)).map(cell => [cell.heading, cell.text]))
-  last.value = kept.last
+  if (!data || savedProgress?.id !== props.entry.id || savedProgress.digest !== data.digest || lastCopied.value >= 0) return
+  copiedTexts.value = Object.fromEntries(data.cells.filter(cell => savedProgress.headings.includes(cell.heading)).map(cell => [cell.heading, cell.text]))
+  lastCopied.value = savedProgress.last
 })
 
 async function copy(cell: Cell, place: number) {
-  const text = cell.personal ? (await perform(() => call('POST', `${at}/personal`, { heading: cell.heading })))?.text : cell.text
+  const text = cell.personal ? (await perform(() => call('POST', `${entryPath}/personal`, { heading: cell.heading })))?.text : cell.text
   if (text === undefined || (text && !await copyText(text, ''))) return
-  ;[copied.value, last.value] = [{ ...copied.value, [cell.heading]: cell.text }, place]
-  remember('copy-sheet', { id: props.entry.id, digest: load.data.value?.digest, headings: Object.keys(copied.value), last: place })
+  ;[copiedTexts.value, lastCopied.value] = [{ ...copiedTexts.value, [cell.heading]: cell.text }, place]
+  remember('copy-sheet', { id: props.entry.id, digest: load.data.value?.digest, headings: Object.keys(copiedTexts.value), last: place })
 }
 
 const number = ref(props.entry.outsideNumber ?? '')
-async function enter() {
-  if (!number.value && last.value < 0 && !await confirmAction('还没有复制任何一项，也没有填编号。确实已经录入对方系统了吗？', '已经录入')) return
-  const body = { version: (await get(at)).version, outsideNumber: number.value, seen: load.data.value?.digest ?? null }
-  if (await perform(() => call('POST', `${at}/enter`, body).then(() => true), '已登记')) emit('entered')
+async function markEntered() {
+  if (!number.value && lastCopied.value < 0 && !await confirmAction('还没有复制任何一项，也没有填编号。确实已经录入对方系统了吗？', '已经录入')) return
+  const body = { version: (await get(entryPath)).version, outsideNumber: number.value, seen: load.data.value?.digest ?? null }
+  if (await perform(() => call('POST', `${entryPath}/enter`, body).then(() => true), '已登记')) emit('entered')
   else await load.reload().then(() => emit('stale'))
 }
 const version = ref(0)
-const attaching = ref(false)
-async function attach() {
-  [version.value, attaching.value] = [(await get(at)).version, true]
+const isAttachOpen = ref(false)
+async function openAttachForm() {
+  [version.value, isAttachOpen.value] = [(await get(entryPath)).version, true]
 }
 async function makeFile() {
-  const made = await perform(() => call('POST', '/api/upward-batches', { form: props.entry.formName }))
-  if (made) await router.push(`/upward-batches/${made.id}`)
+  const batch = await perform(() => call('POST', '/api/upward-batches', { form: props.entry.formName }))
+  if (batch) await router.push(`/upward-batches/${batch.id}`)
 }
-const beside = () => window.open(router.resolve(`/entering?small=${props.entry.id}`).href, 'outside-entry',
+const openSmallWindow = () => window.open(router.resolve(`/entering?small=${props.entry.id}`).href, 'outside-entry',
   `popup,width=440,height=${screen.availHeight},left=${screen.availWidth - 440},top=0`)
 
-const blank = shallowRef<Cell>()
-const supplying = ref(false)
+const blankCell = shallowRef<Cell>()
+const isSupplyOpen = ref(false)
 const fit = computed<FieldOverrides>(() => {
-  const words = blank.value?.choices ?? []
-  const coded = words.length ? { kind: 'choice' as const, choices: Object.fromEntries(words.map(word => [word, word])) } : {}
-  return { heading: null, text: { label: blank.value?.heading ?? '', ...coded } }
+  const words = blankCell.value?.choices ?? []
+  const choiceField = words.length ? { kind: 'choice' as const, choices: Object.fromEntries(words.map(word => [word, word])) } : {}
+  return { heading: null, text: { label: blankCell.value?.heading ?? '', ...choiceField } }
 })
-function supply(cell: Cell) {
-  [blank.value, supplying.value] = [cell, true]
+function openSupplyForm(cell: Cell) {
+  [blankCell.value, isSupplyOpen.value] = [cell, true]
 }
 </script>
 
@@ -93,42 +93,43 @@ function supply(cell: Cell) {
     <template #default="{ data }">
       <section ref="root" class="sheet" aria-label="按对方的栏目">
         <header>
-          <span v-if="open"><b>已完成 {{ wanted.filter(isDone).length }} / {{ wanted.length }} 项</b>，按回车复制下一项</span>
-          <el-checkbox v-model="everything">显示全部 {{ data.cells.length }} 栏</el-checkbox>
-          <el-button v-if="open && data.takesFile && reports" size="small" @click="makeFile">生成上传的表格</el-button>
-          <el-button v-if="open && !small" size="small" @click="beside">缩成小窗</el-button>
+          <span v-if="isPending"><b>已完成 {{ cellsToCopy.filter(isDone).length }} / {{ cellsToCopy.length }} 项</b>，按回车复制下一项</span>
+          <el-checkbox v-model="showAll">显示全部 {{ data.cells.length }} 栏</el-checkbox>
+          <el-button v-if="isPending && data.takesFile && mayReport" size="small" @click="makeFile">生成上传的表格</el-button>
+          <el-button v-if="isPending && !isSmallWindow" size="small" @click="openSmallWindow">缩成小窗</el-button>
         </header>
         <ol>
-          <li v-for="{ cell, place } in shown" :key="cell.heading" :class="{ current: cell === current, lacking: cell.fault }">
+          <li v-for="{ cell, place } in shownCells" :key="cell.heading" :class="{ current: cell === nextCell, lacking: cell.fault }">
             <span class="heading"><i>{{ place + 1 }}</i>{{ plainText(cell.heading) }}</span>
             <span class="value">
               <span v-if="cell.text">{{ plainText(cell.word ? `${cell.word}（${cell.text}）` : cell.text) }}</span>
-              <span v-else class="hint">{{ changed(cell) ? '请在对方系统里清空' : '本系统没有这一项' }}</span>
+              <span v-else class="hint">{{ isChanged(cell) ? '请在对方系统里清空' : '本系统没有这一项' }}</span>
               <s v-if="cell.was" class="hint">{{ plainText(cell.was) }}</s>
               <b v-if="cell.fault">{{ plainText(cell.fault) }}</b>
               <span v-if="cell.text && (cell.personal || cell.choices.length)" class="hint">{{ cell.personal ? '复制全文，留记录' : '下拉选择' }}</span>
-              <el-button v-if="cell.blank && open" link type="primary" :aria-label="`补填${plainText(cell.heading)}`" @click="supply(cell)">补填</el-button>
+              <el-button v-if="cell.blank && isPending" link type="primary" :aria-label="`补填${plainText(cell.heading)}`"
+                @click="openSupplyForm(cell)">补填</el-button>
             </span>
-            <el-button v-if="cell.text || changed(cell)" class="copy" size="small" :type="cell === current ? 'primary' : 'default'" :text="isDone(cell)"
+            <el-button v-if="cell.text || isChanged(cell)" class="copy" size="small" :type="cell === nextCell ? 'primary' : 'default'" :text="isDone(cell)"
               :aria-label="`复制${plainText(cell.heading)}`" @click="copy(cell, place)">
-              {{ isDone(cell) ? '✓ 已复制' : !cell.text ? '已清空' : cell === current ? '复制 ↵' : '复制' }}
+              {{ isDone(cell) ? '✓ 已复制' : !cell.text ? '已清空' : cell === nextCell ? '复制 ↵' : '复制' }}
             </el-button>
           </li>
         </ol>
-        <footer v-if="open">
-          <el-input v-model="number" aria-label="对方系统给的编号" placeholder="对方系统给的编号：提交后粘贴到这里" maxlength="100" @keydown.enter="number && enter()" />
-          <el-button @click="attach">{{ small ? '截图' : '附回执截图' }}</el-button>
-          <el-button type="primary" @click="enter">{{ entry.state === 'changed' ? '登记已更正' : '登记已录入' }}</el-button>
+        <footer v-if="isPending">
+          <el-input v-model="number" aria-label="对方系统给的编号" placeholder="对方系统给的编号：提交后粘贴到这里" maxlength="100" @keydown.enter="number && markEntered()" />
+          <el-button @click="openAttachForm">{{ isSmallWindow ? '截图' : '附回执截图' }}</el-button>
+          <el-button type="primary" @click="markEntered">{{ entry.state === 'changed' ? '登记已更正' : '登记已录入' }}</el-button>
         </footer>
         <p class="hint">登记后，搜这个编号能找到它；事项再有更正或者结案，会重新列入。栏目依据：{{ plainText(data.source) }}</p>
         <PaperLinks :papers="data.papers" />
       </section>
     </template>
   </LoadState>
-  <RequestForm v-model:open="supplying" :path="`${at}/supply`" title="补填" verb="保存" :fit="fit" :along="{ heading: blank?.heading }"
-    :given="{ text: blank?.personal ? '' : blank?.word ?? blank?.text ?? '' }" next="只用于这个事项。每次都相同的内容，请在报表里写成固定值。" @done="load.reload()" />
-  <RequestForm v-model:open="attaching" :path="`${at}/enter`" title="附回执截图" verb="登记已录入" :given="{ outsideNumber: number }"
-    :along="{ version, seen: load.data.value?.digest }" @done="emit('entered')" @stale="attach" />
+  <RequestForm v-model:open="isSupplyOpen" :path="`${entryPath}/supply`" title="补填" verb="保存" :fit="fit" :along="{ heading: blankCell?.heading }"
+    :given="{ text: blankCell?.personal ? '' : blankCell?.word ?? blankCell?.text ?? '' }" next="只用于这个事项。每次都相同的内容，请在报表里写成固定值。" @done="load.reload()" />
+  <RequestForm v-model:open="isAttachOpen" :path="`${entryPath}/enter`" title="附回执截图" verb="登记已录入" :given="{ outsideNumber: number }"
+    :along="{ version, seen: load.data.value?.digest }" @done="emit('entered')" @stale="openAttachForm" />
 </template>
 
 <style scoped>

@@ -17,26 +17,27 @@ import CopySheet from './CopySheet.vue'
 
 type Entry = Schemas['ListOutsideEntriesRow']
 
-/** What is still to be entered, by system and the most pressing first, beside the copy sheet of one of them. */
+/** Lists the matters still to be entered, by system and most urgent first, beside the copy sheet of the chosen matter. */
 const session = useSession()
 
-// In the small window beside the other system there is room for the sheet alone.
-const small = useRoute().query.small?.toString()
-const mends = session.may('mendReturns')
-const everybody = ref(!mends || session.may('reportUpward'))
-const load = useLoad(() => get('/api/outside-entries', { state: 'open', mine: !everybody.value, size: 200 }))
+// The small window, placed beside the other system, has room for the copy sheet only.
+const smallWindowId = useRoute().query.small?.toString()
+const mayCorrect = session.may('mendReturns')
+const includeOthers = ref(!mayCorrect || session.may('reportUpward'))
+const load = useLoad(() => get('/api/outside-entries', { state: 'open', mine: !includeOthers.value, size: 200 }))
 useLive('outside-entries', () => void load.reload())
-watch(everybody, () => void load.reload())
+watch(includeOthers, () => void load.reload())
 const entries = computed(() => load.data.value?.items ?? [])
 const systems = computed(() => [...new Set(entries.value.map(one => one.formName))]
   .map(name => ({ name, entries: entries.value.filter(one => one.formName === name) })))
 
-// The sheet stays while others enter theirs. After one is entered, the next is of the same system, which is open beside it.
-const chosenId = ref(small ?? recall<{ id: string }>('copy-sheet')?.id ?? '')
+// The sheet stays open while other users enter their matters. After a matter is entered, the next comes from the same system, which the user has open
+// alongside.
+const chosenId = ref(smallWindowId ?? recall<{ id: string }>('copy-sheet')?.id ?? '')
 const system = ref('')
-const chosen = computed(() => entries.value.find(one => one.id === chosenId.value))
+const chosenEntry = computed(() => entries.value.find(one => one.id === chosenId.value))
 watch(entries, all => {
-  choose(chosen.value ?? all.find(one => one.formName === system.value) ?? all[0])
+  choose(chosenEntry.value ?? all.find(one => one.formName === system.value) ?? all[0])
 })
 function choose(one?: Entry) {
   [chosenId.value, system.value] = [one?.id ?? '', one?.formName ?? '']
@@ -44,29 +45,29 @@ function choose(one?: Entry) {
 
 const now = useNow()
 const isLate = (one: Entry) => toMillis(one.dueAt) < now.value
-const late = computed(() => entries.value.filter(isLate).length)
+const lateCount = computed(() => entries.value.filter(isLate).length)
 const dueToday = computed(() => entries.value.filter(one => !isLate(one) && dateText(one.dueAt) === today()).length)
 </script>
 
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <h1 v-if="!small">
-        {{ data.total ? `还有 ${data.total} 条要录入外部系统` : '没有要录入外部系统的事项' }}{{ late || dueToday ? '：' : ''
-        }}<span v-if="late" class="bad">{{ late }} 条已逾期</span>{{ late && dueToday ? '，' : '' }}{{ dueToday ? `${dueToday} 条今天到期` : '' }}
+      <h1 v-if="!smallWindowId">
+        {{ data.total ? `还有 ${data.total} 条要录入外部系统` : '没有要录入外部系统的事项' }}{{ lateCount || dueToday ? '：' : ''
+        }}<span v-if="lateCount" class="bad">{{ lateCount }} 条已逾期</span>{{ lateCount && dueToday ? '，' : '' }}{{ dueToday ? `${dueToday} 条今天到期` : '' }}
       </h1>
-      <div :class="small ? 'small' : 'desk'">
-        <section v-if="!small" class="card open" aria-label="待录入">
+      <div :class="smallWindowId ? 'small' : 'desk'">
+        <section v-if="!smallWindowId" class="card open" aria-label="待录入">
           <header>
             <h2>待录入</h2>
-            <el-checkbox v-if="mends" v-model="everybody">含他人承办的</el-checkbox>
+            <el-checkbox v-if="mayCorrect" v-model="includeOthers">含他人承办的</el-checkbox>
             <RouterLink to="/outside-entries?state=entered">已录 {{ data.counts?.entered ?? 0 }}</RouterLink>
           </header>
           <div class="rows">
             <template v-for="one in systems" :key="one.name">
               <h3>{{ plainText(one.name) }} <span class="hint">{{ one.entries.length }}</span></h3>
               <button v-for="entry in one.entries" :key="entry.id" type="button" class="entry" :class="{ late: isLate(entry) }"
-                :aria-current="entry === chosen" @click="choose(entry)">
+                :aria-current="entry === chosenEntry" @click="choose(entry)">
                 <span class="due"><DeadlineTag :due="entry.dueAt" /><span class="hint">{{ monthAndDay(dateText(entry.dueAt)) }}</span></span>
                 <span>
                   <b>{{ plainText(entry.party || entry.title) }}</b>
@@ -80,11 +81,12 @@ const dueToday = computed(() => entries.value.filter(one => !isLate(one) && date
           <footer class="hint">须录入的系统和时限，由本局按上级要求设定 <RouterLink to="/outside-systems">查看设定 ›</RouterLink></footer>
         </section>
         <section class="card chosen">
-          <template v-if="chosen">
-            <h2><RouterLink :to="chosen.path">{{ plainText(`${chosen.title} ${chosen.party}`) }}</RouterLink></h2>
-            <p v-if="small" class="hint">{{ plainText(chosen.formName) }}，还有 {{ data.total }} 条</p>
-            <p v-else class="hint">按“{{ plainText(chosen.formName) }}”的栏目顺序 · <RouterLink :to="`/outside-entries/${chosen.id}`">办理记录和其他操作</RouterLink></p>
-            <CopySheet v-if="mends" :key="chosen.id" :entry="chosen" @entered="load.reload()" @stale="load.reload()" />
+          <template v-if="chosenEntry">
+            <h2><RouterLink :to="chosenEntry.path">{{ plainText(`${chosenEntry.title} ${chosenEntry.party}`) }}</RouterLink></h2>
+            <p v-if="smallWindowId" class="hint">{{ plainText(chosenEntry.formName) }}，还有 {{ data.total }} 条</p>
+            <p v-else class="hint">按“{{ plainText(chosenEntry.formName) }}”的栏目顺序 · <RouterLink
+              :to="`/outside-entries/${chosenEntry.id}`">办理记录和其他操作</RouterLink></p>
+            <CopySheet v-if="mayCorrect" :key="chosenEntry.id" :entry="chosenEntry" @entered="load.reload()" @stale="load.reload()" />
           </template>
           <EmptyState v-else kind="empty" title="暂无待录入的事项" detail="在“外部系统名录”写明本局须录入哪些系统以后，每个案件、每次检查都会列在这里，并按对方的栏目排好供复制。">
             <PageButton to="/outside-systems" />

@@ -8,11 +8,11 @@ import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { minuteText, plainText } from '@/ui/format'
 import CopySheet from './CopySheet.vue'
 
-/** One matter that has to be entered into a system from above. */
+/** One matter that has to be entered into a higher authority's system. */
 const id = String(useRoute().params.id)
 const router = useRouter()
-const mends = useSession().may('mendReturns')
-async function next() {
+const mayCorrect = useSession().may('mendReturns')
+async function openNextEntry() {
   const [first] = (await get('/api/outside-entries', { state: 'open', mine: true, size: 1 })).items
   await router.push(first ? `/outside-entries/${first.id}` : '/entering')
 }
@@ -31,7 +31,8 @@ async function next() {
         <RouterLink :to="thing.path">打开事项</RouterLink>
       </p>
       <p v-if="thing.fileIds.length" class="way">回执截图 <FileLinks :ids="thing.fileIds" /></p>
-      <CopySheet v-if="mends && thing.state !== 'lapsed' && thing.state !== 'waived'" :entry="thing" @entered="reload().then(next)" @stale="reload" />
+      <CopySheet v-if="mayCorrect && thing.state !== 'lapsed' && thing.state !== 'waived'" :entry="thing" @entered="reload().then(openNextEntry)"
+        @stale="reload" />
     </template>
   </WorkflowPage>
 </template>

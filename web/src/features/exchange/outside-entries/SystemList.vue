@@ -11,20 +11,20 @@ import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText, today } from '@/ui/format'
 
-/** The systems from above into which the bureau enters its matters, and the forms that it could use for further ones. */
-const sets = useSession().may('reportUpward')
+/** The higher authorities' systems into which the bureau enters its matters, and the forms available for adding further systems. */
+const mayConfigure = useSession().may('reportUpward')
 const load = useLoad(() => get('/api/outside-systems'))
-const unused = computed(() => load.data.value?.forms.filter(({ form }) => !load.data.value?.systems.some(one => one.set.form === form)) ?? [])
-const chosen = shallowRef<{ form: string, days: readonly string[], set?: Schemas['SetOutsideSystemRequest'] }>()
-const asking = ref(false)
+const unusedForms = computed(() => load.data.value?.forms.filter(({ form }) => !load.data.value?.systems.some(one => one.set.form === form)) ?? [])
+const editedSystem = shallowRef<{ form: string, days: readonly string[], set?: Schemas['SetOutsideSystemRequest'] }>()
+const isFormOpen = ref(false)
 const fit = computed<FieldOverrides>(() => ({
   form: null,
-  dayField: { kind: 'choice', choices: Object.fromEntries(chosen.value?.days.map(day => [day, day]) ?? []) },
-  ...chosen.value?.set ? {} : { stopped: null },
+  dayField: { kind: 'choice', choices: Object.fromEntries(editedSystem.value?.days.map(day => [day, day]) ?? []) },
+  ...editedSystem.value?.set ? {} : { stopped: null },
 }))
-function ask(form: string, set?: Schemas['SetOutsideSystemRequest']) {
-  chosen.value = { form, days: load.data.value?.forms.find(one => one.form === form)?.days ?? [], set }
-  asking.value = true
+function openForm(form: string, set?: Schemas['SetOutsideSystemRequest']) {
+  editedSystem.value = { form, days: load.data.value?.forms.find(one => one.form === form)?.days ?? [], set }
+  isFormOpen.value = true
 }
 </script>
 
@@ -43,21 +43,22 @@ function ask(form: string, set?: Schemas['SetOutsideSystemRequest']) {
                 plainText(personName ?? (set.takesFile ? '负责上报的人员' : '承办人员')) }}{{ set.takesFile ? '上传表格' : '逐项录入' }}
             </span>
           </span>
-          <el-button v-if="sets" @click="ask(set.form, set)">{{ own ? '修改' : '本局另行设定' }}</el-button>
+          <el-button v-if="mayConfigure" @click="openForm(set.form, set)">{{ own ? '修改' : '本局另行设定' }}</el-button>
         </div>
-        <template v-if="sets">
+        <template v-if="mayConfigure">
           <h2>还可以选</h2>
           <p class="hint">名称带“示例”的不是官方模板。栏目与对方不同的，在<RouterLink to="/upward-forms">上报报表</RouterLink>下载、修改后添加，再选它。</p>
-          <div v-for="{ form } in unused" :key="form" class="row">
+          <div v-for="{ form } in unusedForms" :key="form" class="row">
             <span>{{ plainText(form) }}</span>
-            <el-button :aria-label="`本局要录${plainText(form)}`" @click="ask(form)">本局要录</el-button>
+            <el-button :aria-label="`本局要录${plainText(form)}`" @click="openForm(form)">本局要录</el-button>
           </div>
         </template>
       </template>
     </LoadState>
-    <RequestForm v-if="chosen" v-model:open="asking" path="/api/outside-systems" :title="plainText(chosen.form)" verb="保存" :fit="fit"
-      :along="{ form: chosen.form }"
-      :given="chosen.set ? { ...chosen.set } : { dayField: chosen.days[0] ?? '', since: today() }" next="符合的事项一分钟内列入待录。" @done="load.reload()" />
+    <RequestForm v-if="editedSystem" v-model:open="isFormOpen" path="/api/outside-systems" :title="plainText(editedSystem.form)" verb="保存" :fit="fit"
+      :along="{ form: editedSystem.form }"
+      :given="editedSystem.set ? { ...editedSystem.set } : { dayField: editedSystem.days[0] ?? '', since: today() }" next="符合的事项一分钟内列入待录。"
+      @done="load.reload()" />
   </article>
 </template>
 

@@ -13,10 +13,10 @@ import { plainText } from '@/ui/format'
 import FormColumns from './FormColumns.vue'
 import FormPreview from './FormPreview.vue'
 
-/** The forms of upper platforms. A bureau makes its own of a sheet. */
+/** The forms of upper platforms. A bureau creates its own form from a spreadsheet. */
 const session = useSession()
 const load = useLoad(() => get('/api/upward-forms'))
-const adding = ref(false)
+const isAddOpen = ref(false)
 const fit = computed<FieldOverrides>(() => ({
   subject: { kind: 'choice', choices: Object.fromEntries(load.data.value?.subjects.map(one => [one, one]) ?? []) },
   dateFormat: { kind: 'choice', choices: { 'yyyy-MM-dd': '2026-01-31', 'yyyy/MM/dd': '2026/01/31', 'yyyyMMdd': '20260131' } },
@@ -27,7 +27,7 @@ const fit = computed<FieldOverrides>(() => ({
   <article class="card forms">
     <header>
       <PageTitle />
-      <el-button v-if="session.may('reportUpward')" type="primary" @click="adding = true">添加报表</el-button>
+      <el-button v-if="session.may('reportUpward')" type="primary" @click="isAddOpen = true">添加报表</el-button>
     </header>
     <p class="hint">
       下载一张报表，按本省平台的模板改好列名、代码和必填项，再添加为本局的报表。
@@ -48,7 +48,7 @@ const fit = computed<FieldOverrides>(() => ({
         </details>
       </template>
     </LoadState>
-    <RequestForm v-model:open="adding" path="/api/upward-forms" title="添加报表" verb="添加报表" :fit="fit" :given="{ dateFormat: 'yyyy-MM-dd' }"
+    <RequestForm v-model:open="isAddOpen" path="/api/upward-forms" title="添加报表" verb="添加报表" :fit="fit" :given="{ dateFormat: 'yyyy-MM-dd' }"
       next="已经定稿的批次仍用原来的版本。" @done="load.reload()">
       <template #default="{ body }"><FormPreview :body="body" /></template>
     </RequestForm>

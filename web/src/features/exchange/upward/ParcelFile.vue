@@ -15,23 +15,23 @@ import { useLoad } from '@/ui/useLoad'
 import { fullText, plainText } from '@/ui/format'
 import RowShares from './RowShares.vue'
 
-/** One parcel that came: what it holds, the import of its sources, and its receipt. */
+/** One received parcel: its contents, the import of its sources, and its receipt. */
 const id = String(useRoute().params.id)
 const session = useSession()
-const handles = session.may('reportUpward')
+const mayHandle = session.may('reportUpward')
 const state = ref('')
 const page = ref(1)
-const contents = useLoad(() => get(`/api/parcels/${id}/rows`, { state: state.value, page: page.value }), handles)
+const contents = useLoad(() => get(`/api/parcels/${id}/rows`, { state: state.value, page: page.value }), mayHandle)
 watch(state, () => { page.value = 1 })
 watch([state, page], () => void contents.reload())
-if (handles) useLive(['imports', 'clues'], () => void contents.reload())
-const table = shallowRef<File>()
+if (mayHandle) useLive(['imports', 'clues'], () => void contents.reload())
+const tableFile = shallowRef<File>()
 async function preview() {
-  table.value = undefined
-  table.value = await perform(() => fetchFile(`/api/parcels/${id}/table`))
+  tableFile.value = undefined
+  tableFile.value = await perform(() => fetchFile(`/api/parcels/${id}/table`))
 }
-const waiting = computed(() => contents.data.value?.rows.counts?.waiting ?? 0)
-const confirm = computed(() => (waiting.value ? `还有 ${waiting.value} 条没有导入。办结后不能再导入，发送方也不会自动再报。仍要办结吗？` : '回执已经交给发送方了吗？'))
+const waitingCount = computed(() => contents.data.value?.rows.counts?.waiting ?? 0)
+const confirm = computed(() => (waitingCount.value ? `还有 ${waitingCount.value} 条没有导入。办结后不能再导入，发送方也不会自动再报。仍要办结吗？` : '回执已经交给发送方了吗？'))
 </script>
 
 <template>
@@ -39,19 +39,19 @@ const confirm = computed(() => (waiting.value ? `还有 ${waiting.value} 条没�
     :state="one => words.ParcelState[one.state]" :looks="{ finish: { confirm } }"
     :facts="one => [['核验', '签名、内容和序号都已核验'], ['内容', `${one.subject} ${one.count} 条`], ['对方的批次', one.batch], ['制成', fullText(one.packedAt)],
       ['接收', fullText(one.receivedAt)], ['摘要', one.sha256.slice(0, 16)]]">
-    <LoadState v-if="handles" :load="contents">
+    <LoadState v-if="mayHandle" :load="contents">
       <template #default="{ data }">
-        <p v-if="data.ofPartner" class="ways hint">{{ waiting ? `正在登记，还有 ${waiting} 条，可以先离开本页。` : '线索已列入线索核查，对方的签收和结果已记在各线索上。' }}本局的签收随下一个交换包发回。</p>
+        <p v-if="data.ofPartner" class="ways hint">{{ waitingCount ? `正在登记，还有 ${waitingCount} 条，可以先离开本页。` : '线索已列入线索核查，对方的签收和结果已记在各线索上。' }}本局的签收随下一个交换包发回。</p>
         <p v-else class="ways no-print">
-          <el-button v-if="waiting && session.may('editSources')" type="primary" @click="preview">预览并导入</el-button>
+          <el-button v-if="waitingCount && session.may('editSources')" type="primary" @click="preview">预览并导入</el-button>
           <el-button @click="perform(() => download(`/api/parcels/${id}/receipt`))">下载回执</el-button>
-          <el-button v-if="!data.imports || waiting" @click="perform(() => download(`/api/parcels/${id}/table`))">
+          <el-button v-if="!data.imports || waitingCount" @click="perform(() => download(`/api/parcels/${id}/table`))">
             {{ data.imports ? '下载待导入的行' : '下载表格' }}
           </el-button>
           <span v-if="!data.imports" class="hint">这类内容只留存和查看，不写入本系统的档案。</span>
-          <span v-else-if="waiting" class="hint">待导入的行由管理企业档案的人员导入，导入以前不写入回执。</span>
+          <span v-else-if="waitingCount" class="hint">待导入的行由管理企业档案的人员导入，导入以前不写入回执。</span>
         </p>
-        <ImportPage v-if="table" opens="enterprises" :brought="table" />
+        <ImportPage v-if="tableFile" opens="enterprises" :brought="tableFile" />
         <RowShares v-model="state" :counts="data.rows.counts" :states="words.ParcelRowState" />
         <el-table :data="data.rows.items" empty-text="没有这样的行">
           <TableColumn v-slot="{ row }" :of="data.rows.items" label="处理情况" min-width="150">

@@ -6,7 +6,7 @@ import ListPage from '@/ui/ListPage.vue'
 import ParcelSenders from './ParcelSenders.vue'
 
 const router = useRouter()
-const open = (received: unknown) => router.push(`/parcels/${(received as Schemas['ReceiveParcelReceived']).id}`)
+const openParcel = (received: unknown) => router.push(`/parcels/${(received as Schemas['ReceiveParcelReceived']).id}`)
 </script>
 
 <template>
@@ -14,7 +14,7 @@ const open = (received: unknown) => router.push(`/parcels/${(received as Schemas
     :empty="{ title: '尚未收到交换包', detail: '网络不通的下级单位和外地的协作单位制成交换包，拷贝过来后在这里接收。' }">
     <template #above><ParcelSenders /></template>
     <template #actions>
-      <RequestButton path="/api/parcels" word="接收交换包" permission="reportUpward" next="核验发送方、内容和序号；协作单位的线索和结果直接登记，下级的数据不会自动改动档案。" @done="open" />
+      <RequestButton path="/api/parcels" word="接收交换包" permission="reportUpward" next="核验发送方、内容和序号；协作单位的线索和结果直接登记，下级的数据不会自动改动档案。" @done="openParcel" />
     </template>
   </ListPage>
 </template>

@@ -10,13 +10,13 @@ import { useLoad } from '@/ui/useLoad'
 import { dateText, plainText } from '@/ui/format'
 import PartnerBatch from './PartnerBatch.vue'
 
-/** Whose parcels this bureau takes, and what others have to know to take its own. */
+/** The senders whose parcels this bureau accepts, and the area code and key that others need to accept this bureau's parcels. */
 const session = useSession()
 const { data, reload } = useLoad(() => get('/api/parcel-senders'))
 useLive(['upward-batches', 'clues'], () => void reload())
-const lower = computed(() => data.value?.senders.filter(one => !one.form) ?? [])
+const lowerSenders = computed(() => data.value?.senders.filter(one => !one.form) ?? [])
 const partners = computed(() => data.value?.senders.filter(one => one.form) ?? [])
-async function forget(sender: Schemas['KnowSenderSender']) {
+async function removeSender(sender: Schemas['KnowSenderSender']) {
   if (!await confirmAction(`移除${sender.name}后，不再接收它的交换包；已经收到的保留。`, '移除')) return
   await perform(() => call('DELETE', `/api/parcel-senders/${sender.id}`), '已移除')
   await reload()
@@ -27,8 +27,8 @@ async function forget(sender: Schemas['KnowSenderSender']) {
   <section v-if="data" class="senders" aria-label="发送方">
     <p>
       <b>下级的发送方</b>
-      <span v-if="!lower.length" class="hint">暂无。登记以后才能接收它的交换包。</span>
-      <el-tag v-for="one in lower" :key="one.id" :closable="session.may('reportUpward')" @close="forget(one)">
+      <span v-if="!lowerSenders.length" class="hint">暂无。登记以后才能接收它的交换包。</span>
+      <el-tag v-for="one in lowerSenders" :key="one.id" :closable="session.may('reportUpward')" @close="removeSender(one)">
         {{ plainText(one.name) }}（{{ dateText(one.knownAt) }} 登记）
       </el-tag>
       <RequestButton path="/api/parcel-senders" word="登记发送方" size="small" permission="reportUpward" next="同一区划再次登记，即更换它的公钥。" @done="reload" />
@@ -40,7 +40,7 @@ async function forget(sender: Schemas['KnowSenderSender']) {
         @done="reload" />
     </p>
     <p v-for="one in partners" :key="one.id">
-      <el-tag :closable="session.may('reportUpward')" @close="forget(one)">{{ plainText(one.name) }}（{{ one.area }}）</el-tag>
+      <el-tag :closable="session.may('reportUpward')" @close="removeSender(one)">{{ plainText(one.name) }}（{{ one.area }}）</el-tag>
       <PartnerBatch :partner="one" />
     </p>
     <details>

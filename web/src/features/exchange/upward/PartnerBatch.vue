@@ -5,11 +5,11 @@ import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
 import { perform } from '@/ui/feedback'
 
-/** What waits for a partner, and the way to its next parcel. */
+/** Shows the items waiting to be sent to a partner, with a button that leads to the partner's next parcel. */
 const props = defineProps<{ partner: Schemas['KnowSenderSender'] }>()
 const router = useRouter()
-const sends = useSession().may('reportUpward')
-async function send() {
+const maySend = useSession().may('reportUpward')
+async function openBatch() {
   const id = props.partner.batchId ?? (await perform(() => call('POST', '/api/upward-batches', { form: props.partner.form! })))?.id
   if (id) await router.push(`/upward-batches/${id}`)
 }
@@ -19,7 +19,7 @@ async function send() {
   <span v-if="!partner.waiting && !partner.batchId" class="hint">没有待发的线索和结果</span>
   <span v-else>
     <b class="waits">{{ partner.batchId ? '有一批还没有制成交换包' : `${partner.waiting} 条线索或者结果待发` }}</b>
-    <el-button v-if="sends" size="small" type="primary" @click="send">{{ partner.batchId ? '接着办' : '发交换包' }}</el-button>
+    <el-button v-if="maySend" size="small" type="primary" @click="openBatch">{{ partner.batchId ? '接着办' : '发交换包' }}</el-button>
     <span v-else class="hint">由负责上报的人员发出</span>
   </span>
 </template>

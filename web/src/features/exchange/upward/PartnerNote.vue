@@ -6,7 +6,7 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import PartnerBatch from './PartnerBatch.vue'
 
-/** On a clue that went to another unit or came from one: the parcel that waits, where that unit is a partner. */
+/** On a clue sent to or received from another unit, shows the pending parcel if that unit is a partner. */
 const props = defineProps<{ unit: string, version: number }>()
 const load = useLoad(() => get('/api/parcel-senders'))
 watch(() => props.version, () => void load.reload())

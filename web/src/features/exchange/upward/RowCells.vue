@@ -8,19 +8,19 @@ import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
-/** One row as the platform gets it. Values that this program lacks can be entered here. */
+/** One row as the upper platform receives it. Values that this program lacks can be entered here. */
 const props = defineProps<{ id: string }>()
 const load = useLoad(() => get(`/api/upward-rows/${props.id}`))
-const chosen = shallowRef<Schemas['ReadUpwardRowsCell']>()
-const asking = ref(false)
+const chosenCell = shallowRef<Schemas['ReadUpwardRowsCell']>()
+const isFormOpen = ref(false)
 const fit = computed<FieldOverrides>(() => {
-  const words = chosen.value?.choices ?? []
-  const coded = words.length ? { kind: 'choice' as const, choices: Object.fromEntries(words.map(word => [word, word])) } : {}
-  return { heading: null, text: { label: chosen.value?.heading ?? '', required: !chosen.value?.supplied, ...coded } }
+  const words = chosenCell.value?.choices ?? []
+  const choiceField = words.length ? { kind: 'choice' as const, choices: Object.fromEntries(words.map(word => [word, word])) } : {}
+  return { heading: null, text: { label: chosenCell.value?.heading ?? '', required: !chosenCell.value?.supplied, ...choiceField } }
 })
-function supply(cell: Schemas['ReadUpwardRowsCell']) {
-  chosen.value = cell
-  asking.value = true
+function openSupplyForm(cell: Schemas['ReadUpwardRowsCell']) {
+  chosenCell.value = cell
+  isFormOpen.value = true
 }
 </script>
 
@@ -32,13 +32,13 @@ function supply(cell: Schemas['ReadUpwardRowsCell']) {
           <span :class="{ hint: !cell.text }">{{ plainText(cell.text) || '未填' }}</span>
           <span v-if="cell.pending" class="pending">（{{ cell.supplied ? `已补填“${plainText(cell.supplied)}”` : '已撤回补填' }}，重新核对或者生成下一批时生效）</span>
           <span v-else-if="cell.blank && cell.supplied">（补填{{ cell.supplied === cell.text ? '' : `：${plainText(cell.supplied)}` }}）</span>
-          <el-button v-if="cell.blank && data.maySupply" link type="primary" :aria-label="`补填${cell.heading}`" @click="supply(cell)">补填</el-button>
+          <el-button v-if="cell.blank && data.maySupply" link type="primary" :aria-label="`补填${cell.heading}`" @click="openSupplyForm(cell)">补填</el-button>
         </el-descriptions-item>
       </el-descriptions>
     </template>
   </LoadState>
-  <RequestForm v-model:open="asking" :path="`/api/upward-rows/${id}/supply`" title="补填" verb="保存" :fit="fit" :along="{ heading: chosen?.heading }"
-    :given="{ text: chosen?.supplied ?? '' }" next="只用于这张报表，以后每次上报都带上。档案里有这一项的，请改在档案里。" @done="load.reload()" />
+  <RequestForm v-model:open="isFormOpen" :path="`/api/upward-rows/${id}/supply`" title="补填" verb="保存" :fit="fit" :along="{ heading: chosenCell?.heading }"
+    :given="{ text: chosenCell?.supplied ?? '' }" next="只用于这张报表，以后每次上报都带上。档案里有这一项的，请改在档案里。" @done="load.reload()" />
 </template>
 
 <style scoped>

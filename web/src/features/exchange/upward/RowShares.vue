@@ -2,19 +2,19 @@
 import { computed, watch } from 'vue'
 import type { StateWord } from '@/ui/tone'
 
-/** How the rows of a batch or parcel stand: a bar of their shares, and a choice of those to list. */
+/** The states of the rows in a batch or parcel: a bar of their shares, and buttons that filter the list by state. */
 const props = defineProps<{ counts?: Readonly<Record<string, number>> | null, states: Readonly<Record<string, StateWord>> }>()
-const chosen = defineModel<string>({ required: true })
+const chosenState = defineModel<string>({ required: true })
 const shares = computed(() => Object.entries(props.states).map(([key, state]) => ({ key, ...state, count: props.counts?.[key] ?? 0 })).filter(one => one.count))
-const all = computed(() => shares.value.reduce((sum, one) => sum + one.count, 0))
-// When the last row of the chosen state is gone, so is its button.
-watch(shares, now => { if (!now.some(one => one.key === chosen.value)) chosen.value = '' })
+const totalCount = computed(() => shares.value.reduce((sum, one) => sum + one.count, 0))
+// Resets the filter when the chosen state has no rows left, because its button then disappears.
+watch(shares, now => { if (!now.some(one => one.key === chosenState.value)) chosenState.value = '' })
 </script>
 
 <template>
   <div class="bar" aria-hidden="true"><i v-for="one in shares" :key="one.key" :class="one.tone" :style="{ flexGrow: one.count }" /></div>
-  <el-radio-group v-model="chosen" size="small" aria-label="显示范围">
-    <el-radio-button value="">全部 {{ all }}</el-radio-button>
+  <el-radio-group v-model="chosenState" size="small" aria-label="显示范围">
+    <el-radio-button value="">全部 {{ totalCount }}</el-radio-button>
     <el-radio-button v-for="one in shares" :key="one.key" :value="one.key">{{ one.word }} {{ one.count }}</el-radio-button>
   </el-radio-group>
 </template>

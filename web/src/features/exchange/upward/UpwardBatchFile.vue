@@ -15,7 +15,7 @@ import { fullText, plainText } from '@/ui/format'
 import RowCells from './RowCells.vue'
 import RowShares from './RowShares.vue'
 
-/** One batch for an upper platform: its rows, what they lack or were refused for, and its file. */
+/** One batch for an upper platform: its rows, their missing values or reasons for rejection, and its file. */
 const id = String(useRoute().params.id)
 const router = useRouter()
 const session = useSession()
@@ -25,7 +25,7 @@ const rows = useLoad(() => get(`/api/upward-batches/${id}/rows`, { state: state.
 watch(state, () => { page.value = 1 })
 watch([state, page], () => void rows.reload())
 useLive('upward-batches', () => void rows.reload())
-const save = (format: string) => perform(() => download(`/api/upward-batches/${id}/file`, { format }))
+const exportFile = (format: string) => perform(() => download(`/api/upward-batches/${id}/file`, { format }))
 const looks = {
   seal: { primary: true, confirm: '定稿后，这一批的内容不再变动；有缺项的行留到下一批。' },
   send: { primary: true, confirm: '文件已经交给平台了吗？登记后，这些事项没有变更就不再列入批次。' },
@@ -47,7 +47,7 @@ const looks = {
           {{ thing.parcelNumber ? '交换包没有加密，请用政务网或者专人送给' : '点“制成交换包”，再下载后送给' }}{{ plainText(thing.partner) }}。
         </span>
         <template v-else>
-          <el-button @click="save('xlsx')">下载表格（中文表头）</el-button><el-button @click="save('csv')">下载文本表格（字段代码）</el-button>
+          <el-button @click="exportFile('xlsx')">下载表格（中文表头）</el-button><el-button @click="exportFile('csv')">下载文本表格（字段代码）</el-button>
           <el-button v-if="thing.state === 'sent'" @click="router.push({ path: '/upward-receipts', query: { 报表: thing.formName } })">导入回执</el-button>
         </template>
       </p>

@@ -15,12 +15,12 @@ const session = useSession()
 const forms = useLoad(() => get('/api/upward-forms'), false)
 const fit = computed<FieldOverrides>(() =>
   ({ form: { kind: 'choice', choices: Object.fromEntries(forms.data.value?.forms.map(one => [one.name, one.name]) ?? []) } }))
-const making = ref(false)
-async function make() {
+const isFormOpen = ref(false)
+async function openForm() {
   await forms.reload()
-  making.value = true
+  isFormOpen.value = true
 }
-const open = (made: unknown) => router.push(`/upward-batches/${(made as Schemas['MakeUpwardBatchMade']).id}`)
+const openBatch = (batch: unknown) => router.push(`/upward-batches/${(batch as Schemas['MakeUpwardBatchMade']).id}`)
 </script>
 
 <template>
@@ -28,9 +28,9 @@ const open = (made: unknown) => router.push(`/upward-batches/${(made as Schemas[
     :empty="{ title: '暂无上报批次', detail: '选一张报表生成批次，本辖区新增和变更的污染源、检查或者案件会自动列入并核对。' }">
     <template #actions>
       <template v-if="session.may('reportUpward')">
-        <el-button type="primary" @click="make">生成批次</el-button>
+        <el-button type="primary" @click="openForm">生成批次</el-button>
         <el-button @click="router.push('/upward-receipts')">导入回执</el-button>
-        <RequestForm v-model:open="making" path="/api/upward-batches" title="生成批次" verb="生成批次" next="列入上次上报以后新增和变更的事项。" :fit="fit" @done="open" />
+        <RequestForm v-model:open="isFormOpen" path="/api/upward-batches" title="生成批次" verb="生成批次" next="列入上次上报以后新增和变更的事项。" :fit="fit" @done="openBatch" />
       </template>
     </template>
   </ListPage>

@@ -15,26 +15,26 @@ import ShareButton from './ShareButton.vue'
 import { addressOf, asked, firstQuestion, questionOf, type Dataset } from './question'
 import { useAnswer } from './useAnswer'
 
-/** 自助分析: the question at the left, its answer beside it. The whole question stands in the address. */
+/** 自助分析: the question at the left, its answer beside it. The whole question is stored in the URL. */
 defineProps<{ datasets: readonly Dataset[] }>()
 const [route, router, divisions] = [useRoute(), useRouter(), useDivisions()]
 const question = ref(firstQuestion(divisions.area))
-/** That of the address, until another is chosen above. */
+/** The scope comes from the URL until the user chooses another at the top of the page. */
 const scope = ref(divisions.scope)
 watch(() => divisions.scope, chosen => { scope.value = chosen })
-const whole = computed(() => ({ ...question.value, ...scope.value }))
+const fullQuery = computed(() => ({ ...question.value, ...scope.value }))
 
 watch(() => route.query, query => {
   if (!query.dataset) return
   question.value = questionOf(query)
   scope.value = { division: String(query.division ?? '') || undefined, segment: String(query.segment ?? '') || undefined }
 }, { immediate: true })
-watch(() => JSON.stringify(addressOf(whole.value)), () => {
-  if (router.currentRoute.value.path === route.path) void router.replace({ query: addressOf(whole.value) })
+watch(() => JSON.stringify(addressOf(fullQuery.value)), () => {
+  if (router.currentRoute.value.path === route.path) void router.replace({ query: addressOf(fullQuery.value) })
 })
 
-const { data: answer, problem, loading } = useAnswer(() => whole.value)
-const pinning = ref(false)
+const { data: answer, problem, loading } = useAnswer(() => fullQuery.value)
+const isPinOpen = ref(false)
 </script>
 
 <template>
@@ -42,9 +42,9 @@ const pinning = ref(false)
     <h1>自助分析</h1>
     <ShapePicker v-model="question.shape" class="no-print" />
     <span class="end" />
-    <ShareButton :to="{ path: route.path, query: addressOf(whole) }" />
-    <FileButton :save="format => download('/api/analysis/file', { ...asked(whole), format })" />
-    <el-button type="primary" :disabled="!answer || Boolean(problem)" @click="pinning = true">放到看板</el-button>
+    <ShareButton :to="{ path: route.path, query: addressOf(fullQuery) }" />
+    <FileButton :save="format => download('/api/analysis/file', { ...asked(fullQuery), format })" />
+    <el-button type="primary" :disabled="!answer || Boolean(problem)" @click="isPinOpen = true">放到看板</el-button>
   </header>
   <div class="desk">
     <aside class="card no-print" aria-label="问题"><QuestionForm v-model="question" :datasets="datasets" :answer="answer" /></aside>
@@ -67,7 +67,7 @@ const pinning = ref(false)
       </template>
     </section>
   </div>
-  <PinDialog v-if="pinning && answer" v-model:open="pinning" :question="{ ...question, shape: answer.shape }" :title="answer.title" />
+  <PinDialog v-if="isPinOpen && answer" v-model:open="isPinOpen" :question="{ ...question, shape: answer.shape }" :title="answer.title" />
 </template>
 
 <style scoped src="./head.css"></style>

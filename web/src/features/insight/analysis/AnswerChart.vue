@@ -15,8 +15,8 @@ use([BarChart, LineChart, PieChart, GridComponent, LegendComponent, TooltipCompo
 const props = defineProps<{ answer: Analysed }>()
 const router = useRouter()
 const box = ref<HTMLElement>()
-const chart = useChart(box, made => {
-  made.on('click', ({ seriesIndex = 0, dataIndex }) => {
+const chart = useChart(box, instance => {
+  instance.on('click', ({ seriesIndex = 0, dataIndex }) => {
     const cell = props.answer.plot.series[seriesIndex]?.cells[dataIndex]
     if (cell?.rows) void router.push(cell.path)
   })

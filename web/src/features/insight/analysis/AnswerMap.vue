@@ -10,15 +10,15 @@ const props = defineProps<{ answer: Analysed }>()
 const router = useRouter()
 const areas = computed(() => {
   const { categories, totals } = props.answer.plot
-  const most = Math.max(0, ...totals.map(cell => cell.value ?? 0)) || 1
+  const maxValue = Math.max(0, ...totals.map(cell => cell.value ?? 0)) || 1
   return categories.map((member, at) => {
     const cell = totals[at]!
-    const part = Math.max(0, cell.value ?? 0) / most
+    const part = Math.max(0, cell.value ?? 0) / maxValue
     const mix = (light: number, dark: number) => Math.round(light + (dark - light) * part)
     return { ...member, cell, part, shade: cell.value === null ? '#e4e4e4' : `rgb(${mix(216, 42)} ${mix(230, 116)} ${mix(224, 97)})` }
   })
 })
-function open(code: string) {
+function openArea(code: string) {
   const cell = areas.value.find(one => one.key === code)?.cell
   if (cell?.rows) void router.push(cell.path)
 }
@@ -28,7 +28,7 @@ function open(code: string) {
   <div class="both">
     <div class="map">
       <AreaShades :region="answer.area" :shades="Object.fromEntries(areas.map(one => [one.key, one.shade]))" :aria-label="`${answer.title}，边界仅作示意`"
-        @pick="open" />
+        @pick="openArea" />
     </div>
     <ol :aria-label="answer.title" tabindex="0">
       <li v-for="one in areas" :key="one.key">

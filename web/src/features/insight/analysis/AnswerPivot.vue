@@ -4,10 +4,10 @@ import CellLink from '@/features/insight/counting/CellLink.vue'
 import { plainText } from '@/ui/format'
 import type { Analysed } from './question'
 
-/** One dimension down, one across; the greater a number, the darker its ground. */
+/** A pivot table with one dimension down and one across. The greater a number, the darker its background. */
 const props = defineProps<{ answer: Analysed }>()
-const most = computed(() => Math.max(0, ...props.answer.plot.series.flatMap(one => one.cells.map(cell => cell?.value ?? 0))) || 1)
-const ground = (value?: number | null) => ({ background: `rgba(31, 111, 92, ${0.16 * Math.max(0, value ?? 0) / most.value})` })
+const maxValue = computed(() => Math.max(0, ...props.answer.plot.series.flatMap(one => one.cells.map(cell => cell?.value ?? 0))) || 1)
+const cellStyle = (value?: number | null) => ({ background: `rgba(31, 111, 92, ${0.16 * Math.max(0, value ?? 0) / maxValue.value})` })
 </script>
 
 <template>
@@ -23,7 +23,7 @@ const ground = (value?: number | null) => ({ background: `rgba(31, 111, 92, ${0.
       <tbody>
         <tr v-for="(member, line) in answer.plot.categories" :key="member.key">
           <th scope="row" class="name">{{ plainText(member.name) }}</th>
-          <td v-for="(one, at) in answer.plot.series" :key="at" :style="ground(one.cells[line]?.value)"><CellLink :cell="one.cells[line]!" /></td>
+          <td v-for="(one, at) in answer.plot.series" :key="at" :style="cellStyle(one.cells[line]?.value)"><CellLink :cell="one.cells[line]!" /></td>
           <td class="total"><CellLink :cell="answer.plot.totals[line]!" /></td>
         </tr>
         <tr class="total">

@@ -6,8 +6,8 @@ import { changeText, type Analysed } from './question'
 
 /** Each group with all its numbers, and the total below. */
 const props = defineProps<{ answer: Analysed }>()
-const shared = computed(() => props.answer.rows.some(row => row.share != null))
-const ranked = computed(() => props.answer.rows.some(row => row.rank != null))
+const hasShares = computed(() => props.answer.rows.some(row => row.share != null))
+const hasRanks = computed(() => props.answer.rows.some(row => row.rank != null))
 const rows = computed<Analysed['rows']>(() => [...props.answer.rows, { members: [], cells: props.answer.total, share: null, rank: null }])
 </script>
 
@@ -20,8 +20,8 @@ const rows = computed<Analysed['rows']>(() => [...props.answer.rows, { members: 
           <th v-if="!answer.by.length" scope="col" class="name">范围</th>
           <template v-for="(one, at) in answer.measures" :key="one.key">
             <th scope="col" :title="one.definition">{{ one.title }}（{{ one.unit }}）</th>
-            <th v-if="!at && shared" scope="col">占比</th>
-            <th v-if="!at && ranked" scope="col">名次</th>
+            <th v-if="!at && hasShares" scope="col">占比</th>
+            <th v-if="!at && hasRanks" scope="col">名次</th>
             <template v-if="answer.against"><th scope="col">{{ answer.against }}</th><th scope="col">增减</th></template>
           </template>
         </tr>
@@ -32,8 +32,8 @@ const rows = computed<Analysed['rows']>(() => [...props.answer.rows, { members: 
           <th v-if="!row.members.length" scope="row" class="name" :colspan="answer.by.length || 1">合计</th>
           <template v-for="(cell, at) in row.cells" :key="at">
             <td><CellLink :cell="cell.now" /></td>
-            <td v-if="!at && shared">{{ row.share == null ? '—' : `${row.share}%` }}</td>
-            <td v-if="!at && ranked">{{ row.rank ?? '—' }}</td>
+            <td v-if="!at && hasShares">{{ row.share == null ? '—' : `${row.share}%` }}</td>
+            <td v-if="!at && hasRanks">{{ row.rank ?? '—' }}</td>
             <template v-if="answer.against">
               <td><CellLink v-if="cell.before" :cell="cell.before" /><template v-else>—</template></td>
               <td class="quiet">{{ changeText(cell, answer.measures[at]!.unit) }}</td>

@@ -6,7 +6,7 @@ import AnswerPivot from './AnswerPivot.vue'
 import AnswerTable from './AnswerTable.vue'
 import type { Analysed } from './question'
 
-/** An answer in its shape. It fills the column that holds it. */
+/** Shows an answer in its chosen shape, such as a chart or a table. The view fills its parent column. */
 defineProps<{ answer: Analysed }>()
 const AnswerChart = defineAsyncComponent(() => import('./AnswerChart.vue'))
 </script>

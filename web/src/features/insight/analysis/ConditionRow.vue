@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import { useLoad } from '@/ui/useLoad'
 import type { Condition } from './question'
 
-/** One condition: any of the members that the dimension had in the days that are looked at. */
+/** One condition, which matches any of the chosen members. The options are the members that the dimension had in the selected period. */
 const props = defineProps<{ dataset: string, title: string, condition: Condition, from?: string | null, to?: string | null }>()
 const emit = defineEmits<{ choose: [members: string[]], remove: [] }>()
 const load = useLoad(() =>

@@ -5,7 +5,7 @@ import { perform } from '@/ui/feedback'
 /** 导出, as a document or as a workbook. */
 const props = defineProps<{ save: (format: 'docx' | 'xlsx') => Promise<void> }>()
 const busy = ref(false)
-async function take(format: 'docx' | 'xlsx') {
+async function exportAs(format: 'docx' | 'xlsx') {
   busy.value = true
   await perform(() => props.save(format))
   busy.value = false
@@ -13,7 +13,7 @@ async function take(format: 'docx' | 'xlsx') {
 </script>
 
 <template>
-  <el-dropdown trigger="click" @command="take">
+  <el-dropdown trigger="click" @command="exportAs">
     <el-button :loading="busy">导出</el-button>
     <template #dropdown>
       <el-dropdown-menu>

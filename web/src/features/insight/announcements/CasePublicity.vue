@@ -7,7 +7,7 @@ import { useLoad } from '@/ui/useLoad'
 import { minuteText } from '@/ui/format'
 import PublicityLines from '../publication/PublicityLines.vue'
 
-/** On the page of a case: what is public of it, and the notices that it could post now. */
+/** On the page of a case, shows the published information about the case and the notices that can be posted now. */
 const props = defineProps<{ file: { case: { id: string, version: number } } }>()
 const session = useSession()
 const load = useLoad(() => get(`/api/case-publicity/${props.file.case.id}`))
@@ -20,8 +20,8 @@ const offers = computed(() => {
     ...view.unserved.map(paper => ({ path: `${base}/papers/${paper.paperId}`, word: `公告送达${paper.name}` })),
   ]
 })
-const asked = ref<{ path: string, word: string }>()
-const asking = ref(false)
+const chosenOffer = ref<{ path: string, word: string }>()
+const isFormOpen = ref(false)
 </script>
 
 <template>
@@ -29,9 +29,9 @@ const asking = ref(false)
     <h2>公示</h2>
     <PublicityLines :lines="load.data.value?.lines ?? []" />
     <p v-if="offers.length" class="offers no-print">
-      <button v-for="offer in offers" :key="offer.path" type="button" class="as-link" @click="asked = offer; asking = true">{{ offer.word }}</button>
+      <button v-for="offer in offers" :key="offer.path" type="button" class="as-link" @click="chosenOffer = offer; isFormOpen = true">{{ offer.word }}</button>
     </p>
-    <RequestForm v-model:open="asking" :path="asked?.path ?? ''" :title="asked?.word ?? ''" verb="发布公告" next="公告立即在公开网站发布，不含违法事实，到期自动撤下。"
+    <RequestForm v-model:open="isFormOpen" :path="chosenOffer?.path ?? ''" :title="chosenOffer?.word ?? ''" verb="发布公告" next="公告立即在公开网站发布，不含违法事实，到期自动撤下。"
       @done="load.reload()" />
   </section>
 </template>

@@ -12,30 +12,30 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import { periodOf, useBoards } from './board'
 
-/** One's own boards and the templates, each with a sketch of its layout. */
+/** The user's own boards and the templates, each with a sketch of its layout. */
 const [router, boards] = [useRouter(), useBoards()]
 const load = useLoad(() => get('/api/boards'))
 watch(() => boards.changes, () => load.reload())
 void boards.findHome()
-const shelves = computed(() => [
+const boardGroups = computed(() => [
   { title: '我的看板', hint: '把网址发给同事，他看到的是自己辖区的数字', all: load.data.value?.filter(one => one.mine) ?? [] },
   { title: '内置模板', hint: '可以直接看、导出、定时生成，复制后可以修改', all: load.data.value?.filter(one => !one.mine) ?? [] },
 ])
 
-const making = ref(false)
+const isFormOpen = ref(false)
 const model = ref({ title: '' })
-async function make() {
-  const made = await boards.keep({ title: model.value.title, period: 'thisMonth', pieces: [] })
+async function createBoard() {
+  const newBoard = await boards.keep({ title: model.value.title, period: 'thisMonth', pieces: [] })
   model.value = { title: '' }
-  making.value = false
-  await router.push(`/boards/${made.id}`)
+  isFormOpen.value = false
+  await router.push(`/boards/${newBoard.id}`)
 }
 </script>
 
 <template>
-  <header class="head"><PageTitle class="end" /><el-button type="primary" @click="making = true">新建看板</el-button></header>
+  <header class="head"><PageTitle class="end" /><el-button type="primary" @click="isFormOpen = true">新建看板</el-button></header>
   <LoadState :load="load">
-    <section v-for="shelf in shelves" :key="shelf.title">
+    <section v-for="shelf in boardGroups" :key="shelf.title">
       <h2>{{ shelf.title }} <span class="hint">{{ shelf.hint }}</span></h2>
       <ul v-if="shelf.all.length">
         <li v-for="one in shelf.all" :key="one.id">
@@ -54,7 +54,7 @@ async function make() {
       <p v-else class="none">暂无自己的看板。可以新建一个、复制下面的模板，或者从<RouterLink to="/analysis">自助分析</RouterLink>把一张图放进来。</p>
     </section>
   </LoadState>
-  <ActionDialog v-model="model" v-model:open="making" title="新建看板" verb="新建" :save="make">
+  <ActionDialog v-model="model" v-model:open="isFormOpen" title="新建看板" verb="新建" :save="createBoard">
     <FormField v-slot="{ id }" field="title" label="名称" required><el-input :id="id" v-model="model.title" maxlength="40" /></FormField>
   </ActionDialog>
 </template>

@@ -7,12 +7,12 @@ import BoardView from './BoardView.vue'
 const title = ref<string>()
 const [page, router] = [usePage(() => title.value), useRouter()]
 const id = page.param('id')
-async function leave() {
+async function closePage() {
   await router.push('/boards')
   await page.close()
 }
 </script>
 
 <template>
-  <BoardView :id="id" @named="name => { title = name }" @removed="leave" />
+  <BoardView :id="id" @named="name => { title = name }" @removed="closePage" />
 </template>

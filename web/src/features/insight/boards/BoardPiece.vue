@@ -4,7 +4,7 @@ import OverviewBlock from './OverviewBlock.vue'
 import QuestionPiece from './QuestionPiece.vue'
 import type { Piece } from './board'
 
-/** A piece in its place on the board; the slot stands above it. */
+/** A piece in its place on the board. The slot is rendered above the piece. */
 defineProps<{ piece: Piece, days: Days }>()
 </script>
 

@@ -17,65 +17,65 @@ import BoardPiece from './BoardPiece.vue'
 import ScheduleDialog from './ScheduleDialog.vue'
 import { periodOf, useBoards, type Board } from './board'
 
-/** A board within the area and the permissions of the viewer. The period that he chooses is kept in the address. */
+/** Shows a board within the viewer's area and permissions. The chosen period is stored in the URL. */
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ named: [title: string], removed: [] }>()
 const [route, router, boards, divisions] = [useRoute(), useRouter(), useBoards(), useDivisions()]
 const load = useLoad(() => get(`/api/boards/${props.id}`))
-const [arranging, scheduling, removing] = [ref(false), ref(false), ref(false)]
-watch(() => boards.changes, () => { if (!removing.value) void load.reload() })
+const [isArranging, isScheduleOpen, isRemoving] = [ref(false), ref(false), ref(false)]
+watch(() => boards.changes, () => { if (!isRemoving.value) void load.reload() })
 watch(load.data, board => { if (board) emit('named', board.title) })
 
-const preset = () => periodOf({ id: props.id, period: load.data.value?.period ?? 'thisMonth' })
+const defaultPeriod = () => periodOf({ id: props.id, period: load.data.value?.period ?? 'thisMonth' })
 const days = computed({
-  get: () => daysOf(route.query, preset()),
+  get: () => daysOf(route.query, defaultPeriod()),
   set: (chosen: Days) => { void router.replace({ query: addressOf(chosen) }) },
 })
-const counts = computed(() => load.data.value?.pieces.some(piece => piece.question))
+const hasQuestions = computed(() => load.data.value?.pieces.some(piece => piece.question))
 const isHome = computed(() => (boards.home || 'overview') === props.id)
 
 async function copy({ title, period, pieces }: Board) {
-  const made = await perform(() => boards.keep({ title: `我的${title}`.slice(0, 40), period, pieces }), '已复制为我的看板')
-  if (made) await router.push(`/boards/${made.id}`)
+  const newBoard = await perform(() => boards.keep({ title: `我的${title}`.slice(0, 40), period, pieces }), '已复制为我的看板')
+  if (newBoard) await router.push(`/boards/${newBoard.id}`)
 }
 async function remove(board: Board) {
   if (!await confirmAction(`删除看板“${board.title}”？别人拿到的网址随之失效，定时报告不再生成；已经生成的报告保留。`, '删除')) return
-  removing.value = true
+  isRemoving.value = true
   await perform(async () => {
     await boards.remove(board.id)
     emit('removed')
   }, '已删除')
-  removing.value = false
+  isRemoving.value = false
 }
 </script>
 
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <ArrangeBoard v-if="arranging" :board="data" @done="arranging = false" @remove="remove(data)" />
+      <ArrangeBoard v-if="isArranging" :board="data" @done="isArranging = false" @remove="remove(data)" />
       <template v-else>
         <header class="head">
           <h1>{{ plainText(data.title) }}</h1>
-          <PeriodPicker v-if="counts" v-model="days" />
+          <PeriodPicker v-if="hasQuestions" v-model="days" />
           <span class="hint end">{{ divisions.chosenName }} · {{ data.mine ? '我的看板' : data.ownerName ? `${plainText(data.ownerName)}的看板` : '内置模板' }}</span>
           <el-button v-if="!isHome" @click="perform(() => boards.chooseHome(id === 'overview' ? '' : id), '今日总览改为这个看板')">设为我的总览</el-button>
           <el-button v-else-if="boards.home" @click="perform(() => boards.chooseHome(''), '已恢复默认总览')">恢复默认总览</el-button>
           <ShareButton :to="{ path: `/boards/${id}`, query: route.query }" />
-          <template v-if="counts">
+          <template v-if="hasQuestions">
             <FileButton :save="format => download(`/api/boards/${id}/file`, { ...asked(days), ...divisions.scope, format })" />
-            <el-button @click="scheduling = true">定时报告</el-button>
+            <el-button @click="isScheduleOpen = true">定时报告</el-button>
           </template>
-          <el-button v-if="data.mine" type="primary" @click="arranging = true">编排</el-button>
+          <el-button v-if="data.mine" type="primary" @click="isArranging = true">编排</el-button>
           <el-button v-else type="primary" @click="copy(data)">复制为我的</el-button>
         </header>
         <div v-if="data.pieces.length" class="board">
           <BoardPiece v-for="(piece, at) in data.pieces" :key="`${data.version}-${at}`" :piece="piece" :days="days" />
         </div>
         <EmptyState v-else kind="empty" title="看板暂无内容" detail="可以放数字、图表、地图，也可以放总览里的板块。">
-          <el-button v-if="data.mine" type="primary" @click="arranging = true">开始编排</el-button>
+          <el-button v-if="data.mine" type="primary" @click="isArranging = true">开始编排</el-button>
         </EmptyState>
       </template>
-      <ScheduleDialog v-if="scheduling" v-model:open="scheduling" :board="data" />
+      <ScheduleDialog v-if="isScheduleOpen" v-model:open="isScheduleOpen" :board="data" />
     </template>
     <template #way><el-button v-if="boards.home === id" @click="perform(() => boards.chooseHome(''))">恢复默认总览</el-button></template>
   </LoadState>

@@ -10,14 +10,14 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import { useBoards } from './board'
 
-/** What a person has scheduled, and the reports that were made for him. */
+/** The user's report schedules and the reports generated for the user. */
 const boards = useBoards()
 const { data: schedules, reload } = useLoad(() => get('/api/board-schedules'))
 useLive('board-issues', () => void reload())
 watch(() => boards.changes, reload)
 const formats = [['docx', 'Word'], ['xlsx', 'Excel']] as const
 
-async function end(one: Schemas['ManageSchedulesView']) {
+async function stopSchedule(one: Schemas['ManageSchedulesView']) {
   if (!await confirmAction(`不再${words.Rhythm[one.rhythm].word}生成“${one.title}”？已经生成的报告保留。`, '停止')) return
   await perform(() => call('DELETE', `/api/board-schedules/${one.id}`), '已停止')
   await reload()
@@ -34,7 +34,7 @@ async function end(one: Schemas['ManageSchedulesView']) {
           <RouterLink :to="`/boards/${one.boardId}`">{{ plainText(one.title) }}</RouterLink>
           <span class="hint">{{ words.Rhythm[one.rhythm].word }} · 下一期 {{ one.dueOn }}</span>
           <span v-if="one.halted" class="halted">未能生成：{{ one.halted }}</span>
-          <button type="button" class="as-link" :aria-label="`停止${one.title}`" @click="end(one)">停止</button>
+          <button type="button" class="as-link" :aria-label="`停止${one.title}`" @click="stopSchedule(one)">停止</button>
         </li>
       </ul>
     </template>

@@ -7,11 +7,11 @@ import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import { minuteText, plainText } from '@/ui/format'
 
-/** Where the mail leads: the words of a report as it was made, and its files. */
+/** The page that the email links to: the text of a report as it was generated, and its files. */
 const id = String(useRoute().params.id)
 const load = useLoad(() => get(`/api/board-issues/${id}`))
 usePage(() => load.data.value?.title)
-const save = (format: 'docx' | 'xlsx') => perform(() => download(`/api/board-issues/${id}/file`, { format }))
+const exportFile = (format: 'docx' | 'xlsx') => perform(() => download(`/api/board-issues/${id}/file`, { format }))
 </script>
 
 <template>
@@ -21,8 +21,8 @@ const save = (format: 'docx' | 'xlsx') => perform(() => download(`/api/board-iss
         <h1>{{ plainText(data.title) }}</h1>
         <span class="hint end">{{ minuteText(data.madeAt) }} 生成，此后不再变动</span>
         <el-button @click="$router.push(`/boards/${data.boardId}?period=days&from=${data.fromDay}&to=${data.toDay}`)">在看板中看图表和明细</el-button>
-        <el-button @click="save('xlsx')">下载 Excel</el-button>
-        <el-button type="primary" @click="save('docx')">下载 Word</el-button>
+        <el-button @click="exportFile('xlsx')">下载 Excel</el-button>
+        <el-button type="primary" @click="exportFile('docx')">下载 Word</el-button>
       </header>
       <article class="card">
         <section v-for="(one, at) in data.sections" :key="at"><h2>{{ plainText(one.heading) }}</h2><p>{{ plainText(one.text) }}</p></section>

@@ -11,7 +11,7 @@ import { useDivisions } from '@/frame/divisions'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 
-/** A block of the overview on a board. All but 今日与平日对比 load by themselves. */
+/** A block of the overview on a board. Every block except 今日与平日对比 loads its own data. */
 const props = defineProps<{ block: string }>()
 const panels: Record<string, Component> = { first: FirstThings, near: NearLimits, month: MonthPanel, stages: StagesPanel, areas: AreasPanel }
 const divisions = useDivisions()

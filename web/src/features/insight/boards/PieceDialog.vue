@@ -18,7 +18,7 @@ const emit = defineEmits<{ take: [piece: Piece], close: [] }>()
 const question = props.piece?.question ?? firstQuestion(useDivisions().area)
 const model = ref({ title: props.piece?.title ?? '', ownPeriod: props.piece?.ownPeriod ?? false, question: { ...question } })
 const datasets = useLoad(() => get('/api/datasets'))
-const shown = computed(() => (model.value.ownPeriod ? model.value.question : { ...model.value.question, period: props.period, from: null, to: null }))
+const previewQuestion = computed(() => (model.value.ownPeriod ? model.value.question : { ...model.value.question, period: props.period, from: null, to: null }))
 const save = async () => emit('take', { ...props.piece ?? pieceOf(model.value.question), ...model.value })
 </script>
 
@@ -32,7 +32,7 @@ const save = async () => emit('take', { ...props.piece ?? pieceOf(model.value.qu
     <template #beside>
       <div class="preview">
         <ShapePicker v-model="model.question.shape" />
-        <QuestionPiece :title="model.title" :question="shown" class="shown" />
+        <QuestionPiece :title="model.title" :question="previewQuestion" class="shown" />
       </div>
     </template>
   </ActionDialog>

@@ -13,16 +13,16 @@ import { pieceOf, useBoards } from './board'
 const props = defineProps<{ question: Question, title: string }>()
 const open = defineModel<boolean>('open', { required: true })
 const [router, boards] = [useRouter(), useBoards()]
-const { data: own } = useLoad(async () => (await get('/api/boards')).filter(one => one.mine))
+const { data: ownBoards } = useLoad(async () => (await get('/api/boards')).filter(one => one.mine))
 const model = ref({ boardId: 'new', title: '', heading: props.title.slice(0, 40), ownPeriod: props.question.period === 'days' })
 
 async function save() {
   const { boardId, title, heading, ownPeriod } = model.value
   const period = props.question.period === 'days' ? 'thisMonth' : props.question.period
   const board = boardId === 'new' ? { title, period, pieces: [] } : await get(`/api/boards/${boardId}`)
-  const kept = await boards.keep({ ...board, pieces: [...board.pieces, pieceOf(props.question, heading, ownPeriod)] })
+  const savedBoard = await boards.keep({ ...board, pieces: [...board.pieces, pieceOf(props.question, heading, ownPeriod)] })
   open.value = false
-  await router.push(`/boards/${kept.id}`)
+  await router.push(`/boards/${savedBoard.id}`)
 }
 </script>
 
@@ -31,7 +31,7 @@ async function save() {
     <FormField v-slot="{ id }" field="boardId" label="放到">
       <el-select :id="id" v-model="model.boardId">
         <el-option value="new" label="新建看板" />
-        <el-option v-for="one in own" :key="one.id" :value="one.id" :label="one.title" />
+        <el-option v-for="one in ownBoards" :key="one.id" :value="one.id" :label="one.title" />
       </el-select>
     </FormField>
     <FormField v-if="model.boardId === 'new'" v-slot="{ id }" field="title" label="看板名称" required>

@@ -6,28 +6,28 @@ import { useAnswer } from '@/features/insight/analysis/useAnswer'
 import { useDivisions } from '@/frame/divisions'
 import { plainText } from '@/ui/format'
 
-/** The answer to a question with its words. Its title leads to the same question in 自助分析, where each number of a chart is a link. */
+/** The answer to a question with its summary text. The title links to the same question in 自助分析, where each number of a chart is a link. */
 const props = defineProps<{ title: string, question: Question }>()
 const divisions = useDivisions()
-const whole = computed(() => ({ ...props.question, ...divisions.scope }))
-const { data: answer, problem, loading, reload } = useAnswer(() => whole.value)
+const fullQuery = computed(() => ({ ...props.question, ...divisions.scope }))
+const { data: answer, problem, loading, reload } = useAnswer(() => fullQuery.value)
 const name = computed(() => plainText(props.title || (answer.value?.title ?? '分析')))
-// The area stands above the board.
+// Strips the area from the scope text, because the area is shown above the board.
 const scope = computed(() => plainText(answer.value?.scope.replace(/^.*? · /, '') ?? ''))
-const said = computed(() => plainText([...answer.value?.words ?? [], ...answer.value?.notes ?? []].join('')))
+const summaryText = computed(() => plainText([...answer.value?.words ?? [], ...answer.value?.notes ?? []].join('')))
 </script>
 
 <template>
   <section class="card" :aria-label="name" :aria-busy="loading">
     <header>
-      <h2><RouterLink :to="{ path: '/analysis', query: addressOf(whole) }" title="在自助分析中打开">{{ name }}</RouterLink></h2>
+      <h2><RouterLink :to="{ path: '/analysis', query: addressOf(fullQuery) }" title="在自助分析中打开">{{ name }}</RouterLink></h2>
       <span v-if="!problem" class="hint" :title="scope">{{ scope }}</span>
     </header>
     <p v-if="problem" class="hint" role="status">{{ problem.title }} <button type="button" class="as-link" @click="reload()">重试</button></p>
     <el-skeleton v-else-if="!answer" :rows="0" animated />
     <template v-else>
       <div class="view"><AnswerView :answer="answer" /></div>
-      <p v-if="answer.shape !== 'figure'" class="words" :title="said">{{ said }}</p>
+      <p v-if="answer.shape !== 'figure'" class="words" :title="summaryText">{{ summaryText }}</p>
     </template>
   </section>
 </template>

@@ -9,7 +9,7 @@ import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
 import { useBoards, type Board } from './board'
 
-/** A board as a report after each period. The mail is a subscription like any other, made here for whoever has none. */
+/** Schedules a board as a report after each period. The email uses an ordinary subscription, which is created here if the user has none. */
 const props = defineProps<{ board: Board }>()
 const open = defineModel<boolean>('open', { required: true })
 const [router, boards] = [useRouter(), useBoards()]
@@ -19,12 +19,12 @@ const model = ref<{ rhythm: Schemas['Rhythm'], address: string }>({ rhythm, addr
 
 const messages = useLoad(() => get('/api/messages/subscriptions'))
 const channels = computed(() => messages.data.value?.channels.filter(one => one.kind === 'email' && one.enabled) ?? [])
-const told = computed(() => messages.data.value?.subscriptions
+const subscription = computed(() => messages.data.value?.subscriptions
   .find(one => one.mine && channels.value.some(channel => channel.id === one.channelId) && (!one.kinds.length || one.kinds.includes(kind))))
 
 async function save() {
   const [channel, address] = [channels.value[0], model.value.address.trim()]
-  if (channel && address && !told.value) {
+  if (channel && address && !subscription.value) {
     await call('POST', '/api/messages/subscriptions', { channelId: channel.id, address, kinds: [kind], leastLevel: '' })
     await messages.reload()
   }
@@ -42,7 +42,7 @@ async function save() {
         <el-radio-button v-for="({ word }, key) in words.Rhythm" :key="key" :value="key">{{ word }}</el-radio-button>
       </el-radio-group>
     </FormField>
-    <p v-if="told">报告的网址会发到 {{ told.address }}。邮箱在“消息订阅”里更改。</p>
+    <p v-if="subscription">报告的网址会发到 {{ subscription.address }}。邮箱在“消息订阅”里更改。</p>
     <FormField v-else-if="channels.length" v-slot="{ id }" field="address" label="邮箱" hint="邮件里是报告的网址，登录后下载；不填就不发邮件。">
       <el-input :id="id" v-model="model.address" type="email" />
     </FormField>

@@ -21,32 +21,32 @@ export const pieceOf = (question: Question, title = '', ownPeriod = false): Piec
   ({ title, question, ownPeriod, block: '', ...(question.shape === 'figure' ? { width: 3, height: 1 } : { width: 6, height: 3 }) })
 
 export const useBoards = defineStore('boards', () => {
-  /** Counts what was changed here, so that pages in other tabs look again. */
+  /** Counts the changes made through this store, so that pages in other tabs reload. */
   const changes = ref(0)
-  /** Id of the board that is the first page; empty for the overview. Remembered, so that the first page need not wait for it. */
+  /** The id of the board used as the first page; empty for the overview. It is cached so that the first page need not wait for the server. */
   const home = ref('')
-  function know(boardId: string) {
+  function storeHome(boardId: string) {
     home.value = boardId
     remember('home-board', boardId || undefined)
   }
   async function findHome() {
     home.value = recall<string>('home-board') ?? ''
-    know(await get('/api/home-board').then(answer => answer.boardId, () => home.value))
+    storeHome(await get('/api/home-board').then(answer => answer.boardId, () => home.value))
   }
   async function chooseHome(boardId: string) {
     await call('PUT', '/api/home-board', { boardId })
-    know(boardId)
+    storeHome(boardId)
   }
-  /** Without an id it is a new one. */
+  /** Saves a board. A board without an id is created. */
   async function keep({ id, version = 0, title, period, pieces }: Pick<Board, 'title' | 'period' | 'pieces'> & Partial<Board>) {
     const body = { version, title, period, pieces }
-    const kept = await (id ? call('PUT', `/api/boards/${id}`, body) : call('POST', '/api/boards', body))
+    const savedBoard = await (id ? call('PUT', `/api/boards/${id}`, body) : call('POST', '/api/boards', body))
     changes.value++
-    return kept
+    return savedBoard
   }
   async function remove(id: string) {
     await call('DELETE', `/api/boards/${id}`)
-    if (home.value === id) know('')
+    if (home.value === id) storeHome('')
     changes.value++
   }
   return { changes, home, findHome, chooseHome, keep, remove }

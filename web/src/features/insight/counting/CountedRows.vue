@@ -31,7 +31,7 @@ const columns = computed(() => {
 })
 const states = computed(() => (measure.value?.how === 'rate' ? [{ key: 'yes', word: '计入分子' }, { key: 'no', word: '未计入分子' }] : []))
 
-const narrowedBy = (where?: string) => (where ?? '').split(';')
+const describeFilter = (where?: string) => (where ?? '').split(';')
   .map(condition => dataset.value?.dimensions.find(one => one.key === condition.split(':')[0])?.title)
   .filter(Boolean).join('、')
 </script>
@@ -42,7 +42,7 @@ const narrowedBy = (where?: string) => (where ?? '').split(';')
       :columns="columns" :states="states" :given="['measure']" :row-path="row => row.path" search-for="名称、编号、执法人员">
       <template #filters="{ filter }">
         <DayRange v-if="dataset?.dayWord" v-model:from="filter.from" v-model:to="filter.to" />
-        <el-tag v-if="filter.where" closable @close="filter.where = ''">已按{{ narrowedBy(filter.where) }}筛选</el-tag>
+        <el-tag v-if="filter.where" closable @close="filter.where = ''">已按{{ describeFilter(filter.where) }}筛选</el-tag>
       </template>
       <template #above><p class="definition">口径：{{ measure?.definition }}</p></template>
     </ListPage>

@@ -15,7 +15,7 @@ const id = String(useRoute().params.id)
 const session = useSession()
 const entries = useLoad(() => get(`/api/credit-batches/${id}/entries`))
 useLive('credit-batches', () => void entries.reload())
-const save = (format: string) => perform(() => download(`/api/credit-batches/${id}/file`, { format }))
+const exportFile = (format: string) => perform(() => download(`/api/credit-batches/${id}/file`, { format }))
 </script>
 
 <template>
@@ -26,7 +26,7 @@ const save = (format: string) => perform(() => download(`/api/credit-batches/${i
     <template #default="{ thing }">
       <p v-if="thing.state === 'collecting'" class="hint ways">新公开的决定自动列入本批。定稿后下载文件，上传到平台，再登记报送。</p>
       <p v-else-if="thing.state !== 'emptied' && session.may('publish')" class="ways no-print">
-        <el-button @click="save('xlsx')">下载 Excel（中文表头）</el-button><el-button @click="save('csv')">下载纯文本表格（字段代码）</el-button>
+        <el-button @click="exportFile('xlsx')">下载 Excel（中文表头）</el-button><el-button @click="exportFile('csv')">下载纯文本表格（字段代码）</el-button>
         <RouterLink v-if="thing.state === 'sent'" to="/upward-receipts" class="receipt">有退回的，导入平台的回执</RouterLink>
       </p>
       <LoadState :load="entries">

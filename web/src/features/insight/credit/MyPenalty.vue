@@ -14,12 +14,12 @@ import { dateText, plainText } from '@/ui/format'
 import RepairConditions from './RepairConditions.vue'
 import { shownStates } from './shown'
 
-/** A published decision as its party sees it: until when it is shown, and what is still wanting for credit repair. */
+/** A published decision as its party sees it: the end of its publication, and the conditions for credit repair that are not yet met. */
 const page = usePage((): string | undefined => load.data.value?.decision.number)
 const id: string = page.param('id')
 const load = useLoad(() => get(`/api/my/penalties/${id}`))
 useLive('credit-repairs', () => void load.reload())
-const asking = ref(false)
+const isFormOpen = ref(false)
 const acts = computed<PageAction[]>(() =>
   load.data.value?.conditions.length ? [{ key: 'repair', word: '申请信用修复', primary: true, refused: load.data.value.blocked ?? undefined }] : [])
 </script>
@@ -28,7 +28,7 @@ const acts = computed<PageAction[]>(() =>
   <LoadState :load="load">
     <template #default="{ data }">
       <DetailPage :title="data.decision.number" :subtitle="data.decision.title" :state="shownStates[data.decision.state]" :acts="acts"
-        :sections="[{ key: 'repair', title: '公示与修复' }]" @act="asking = true">
+        :sections="[{ key: 'repair', title: '公示与修复' }]" @act="isFormOpen = true">
         <template #acts><a :href="`/public/decisions/${id}`" target="_blank">公开页面</a></template>
         <template #section-repair>
           <p v-if="data.conditions.length">
@@ -44,7 +44,7 @@ const acts = computed<PageAction[]>(() =>
       </DetailPage>
     </template>
   </LoadState>
-  <RequestForm v-model:open="asking" :path="`/api/my/penalties/${id}/repair`" title="申请信用修复" verb="提交申请" @done="load.reload()" />
+  <RequestForm v-model:open="isFormOpen" :path="`/api/my/penalties/${id}/repair`" title="申请信用修复" verb="提交申请" @done="load.reload()" />
 </template>
 
 <style scoped>

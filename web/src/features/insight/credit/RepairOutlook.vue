@@ -4,7 +4,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import RepairConditions from './RepairConditions.vue'
 
-/** The conditions as the file has them today, for whoever decides. */
+/** Shows the person who decides whether the case file meets the repair conditions today. */
 const props = defineProps<{ publicationId: string }>()
 const load = useLoad(() => get(`/api/publications/${props.publicationId}/repair`))
 </script>

@@ -3,7 +3,7 @@ import type { Schemas } from '@/api/served'
 import { numberText, plainText } from '@/ui/format'
 import { countText } from './canvass'
 
-/** One answer. A number that the program counted opens its rows; a correction shows that number beside its own. */
+/** One answer. A number that the program counted opens its rows; a corrected number is shown with the program's count beside it. */
 defineProps<{ cell: Schemas['CanvassCell'] }>()
 </script>
 

@@ -19,10 +19,10 @@ const measures = computed(() => datasets.value?.map(set => ({
   title: set.title, all: set.measures.map(one => ({ value: `${set.key} ${one.key}`, label: `${one.title}（${one.unit}）`, title: one.definition })),
 })))
 
-const columnOf = (kind: Schemas['CanvassKind']) => ({ kind, title: '', unit: '', counted: '' })
+const newColumn = (kind: Schemas['CanvassKind']) => ({ kind, title: '', unit: '', counted: '' })
 const model = ref({
   title: '', note: '', from: `${today().slice(0, 8)}01` as string | undefined, to: today() as string | undefined, dueOn: today(5), areas: [] as string[],
-  columns: [columnOf('counted')],
+  columns: [newColumn('counted')],
 })
 const check = ({ from, dueOn }: typeof model.value) => ({ from: from ? [] : ['请选择统计时段。'], dueOn: dueOn ? [] : ['请选择填报期限。'] })
 
@@ -56,7 +56,8 @@ async function save() {
         <button type="button" class="as-link" :aria-label="`去掉第${at + 1}列`" @click="model.columns.splice(at, 1)">去掉</button>
       </div>
       <div>
-        <el-button v-for="({ word }, kind) in words.CanvassKind" :key="kind" size="small" @click="model.columns.push(columnOf(kind))">加一列：{{ word }}</el-button>
+        <el-button v-for="({ word }, kind) in words.CanvassKind" :key="kind" size="small"
+          @click="model.columns.push(newColumn(kind))">加一列：{{ word }}</el-button>
       </div>
     </FormField>
     <FormField v-slot="{ id }" field="areas" label="发给">

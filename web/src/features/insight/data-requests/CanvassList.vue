@@ -5,7 +5,7 @@ import ListPage from '@/ui/ListPage.vue'
 import AskCounties from './AskCounties.vue'
 
 const session = useSession()
-const asking = ref(false)
+const isFormOpen = ref(false)
 </script>
 
 <template>
@@ -13,8 +13,8 @@ const asking = ref(false)
     :shows="['title', 'number', 'state', 'dueAt', 'fromDay', 'toDay', 'askerName', 'askedAt']"
     :empty="{ title: '暂无调度表', detail: '市里定好要问的列，系统已有的数先替各区县填好，区县确认或者更正，答复自动汇总。' }">
     <template #actions>
-      <el-button v-if="session.may('dispatchTasks') && session.post?.division.endsWith('00')" type="primary" @click="asking = true">下发调度表</el-button>
+      <el-button v-if="session.may('dispatchTasks') && session.post?.division.endsWith('00')" type="primary" @click="isFormOpen = true">下发调度表</el-button>
     </template>
   </ListPage>
-  <AskCounties v-if="asking" v-model:open="asking" />
+  <AskCounties v-if="isFormOpen" v-model:open="isFormOpen" />
 </template>

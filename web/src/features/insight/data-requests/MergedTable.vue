@@ -8,10 +8,10 @@ import { numberText, plainText, shortText } from '@/ui/format'
 import AnswerCell from './AnswerCell.vue'
 import { countText, headOf, useTable } from './canvass'
 
-/** The answers as one table. What the program counted for an area that has not answered is shown in brackets, and is in no sum. */
+/** Shows the answers as one table. For an area that has not answered, the program's count is shown in brackets and left out of the sums. */
 const props = defineProps<{ id: string }>()
 const load = useTable(props.id)
-const unconfirmed = (row: { counts: boolean, prefilled: readonly unknown[] }) => !row.counts && row.prefilled.some(Boolean)
+const isUnconfirmed = (row: { counts: boolean, prefilled: readonly unknown[] }) => !row.counts && row.prefilled.some(Boolean)
 </script>
 
 <template>
@@ -20,7 +20,7 @@ const unconfirmed = (row: { counts: boolean, prefilled: readonly unknown[] }) =>
       <header class="head">
         <h2>汇总表</h2>
         <span class="hint end">
-          {{ data.rows.length }} 个地区中 {{ data.rows.filter(row => row.counts).length }} 个已填报{{ data.rows.some(unconfirmed) ? '；括号里是待确认的系统数，不计入合计' : '' }}
+          {{ data.rows.length }} 个地区中 {{ data.rows.filter(row => row.counts).length }} 个已填报{{ data.rows.some(isUnconfirmed) ? '；括号里是待确认的系统数，不计入合计' : '' }}
         </span>
         <el-button @click="perform(() => downloadList(`/api/canvasses/${id}/table`, { format: 'xlsx' }))">导出 Excel</el-button>
       </header>

@@ -17,21 +17,21 @@ const columns = computed(() => load.data.value?.columns ?? [])
 const row = computed(() => load.data.value?.rows.find(one => one.id === props.id))
 
 const model = ref<{ cells: { text: string, reason: string }[] }>({ cells: [] })
-const counted = (at: number) => String(row.value?.prefilled[at]?.value ?? '')
-// A typed value stays; a value that was only confirmed follows the program's count.
-watch(version, async opened => {
+const systemCount = (at: number) => String(row.value?.prefilled[at]?.value ?? '')
+// On opening the form, a typed value is kept, and a value that was only confirmed is replaced by the program's current count.
+watch(version, async openedVersion => {
   model.value.cells = []
-  if (opened === undefined) return
+  if (openedVersion === undefined) return
   await load.reload()
   model.value.cells = columns.value.map((column, at) => {
     const cell = row.value?.cells[at]
-    const typed = cell && (column.kind !== 'counted' || cell.reason)
-    return typed ? { text: String(cell.value ?? cell.text), reason: cell.reason } : { text: counted(at), reason: '' }
+    const isTyped = cell && (column.kind !== 'counted' || cell.reason)
+    return isTyped ? { text: String(cell.value ?? cell.text), reason: cell.reason } : { text: systemCount(at), reason: '' }
   })
 })
-const differs = (at: number) => Boolean(row.value?.prefilled[at]) && halfWidth(model.value.cells[at]!.text).trim() !== counted(at)
+const differs = (at: number) => Boolean(row.value?.prefilled[at]) && halfWidth(model.value.cells[at]!.text).trim() !== systemCount(at)
 
-// Also after a refusal: the program's count may have changed by now.
+// Reloads the table even after a refusal, because the program's count may have changed.
 const save = () =>
   call('POST', `/api/canvass-replies/${props.id}/answer`, { version: version.value!, cells: model.value.cells }).finally(() => void load.reload())
 </script>

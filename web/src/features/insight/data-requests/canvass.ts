@@ -8,7 +8,7 @@ export const headOf = ({ title, unit }: Schemas['CanvassColumn']) => plainText(u
 
 export const countText = (value: number | null | undefined) => (value == null ? '无数据' : numberText(value))
 
-/** The merged table as far as the caller may see it, kept up with the replies. */
+/** Loads the part of the merged table that the caller may see, and reloads it when a reply changes. */
 export function useTable(canvassId: string) {
   const load = useLoad(() => get(`/api/canvasses/${canvassId}/table`))
   useLive('canvass-replies', () => void load.reload())

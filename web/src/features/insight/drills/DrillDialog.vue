@@ -7,7 +7,7 @@ import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
 import { newPlan, type Plan, type PlanItem } from './plan'
 
-/** Days, people and scoring rule of a drill that begins or is amended. */
+/** The form for the dates, participants and scoring rule of a new or amended drill. */
 const props = defineProps<{ amended?: { id: string, version: number, plan: Plan } }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [id: string] }>()

@@ -13,7 +13,7 @@ import OfficerRanks from './OfficerRanks.vue'
 import type { Plan } from './plan'
 import UnitRanks from './UnitRanks.vue'
 
-/** One drill: its rule, and who stands where. */
+/** One drill: its scoring rule and its rankings. */
 const id = String(useRoute().params.id)
 const load = useLoad(async () => {
   const [file, ranks] = await Promise.all([get(`/api/drills/${id}`), get(`/api/drills/${id}/ranks`)])
@@ -21,27 +21,27 @@ const load = useLoad(async () => {
 })
 useLive('drills', () => void load.reload())
 const people = computed(() => load.data.value?.ranks.officers.map(one => one.person) ?? [])
-const entered = computed(() => load.data.value?.drill.items.filter(item => !item.measure) ?? [])
+const manualItems = computed(() => load.data.value?.drill.items.filter(item => !item.measure) ?? [])
 const fit = () => ({
   personId: { kind: 'choice' as const, choices: Object.fromEntries(people.value.map(one => [one.id, `${one.name}（${one.unit}）`])) },
-  item: { kind: 'choice' as const, choices: Object.fromEntries(entered.value.map(item => [item.title, `${item.title}（满分${item.most}）`])) },
+  item: { kind: 'choice' as const, choices: Object.fromEntries(manualItems.value.map(item => [item.title, `${item.title}（满分${item.most}）`])) },
 })
-const given = (_: unknown, act: string) =>
-  (act === 'close' ? { officerHonour: '表现突出个人', officers: 3, unitHonour: '表现突出集体', units: 1 } : { item: entered.value[0]?.title })
+const initialValues = (_: unknown, act: string) =>
+  (act === 'close' ? { officerHonour: '表现突出个人', officers: 3, unitHonour: '表现突出集体', units: 1 } : { item: manualItems.value[0]?.title })
 
 const unit = ref('')
-const amending = ref(false)
-const amended = shallowRef<{ id: string, version: number, plan: Plan }>()
+const isAmendOpen = ref(false)
+const amendedDrill = shallowRef<{ id: string, version: number, plan: Plan }>()
 function amend({ thing: { title, fromDay, toDay, items }, version }: EntityDetails<Schemas['ReadDrillsRow']>) {
-  amended.value = { id, version, plan: { title, fromDay, toDay, items, personIds: people.value.map(one => one.id) } }
-  amending.value = true
+  amendedDrill.value = { id, version, plan: { title, fromDay, toDay, items, personIds: people.value.map(one => one.id) } }
+  isAmendOpen.value = true
 }
 </script>
 
 <template>
   <div>
     <WorkflowPage :path="`/api/drills/${id}`" topic="drills" :title="drill => drill.title" :state="drill => words.DrillState[drill.state]" :fit="fit"
-      :given="given"
+      :given="initialValues"
       :facts="drill => [['期间', `${drill.fromDay} 至 ${drill.toDay}`], ['参加', `${drill.people}人`]]" @act="(_, file) => load.data.value && amend(file)">
       <LoadState :load="load">
         <template #default="{ data }">
@@ -50,6 +50,6 @@ function amend({ thing: { title, fromDay, toDay, items }, version }: EntityDetai
         </template>
       </LoadState>
     </WorkflowPage>
-    <DrillDialog v-model:open="amending" :amended="amended" />
+    <DrillDialog v-model:open="isAmendOpen" :amended="amendedDrill" />
   </div>
 </template>

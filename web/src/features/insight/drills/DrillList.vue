@@ -6,7 +6,7 @@ import ListPage from '@/ui/ListPage.vue'
 import DrillDialog from './DrillDialog.vue'
 
 const [router, session] = [useRouter(), useSession()]
-const beginning = ref(false)
+const isFormOpen = ref(false)
 </script>
 
 <template>
@@ -14,8 +14,8 @@ const beginning = ref(false)
     :empty="{ title: '暂无活动', detail: '大练兵按日常执法的记录计分，竞赛和比武的成绩可以录入或者导入。' }">
     <template #actions>
       <template v-if="session.may('runTraining')">
-        <el-button type="primary" @click="beginning = true">发起活动</el-button>
-        <DrillDialog v-model:open="beginning" @done="id => router.push(`/drills/${id}`)" />
+        <el-button type="primary" @click="isFormOpen = true">发起活动</el-button>
+        <DrillDialog v-model:open="isFormOpen" @done="id => router.push(`/drills/${id}`)" />
       </template>
     </template>
   </ListPage>

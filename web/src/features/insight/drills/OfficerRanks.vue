@@ -6,24 +6,24 @@ import { useSession } from '@/frame/session'
 import { perform } from '@/ui/feedback'
 import { minuteText, numberText, plainText } from '@/ui/format'
 
-/** Officers by their points; each value that comes from work opens its rows. */
+/** Ranks officers by points. Each value counted from work records opens its rows. */
 const props = defineProps<{ drill: Schemas['ReadDrillsRow'], ranks: Schemas['DrillRanks'] }>()
 const unit = defineModel<string>('unit', { required: true })
 const session = useSession()
 const size = 20
-const [page, sought] = [ref(1), ref('')]
-watch([unit, sought], () => { page.value = 1 })
-const found = computed(() =>
-  props.ranks.officers.filter(({ person }) => (!unit.value || person.unitId === unit.value) && person.name.includes(sought.value.trim())))
-const imports = computed(() => session.may('runTraining') && props.drill.state === 'running' && props.drill.items.some(item => !item.measure))
+const [page, searchText] = [ref(1), ref('')]
+watch([unit, searchText], () => { page.value = 1 })
+const shownOfficers = computed(() =>
+  props.ranks.officers.filter(({ person }) => (!unit.value || person.unitId === unit.value) && person.name.includes(searchText.value.trim())))
+const mayImport = computed(() => session.may('runTraining') && props.drill.state === 'running' && props.drill.items.some(item => !item.measure))
 </script>
 
 <template>
   <header>
     <h3>个人名次</h3>
     <el-tag v-if="unit" closable @close="unit = ''">{{ ranks.units.find(one => one.id === unit)?.name }}</el-tag>
-    <el-input v-model="sought" size="small" clearable placeholder="查找姓名" aria-label="查找姓名" />
-    <el-button v-if="imports" size="small" @click="$router.push('/drills/import')">导入成绩</el-button>
+    <el-input v-model="searchText" size="small" clearable placeholder="查找姓名" aria-label="查找姓名" />
+    <el-button v-if="mayImport" size="small" @click="$router.push('/drills/import')">导入成绩</el-button>
     <el-button size="small" @click="perform(() => download(`/api/drills/${drill.id}/ranks/export`), '已导出')">导出</el-button>
   </header>
   <div class="scrolls" tabindex="0">
@@ -37,7 +37,7 @@ const imports = computed(() => session.may('runTraining') && props.drill.state =
         </tr>
       </thead>
       <tbody>
-        <tr v-for="one in found.slice((page - 1) * size, page * size)" :key="one.person.id">
+        <tr v-for="one in shownOfficers.slice((page - 1) * size, page * size)" :key="one.person.id">
           <td class="left"><b>{{ one.rank }}</b></td>
           <th scope="row" class="left">{{ plainText(one.person.name) }} <mark v-if="one.honour">{{ one.honour }}</mark><small>{{ one.person.unit }}</small></th>
           <td><b>{{ numberText(one.points, 2) }}</b></td>
@@ -51,7 +51,8 @@ const imports = computed(() => session.may('runTraining') && props.drill.state =
       </tbody>
     </table>
   </div>
-  <el-pagination v-model:current-page="page" :total="found.length" :page-size="size" layout="total, prev, pager, next" size="small" hide-on-single-page />
+  <el-pagination v-model:current-page="page" :total="shownOfficers.length" :page-size="size" layout="total, prev, pager, next" size="small"
+    hide-on-single-page />
   <p class="hint foot">统计于 {{ minuteText(ranks.asOf) }}{{ drill.state === 'closed' ? '，名次不再变动' : '' }}。保密案件不参与计分。</p>
 </template>
 

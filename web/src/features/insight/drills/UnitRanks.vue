@@ -3,10 +3,10 @@ import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import { numberText } from '@/ui/format'
 
-/** Organisations by the mean of their people's points; a click on these shows the people. */
+/** Ranks organisations by the mean points of their people. A click on the points shows those people. */
 const props = defineProps<{ units: readonly Schemas['UnitRank'][] }>()
-const chosen = defineModel<string>('chosen', { required: true })
-const most = computed(() => Math.max(0, ...props.units.map(one => one.points)) || 1)
+const chosenUnit = defineModel<string>('chosen', { required: true })
+const maxPoints = computed(() => Math.max(0, ...props.units.map(one => one.points)) || 1)
 </script>
 
 <template>
@@ -15,8 +15,8 @@ const most = computed(() => Math.max(0, ...props.units.map(one => one.points)) |
     <li v-for="one in units" :key="one.id">
       <b>{{ one.rank }}</b>
       <span>{{ one.name }} <span class="hint">{{ one.people }}人</span> <mark v-if="one.honour">{{ one.honour }}</mark></span>
-      <span class="plot" aria-hidden="true"><i :style="{ width: `${100 * Math.max(0, one.points) / most}%` }" /></span>
-      <button type="button" class="as-link" :aria-pressed="chosen === one.id" @click="chosen = one.id">{{ numberText(one.points, 2) }}分</button>
+      <span class="plot" aria-hidden="true"><i :style="{ width: `${100 * Math.max(0, one.points) / maxPoints}%` }" /></span>
+      <button type="button" class="as-link" :aria-pressed="chosenUnit === one.id" @click="chosenUnit = one.id">{{ numberText(one.points, 2) }}分</button>
     </li>
   </ol>
 </template>

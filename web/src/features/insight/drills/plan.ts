@@ -1,11 +1,11 @@
 import { thisYear, today } from '@/ui/format'
 
-/** A line of a scoring rule as it is edited; without a measure its score is entered. */
+/** A line of a scoring rule as it is edited. A line without a measure has its score entered by hand. */
 export interface PlanItem { title: string, points: number | null, measure?: string | null, most?: number | null }
 
 export interface Plan { title: string, fromDay?: string, toDay?: string, items: PlanItem[], personIds: string[] }
 
-/** A rule to start from; every bureau sets its own. */
+/** The default plan and scoring rule, which every bureau adapts. */
 export const newPlan = (): Plan => ({
   title: `${thisYear()}年执法大练兵`,
   fromDay: today(),

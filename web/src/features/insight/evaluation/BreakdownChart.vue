@@ -6,22 +6,22 @@ import CellLink from '../counting/CellLink.vue'
 
 /** Bars that read as a table too. A click on a heading draws that measure and sorts by it. */
 const props = withDefaults(defineProps<{ table: Schemas['Breakdown'], /** Lines of one page. */ size?: number }>(), { size: 10 })
-const [drawn, page, sought] = [ref<number>(), ref(1), ref('')]
-watch([drawn, sought, () => props.table], () => { page.value = 1 })
+const [drawnColumn, page, searchText] = [ref<number>(), ref(1), ref('')]
+watch([drawnColumn, searchText, () => props.table], () => { page.value = 1 })
 
-const valueOf = (line: Schemas['BreakdownLine']) => line.cells[drawn.value ?? 0]?.value ?? null
-const found = computed(() => {
-  const lines = props.table.lines.filter(line => `${line.name} ${line.about ?? ''}`.includes(sought.value.trim()))
-  return drawn.value === undefined ? lines : lines.sort((one, other) => (valueOf(other) ?? -Number.MAX_VALUE) - (valueOf(one) ?? -Number.MAX_VALUE))
+const valueOf = (line: Schemas['BreakdownLine']) => line.cells[drawnColumn.value ?? 0]?.value ?? null
+const shownLines = computed(() => {
+  const lines = props.table.lines.filter(line => `${line.name} ${line.about ?? ''}`.includes(searchText.value.trim()))
+  return drawnColumn.value === undefined ? lines : lines.sort((one, other) => (valueOf(other) ?? -Number.MAX_VALUE) - (valueOf(one) ?? -Number.MAX_VALUE))
 })
-const most = computed(() => Math.max(0, ...props.table.lines.map(line => Math.abs(valueOf(line) ?? 0))) || 1)
+const maxValue = computed(() => Math.max(0, ...props.table.lines.map(line => Math.abs(valueOf(line) ?? 0))) || 1)
 </script>
 
 <template>
   <section class="card">
     <header>
       <h2>{{ table.title }}</h2>
-      <el-input v-if="table.lines.length > size" v-model="sought" size="small" clearable :placeholder="`查找${table.heading}`"
+      <el-input v-if="table.lines.length > size" v-model="searchText" size="small" clearable :placeholder="`查找${table.heading}`"
         :aria-label="`查找${table.heading}`" />
     </header>
     <p v-if="!table.lines.length" class="hint">这段时间没有记录。</p>
@@ -30,26 +30,27 @@ const most = computed(() => Math.max(0, ...props.table.lines.map(line => Math.ab
         <tr>
           <th scope="col" class="name">{{ table.heading }}</th><td />
           <th v-for="(head, at) in table.columns" :key="head.key" scope="col">
-            <button type="button" :aria-pressed="at === (drawn ?? 0)" :title="head.definition" @click="drawn = at">
+            <button type="button" :aria-pressed="at === (drawnColumn ?? 0)" :title="head.definition" @click="drawnColumn = at">
               {{ head.title }}<br>（{{ head.unit }}）
             </button>
           </th>
         </tr>
       </thead>
       <tbody>
-        <tr v-for="line in found.slice((page - 1) * size, page * size)" :key="line.key" :class="{ warned: line.warning }">
+        <tr v-for="line in shownLines.slice((page - 1) * size, page * size)" :key="line.key" :class="{ warned: line.warning }">
           <th scope="row" class="name">
             {{ plainText(line.name) }} <small v-if="line.about">{{ line.about }}</small><strong v-if="line.warning">{{ line.warning }}</strong>
           </th>
           <td class="plot" :class="{ long: table.columns.length < 3 }" aria-hidden="true">
-            <div><i :class="{ below: (valueOf(line) ?? 0) < 0 }" :style="{ width: `${100 * Math.abs(valueOf(line) ?? 0) / most}%` }" /></div>
+            <div><i :class="{ below: (valueOf(line) ?? 0) < 0 }" :style="{ width: `${100 * Math.abs(valueOf(line) ?? 0) / maxValue}%` }" /></div>
           </td>
           <td v-for="(cell, at) in line.cells" :key="at"><CellLink :cell="cell" /></td>
         </tr>
       </tbody>
       <tfoot><tr><th scope="row" class="name">合计</th><td /><td v-for="(cell, at) in table.total" :key="at"><CellLink :cell="cell" /></td></tr></tfoot>
     </table>
-    <el-pagination v-model:current-page="page" :total="found.length" :page-size="size" layout="total, prev, pager, next" size="small" hide-on-single-page />
+    <el-pagination v-model:current-page="page" :total="shownLines.length" :page-size="size" layout="total, prev, pager, next" size="small"
+      hide-on-single-page />
   </section>
 </template>
 

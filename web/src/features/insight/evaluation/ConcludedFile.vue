@@ -13,13 +13,13 @@ import { dateText, minuteText, plainText } from '@/ui/format'
 import { useOwnerField, valueText } from './figures'
 import SheetParts from './SheetParts.vue'
 
-/** A concluded evaluation: its words, its improvements, and its figures as they were. */
+/** A concluded evaluation: its conclusion, its improvements, and its figures at the time of conclusion. */
 const id = String(useRoute().params.id)
 const sheet = useLoad(() => get(`/api/evaluations/${id}/sheet`))
 const items = useLoad(() => get(`/api/evaluations/${id}/improvements`))
 useLive('improvements', () => void items.reload())
 const ownerId = useOwnerField()
-const gauge = computed(() => ({
+const gaugeField = computed(() => ({
   kind: 'choice' as const,
   choices: Object.fromEntries((sheet.data.value?.gauges ?? []).map(({ head, now }) => [head.key, `${head.title}（${valueText(now.value, head.unit)}）`])),
 }))
@@ -29,7 +29,7 @@ const rules = computed(() => sheet.data.value?.rules.map(rule => `${rule.title}�
 <template>
   <div>
     <WorkflowPage :path="`/api/evaluations/${id}`" topic="evaluations" :title="one => one.title" :state="one => words.EvaluationState[one.state]"
-      :fit="() => ({ ownerId, gauge })" :facts="one => [['地区', one.area], ['期间', `${one.fromDay} 至 ${one.toDay}`],
+      :fit="() => ({ ownerId, gauge: gaugeField })" :facts="one => [['地区', one.area], ['期间', `${one.fromDay} 至 ${one.toDay}`],
         ['评估人', `${one.concludedByName}，${minuteText(one.concludedAt)}`], ['依据', rules]]">
       <template #default="{ thing }">
         <h3>评估结论</h3>

@@ -17,24 +17,24 @@ import { daysText } from './figures'
 import IntegrityHints from './IntegrityHints.vue'
 import SheetParts from './SheetParts.vue'
 
-/** 效能评估 of an area and period as the records stand now. Period and part stand in the address. */
+/** 效能评估 of an area and period, from the current records. The period and the chosen part are stored in the URL. */
 const [route, router, divisions, session] = [useRoute(), useRouter(), useDivisions(), useSession()]
-const said = (name: string) => (route.query[name] ? String(route.query[name]) : undefined)
-const from = ref<string | undefined>(said('from') ?? usualDays().from)
-const to = ref<string | undefined>(said('to') ?? today())
-const period = ref<string | undefined>(said('period') ?? (said('from') ? undefined : usualPeriod()))
-const part = ref(said('part') ?? 'whole')
+const queryParam = (name: string) => (route.query[name] ? String(route.query[name]) : undefined)
+const from = ref<string | undefined>(queryParam('from') ?? usualDays().from)
+const to = ref<string | undefined>(queryParam('to') ?? today())
+const period = ref<string | undefined>(queryParam('period') ?? (queryParam('from') ? undefined : usualPeriod()))
+const part = ref(queryParam('part') ?? 'whole')
 watch([from, to, period, part], () => void router.replace({ query: { from: from.value, to: to.value, period: period.value, part: part.value } }))
 watch(() => route.query, () => {
-  [from.value, to.value, part.value] = [said('from') ?? from.value, said('to') ?? to.value, said('part') ?? part.value]
-  if (said('from')) period.value = said('period')
+  [from.value, to.value, part.value] = [queryParam('from') ?? from.value, queryParam('to') ?? to.value, queryParam('part') ?? part.value]
+  if (queryParam('from')) period.value = queryParam('period')
 })
 
-const asked = computed(() => ({ ...divisions.scope, from: from.value, to: to.value, period: periodNamed(period.value) }))
-const load = useLoad(() => get('/api/evaluation', asked.value))
-watch(asked, () => void load.reload())
-const imported = ['decisions.count', 'inspections.count']
-const concluding = ref(false)
+const query = computed(() => ({ ...divisions.scope, from: from.value, to: to.value, period: periodNamed(period.value) }))
+const load = useLoad(() => get('/api/evaluation', query.value))
+watch(query, () => void load.reload())
+const importableKeys = ['decisions.count', 'inspections.count']
+const isConcludeOpen = ref(false)
 </script>
 
 <template>
@@ -42,24 +42,24 @@ const concluding = ref(false)
     <header>
       <PageTitle />
       <DayRange v-model:from="from" v-model:to="to" v-model:period="period" />
-      <el-button @click="perform(() => download('/api/evaluation/export', asked), '已导出')">导出</el-button>
+      <el-button @click="perform(() => download('/api/evaluation/export', query), '已导出')">导出</el-button>
       <el-button v-if="session.may('approveReports') && !divisions.segment" type="primary" :disabled="!load.data.value || load.loading.value"
-        @click="concluding = true">
+        @click="isConcludeOpen = true">
         作出评估结论
       </el-button>
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
         <SheetParts v-model:part="part" :sheet="data">
-          <IntegrityHints v-if="session.may('keepStaffFiles')" :asked="asked" />
-          <template v-if="data.gauges.some(one => one.partial && imported.includes(one.head.key))" #incomplete>
+          <IntegrityHints v-if="session.may('keepStaffFiles')" :asked="query" />
+          <template v-if="data.gauges.some(one => one.partial && importableKeys.includes(one.head.key))" #incomplete>
             以前的处罚、检查和信访，可以{{ session.may('publish') ? '' : '由执法负责人或者法制审核人员' }}在<RouterLink v-if="session.may('publish')"
               to="/past">历史数据</RouterLink><template v-else>“历史数据”</template>中导入。
           </template>
         </SheetParts>
-        <RequestForm v-model:open="concluding" path="/api/evaluations" title="作出评估结论" verb="作出结论"
+        <RequestForm v-model:open="isConcludeOpen" path="/api/evaluations" title="作出评估结论" verb="作出结论"
           :next="`${data.area} ${daysText(data.extent)} 的数据将原样保存，不含保密案件和轨迹`"
-          :along="{ division: data.extent.division, from: data.extent.from, to: data.extent.to, period: asked.period }"
+          :along="{ division: data.extent.division, from: data.extent.from, to: data.extent.to, period: query.period }"
           @done="answer => router.push(`/evaluations/${(answer as Schemas['ConcludeEvaluationConcluded']).id}`)" />
       </template>
     </LoadState>

@@ -4,13 +4,13 @@ import type { Schemas } from '@/api/served'
 import CellLink from '../counting/CellLink.vue'
 import { changeOf } from './figures'
 
-/** Every measure with its definition and formula, against the period before. */
+/** Every measure with its definition and formula, compared with the previous period. */
 const props = defineProps<{ gauges: readonly Schemas['Gauge'][] }>()
 const groups = computed(() => [...new Set(props.gauges.map(one => one.group))])
-const since = ({ known, now }: Schemas['Gauge']) => (known && now.value !== null ? `（${known}）` : '')
-function width({ head, now, before }: Schemas['Gauge'], value: number | null) {
-  const most = Math.max(head.unit === '%' ? 100 : 0, Math.abs(now.value ?? 0), Math.abs(before.value ?? 0))
-  return { width: `${100 * Math.abs(value ?? 0) / (most || 1)}%` }
+const coverageNote = ({ known, now }: Schemas['Gauge']) => (known && now.value !== null ? `（${known}）` : '')
+function barStyle({ head, now, before }: Schemas['Gauge'], value: number | null) {
+  const maxValue = Math.max(head.unit === '%' ? 100 : 0, Math.abs(now.value ?? 0), Math.abs(before.value ?? 0))
+  return { width: `${100 * Math.abs(value ?? 0) / (maxValue || 1)}%` }
 }
 </script>
 
@@ -26,11 +26,12 @@ function width({ head, now, before }: Schemas['Gauge'], value: number | null) {
       <tbody>
         <tr v-for="gauge in gauges.filter(one => one.group === group)" :key="gauge.head.key">
           <th scope="row" class="name">{{ gauge.head.title }}（{{ gauge.head.unit }}）</th>
-          <td class="plot" aria-hidden="true"><i :style="width(gauge, gauge.now.value)" /><i class="before" :style="width(gauge, gauge.before.value)" /></td>
+          <td class="plot" aria-hidden="true"><i :style="barStyle(gauge, gauge.now.value)" /><i class="before"
+            :style="barStyle(gauge, gauge.before.value)" /></td>
           <td><CellLink :cell="gauge.now" /></td>
           <td><CellLink :cell="gauge.before" /></td>
           <td class="change" :class="changeOf(gauge).tone">{{ changeOf(gauge).text }}</td>
-          <td class="words">{{ gauge.head.definition }}<br><span class="hint">{{ gauge.working }}{{ since(gauge) }}</span></td>
+          <td class="words">{{ gauge.head.definition }}<br><span class="hint">{{ gauge.working }}{{ coverageNote(gauge) }}</span></td>
         </tr>
       </tbody>
     </table>

@@ -10,19 +10,19 @@ import { useLoad } from '@/ui/useLoad'
 import { dateText } from '@/ui/format'
 import { daysText, useOwnerField, valueText } from './figures'
 
-/** One improvement item, with its figure then and now. */
+/** One improvement item, with its figure at the evaluation and now. */
 const id = String(useRoute().params.id)
-const since = useLoad(() => get(`/api/improvements/${id}/figure`))
-useLive('improvements', () => void since.reload())
+const latestFigure = useLoad(() => get(`/api/improvements/${id}/figure`))
+useLive('improvements', () => void latestFigure.reload())
 const ownerId = useOwnerField()
 
 function barsOf(item: Schemas['ReadImprovementsRow'], now: Schemas['TakenFigure']) {
-  const taken = (name: string, { cell, extent }: Schemas['TakenFigure']) =>
+  const toBar = (name: string, { cell, extent }: Schemas['TakenFigure']) =>
     ({ name, days: daysText(extent), value: cell.value, path: cell.rows ? cell.path : '' })
-  const bars = [taken('评估时', item.evaluated), taken(item.reached ? '验收时' : '现在', now)]
+  const bars = [toBar('评估时', item.evaluated), toBar(item.reached ? '验收时' : '现在', now)]
   if (item.target !== null) bars.push({ name: '目标', days: '', value: item.target, path: '' })
-  const most = Math.max(...bars.map(bar => Math.abs(bar.value ?? 0))) || 1
-  return bars.map(bar => ({ ...bar, text: valueText(bar.value, item.unit), width: `${100 * Math.abs(bar.value ?? 0) / most}%` }))
+  const maxValue = Math.max(...bars.map(bar => Math.abs(bar.value ?? 0))) || 1
+  return bars.map(bar => ({ ...bar, text: valueText(bar.value, item.unit), width: `${100 * Math.abs(bar.value ?? 0) / maxValue}%` }))
 }
 </script>
 
@@ -33,7 +33,7 @@ function barsOf(item: Schemas['ReadImprovementsRow'], now: Schemas['TakenFigure'
     :facts="item => [['责任人', item.ownerName], ['完成期限', dateText(item.dueAt)], ['改进要求', item.demand], ['改进情况', item.report]]">
     <template #default="{ thing }">
       <h3>{{ thing.area }}的{{ thing.gaugeTitle }}</h3>
-      <LoadState :load="since" :rows="2">
+      <LoadState :load="latestFigure" :rows="2">
         <template #default="{ data }">
           <p v-for="bar in barsOf(thing, data)" :key="bar.name" class="bar">
             <span>{{ bar.name }} <span class="hint">{{ bar.days }}</span></span>

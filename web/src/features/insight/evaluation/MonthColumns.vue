@@ -7,8 +7,8 @@ const props = defineProps<{ table: Schemas['Breakdown'] }>()
 const charts = computed(() => props.table.columns.map((head, at) => {
   const months = props.table.lines.slice(-12).map(line => ({ name: line.name, month: Number(line.key.slice(5)), cell: line.cells[at]! }))
   const most = Math.max(0, ...months.map(one => one.cell.value ?? 0))
-  const [unit, by] = head.unit === '元' ? ['万元', 10_000] as const : [head.unit, 1] as const
-  const text = (value: number) => String(value / by >= 10 ? Math.round(value / by) : Math.round(100 * value / by) / 100)
+  const [unit, divisor] = head.unit === '元' ? ['万元', 10_000] as const : [head.unit, 1] as const
+  const text = (value: number) => String(value / divisor >= 10 ? Math.round(value / divisor) : Math.round(100 * value / divisor) / 100)
   return { head, unit, most, months: months.map(one => ({ ...one, text: text(one.cell.value ?? 0), height: 96 * (one.cell.value ?? 0) / (most || 1) })) }
 }))
 </script>

@@ -9,13 +9,13 @@ import GaugeTile from './GaugeTile.vue'
 import MonthColumns from './MonthColumns.vue'
 import SourceShares from './SourceShares.vue'
 
-/** The figures of an evaluation, living or kept. The default slot stands among the weak spots. */
+/** The figures of an evaluation, current or stored. The default slot is shown in the part 薄弱环节. */
 const props = defineProps<{ sheet: Schemas['EvaluationSheet'] }>()
 const part = defineModel<string>('part', { default: 'whole' })
 
 const parts = { whole: '概况', gauges: '全部指标', places: '地区和机构', officers: '执法人员', weak: '薄弱环节' }
-const leading = ['decisions.count', 'decisions.fines', 'inspections.person-times', 'decisions.per-head', 'inspections.find-rate', 'fines.paid-rate']
-const tiles = computed(() => leading.flatMap(key => props.sheet.gauges.filter(one => one.head.key === key)))
+const tileKeys = ['decisions.count', 'decisions.fines', 'inspections.person-times', 'decisions.per-head', 'inspections.find-rate', 'fines.paid-rate']
+const tiles = computed(() => tileKeys.flatMap(key => props.sheet.gauges.filter(one => one.head.key === key)))
 const tables = (...keys: string[]) => keys.flatMap(key => props.sheet.breakdowns.filter(one => one.key === key))
 </script>
 

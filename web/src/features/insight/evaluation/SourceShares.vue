@@ -4,17 +4,17 @@ import type { Schemas } from '@/api/served'
 import CellLink from '../counting/CellLink.vue'
 import { valueText } from './figures'
 
-/** Where cases came from, by level, each share over that of the reference where the area has one. */
+/** The sources of cases, by level. Each share is drawn above the reference share if the area has a reference. */
 const props = defineProps<{ levels: readonly Schemas['SourceLevel'][], reference: string }>()
-const chosen = ref(0)
-const level = computed(() => props.levels[chosen.value]!)
+const levelIndex = ref(0)
+const level = computed(() => props.levels[levelIndex.value]!)
 </script>
 
 <template>
   <section class="card">
     <header>
       <h2>案件来源</h2>
-      <el-radio-group v-model="chosen" size="small" aria-label="办案层级">
+      <el-radio-group v-model="levelIndex" size="small" aria-label="办案层级">
         <el-radio-button v-for="(one, at) in levels" :key="one.name" :value="at">{{ one.name }} {{ valueText(one.cases.value, '件') }}</el-radio-button>
       </el-radio-group>
     </header>

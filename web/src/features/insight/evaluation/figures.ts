@@ -17,11 +17,11 @@ export const valueText = (value: number | null | undefined, unit: string) =>
 export function changeOf({ head, better, now, before, partial }: Schemas['Gauge']) {
   if (partial) return { text: '不与上期比较', tone: '' }
   if (now.value === null || before.value === null) return { text: before.value === null ? '上期无数据' : '本期无数据', tone: '' }
-  const step = now.value - before.value
-  if (step === 0) return { text: '与上期持平', tone: '' }
-  const good = step * better > 0
-  const text = `${step > 0 ? '↑' : '↓'} ${valueText(Math.abs(step), head.unit === '%' ? '个百分点' : head.unit)}`
-  return better === 0 ? { text, tone: '' } : { text: `${text}，${good ? '好转' : '变差'}`, tone: good ? 'good' : 'bad' }
+  const difference = now.value - before.value
+  if (difference === 0) return { text: '与上期持平', tone: '' }
+  const isBetter = difference * better > 0
+  const text = `${difference > 0 ? '↑' : '↓'} ${valueText(Math.abs(difference), head.unit === '%' ? '个百分点' : head.unit)}`
+  return better === 0 ? { text, tone: '' } : { text: `${text}，${isBetter ? '好转' : '变差'}`, tone: isBetter ? 'good' : 'bad' }
 }
 
 /** The field of a form in which the owner of an improvement is chosen. */

@@ -6,34 +6,34 @@ import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
-/** 关注: how to be told of changes, by mail or with a feed reader. */
+/** 关注: subscribes to changes by email or with a feed reader. */
 const id = String(useRoute().params.id)
 const load = useLoad(() => get(`/api/public/sources/${id}`))
-const ways = useLoad(() => get('/api/public/follows'))
-const whole = ref(false)
+const channels = useLoad(() => get('/api/public/follows'))
+const wholeCounty = ref(false)
 const address = ref('')
 const fault = ref('')
-const sending = ref(false)
-const sent = ref(false)
+const isSending = ref(false)
+const isSent = ref(false)
 const feed = computed(() => `${location.origin}/api/public/sources/${id}/feed`)
-const copied = ref(false)
+const isCopied = ref(false)
 
-async function send() {
-  sending.value = true
+async function requestFollow() {
+  isSending.value = true
   fault.value = ''
   try {
-    const target = whole.value ? { division: load.data.value!.county.division } : { enterpriseId: id }
+    const target = wholeCounty.value ? { division: load.data.value!.county.division } : { enterpriseId: id }
     await call('POST', '/api/public/follows', { address: address.value, ...target })
-    sent.value = true
+    isSent.value = true
   }
   catch (problem) {
     fault.value = problem instanceof Problem ? problem.title : '没有发出，请稍后再试。'
   }
-  sending.value = false
+  isSending.value = false
 }
 async function copy() {
-  try { await navigator.clipboard.writeText(feed.value); copied.value = true }
-  catch { copied.value = false }
+  try { await navigator.clipboard.writeText(feed.value); isCopied.value = true }
+  catch { isCopied.value = false }
 }
 </script>
 
@@ -43,19 +43,19 @@ async function copy() {
       <p><RouterLink :to="`/sources/${id}`">‹ {{ plainText(data.name) }}</RouterLink></p>
       <h1>关注{{ plainText(data.name) }}</h1>
       <p class="say">公布了处罚、黄红牌、信用评价，或者排放高于限值，您会收到通知。</p>
-      <section v-if="ways.data.value?.byMail" class="card">
+      <section v-if="channels.data.value?.byMail" class="card">
         <h2>用邮件</h2>
-        <p v-if="sent" role="status">请打开刚发到 <b>{{ address }}</b> 的邮件，点一下里面的链接就开始关注。几分钟内没有收到的，请看看垃圾邮件。</p>
-        <form v-else @submit.prevent="send">
+        <p v-if="isSent" role="status">请打开刚发到 <b>{{ address }}</b> 的邮件，点一下里面的链接就开始关注。几分钟内没有收到的，请看看垃圾邮件。</p>
+        <form v-else @submit.prevent="requestFollow">
           <fieldset>
             <legend>关注什么</legend>
-            <label><input v-model="whole" type="radio" :value="false"> 只关注这家企业</label>
-            <label><input v-model="whole" type="radio" :value="true"> {{ data.county.name }}的所有企业</label>
+            <label><input v-model="wholeCounty" type="radio" :value="false"> 只关注这家企业</label>
+            <label><input v-model="wholeCounty" type="radio" :value="true"> {{ data.county.name }}的所有企业</label>
           </fieldset>
           <label for="address">邮箱</label>
           <div class="line">
             <input id="address" v-model="address" type="email" required maxlength="200" autocomplete="email" placeholder="name@example.com">
-            <button type="submit" class="main" :disabled="sending">关注</button>
+            <button type="submit" class="main" :disabled="isSending">关注</button>
           </div>
           <p v-if="fault" role="alert" class="fault">{{ fault }}</p>
           <p class="hint">每天最多一封，每封里都有取消的链接。邮箱只用来发通知，加密保存，工作人员也看不到谁关注了哪家企业。</p>
@@ -65,8 +65,8 @@ async function copy() {
         <h2>用阅读器</h2>
         <p>手机和电脑上的订阅软件（RSS、Atom 阅读器）可以自动查看新消息，不用留下邮箱。把下面的地址添加到软件里：</p>
         <div class="line"><input :value="feed" readonly aria-label="订阅地址" @focus="($event.target as HTMLInputElement).select()">
-          <button type="button" @click="copy">{{ copied ? '已复制' : '复制地址' }}</button></div>
-        <p v-if="ways.data.value && !ways.data.value.byMail" class="hint">没有阅读器的，可以把企业页面加入浏览器书签，随时打开查看；页面上的监管记录按日期排列。</p>
+          <button type="button" @click="copy">{{ isCopied ? '已复制' : '复制地址' }}</button></div>
+        <p v-if="channels.data.value && !channels.data.value.byMail" class="hint">没有阅读器的，可以把企业页面加入浏览器书签，随时打开查看；页面上的监管记录按日期排列。</p>
       </section>
     </template>
   </LoadState>

@@ -6,13 +6,13 @@ import StateTag from '@/ui/StateTag.vue'
 import { numberText } from '@/ui/format'
 import CellLink from '../counting/CellLink.vue'
 
-/** One indicator: its value against the mark of its target, and the counties behind it. */
+/** One indicator: its value compared with its target, and its values by county. */
 const props = defineProps<{ reading: Schemas['IndicatorReading'] }>()
 const standing = computed(() => words.IndicatorStanding[props.reading.standing])
 const isRate = computed(() => props.reading.unit === '%')
-const end = computed(() => Math.max(isRate.value ? 100 : props.reading.target, props.reading.cell?.value ?? 0))
-const share = (value?: number | null) => `${100 * (value ?? 0) / end.value}%`
-const said = (value: number) => `${numberText(value, 2)}${props.reading.unit}`
+const scaleMax = computed(() => Math.max(isRate.value ? 100 : props.reading.target, props.reading.cell?.value ?? 0))
+const barPercent = (value?: number | null) => `${100 * (value ?? 0) / scaleMax.value}%`
+const formatValue = (value: number) => `${numberText(value, 2)}${props.reading.unit}`
 </script>
 
 <template>
@@ -26,10 +26,10 @@ const said = (value: number) => `${numberText(value, 2)}${props.reading.unit}`
       <b v-else class="none" aria-hidden="true">—</b>
       <StateTag v-bind="standing" />
     </p>
-    <div class="bar" aria-hidden="true"><i :style="{ width: share(reading.cell?.value) }" /><u :style="{ left: share(reading.target) }" /></div>
+    <div class="bar" aria-hidden="true"><i :style="{ width: barPercent(reading.cell?.value) }" /><u :style="{ left: barPercent(reading.target) }" /></div>
     <p class="aims">
-      <span>目标 {{ said(reading.target) }}（{{ reading.binding ? '约束性' : '预期性' }}）</span>
-      <span v-if="typeof reading.forecast === 'number'">年底预计 {{ said(reading.forecast) }}</span>
+      <span>目标 {{ formatValue(reading.target) }}（{{ reading.binding ? '约束性' : '预期性' }}）</span>
+      <span v-if="typeof reading.forecast === 'number'">年底预计 {{ formatValue(reading.forecast) }}</span>
     </p>
     <p v-if="!reading.cell" class="hint">{{ reading.definition }}</p>
     <el-popover v-else trigger="click" :width="380" placement="bottom-start" :persistent="false">
@@ -43,7 +43,7 @@ const said = (value: number) => `${numberText(value, 2)}${props.reading.unit}`
       <ul class="counties">
         <li v-for="{ members: [area], cells: [cell] } in reading.counties" :key="area!.key">
           <span>{{ area!.name }}</span>
-          <div class="bar" aria-hidden="true"><i :style="{ width: share(cell!.value) }" /></div>
+          <div class="bar" aria-hidden="true"><i :style="{ width: barPercent(cell!.value) }" /></div>
           <CellLink :cell="cell!" />
         </li>
       </ul>

@@ -12,16 +12,16 @@ import { useLoad } from '@/ui/useLoad'
 import { minuteText, thisYear } from '@/ui/format'
 import IndicatorCard from './IndicatorCard.vue'
 
-/** 规划指标: the indicators of the plan in force and of the one before, each against its target. */
+/** 规划指标: the indicators of the current plan and of the previous plan, each compared with its target. */
 const [route, router, divisions] = [useRoute(), useRouter(), useDivisions()]
 const years = Array.from({ length: 6 }, (_, back) => Number(thisYear()) - back)
 const year = computed({
   get: () => Number(route.query.year ?? years[0]),
   set: chosen => void router.replace({ query: { year: chosen } }),
 })
-const asked = computed(() => ({ ...divisions.scope, year: year.value }))
-const load = useLoad(() => get('/api/indicators', asked.value))
-watch(asked, () => void load.reload())
+const query = computed(() => ({ ...divisions.scope, year: year.value }))
+const load = useLoad(() => get('/api/indicators', query.value))
+watch(query, () => void load.reload())
 useLive('rules', () => void load.reload())
 const isMet = ({ standing }: { standing: string }) => standing === 'met' || standing === 'atRisk'
 </script>
@@ -34,7 +34,7 @@ const isMet = ({ standing }: { standing: string }) => standing === 'met' || stan
         <el-option v-for="one in years" :key="one" :value="one" :label="`${one}年`" />
       </el-select>
       <span v-if="load.data.value" class="hint">统计于 {{ minuteText(load.data.value.asOf) }}</span>
-      <el-button class="no-print" @click="perform(() => download('/api/indicators/export', asked), '已导出')">导出</el-button>
+      <el-button class="no-print" @click="perform(() => download('/api/indicators/export', query), '已导出')">导出</el-button>
     </header>
     <LoadState :load="load">
       <template #default="{ data }">

@@ -12,15 +12,15 @@ import { useLoad } from '@/ui/useLoad'
 import { monthDays, numberText } from '@/ui/format'
 import { firstDay } from './tried'
 
-/** 误报预算: how many groundless clues the bureau accepts, the threshold that follows, and how many its officers met. */
+/** 误报预算: how many groundless clues the bureau accepts, the resulting threshold, and how many groundless clues its officers actually received. */
 const [router, session] = [useRouter(), useSession()]
 const load = useLoad(() => get('/api/model-results/budget'))
-const newest = computed(() => load.data.value?.coming ?? load.data.value?.present)
-const said = ({ budget, clueFrom }: Schemas['ShowBudgetSetting']) => (budget === null
+const latestSetting = computed(() => load.data.value?.coming ?? load.data.value?.present)
+const describeSetting = ({ budget, clueFrom }: Schemas['ShowBudgetSetting']) => (budget === null
   ? `不按预算，直接设定综合得分达到 ${clueFrom} 自动转为线索`
   : `每 100 个排放口每月容许 ${budget} 条误报，综合得分达到 ${clueFrom} 自动转为线索`)
-const [wanted, drafting] = [ref(0), ref(false)]
-function choose(budget: number) { [wanted.value, drafting.value] = [budget, true] }
+const [chosenBudget, isDraftOpen] = [ref(0), ref(false)]
+function choose(budget: number) { [chosenBudget.value, isDraftOpen.value] = [budget, true] }
 </script>
 
 <template>
@@ -29,8 +29,8 @@ function choose(budget: number) { [wanted.value, drafting.value] = [budget, true
     <LoadState :load="load">
       <template #default="{ data }">
         <section class="card">
-          <h2>现行：{{ said(data.present) }}</h2>
-          <p v-if="data.coming">自 {{ data.coming.from }} 起：{{ said(data.coming) }}。</p>
+          <h2>现行：{{ describeSetting(data.present) }}</h2>
+          <p v-if="data.coming">自 {{ data.coming.from }} 起：{{ describeSetting(data.coming) }}。</p>
           <p class="hint">预算越小，误报越少，漏报越多。达不到阈值的仍列在<RouterLink to="/morning">今日核实</RouterLink>，可以人工转为线索。</p>
           <el-table :data="data.choices" size="small">
             <TableColumn v-slot="{ row }" :of="data.choices" label="每 100 个排放口每月" min-width="150">{{ row.groundless }} 条</TableColumn>
@@ -42,7 +42,7 @@ function choose(budget: number) { [wanted.value, drafting.value] = [budget, true
               <RouterLink :to="`/model-tuning?clueFrom=${row.clueFrom}`">按本局数据试算</RouterLink>
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="data.choices" label="选用" width="120">
-              <b v-if="row.groundless === newest?.budget">{{ data.coming ? '即将施行' : '现行' }}</b>
+              <b v-if="row.groundless === latestSetting?.budget">{{ data.coming ? '即将施行' : '现行' }}</b>
               <el-button v-else size="small" :disabled="!session.may('reviewData')" @click="choose(row.groundless)">改用这一档</el-button>
             </TableColumn>
           </el-table>
@@ -72,8 +72,8 @@ function choose(budget: number) { [wanted.value, drafting.value] = [budget, true
           </el-table>
           <p class="hint">误报是查无的和未检查即排除的，按现有的排放口数折算；人工转来的和用电监控的线索不计。点月份看各模型的成效。</p>
         </section>
-        <RequestForm v-model:open="drafting" path="/api/model-tuning" :title="`误报预算改为每 100 个排放口每月 ${wanted} 条`" verb="起草"
-          next="成为规则草案，法制人员施行后对所有地区生效；本局调整过的权重和模型阈值不变。" :given="{ inForceFrom: firstDay(newest!.from) }" :along="{ budget: wanted }"
+        <RequestForm v-model:open="isDraftOpen" path="/api/model-tuning" :title="`误报预算改为每 100 个排放口每月 ${chosenBudget} 条`" verb="起草"
+          next="成为规则草案，法制人员施行后对所有地区生效；本局调整过的权重和模型阈值不变。" :given="{ inForceFrom: firstDay(latestSetting!.from) }" :along="{ budget: chosenBudget }"
           @done="answer => router.push(`/rule-drafts/${(answer as Schemas['ProposeDraftProposed']).id}`)" />
       </template>
     </LoadState>

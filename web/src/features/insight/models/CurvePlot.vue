@@ -1,22 +1,22 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 
-/** Counts along a setting from 0 to 1. A click chooses the setting; the slider beside it does the same by keyboard. */
+/** Plots counts against a setting from 0 to 1. A click chooses the setting; keyboard users use the slider beside the plot. */
 const props = defineProps<{
   label: string
   axis: string
   steps: number[]
   lines: { name: string, colour: string, values: number[], dashed?: boolean }[]
-  /** The setting of the rule, and the one that is tried. */
+  /** The rule's current setting (present) and the setting being tried (chosen). */
   present: number
   chosen: number
 }>()
 defineEmits<{ choose: [at: number] }>()
 
 const [left, right, top, bottom] = [40, 540, 22, 178]
-const stride = computed(() => Math.ceil(Math.max(1, ...props.lines.flatMap(line => line.values)) / 4))
+const tickStep = computed(() => Math.ceil(Math.max(1, ...props.lines.flatMap(line => line.values)) / 4))
 const x = (at: number) => left + at * (right - left)
-const y = (count: number) => bottom - count / (4 * stride.value) * (bottom - top)
+const y = (count: number) => bottom - count / (4 * tickStep.value) * (bottom - top)
 </script>
 
 <template>
@@ -27,8 +27,8 @@ const y = (count: number) => bottom - count / (4 * stride.value) * (bottom - top
     </figcaption>
     <svg viewBox="0 0 556 216" role="img" :aria-label="`${label}随${axis}变化的曲线`">
       <g v-for="tick in [0, 1, 2, 3, 4]" :key="tick">
-        <line :x1="left" :x2="right" :y1="y(tick * stride)" :y2="y(tick * stride)" class="grid" />
-        <text :x="left - 8" :y="y(tick * stride) + 4" text-anchor="end">{{ tick * stride }}</text>
+        <line :x1="left" :x2="right" :y1="y(tick * tickStep)" :y2="y(tick * tickStep)" class="grid" />
+        <text :x="left - 8" :y="y(tick * tickStep) + 4" text-anchor="end">{{ tick * tickStep }}</text>
       </g>
       <text v-for="at in [0, 0.2, 0.4, 0.6, 0.8, 1]" :key="at" :x="x(at)" :y="bottom + 17" text-anchor="middle">{{ at }}</text>
       <text :x="x(0.5)" :y="bottom + 35" text-anchor="middle">{{ axis }}</text>

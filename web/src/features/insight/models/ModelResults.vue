@@ -16,23 +16,23 @@ import { useLoad } from '@/ui/useLoad'
 import { numberText } from '@/ui/format'
 import CellLink from '../counting/CellLink.vue'
 
-/** 模型成效: what the clues of each model came to, beside what routine checks find. */
+/** 模型成效: the outcomes of each model's clues, compared with the findings of routine checks. */
 const divisions = useDivisions()
-const chosen = useAddress({ ...daysOfPeriod('twelveMonths'), by: 'model' })
-const asked = computed(() => ({ ...divisions.scope, from: chosen.from, to: chosen.to }))
+const filters = useAddress({ ...daysOfPeriod('twelveMonths'), by: 'model' })
+const asked = computed(() => ({ ...divisions.scope, from: filters.from, to: filters.to }))
 const load = useLoad(() => get('/api/model-results', asked.value))
 watch(asked, () => void load.reload())
 const groupings = computed(() => load.data.value?.groupings ?? [])
-const shown = computed(() => groupings.value.find(one => one.key === chosen.by) ?? groupings.value[0])
-const lines = computed(() => shown.value?.lines ?? [])
-const failing = computed(() => groupings.value[0]?.lines.filter(line => line.worth === 'fails') ?? [])
+const grouping = computed(() => groupings.value.find(one => one.key === filters.by) ?? groupings.value[0])
+const lines = computed(() => grouping.value?.lines ?? [])
+const failingModels = computed(() => groupings.value[0]?.lines.filter(line => line.worth === 'fails') ?? [])
 const counts = [['hits', '命中'], ['aside', '被搁置'], ['clues', '线索'], ['pending', '待核查'], ['filed', '成案']] as const
 const rates = [['precision', '查实率（到过现场的线索）'], ['yield', '产出率（含未检查即排除的）']] as const
 </script>
 
 <template>
   <div class="results">
-    <header><PageTitle /><DayRange v-model:from="chosen.from" v-model:to="chosen.to" /></header>
+    <header><PageTitle /><DayRange v-model:from="filters.from" v-model:to="filters.to" /></header>
     <LoadState :load="load">
       <template #default="{ data }">
         <div class="top">
@@ -41,7 +41,7 @@ const rates = [['precision', '查实率（到过现场的线索）'], ['yield', 
             <dl>
               <div v-for="[key, word] in counts" :key="key"><dt>{{ word }}</dt><dd><CellLink :cell="data.whole[key]" /></dd></div>
             </dl>
-            <p v-if="failing.length" class="failing">不见效的模型：{{ failing.map(line => line.name).join('、') }}。可以在阈值试算中调低权重或者收紧阈值。</p>
+            <p v-if="failingModels.length" class="failing">不见效的模型：{{ failingModels.map(line => line.name).join('、') }}。可以在阈值试算中调低权重或者收紧阈值。</p>
             <p v-else class="hint">还没有哪个模型能够断定为不见效。</p>
           </section>
           <section class="card">
@@ -56,7 +56,7 @@ const rates = [['precision', '查实率（到过现场的线索）'], ['yield', 
         </div>
         <section class="card">
           <div class="by">
-            <el-radio-group v-model="chosen.by" aria-label="分组">
+            <el-radio-group v-model="filters.by" aria-label="分组">
               <el-radio-button v-for="one in groupings" :key="one.key" :value="one.key">按{{ one.title }}</el-radio-button>
             </el-radio-group>
             <p class="hint">
@@ -65,7 +65,7 @@ const rates = [['precision', '查实率（到过现场的线索）'], ['yield', 
           </div>
           <EmptyState v-if="!lines.length" kind="empty" title="这段时间没有命中，也没有模型线索" detail="数据核查的命中转为线索，执法人员检查并反馈后，这里按模型统计查实率。" />
           <el-table v-else :data="lines" size="small" row-key="key">
-            <TableColumn v-slot="{ row }" :of="lines" :label="shown?.title" min-width="170">{{ row.name }}</TableColumn>
+            <TableColumn v-slot="{ row }" :of="lines" :label="grouping?.title" min-width="170">{{ row.name }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="lines" label="判断" width="104"><StateTag v-bind="words.ModelWorth[row.worth]" /></TableColumn>
             <TableColumn v-for="[key, word] in counts" :key="key" v-slot="{ row }" :of="lines" :label="word" width="62" align="right">
               <CellLink :cell="row[key]" />
@@ -75,11 +75,11 @@ const rates = [['precision', '查实率（到过现场的线索）'], ['yield', 
                 :tone="words.ModelWorth[row.worth].tone" :title="`${row[key].cell.whole} 条中 ${row[key].cell.part} 条查实`" />
               <span v-else class="hint none">无结论</span>
             </TableColumn>
-            <TableColumn v-if="shown?.key === 'model'" v-slot="{ row }" :of="lines" label="调整" width="56">
-              <RouterLink v-if="row.hits.rows" :to="{ path: '/model-tuning', query: { along: row.key, from: chosen.from, to: chosen.to } }">试算</RouterLink>
+            <TableColumn v-if="grouping?.key === 'model'" v-slot="{ row }" :of="lines" label="调整" width="56">
+              <RouterLink v-if="row.hits.rows" :to="{ path: '/model-tuning', query: { along: row.key, from: filters.from, to: filters.to } }">试算</RouterLink>
             </TableColumn>
           </el-table>
-          <p v-if="lines.length && shown?.key === 'model'" class="hint foot">一条线索计入每个起了主要作用的模型，所以各行相加可能多于总数。结论很少的不作判断。</p>
+          <p v-if="lines.length && grouping?.key === 'model'" class="hint foot">一条线索计入每个起了主要作用的模型，所以各行相加可能多于总数。结论很少的不作判断。</p>
         </section>
       </template>
     </LoadState>

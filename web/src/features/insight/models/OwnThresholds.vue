@@ -10,34 +10,34 @@ import { useLoad } from '@/ui/useLoad'
 import { dateText, plainText } from '@/ui/format'
 import { pairsText, sum, type Pairs } from './tried'
 
-/** The thresholds inside one model. It runs again over past data, which takes a while, so nothing is tried before the button is pressed. */
+/** The thresholds inside one model. Running the model again over past data takes a while, so a trial starts only when the button is pressed. */
 const props = defineProps<{ model: Schemas['WhatIfModel'], extent: { division?: string, segment?: string, from?: string, to?: string } }>()
-const tried = defineModel<Pairs>({ required: true })
+const triedValues = defineModel<Pairs>({ required: true })
 const emit = defineEmits<{ said: [outcome: string] }>()
 
-const changed = (values: Partial<Pairs>): Pairs =>
+const changedValues = (values: Partial<Pairs>): Pairs =>
   Object.fromEntries(props.model.thresholds.map(one => [one.key, values[one.key] ?? one.value] as const)
     .filter(([, value], at) => value !== props.model.thresholds[at]!.value))
-const asked = computed(() => pairsText(changed(tried.value)))
-const typed = ref<Partial<Pairs>>({})
-watch(asked, () => {
-  typed.value = Object.fromEntries(props.model.thresholds.map(one => [one.key, tried.value[one.key] ?? one.value]))
+const thresholdsQuery = computed(() => pairsText(changedValues(triedValues.value)))
+const typedValues = ref<Partial<Pairs>>({})
+watch(thresholdsQuery, () => {
+  typedValues.value = Object.fromEntries(props.model.thresholds.map(one => [one.key, triedValues.value[one.key] ?? one.value]))
 }, { immediate: true })
 
 function apply() {
-  const others = Object.entries(tried.value).filter(([key]) => !props.model.thresholds.some(one => one.key === key))
-  tried.value = { ...Object.fromEntries(others), ...changed(typed.value) }
+  const others = Object.entries(triedValues.value).filter(([key]) => !props.model.thresholds.some(one => one.key === key))
+  triedValues.value = { ...Object.fromEntries(others), ...changedValues(typedValues.value) }
 }
 
-const load = useLoad(() => get(`/api/model-results/what-if/${props.model.code}`, { ...props.extent, thresholds: asked.value }), false)
-watch(() => JSON.stringify([asked.value, props.extent]), () => {
-  // An answer to other thresholds would be taken for this one's.
+const load = useLoad(() => get(`/api/model-results/what-if/${props.model.code}`, { ...props.extent, thresholds: thresholdsQuery.value }), false)
+watch(() => JSON.stringify([thresholdsQuery.value, props.extent]), () => {
+  // Clears the result for the previous thresholds, which could be mistaken for the new result.
   load.data.value = undefined
-  if (asked.value) void load.reload()
+  if (thresholdsQuery.value) void load.reload()
 }, { immediate: true })
 
 const outcome = computed(() => {
-  if (!asked.value || !load.data.value) return []
+  if (!thresholdsQuery.value || !load.data.value) return []
   const { findings, kept, lost, sample, present, added, dropped } = load.data.value
   return [
     findings
@@ -58,14 +58,14 @@ watch(outcome, now => emit('said', now.join('')), { immediate: true })
     <form class="thresholds" novalidate @submit.prevent="apply">
       <label v-for="one in model.thresholds" :key="one.key">
         {{ one.word }}
-        <el-input-number v-model="typed[one.key]" :min="one.least" :max="one.most" :step="10 ** -one.decimals" step-strictly :controls="false"
+        <el-input-number v-model="typedValues[one.key]" :min="one.least" :max="one.most" :step="10 ** -one.decimals" step-strictly :controls="false"
           :value-on-clear="one.value" :aria-label="one.word" />
         <span class="hint">现行 {{ one.value }}</span>
       </label>
       <el-button native-type="submit" :loading="load.loading.value">重新核查</el-button>
       <span v-if="load.loading.value" class="hint">正在逐个排放口核查，需要一会儿。</span>
     </form>
-    <p v-if="!asked" class="hint">改一个数，再点“重新核查”：模型按新阈值把历史数据再看一遍。<RouterLink :to="`/model-library?model=${model.code}`">判定方法</RouterLink></p>
+    <p v-if="!thresholdsQuery" class="hint">改一个数，再点“重新核查”：模型按新阈值把历史数据再看一遍。<RouterLink :to="`/model-library?model=${model.code}`">判定方法</RouterLink></p>
     <LoadState v-else :load="load" :rows="3">
       <template #default="{ data }">
         <div class="outcome" role="status"><p v-for="sentence in outcome" :key="sentence">{{ sentence }}</p></div>

@@ -21,51 +21,51 @@ import CurvePlot from './CurvePlot.vue'
 import OwnThresholds from './OwnThresholds.vue'
 import { firstDay, pairsOf, pairsText, sum } from './tried'
 
-/** 阈值试算: past hits under another threshold or other weights. What is tried stands in the address. */
+/** 阈值试算: past hits under another threshold or other weights. The trial settings are stored in the URL. */
 const [router, session, divisions] = [useRouter(), useSession(), useDivisions()]
-const chosen = useAddress({ ...daysOfPeriod('twelveMonths'), clueFrom: '', weights: '', thresholds: '', along: '' })
-const extent = computed(() => ({ ...divisions.scope, from: chosen.from, to: chosen.to }))
-const asked = computed(() => ({ ...extent.value, clueFrom: Number(chosen.clueFrom) || undefined, weights: chosen.weights, along: chosen.along }))
+const params = useAddress({ ...daysOfPeriod('twelveMonths'), clueFrom: '', weights: '', thresholds: '', along: '' })
+const extent = computed(() => ({ ...divisions.scope, from: params.from, to: params.to }))
+const asked = computed(() => ({ ...extent.value, clueFrom: Number(params.clueFrom) || undefined, weights: params.weights, along: params.along }))
 const load = useLoad(() => get('/api/model-results/what-if', asked.value))
 watch(asked, () => void load.reload())
 
-const weights = computed(() => pairsOf(chosen.weights))
-const thresholds = computed({ get: () => pairsOf(chosen.thresholds), set: now => { chosen.thresholds = pairsText(now) } })
+const weights = computed(() => pairsOf(params.weights))
+const thresholds = computed({ get: () => pairsOf(params.thresholds), set: now => { params.thresholds = pairsText(now) } })
 const models = computed(() => load.data.value?.models ?? [])
-const along = computed(() => models.value.find(model => model.code === chosen.along))
-const axis = computed(() => (along.value ? `“${along.value.name}”的权重` : '提示线索的综合得分'))
-const present = computed(() => along.value?.weight ?? load.data.value?.clueFrom ?? 0)
-const tried = computed(() => (along.value ? weights.value[along.value.code] : asked.value.clueFrom) ?? present.value)
-const sliding = ref(0)
-watch(tried, now => { sliding.value = now }, { immediate: true })
+const tunedModel = computed(() => models.value.find(model => model.code === params.along))
+const axis = computed(() => (tunedModel.value ? `“${tunedModel.value.name}”的权重` : '提示线索的综合得分'))
+const currentValue = computed(() => tunedModel.value?.weight ?? load.data.value?.clueFrom ?? 0)
+const triedValue = computed(() => (tunedModel.value ? weights.value[tunedModel.value.code] : asked.value.clueFrom) ?? currentValue.value)
+const sliderValue = ref(0)
+watch(triedValue, now => { sliderValue.value = now }, { immediate: true })
 
-function weigh(code: string, weight?: number) {
-  chosen.weights = pairsText({ ...weights.value, [code]: weight })
+function setWeight(code: string, weight?: number) {
+  params.weights = pairsText({ ...weights.value, [code]: weight })
 }
 function choose(at: number) {
-  const other = at === present.value ? undefined : at
-  if (along.value) weigh(along.value.code, other)
-  else chosen.clueFrom = String(other ?? '')
+  const override = at === currentValue.value ? undefined : at
+  if (tunedModel.value) setWeight(tunedModel.value.code, override)
+  else params.clueFrom = String(override ?? '')
 }
 const changes = computed(() => [
-  ...(chosen.clueFrom ? [{ word: `综合得分 ${load.data.value?.clueFrom} → ${chosen.clueFrom}`, undo: () => { chosen.clueFrom = '' } }] : []),
+  ...(params.clueFrom ? [{ word: `综合得分 ${load.data.value?.clueFrom} → ${params.clueFrom}`, undo: () => { params.clueFrom = '' } }] : []),
   ...models.value.filter(model => model.code in weights.value)
-    .map(model => ({ word: `${model.name} ${model.weight} → ${weights.value[model.code]}`, undo: () => weigh(model.code) })),
+    .map(model => ({ word: `${model.name} ${model.weight} → ${weights.value[model.code]}`, undo: () => setWeight(model.code) })),
   ...models.value.flatMap(model => model.thresholds.filter(one => one.key in thresholds.value).map(one => ({
     word: `${model.name}的${one.word} ${one.value} → ${thresholds.value[one.key]}`,
-    undo: () => { chosen.thresholds = pairsText({ ...thresholds.value, [one.key]: undefined }) },
+    undo: () => { params.thresholds = pairsText({ ...thresholds.value, [one.key]: undefined }) },
   }))),
 ])
 
-const over = (value: (point: Schemas['WhatIfPoint']) => number) => load.data.value?.curve.map(value) ?? []
+const mapCurve = (value: (point: Schemas['WhatIfPoint']) => number) => load.data.value?.curve.map(value) ?? []
 const plots = computed(() => [
   { label: '线索数', lines: [
-    { name: '连同新增的', colour: 'var(--series-2)', values: over(point => sum(point.kept) + point.added), dashed: true },
-    { name: '保留的实际线索', colour: 'var(--series-1)', values: over(point => sum(point.kept)) },
+    { name: '连同新增的', colour: 'var(--series-2)', values: mapCurve(point => sum(point.kept) + point.added), dashed: true },
+    { name: '保留的实际线索', colour: 'var(--series-1)', values: mapCurve(point => sum(point.kept)) },
   ] },
   { label: '到过现场的线索', lines: [
-    { name: '保留的查无', colour: 'var(--paused)', values: over(point => point.kept.unfounded), dashed: true },
-    { name: '保留的查实', colour: 'var(--overdue)', values: over(point => point.kept.found) },
+    { name: '保留的查无', colour: 'var(--paused)', values: mapCurve(point => point.kept.unfounded), dashed: true },
+    { name: '保留的查实', colour: 'var(--overdue)', values: mapCurve(point => point.kept.found) },
   ] },
 ])
 const outcome = computed(() => {
@@ -75,40 +75,42 @@ const outcome = computed(() => {
     + `不再提示 ${sum(point.lost)} 条，其中查实 ${point.lost.found} 条、查无 ${point.lost.unfounded} 条；新增 ${point.added} 条。`
     : ''
 })
-const ofModels = ref<Record<string, string>>({})
+const modelOutcomes = ref<Record<string, string>>({})
 const grounds = computed(() => [
-  chosen.clueFrom || chosen.weights ? outcome.value : '',
-  ...models.value.filter(model => ofModels.value[model.code] && model.thresholds.some(one => one.key in thresholds.value))
-    .map(model => `${model.name}：${ofModels.value[model.code]}`),
+  params.clueFrom || params.weights ? outcome.value : '',
+  ...models.value.filter(model => modelOutcomes.value[model.code] && model.thresholds.some(one => one.key in thresholds.value))
+    .map(model => `${model.name}：${modelOutcomes.value[model.code]}`),
 ].join(''))
-const drafting = ref(false)
+const isDraftOpen = ref(false)
 </script>
 
 <template>
   <div class="what-if">
     <header>
       <PageTitle />
-      <DayRange v-model:from="chosen.from" v-model:to="chosen.to" />
-      <el-button v-if="session.may('reviewData')" type="primary" :disabled="!changes.length" @click="drafting = true">起草调整</el-button>
+      <DayRange v-model:from="params.from" v-model:to="params.to" />
+      <el-button v-if="session.may('reviewData')" type="primary" :disabled="!changes.length" @click="isDraftOpen = true">起草调整</el-button>
     </header>
     <LoadState :load="load">
       <template #way><el-button @click="router.replace({ query: {} })">回到现行设置</el-button></template>
       <template #default="{ data }">
         <section class="card">
           <div class="settings">
-            <el-select v-model="chosen.along" filterable :empty-values="[null]" aria-label="调整事项" class="along">
+            <el-select v-model="params.along" filterable :empty-values="[null]" aria-label="调整事项" class="along">
               <el-option value="" label="提示线索的综合得分" />
               <el-option v-for="model in models" :key="model.code" :value="model.code" :label="`模型：${model.name}`" />
             </el-select>
-            <span v-if="along">权重</span>
-            <el-slider v-model="sliding" :min="along ? 0 : 0.05" :max="1" :step="0.05" :aria-label="axis" class="slider" @change="choose(sliding)" />
-            <b class="tried">{{ sliding }}</b>
+            <span v-if="tunedModel">权重</span>
+            <el-slider v-model="sliderValue" :min="tunedModel ? 0 : 0.05" :max="1" :step="0.05" :aria-label="axis" class="slider"
+              @change="choose(sliderValue)" />
+            <b class="tried">{{ sliderValue }}</b>
             <el-tag v-for="change in changes" :key="change.word" closable @close="change.undo">{{ change.word }}</el-tag>
-            <span v-if="!changes.length" class="hint">现在是现行设置。拖动滑块或者点击曲线试一试{{ along ? '' : '；选一个模型，可以试它的权重和阈值' }}。</span>
+            <span v-if="!changes.length" class="hint">现在是现行设置。拖动滑块或者点击曲线试一试{{ tunedModel ? '' : '；选一个模型，可以试它的权重和阈值' }}。</span>
           </div>
           <p class="outcome" role="status">{{ outcome }}</p>
           <div class="plots">
-            <CurvePlot v-for="plot in plots" :key="plot.label" v-bind="plot" :axis="axis" :steps="over(point => point.at)" :present="present" :chosen="tried"
+            <CurvePlot v-for="plot in plots" :key="plot.label" v-bind="plot" :axis="axis" :steps="mapCurve(point => point.at)" :present="currentValue"
+              :chosen="triedValue"
               @choose="choose" />
           </div>
           <p class="hint">
@@ -116,8 +118,8 @@ const drafting = ref(false)
             调整由监控或者监管人员起草，法制人员在<RouterLink to="/rule-drafts">规则草案</RouterLink>中施行。
           </p>
         </section>
-        <OwnThresholds v-if="along?.thresholds.length" :key="along.code" v-model="thresholds" :model="along" :extent="extent"
-          @said="ofModels[chosen.along ?? ''] = $event" />
+        <OwnThresholds v-if="tunedModel?.thresholds.length" :key="tunedModel.code" v-model="thresholds" :model="tunedModel" :extent="extent"
+          @said="modelOutcomes[params.along ?? ''] = $event" />
         <section class="card">
           <h2>这个设置下的线索</h2>
           <EmptyState v-if="!data.rows.length" kind="empty" title="这段时间没有会提示的线索" detail="调低综合得分，或者选一段更长的时间。" />
@@ -137,7 +139,7 @@ const drafting = ref(false)
             只列出前 {{ data.rows.length }} 条，有变化的在前；缩短时间或者选一个地区可以看到其余的。
           </p>
         </section>
-        <RequestForm v-model:open="drafting" path="/api/model-tuning" title="起草调整" verb="起草" next="成为规则草案，对所有地区生效；法制人员试算、核对后施行。"
+        <RequestForm v-model:open="isDraftOpen" path="/api/model-tuning" title="起草调整" verb="起草" next="成为规则草案，对所有地区生效；法制人员试算、核对后施行。"
           :given="{ inForceFrom: firstDay(data.ruleFrom), reason: `按 ${data.extent.from} 至 ${data.extent.to} 的数据试算：${grounds}` }"
           :along="{ clueFrom: asked.clueFrom, weights, thresholds }"
           @done="answer => router.push(`/rule-drafts/${(answer as Schemas['ProposeDraftProposed']).id}`)" />

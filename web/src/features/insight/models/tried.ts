@@ -1,7 +1,7 @@
 import type { Schemas } from '@/api/served'
 import { DAY, dateText, toMillis } from '@/ui/format'
 
-/** Settings that are tried, by their keys. The address has them as `P02:0.3,P04:0`. */
+/** Trial settings by key. The URL stores them as `P02:0.3,P04:0`. */
 export type Pairs = Record<string, number>
 
 export const pairsOf = (text = ''): Pairs =>
@@ -11,5 +11,5 @@ export const pairsText = (pairs: Partial<Pairs>) => Object.entries(pairs).filter
 
 export const sum = (known: Schemas['WhatIfKnown']) => known.found + known.unfounded + known.unknown
 
-/** The day from which a tuning is proposed: after the newest version, and with a week for the legal desk. */
+/** The proposed first day of a tuning: after the newest rule version, and leaving a week for the legal desk. */
 export const firstDay = (ruleFrom: string) => dateText(Math.max(toMillis(ruleFrom) + DAY, Date.now() + 7 * DAY))

@@ -1,18 +1,18 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 
-/** Percentiles among peers, one for each spoke; the dashed ring is their middle. With `titles` it is large and labelled. */
+/** A radar chart of percentiles among peers, one per spoke; the dashed ring is the median. With `titles` the chart is large and labelled. */
 const props = defineProps<{ percentiles: (number | null)[], titles?: string[], beside?: (number | null)[] }>()
 
 const spokes = computed(() => props.percentiles.map((_, at) => at))
-// The lowest stands off the centre, so that a shape of low values can still be seen.
-function place(at: number, percentile: number) {
-  const [angle, reach] = [2 * Math.PI * at / spokes.value.length, 18 + percentile * 0.82]
-  return { x: reach * Math.sin(angle), y: -reach * Math.cos(angle) }
+// Percentile 0 is offset from the centre, so that a shape of low values is still visible.
+function pointAt(at: number, percentile: number) {
+  const [angle, radius] = [2 * Math.PI * at / spokes.value.length, 18 + percentile * 0.82]
+  return { x: radius * Math.sin(angle), y: -radius * Math.cos(angle) }
 }
-const known = (values: (number | null)[]) => values.flatMap((value, at) => (value === null ? [] : [place(at, value)]))
-const shape = (values: (number | null)[]) => known(values).map(({ x, y }) => `${x},${y}`).join(' ')
-const ring = (percentile: number) => shape(spokes.value.map(() => percentile))
+const knownPoints = (values: (number | null)[]) => values.flatMap((value, at) => (value === null ? [] : [pointAt(at, value)]))
+const polygonOf = (values: (number | null)[]) => knownPoints(values).map(({ x, y }) => `${x},${y}`).join(' ')
+const ring = (percentile: number) => polygonOf(spokes.value.map(() => percentile))
 const anchor = (x: number) => (Math.abs(x) < 1 ? 'middle' : x > 0 ? 'start' : 'end')
 </script>
 
@@ -22,16 +22,16 @@ const anchor = (x: number) => (Math.abs(x) < 1 ? 'middle' : x > 0 ? 'start' : 'e
     <template v-if="titles">
       <polygon v-for="percentile in [0, 25, 75]" :key="percentile" :points="ring(percentile)" class="ring" />
       <g v-for="at in spokes" :key="at">
-        <line :x1="place(at, 0).x" :y1="place(at, 0).y" :x2="place(at, 100).x" :y2="place(at, 100).y" class="ring" />
-        <text :x="place(at, 116).x" :y="place(at, 116).y + 4" :text-anchor="anchor(place(at, 116).x)" :class="{ unknown: percentiles[at] === null }">
+        <line :x1="pointAt(at, 0).x" :y1="pointAt(at, 0).y" :x2="pointAt(at, 100).x" :y2="pointAt(at, 100).y" class="ring" />
+        <text :x="pointAt(at, 116).x" :y="pointAt(at, 116).y + 4" :text-anchor="anchor(pointAt(at, 116).x)" :class="{ unknown: percentiles[at] === null }">
           {{ titles[at] }}{{ percentiles[at] === null ? '*' : '' }}
         </text>
       </g>
     </template>
     <polygon :points="ring(50)" class="middle" />
-    <polygon v-if="beside" :points="shape(beside)" class="own faint" />
-    <polygon :points="shape(percentiles)" :class="beside ? 'other' : 'own'" />
-    <circle v-for="(point, at) in titles ? known(percentiles) : []" :key="at" :cx="point.x" :cy="point.y" r="3" />
+    <polygon v-if="beside" :points="polygonOf(beside)" class="own faint" />
+    <polygon :points="polygonOf(percentiles)" :class="beside ? 'other' : 'own'" />
+    <circle v-for="(point, at) in titles ? knownPoints(percentiles) : []" :key="at" :cx="point.x" :cy="point.y" r="3" />
   </svg>
 </template>
 

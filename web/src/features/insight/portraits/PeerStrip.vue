@@ -3,23 +3,24 @@ import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import { valueText } from '../evaluation/figures'
 
-/** One value among those of its peers, on their own scale. */
+/** Plots one value among the values of its peers, on a scale that spans those values. */
 const props = defineProps<{ side: Schemas['ReadPortraitSide'] }>()
-const all = computed(() => [...props.side.spread, props.side.before].filter(value => value !== null))
-const [least, most] = [computed(() => Math.min(...all.value)), computed(() => Math.max(...all.value))]
-const at = (value: number) => ({ left: `${most.value > least.value ? (value - least.value) / (most.value - least.value) * 100 : 50}%` })
+const allValues = computed(() => [...props.side.spread, props.side.before].filter(value => value !== null))
+const [minValue, maxValue] = [computed(() => Math.min(...allValues.value)), computed(() => Math.max(...allValues.value))]
+const positionOf = (value: number) =>
+  ({ left: `${maxValue.value > minValue.value ? (value - minValue.value) / (maxValue.value - minValue.value) * 100 : 50}%` })
 </script>
 
 <template>
   <span v-if="side.spread.length" class="strip">
-    <span class="end number">{{ valueText(least, side.measure.unit) }}</span>
+    <span class="end number">{{ valueText(minValue, side.measure.unit) }}</span>
     <span class="scale" aria-hidden="true">
-      <i v-for="(value, place) in side.spread" :key="place" class="peer" :style="at(value)" />
-      <i v-if="side.rank" class="median" :style="at(side.rank.median)" />
-      <i v-if="side.before !== null" class="before" :style="at(side.before)" />
-      <i v-if="side.value !== null" class="own" :style="at(side.value)" />
+      <i v-for="(value, place) in side.spread" :key="place" class="peer" :style="positionOf(value)" />
+      <i v-if="side.rank" class="median" :style="positionOf(side.rank.median)" />
+      <i v-if="side.before !== null" class="before" :style="positionOf(side.before)" />
+      <i v-if="side.value !== null" class="own" :style="positionOf(side.value)" />
     </span>
-    <span class="end">{{ valueText(most, side.measure.unit) }}</span>
+    <span class="end">{{ valueText(maxValue, side.measure.unit) }}</span>
   </span>
   <span v-else class="strip end none">同类都没有数据</span>
 </template>

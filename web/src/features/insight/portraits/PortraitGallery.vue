@@ -14,17 +14,17 @@ import { useLoad } from '@/ui/useLoad'
 import { kinds, usualDays } from './portrait'
 import SitterCard from './SitterCard.vue'
 
-/** 画像 of all of a kind in the chosen area. */
+/** 画像: the portraits of all subjects of one kind in the chosen area. */
 const [router, divisions] = [useRouter(), useDivisions()]
-const chosen = useAddress({ kind: 'enterprise', ...usualDays() })
-const days = computed(() => ({ from: chosen.from, to: chosen.to, period: periodNamed(chosen.period) }))
+const filters = useAddress({ kind: 'enterprise', ...usualDays() })
+const days = computed(() => ({ from: filters.from, to: filters.to, period: periodNamed(filters.period) }))
 const question = computed(() => ({ ...days.value, division: divisions.scope.division }))
 const load = useLoad(async () => {
-  const kind = chosen.kind ?? ''
+  const kind = filters.kind ?? ''
   return { kind, ...await get(`/api/portraits/${kind}`, question.value) }
 })
-watch([() => chosen.kind, question], () => void load.reload())
-// A card opens with the same area; an enterprise that is searched for may lie outside the chosen area.
+watch([() => filters.kind, question], () => void load.reload())
+// A card opens with the same area, but an enterprise found by search does not, because it may be outside the chosen area.
 const pathOf = (kind: string, key: string, query = days.value) => ({ path: `/portraits/${kind}/${key}`, query })
 </script>
 
@@ -32,14 +32,14 @@ const pathOf = (kind: string, key: string, query = days.value) => ({ path: `/por
   <div class="gallery">
     <header>
       <PageTitle />
-      <el-radio-group v-model="chosen.kind" aria-label="画像的对象">
+      <el-radio-group v-model="filters.kind" aria-label="画像的对象">
         <el-radio-button v-for="({ word }, key) in kinds" :key="key" :value="key">{{ word }}</el-radio-button>
       </el-radio-group>
-      <template v-if="chosen.kind === 'enterprise'">
+      <template v-if="filters.kind === 'enterprise'">
         <label for="portrait-firm" class="only-read">查找企业</label>
         <FirmPicker id="portrait-firm" :model-value="null" class="firm" @update:model-value="id => id && router.push(pathOf('enterprise', id))" />
       </template>
-      <DayRange v-model:from="chosen.from" v-model:to="chosen.to" v-model:period="chosen.period" class="days" />
+      <DayRange v-model:from="filters.from" v-model:to="filters.to" v-model:period="filters.period" class="days" />
     </header>
     <LoadState :load="load">
       <template #default="{ data }">

@@ -16,16 +16,16 @@ import PeerStrip from './PeerStrip.vue'
 import { isCompared, kinds, usualDays } from './portrait'
 import SitterCard from './SitterCard.vue'
 
-/** One portrait: what stands out, each trait among its peers and against the period before, and who is most like it. */
+/** One portrait: its notable traits, each trait compared with the peers and with the previous period, and the most similar peers. */
 const page = usePage(() => load.data.value && `${load.data.value.card.name} 画像`)
 const [kind, key] = [page.param('kind'), page.param('key')]
-const chosen = useAddress({ division: '', ...usualDays() })
-const days = computed(() => ({ from: chosen.from, to: chosen.to, period: periodNamed(chosen.period) }))
-const question = computed(() => ({ ...days.value, division: chosen.division || undefined }))
+const filters = useAddress({ division: '', ...usualDays() })
+const days = computed(() => ({ from: filters.from, to: filters.to, period: periodNamed(filters.period) }))
+const question = computed(() => ({ ...days.value, division: filters.division || undefined }))
 const load = useLoad(() => get(`/api/portraits/${kind}/${key}`, question.value))
 watch(question, () => void load.reload())
 
-const told = computed(() => (load.data.value ? [
+const summaries = computed(() => (load.data.value ? [
   {
     title: '与同类相比', sentences: load.data.value.standing,
     none: load.data.value.card.partial ? `${load.data.value.peerCount < 3 ? '同类不足三个' : '数据不全'}，不作结论；各方面的数值见下表。` : '可以比较的方面都在同类的中间水平。',
@@ -35,7 +35,7 @@ const told = computed(() => (load.data.value ? [
     none: load.data.value.sides.some(side => side.before !== null && !side.known) ? '没有超出偶然波动的变化。' : '本期或者上期的数据不全，不作比较。',
   },
 ] : []))
-const share = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitPart'][]) => ({ width: `${part.cell.part / all[0]!.cell.part * 100}%` })
+const barStyle = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitPart'][]) => ({ width: `${part.cell.part / all[0]!.cell.part * 100}%` })
 </script>
 
 <template>
@@ -52,14 +52,14 @@ const share = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitPart
             <p class="tags"><StateTag v-for="tag in data.card.tags" :key="tag.word" v-bind="tag" /></p>
           </div>
           <div class="acts no-print">
-            <DayRange v-model:from="chosen.from" v-model:to="chosen.to" v-model:period="chosen.period" />
+            <DayRange v-model:from="filters.from" v-model:to="filters.to" v-model:period="filters.period" />
           </div>
           <figure v-if="isCompared(data.card)">
             <PeerRadar :percentiles="data.card.percentiles" :titles="data.sides.map(side => side.title)" />
             <figcaption class="hint">越靠外越高，虚线是同类的中间水平{{ data.card.percentiles.includes(null) ? '；* 无法比较' : '' }}</figcaption>
           </figure>
           <div class="told">
-            <section v-for="part in told" :key="part.title">
+            <section v-for="part in summaries" :key="part.title">
               <h2>{{ part.title }}</h2>
               <ul v-if="part.sentences.length">
                 <li v-for="one in part.sentences" :key="one.say" :class="one.tone"><RouterLink :to="one.path">{{ one.say }}</RouterLink></li>
@@ -107,7 +107,7 @@ const share = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitPart
             <h2>{{ makeup.title }}</h2>
             <p v-if="!makeup.parts.length" class="hint">本期没有记录。</p>
             <RouterLink v-for="part in makeup.parts" :key="part.cell.path" :to="part.cell.path" class="part">
-              <i :style="share(part, makeup.parts)" /><span :title="part.name">{{ plainText(part.name) }}</span><b>{{ part.cell.value }}{{ makeup.unit }}</b>
+              <i :style="barStyle(part, makeup.parts)" /><span :title="part.name">{{ plainText(part.name) }}</span><b>{{ part.cell.value }}{{ makeup.unit }}</b>
             </RouterLink>
           </section>
         </aside>

@@ -6,7 +6,7 @@ import { plainText } from '@/ui/format'
 import PeerRadar from './PeerRadar.vue'
 import { isCompared } from './portrait'
 
-/** One sitter at a glance; `beside` lays its shape over that of another. */
+/** A summary card of one portrait's subject. With `beside`, the subject's radar shape is drawn over that of another subject. */
 defineProps<{ card: Schemas['ListPortraitsCard'], to: RouteLocationRaw, beside?: (number | null)[] }>()
 </script>
 

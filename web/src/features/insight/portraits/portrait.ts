@@ -7,7 +7,7 @@ export const kinds: Record<string, { word: string, none: string }> = {
   agency: { word: '执法机构', none: '这段时间有持证人员在岗的机构都有画像；启用本系统以前的在岗人数不详。' },
 }
 
-/** Among too few peers there is no percentile, and so no radar to draw. */
+/** With too few peers there are no percentiles, and so no radar chart to draw. */
 export const isCompared = (card: { percentiles: (number | null)[] }) => card.percentiles.some(one => one !== null)
 
 export const usualDays = () => ({ from: today(-89), to: today(), period: 'days' })

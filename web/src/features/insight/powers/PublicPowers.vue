@@ -8,7 +8,7 @@ import { useLoad } from '@/ui/useLoad'
 import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
 import FactTable from './FactTable.vue'
 
-/** Who may enforce, with what powers, in which steps, and how to object. One part at a time; the address names it. */
+/** Shows who may enforce, with which powers, in which steps, and how to object. The URL names the one part that is shown. */
 const route = useRoute()
 const load = useLoad(() => get('/api/public/enforcement'))
 const parts = { agencies: '执法机关', officers: '执法人员', powers: '处罚事项', procedure: '办案程序', benchmarks: '裁量基准', remedies: '救济途径', plans: '检查计划' }
@@ -18,7 +18,7 @@ const powers = computed(() => (load.data.value?.powers ?? [])
   .map(one => [`${one.cause}${one.limited ? `〔${one.limited}〕` : ''}`, one.violates || '见处罚依据', `${one.basis}${one.confirmed ? '' : '（待与原文核对）'}`,
     one.fine, one.further || '无'])
   .filter(row => row.some(cell => cell.includes(q.value.trim()))))
-const limits = (all: readonly Schemas['PublicPowersLimit'][]) => all.map(one => [one.name, one.time, one.from, one.source])
+const limitRows = (all: readonly Schemas['PublicPowersLimit'][]) => all.map(one => [one.name, one.time, one.from, one.source])
 </script>
 
 <template>
@@ -46,7 +46,7 @@ const limits = (all: readonly Schemas['PublicPowersLimit'][]) => all.map(one => 
       </template>
       <template v-else-if="part === 'procedure'">
         <p class="lead">普通程序：立案，调查取证，案件审查，告知并听取陈述申辩或者听证，重大案件法制审核和集体讨论，决定，送达，公开，执行。</p>
-        <FactTable :heads="['环节', '期限', '起算', '依据']" :rows="limits(data.procedure)" />
+        <FactTable :heads="['环节', '期限', '起算', '依据']" :rows="limitRows(data.procedure)" />
       </template>
       <template v-else-if="part === 'benchmarks'">
         <p v-if="!data.benchmarks.length" class="lead">本站尚未载入现行的裁量基准，可向执法机关索取。法定的罚款幅度见“处罚事项”。</p>
@@ -56,7 +56,7 @@ const limits = (all: readonly Schemas['PublicPowersLimit'][]) => all.map(one => 
         </details>
       </template>
       <template v-else-if="part === 'remedies'">
-        <FactTable :heads="['权利', '期限', '起算', '依据']" :rows="limits(data.remedies)" />
+        <FactTable :heads="['权利', '期限', '起算', '依据']" :rows="limitRows(data.remedies)" />
         <h2>向谁提出</h2>
         <FactTable :heads="['作出决定的机关', '行政复议', '行政诉讼', '可听证的罚款']" :rows="data.agencies.map(one => [one.name, one.reviewBody, one.court, one.hearing])" />
       </template>

@@ -4,20 +4,20 @@ import StateTag from '@/ui/StateTag.vue'
 import { plainText } from '@/ui/format'
 import type { Piece } from './publication'
 
-/** What the program is not sure of, with the reason: a person hides it or lets it stay. */
+/** Lists the words that the program is unsure about masking, with the reason. A person decides whether to hide or keep them. */
 const props = defineProps<{ pieces: readonly Piece[], mayDecide: boolean }>()
 const emit = defineEmits<{ decide: [piece: Piece, hidden: boolean] }>()
-const doubtful = computed(() => props.pieces.filter(one => one.doubt))
-const guessed = computed(() => props.pieces.filter(one => !one.doubt))
+const doubtfulPieces = computed(() => props.pieces.filter(one => one.doubt))
+const guessedPieces = computed(() => props.pieces.filter(one => !one.doubt))
 </script>
 
 <template>
   <div v-if="pieces.length" class="doubts">
-    <table v-if="doubtful.length">
-      <caption>存疑 {{ doubtful.length }} 处，请决定是否隐去</caption>
+    <table v-if="doubtfulPieces.length">
+      <caption>存疑 {{ doubtfulPieces.length }} 处，请决定是否隐去</caption>
       <thead><tr><th scope="col">内容</th><th scope="col">存疑原因</th><th scope="col">现在</th><th v-if="mayDecide" scope="col">决定</th></tr></thead>
       <tbody>
-        <tr v-for="one in doubtful" :key="one.words">
+        <tr v-for="one in doubtfulPieces" :key="one.words">
           <td>{{ plainText(one.words) }}</td>
           <td>{{ one.kind }}：{{ one.doubt }}</td>
           <td><StateTag :word="`${one.hidden ? '隐去' : '照登'}${one.decided ? '' : '，待决定'}`" :tone="one.decided ? 'plain' : 'near'" /></td>
@@ -28,10 +28,10 @@ const guessed = computed(() => props.pieces.filter(one => !one.doubt))
         </tr>
       </tbody>
     </table>
-    <details v-if="guessed.length && mayDecide">
-      <summary>认作姓名和详细地址的 {{ guessed.length }} 处，认错的可以恢复</summary>
+    <details v-if="guessedPieces.length && mayDecide">
+      <summary>认作姓名和详细地址的 {{ guessedPieces.length }} 处，认错的可以恢复</summary>
       <ul>
-        <li v-for="one in guessed" :key="one.words">
+        <li v-for="one in guessedPieces" :key="one.words">
           {{ plainText(one.words) }}
           <button type="button" class="as-link" @click="emit('decide', one, !one.hidden)">{{ one.hidden ? '照登' : '隐去' }}</button>
         </li>

@@ -3,20 +3,20 @@ import { computed } from 'vue'
 import { plainText } from '@/ui/format'
 import type { MaskHit } from './publication'
 
-/** A text with what is hidden or doubtful marked: the words before, what stands there after. */
+/** A text with its hidden and doubtful words marked. The side `before` shows the original words and `after` shows their replacements. */
 const props = defineProps<{ text: string, hits: readonly MaskHit[], side: 'before' | 'after' }>()
 const parts = computed(() => {
-  const found: { text: string, look?: string, why?: string }[] = []
+  const segments: { text: string, look?: string, why?: string }[] = []
   let at = 0
   for (const hit of [...props.hits].sort((a, b) => a.start - b.start)) {
-    if (hit.start > at) found.push({ text: props.text.slice(at, hit.start) })
-    const said = props.text.slice(hit.start, hit.start + hit.length)
-    const look = hit.doubt && !hit.decided ? 'doubt' : hit.by === said ? 'stays' : 'hidden'
-    found.push({ text: props.side === 'before' ? said : hit.by, look, why: hit.doubt ? `${hit.kind}：${hit.doubt}` : hit.kind })
+    if (hit.start > at) segments.push({ text: props.text.slice(at, hit.start) })
+    const original = props.text.slice(hit.start, hit.start + hit.length)
+    const look = hit.doubt && !hit.decided ? 'doubt' : hit.by === original ? 'stays' : 'hidden'
+    segments.push({ text: props.side === 'before' ? original : hit.by, look, why: hit.doubt ? `${hit.kind}：${hit.doubt}` : hit.kind })
     at = hit.start + hit.length
   }
-  if (at < props.text.length) found.push({ text: props.text.slice(at) })
-  return found
+  if (at < props.text.length) segments.push({ text: props.text.slice(at) })
+  return segments
 })
 </script>
 

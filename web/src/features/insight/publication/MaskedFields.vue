@@ -2,7 +2,7 @@
 import MarkedText from './MarkedText.vue'
 import type { PublicField } from './publication'
 
-/** Texts as they were written beside what the public reads. */
+/** Shows the original texts beside the public texts. */
 defineProps<{ fields: readonly PublicField[] }>()
 </script>
 

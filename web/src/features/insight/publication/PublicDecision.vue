@@ -5,7 +5,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { dateText, fullText, plainText } from '@/ui/format'
 
-/** One decision as published. After a withdrawal or the end of its term only its number, days and the reason stay. */
+/** One decision as published. After a withdrawal or the end of its term, only its number, its dates and the reason remain. */
 const route = useRoute()
 const load = useLoad(() => get(`/api/public/decisions/${String(route.params.id)}`))
 </script>

@@ -21,7 +21,8 @@ import DoubtTable from './DoubtTable.vue'
 import MarkedText from './MarkedText.vue'
 import { dueOf, hiddenIn, type Piece, piecesOf, publicationStates, typed } from './publication'
 
-/** The public text beside the decision's own, with everything hidden and doubtful marked; a person decides, compares and releases. */
+/** Shows the public text beside the decision's original text, with all hidden and doubtful words marked. A person decides the doubts, compares the texts and
+ * publishes. */
 const page = usePage(() => load.data.value?.head.number)
 const id = page.param('id')
 const base = `/api/publications/${id}` as const
@@ -29,17 +30,17 @@ const load = useLoad(() => get(base))
 useLive('publications', () => void load.reload())
 
 const mayEdit = computed(() => load.data.value?.next.some(one => one.act === 'edit' && !one.blocked) ?? false)
-// These two stand beside the words they are about.
-const inText = ['edit', 'decide']
+// The buttons of these two actions are shown beside the words that they affect.
+const inlineActs = ['edit', 'decide']
 const looks = { publish: { primary: true }, withdraw: { danger: true }, withhold: { primary: true, confirm: '批准后，这份决定不公开，也不报送信用平台。' } }
-const acts = computed(() => actionButtons(load.data.value?.next.filter(one => !inText.includes(one.act)), looks))
-const editable = ['party', 'legalRepresentative', 'cause', 'facts', 'place', 'basis']
-const editing = ref('')
+const acts = computed(() => actionButtons(load.data.value?.next.filter(one => !inlineActs.includes(one.act)), looks))
+const editableKeys = ['party', 'legalRepresentative', 'cause', 'facts', 'place', 'basis']
+const editedKey = ref('')
 const text = ref('')
 const hidden = computed(() => hiddenIn(load.data.value?.fields ?? []))
 const pieces = computed(() => piecesOf(load.data.value?.fields ?? []))
-const open = computed(() => pieces.value.filter(one => one.doubt && !one.decided).length)
-const why = computed(() =>
+const undecidedCount = computed(() => pieces.value.filter(one => one.doubt && !one.decided).length)
+const dueWorking = computed(() =>
   load.data.value && load.data.value.head.state !== 'fallen'
     ? {
         title: '公开期限',
@@ -51,27 +52,27 @@ const why = computed(() =>
     : undefined,
 )
 
-const asked = ref('')
-const asking = computed({ get: () => asked.value !== '', set: on => { if (!on) asked.value = '' } })
+const dialogAct = ref('')
+const isDialogOpen = computed({ get: () => dialogAct.value !== '', set: on => { if (!on) dialogAct.value = '' } })
 const model = ref({ compared: false, reason: '' })
 
-const proposing = ref(false)
+const isProposeOpen = ref(false)
 const dialogs: Record<string, { word: string, verb: string, next: string, reason?: string }> = {
   publish: { word: '公开', verb: '公开', next: '公开后，任何人都可以查阅。' },
   withdraw: { word: '撤回公开', verb: '撤回', next: '公开文本撤下；文号、日期和撤回的理由留在公开页面。', reason: '撤回的理由' },
   release: { word: '应予公开', verb: '确定', next: '决定回到公开岗位，核对后公开。', reason: '理由' },
 }
-const dialog = computed(() => dialogs[asked.value])
+const dialog = computed(() => dialogs[dialogAct.value])
 
-async function press(key: string) {
+async function onAction(key: string) {
   const { version, fallReason } = load.data.value!
-  if (key === 'proposeWithholding') proposing.value = true
+  if (key === 'proposeWithholding') isProposeOpen.value = true
   else if (key === 'withhold') await perform(() => call('POST', `${base}/withhold`, { version }), '已批准').then(load.reload)
-  else [model.value, asked.value] = [{ compared: false, reason: fallReason ?? '' }, key]
+  else [model.value, dialogAct.value] = [{ compared: false, reason: fallReason ?? '' }, key]
 }
-async function edit(key: string) {
+async function saveField(key: string) {
   if (!await perform(() => call('POST', `${base}/edit`, { key, text: text.value, version: load.data.value!.version }), '已修改')) return
-  editing.value = ''
+  editedKey.value = ''
   await load.reload()
 }
 async function decide(piece: Piece, toHide: boolean) {
@@ -81,10 +82,10 @@ async function decide(piece: Piece, toHide: boolean) {
 }
 async function save() {
   const { version } = load.data.value!
-  if (asked.value === 'publish') await call('POST', `${base}/publish`, { compared: model.value.compared, version })
-  else if (asked.value === 'release') await call('POST', `${base}/release`, { reason: model.value.reason, version })
+  if (dialogAct.value === 'publish') await call('POST', `${base}/publish`, { compared: model.value.compared, version })
+  else if (dialogAct.value === 'release') await call('POST', `${base}/release`, { reason: model.value.reason, version })
   else await call('POST', `${base}/withdraw`, { reason: model.value.reason, version })
-  showSuccess(asked.value === 'publish' ? '已公开' : asked.value === 'release' ? '已决定公开' : '已撤回')
+  showSuccess(dialogAct.value === 'publish' ? '已公开' : dialogAct.value === 'release' ? '已决定公开' : '已撤回')
 }
 </script>
 
@@ -92,8 +93,8 @@ async function save() {
   <LoadState :load="load">
     <template #default="{ data }">
       <DetailPage :title="data.head.number" :subtitle="data.head.title" :state="publicationStates[data.head.state]" v-bind="dueOf(data.head)"
-        :provisional="data.head.provisional" :due-why="why" :acts="acts" :time-line="historyOf(data.steps)"
-        :sections="[{ key: 'text', title: '公开文本' }, { key: 'after', title: '报送、惩戒与修复' }]" @act="press">
+        :provisional="data.head.provisional" :due-why="dueWorking" :acts="acts" :time-line="historyOf(data.steps)"
+        :sections="[{ key: 'text', title: '公开文本' }, { key: 'after', title: '报送、惩戒与修复' }]" @act="onAction">
         <template #acts>
           <RouterLink v-if="data.onTheSpot" :to="`/spot-penalties/${data.head.caseId}`">当场处罚</RouterLink>
           <RouterLink v-else :to="`/cases/${data.head.caseId}`">案件</RouterLink>
@@ -120,11 +121,11 @@ async function save() {
                 <th scope="row">{{ field.label }}</th>
                 <td><MarkedText :text="field.before" :hits="field.edited ? [] : field.hits" side="before" /></td>
                 <td>
-                  <template v-if="editing === field.key">
+                  <template v-if="editedKey === field.key">
                     <el-input v-model="text" type="textarea" :autosize="{ minRows: 2, maxRows: 10 }" :aria-label="`修改${field.label}`" />
                     <span class="ways">
-                      <el-button size="small" type="primary" @click="edit(field.key)">保存</el-button>
-                      <el-button size="small" @click="editing = ''">取消</el-button>
+                      <el-button size="small" type="primary" @click="saveField(field.key)">保存</el-button>
+                      <el-button size="small" @click="editedKey = ''">取消</el-button>
                     </span>
                   </template>
                   <template v-else>
@@ -132,8 +133,8 @@ async function save() {
                     <span v-if="field.edited && !field.worded" class="text">{{ plainText(field.after) }}</span>
                     <MarkedText v-else :text="typed(field)" :hits="field.hits" side="after" />
                     <StateTag v-if="field.edited" word="已改写" tone="blue" />
-                    <button v-if="mayEdit && editable.includes(field.key)" type="button" class="as-link no-print"
-                      @click="editing = field.key; text = field.after">
+                    <button v-if="mayEdit && editableKeys.includes(field.key)" type="button" class="as-link no-print"
+                      @click="editedKey = field.key; text = field.after">
                       修改
                     </button>
                   </template>
@@ -148,16 +149,17 @@ async function save() {
           <p v-if="data.withdrawnAt" class="hint">{{ data.withdrawnByName }} {{ fullText(data.withdrawnAt) }} 撤回：{{ data.withdrawnReason }}</p>
         </template>
       </DetailPage>
-      <ActionDialog v-model="model" v-model:open="asking" :title="`${dialog?.word ?? ''}：${data.head.number}`" :verb="dialog?.verb ?? ''" :next="dialog?.next"
+      <ActionDialog v-model="model" v-model:open="isDialogOpen" :title="`${dialog?.word ?? ''}：${data.head.number}`" :verb="dialog?.verb ?? ''"
+        :next="dialog?.next"
         :save="save" @done="load.reload()">
-        <FormField v-if="asked === 'publish'" v-slot="{ id: field }" field="compared" label="核对" required>
-          <el-checkbox :id="field" v-model="model.compared" :label="open ? `已逐项核对脱敏前后的文本，未决定的 ${open} 处存疑内容按现在的样子公开` : '已逐项核对脱敏前后的文本'" />
+        <FormField v-if="dialogAct === 'publish'" v-slot="{ id: field }" field="compared" label="核对" required>
+          <el-checkbox :id="field" v-model="model.compared" :label="undecidedCount ? `已逐项核对脱敏前后的文本，未决定的 ${undecidedCount} 处存疑内容按现在的样子公开` : '已逐项核对脱敏前后的文本'" />
         </FormField>
         <FormField v-else v-slot="{ id: field }" field="reason" :label="dialog?.reason ?? ''" required>
           <el-input :id="field" v-model="model.reason" type="textarea" :rows="3" />
         </FormField>
       </ActionDialog>
-      <RequestForm v-model:open="proposing" :path="`${base}/propose-withholding`" title="提请不予公开" verb="提请" next="负责人批准以前，公开期限照常计算。"
+      <RequestForm v-model:open="isProposeOpen" :path="`${base}/propose-withholding`" title="提请不予公开" verb="提请" next="负责人批准以前，公开期限照常计算。"
         :along="{ version: data.version }" @done="load.reload()" @stale="load.reload()" />
     </template>
   </LoadState>

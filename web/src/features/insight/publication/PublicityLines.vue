@@ -2,7 +2,7 @@
 import type { Schemas } from '@/api/served'
 import { plainText } from '@/ui/format'
 
-/** What was published or sent out of a case, each with its state. */
+/** The items published or sent out from a case, each with its state. */
 defineProps<{ lines: readonly Schemas['PublicityOfCaseLine'][] }>()
 </script>
 

@@ -7,26 +7,26 @@ export type MaskHit = Schemas['MaskHit']
 
 export const publicationStates = words.PublicationState
 
-/** The last day of what is to be done next, and whether nothing is. */
+/** The deadline of the next step, and whether no step is left. */
 export const dueOf = (row: PublicationRow) =>
   ({ due: row.state === 'fallen' ? row.withdrawBy : row.dueOn ?? row.notBefore, done: !['prepared', 'withholding', 'fallen'].includes(row.state) })
 
-/** Words that a person may hide or let stay, once for each wording. */
+/** Words that a person may hide or keep. There is one piece for each distinct wording. */
 export interface Piece { words: string, kind: string, doubt?: string, hidden: boolean, decided: boolean }
 
-/** What persons decide about in the fields: the doubtful first. */
+/** Collects the pieces of the fields that a person may decide on, doubtful pieces first. */
 export function piecesOf(fields: readonly PublicField[]): Piece[] {
-  const found = new Map<string, Piece>()
+  const pieces = new Map<string, Piece>()
   for (const field of fields)
     for (const hit of field.hits) {
       if (!hit.mayStay) continue
-      const said = wordsOf(field, hit)
-      found.set(said, { words: said, kind: hit.kind, doubt: hit.doubt ?? undefined, hidden: hit.by !== said, decided: hit.decided })
+      const wording = wordsOf(field, hit)
+      pieces.set(wording, { words: wording, kind: hit.kind, doubt: hit.doubt ?? undefined, hidden: hit.by !== wording, decided: hit.decided })
     }
-  return [...found.values()].sort((a, b) => Number(Boolean(b.doubt)) - Number(Boolean(a.doubt)))
+  return [...pieces.values()].sort((a, b) => Number(Boolean(b.doubt)) - Number(Boolean(a.doubt)))
 }
 
-/** The text that the marks of a field lie in. */
+/** The text that the positions of a field's marks refer to. */
 export const typed = (field: PublicField) => field.worded ?? field.before
 
 const wordsOf = (field: PublicField, hit: MaskHit) => typed(field).slice(hit.start, hit.start + hit.length)

@@ -6,7 +6,7 @@ import FormField from '@/ui/FormField.vue'
 import { showSuccess } from '@/ui/feedback'
 import type { ReportView } from './report'
 
-/** The words of a draft, section by section. */
+/** Edits the text of a draft report, section by section. */
 const props = defineProps<{ report: ReportView }>()
 const emit = defineEmits<{ done: [], cancel: [] }>()
 const open = ref(true)

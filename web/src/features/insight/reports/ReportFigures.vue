@@ -5,10 +5,10 @@ import FigureLink from '@/ui/FigureLink.vue'
 import { plainText } from '@/ui/format'
 import { rateText, type ReportView } from './report'
 
-/** The figures a report was written from, as they were then; each opens its rows as they are now. */
+/** The figures on which a report was based, as counted at that time. Each figure opens its current rows. */
 const props = defineProps<{ figures: ReportView['figures'], counted: ReportView['counted'], at: string }>()
 const orders = computed(() => props.counted.orders.filter(one => one.figures.some(figure => figure.value)))
-const most = computed(() => Math.max(1, ...props.figures.days.map(day => day.exceeded)))
+const maxExceeded = computed(() => Math.max(1, ...props.figures.days.map(day => day.exceeded)))
 </script>
 
 <template>
@@ -24,7 +24,7 @@ const most = computed(() => Math.max(1, ...props.figures.days.map(day => day.exc
   <template v-if="figures.days.length > 1 && !figures.nothingArrived">
     <h3>逐日超标次数</h3>
     <div class="bars" role="img" :aria-label="figures.days.map(day => `${day.day} ${day.nothingArrived ? '没有数据' : `${day.exceeded} 次`}`).join('，')">
-      <i v-for="day in figures.days" :key="day.day" :style="{ height: `${(day.exceeded / most) * 100}%` }"
+      <i v-for="day in figures.days" :key="day.day" :style="{ height: `${(day.exceeded / maxExceeded) * 100}%` }"
         :title="`${day.day}：${day.nothingArrived ? '没有数据' : `超标 ${day.exceeded} 次`}，下发督办 ${day.issued} 件`" />
     </div>
     <p v-if="figures.days.some(day => day.nothingArrived)" class="hint">

@@ -26,44 +26,44 @@ const acts = computed(() => actionButtons(load.data.value?.next, {
   approve: { primary: true },
   send: { primary: true, confirm: '发送后，辖区各级在待办的“转办”里看到，已订阅的收到提醒。确定发送吗？' },
 }))
-const lines = computed(
+const timeLine = computed(
   () =>
     load.data.value?.steps
-      .map((step, at) => ({ id: String(at), at: step.at, title: step.title, who: `${step.who} · ${step.post}`, reason: step.reason }))
+      .map((step, reportPath) => ({ id: String(reportPath), at: step.at, title: step.title, who: `${step.who} · ${step.post}`, reason: step.reason }))
       .reverse() ?? [],
 )
-const editing = ref(false)
-const asked = ref('')
+const isEditing = ref(false)
+const dialogAct = ref('')
 const model = ref({ reason: '' })
-const asking = computed({ get: () => asked.value !== '', set: on => { if (!on) asked.value = '' } })
+const isDialogOpen = computed({ get: () => dialogAct.value !== '', set: on => { if (!on) dialogAct.value = '' } })
 
-const at = `/api/reports/${id}` as const
-const sends: Record<string, (said: { version: number, reason: string }) => Promise<unknown>> = {
-  recount: ({ version }) => call('POST', `${at}/recount`, { version }),
-  submit: said => call('POST', `${at}/submit`, said),
-  approve: said => call('POST', `${at}/approve`, said),
-  sendBack: said => call('POST', `${at}/send-back`, said),
-  send: said => call('POST', `${at}/send`, said),
+const reportPath = `/api/reports/${id}` as const
+const requests: Record<string, (said: { version: number, reason: string }) => Promise<unknown>> = {
+  recount: ({ version }) => call('POST', `${reportPath}/recount`, { version }),
+  submit: body => call('POST', `${reportPath}/submit`, body),
+  approve: body => call('POST', `${reportPath}/approve`, body),
+  sendBack: body => call('POST', `${reportPath}/send-back`, body),
+  send: body => call('POST', `${reportPath}/send`, body),
 }
-async function run(key: string, reason = '') {
+async function runAction(key: string, reason = '') {
   const { word } = acts.value.find(one => one.key === key)!
-  await sends[key]!({ version: load.data.value!.version, reason })
+  await requests[key]!({ version: load.data.value!.version, reason })
   showSuccess(`已${word}`)
   await load.reload()
 }
-function press(key: string) {
-  if (key === 'edit') editing.value = true
-  else if (key === 'approve' || key === 'sendBack') { model.value = { reason: '' }; asked.value = key }
-  else void perform(() => run(key))
+function onAction(key: string) {
+  if (key === 'edit') isEditing.value = true
+  else if (key === 'approve' || key === 'sendBack') { model.value = { reason: '' }; dialogAct.value = key }
+  else void perform(() => runAction(key))
 }
-const save = () => run(asked.value, model.value.reason)
+const save = () => runAction(dialogAct.value, model.value.reason)
 </script>
 
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
       <DetailPage :title="data.head.title" :subtitle="`${data.head.number} · ${data.agency} · ${data.head.fromDay} 至 ${data.head.toDay}`"
-        :state="reportStates[data.head.state]" :acts="acts" :time-line="lines" @act="press"
+        :state="reportStates[data.head.state]" :acts="acts" :time-line="timeLine" @act="onAction"
         :sections="[...data.sections.map((one, index) => ({ key: `s${index}`, title: one.heading })), { key: 'figures', title: '数据' }]">
         <template #acts><el-button @click="perform(() => download(`/api/reports/${id}/docx`))">下载 Word 文档</el-button></template>
         <template v-for="(one, index) in data.sections" :key="index" #[`section-s${index}`]>
@@ -74,10 +74,11 @@ const save = () => run(asked.value, model.value.reason)
           <p v-if="data.docxSha256" class="hint">归档文件摘要（SHA-256）<span class="code">{{ data.docxSha256 }}</span>，已记入存证日志。</p>
         </template>
       </DetailPage>
-      <EditReport v-if="editing" :report="data" @done="editing = false; load.reload()" @cancel="editing = false" />
-      <ActionDialog v-model="model" v-model:open="asking" :title="asked === 'approve' ? '审批通过' : '退回修改'" :verb="asked === 'approve' ? '审批通过' : '退回'"
-        :next="asked === 'approve' ? '生成正式文件归档，摘要记入存证日志，不能再改。' : undefined" :save="save">
-        <FormField v-slot="{ id: field }" field="reason" label="意见" :required="asked === 'sendBack'">
+      <EditReport v-if="isEditing" :report="data" @done="isEditing = false; load.reload()" @cancel="isEditing = false" />
+      <ActionDialog v-model="model" v-model:open="isDialogOpen" :title="dialogAct === 'approve' ? '审批通过' : '退回修改'"
+        :verb="dialogAct === 'approve' ? '审批通过' : '退回'"
+        :next="dialogAct === 'approve' ? '生成正式文件归档，摘要记入存证日志，不能再改。' : undefined" :save="save">
+        <FormField v-slot="{ id: field }" field="reason" label="意见" :required="dialogAct === 'sendBack'">
           <el-input :id="field" v-model="model.reason" type="textarea" :rows="3" maxlength="500" />
         </FormField>
       </ActionDialog>

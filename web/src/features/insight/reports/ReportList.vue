@@ -14,15 +14,15 @@ import { kindWords, type ReportRow } from './report'
 
 const session = useSession()
 const router = useRouter()
-const making = ref(false)
+const isFormOpen = ref(false)
 /** A day of the last period that has ended. */
-const dayFor = (kind: ReportRow['kind']) => today(kind === 'monthly' ? -Number(today().slice(8)) : kind === 'weekly' ? -7 : -1)
-const model = ref({ kind: 'monthly' as ReportRow['kind'], day: dayFor('monthly'), division: '' })
-watch(() => model.value.kind, (kind, before) => { if (model.value.day === dayFor(before)) model.value.day = dayFor(kind) })
-let made = ''
+const defaultDay = (kind: ReportRow['kind']) => today(kind === 'monthly' ? -Number(today().slice(8)) : kind === 'weekly' ? -7 : -1)
+const model = ref({ kind: 'monthly' as ReportRow['kind'], day: defaultDay('monthly'), division: '' })
+watch(() => model.value.kind, (kind, before) => { if (model.value.day === defaultDay(before)) model.value.day = defaultDay(kind) })
+let reportId = ''
 
 async function save() {
-  made = (await call('POST', '/api/reports', { ...model.value, division: model.value.division || null })).id
+  reportId = (await call('POST', '/api/reports', { ...model.value, division: model.value.division || null })).id
   showSuccess('已编制草稿')
 }
 </script>
@@ -39,10 +39,10 @@ async function save() {
       </el-radio-group>
       <DayRange v-model:from="filter.from" v-model:to="filter.to" />
     </template>
-    <template #actions><el-button v-if="session.may('writeReports')" type="primary" @click="making = true">编制报告</el-button></template>
+    <template #actions><el-button v-if="session.may('writeReports')" type="primary" @click="isFormOpen = true">编制报告</el-button></template>
     <template #above>
-      <ActionDialog v-model="model" v-model:open="making" title="编制报告" verb="编制草稿" next="按这一期的实际数据统计，文字可以修改，图表和数字不能改。" :save="save"
-        @done="router.push(`/reports/${made}`)">
+      <ActionDialog v-model="model" v-model:open="isFormOpen" title="编制报告" verb="编制草稿" next="按这一期的实际数据统计，文字可以修改，图表和数字不能改。" :save="save"
+        @done="router.push(`/reports/${reportId}`)">
         <FormField field="kind" label="类别" required>
           <el-radio-group v-model="model.kind" aria-label="类别">
             <el-radio v-for="(word, key) in kindWords" :key="key" :value="key">{{ word }}</el-radio>

@@ -27,10 +27,10 @@ import { useFresh } from './useFresh'
 import { useLook } from './useLook'
 import { useWall } from './useWall'
 
-/** 驾驶舱: does anything need a person? Each block has a question of its own, so one that fails leaves the others alive. */
+/** 驾驶舱 shows whether anything needs a person's attention. Each block has its own query, so one failure leaves the other blocks working. */
 const [route, router] = [useRoute(), useRouter()]
 document.title = '驾驶舱 - 清鉴'
-// A hung screen has nobody signed in; it then only cannot send anybody.
+// A wall screen has no signed-in user. The only effect is that it cannot dispatch officers.
 void useSession().find().catch(() => {})
 
 const area = useFeed(() => getUnattended('/api/screen/area'), 60_000)
@@ -56,28 +56,29 @@ const ahead = computed(() => (area.data ? toMillis(area.data.now) - area.at! : 0
 const now = computed(() => tick.value + ahead.value)
 
 const parts = computed(() => area.data?.parts ?? [])
-const touring = computed({ get: () => route.query.tour === '1', set: on => void router.replace({ query: on ? { tour: '1' } : {} }) })
-const { look, hold, rest } = useLook(() => parts.value.map(one => one.code), () => touring.value)
+const isTouring = computed({ get: () => route.query.tour === '1', set: on => void router.replace({ query: on ? { tour: '1' } : {} }) })
+const { look, hold, rest } = useLook(() => parts.value.map(one => one.code), () => isTouring.value)
 const division = computed(() => look.county || (area.data?.region ?? ''))
 provide(viewKey, { division, now, ahead })
 const { wide, stage, stirred } = useWall()
 // A county without a forecast of its own shows that of its city.
 const forecast = computed(() => forecasts.data?.filter(one => liesIn(division.value, one.division)).pop())
 
-const SHOWN = 4
-// Something new is never left behind a slide of another county.
-const fresh = useFresh(() => pressing.data?.matters.map(one => one.id), () => { if (touring.value && !look.drilled) rest() })
-const all = computed(() => (pressing.data?.matters ?? []).filter(one => liesIn(one.division, division.value))
-  .map((one, at) => ({ ...one, number: at + 1, fresh: fresh.value.has(one.id) })))
+const PAGE_SIZE = 4
+// A new matter interrupts the tour, so that it is never hidden behind the slide of another county.
+const freshIds = useFresh(() => pressing.data?.matters.map(one => one.id), () => { if (isTouring.value && !look.drilled) rest() })
+const areaMatters = computed(() => (pressing.data?.matters ?? []).filter(one => liesIn(one.division, division.value))
+  .map((one, at) => ({ ...one, number: at + 1, fresh: freshIds.value.has(one.id) })))
 const total = computed(() => sumIn(pressing.data?.counts ?? {}, division.value))
-const drilled = computed(() => all.value.find(one => one.id === look.drilled))
-const first = computed(() => (look.page * SHOWN < all.value.length ? look.page * SHOWN : 0))
-const listed = computed(() => all.value.slice(first.value, first.value + SHOWN))
-const pinned = computed(() => (drilled.value && !listed.value.includes(drilled.value) ? [drilled.value, ...listed.value] : listed.value))
-const left = computed(() => total.value - first.value - listed.value.length)
+const openMatter = computed(() => areaMatters.value.find(one => one.id === look.drilled))
+const firstIndex = computed(() => (look.page * PAGE_SIZE < areaMatters.value.length ? look.page * PAGE_SIZE : 0))
+const pageMatters = computed(() => areaMatters.value.slice(firstIndex.value, firstIndex.value + PAGE_SIZE))
+const mapMatters = computed(() =>
+  (openMatter.value && !pageMatters.value.includes(openMatter.value) ? [openMatter.value, ...pageMatters.value] : pageMatters.value))
+const remaining = computed(() => total.value - firstIndex.value - pageMatters.value.length)
 
-const drill = (id: string) => hold({ drilled: id })
-function pick(code: string) {
+const showMatter = (id: string) => hold({ drilled: id })
+function pickCounty(code: string) {
   if (code === look.county || !parts.value.some(one => one.code === code)) rest()
   else hold({ county: code, drilled: '', page: 0 })
 }
@@ -110,7 +111,7 @@ const endsSoon = computed(() => area.data?.hungUntil && toMillis(area.data.hungU
         <a v-if="pressing.problem?.status === 401" class="near" href="/sign-in?then=/screen" role="alert">没有登录，或者登录、挂屏已到期。点这里登录</a>
         <span v-else-if="pressing.problem" class="near" role="alert">{{ pressing.problem.title }}，正在自动重试</span>
         <span v-else-if="endsSoon" class="near">挂屏 {{ dayText(area.data!.hungUntil!) }}到期，请登录后续期</span>
-        <ScreenTools v-model="touring" class="tools" :class="{ resting: !stirred }" :hung-until="area.data?.hungUntil" :can-tour="parts.length > 0"
+        <ScreenTools v-model="isTouring" class="tools" :class="{ resting: !stirred }" :hung-until="area.data?.hungUntil" :can-tour="parts.length > 0"
           @hung="refresh" />
         <span class="quiet">{{ dayText(now) }} 周{{ '一二三四五六日'[weekdayOf(dateText(now)) - 1] }}</span><b class="clock">{{ clockText(now) }}</b>
       </header>
@@ -120,29 +121,31 @@ const endsSoon = computed(() => area.data?.hungUntil && toMillis(area.data.hungU
         <OnlineBlock :feed="outlets" />
       </div>
       <ScreenBlock v-if="wide && parts.length" v-slot="{ data }" class="counties" title="各县区" :feed="outlets" :also="[supervision, matters, cases]">
-        <CountyTable :parts="parts" :county="look.county" :outlets="data" :columns="columns" @county="pick" />
+        <CountyTable :parts="parts" :county="look.county" :outlets="data" :columns="columns" @county="pickCounty" />
       </ScreenBlock>
 
       <ScreenMap class="map" :class="{ stale: isStale(pressing, tick) || isStale(outlets, tick) }" :regions="borders.data.value ?? []" :county="look.county"
-        :outlets="outlets.data" :matters="all" :shown="pinned" :drilled="drilled" :crews="matters.data?.crews ?? []" :width="wide ? 1304 : 946"
-        :height="(wide ? 950 : 690) - (forecast ? 70 : 0)" :quality="isStale(quality, tick) ? undefined : quality.data" @county="pick" @drill="drill" />
+        :outlets="outlets.data" :matters="areaMatters" :shown="mapMatters" :drilled="openMatter" :crews="matters.data?.crews ?? []" :width="wide ? 1304 : 946"
+        :height="(wide ? 950 : 690) - (forecast ? 70 : 0)" :quality="isStale(quality, tick) ? undefined : quality.data" @county="pickCounty"
+        @drill="showMatter" />
       <ForecastBand v-if="forecast" class="forecast" :area="forecast" :stale="isStale(forecasts, tick)" />
 
       <ScreenBlock class="pressing" :title="total ? `待处理 ${total} 件` : '待处理事项'" :feed="pressing">
-        <template v-if="drilled">
-          <MatterDrill :matter="drilled" :curve="outlets.data?.curves.find(one => one.outletId === drilled?.outletId)" :width="wide ? 1160 : 460"
+        <template v-if="openMatter">
+          <MatterDrill :matter="openMatter" :curve="outlets.data?.curves.find(one => one.outletId === openMatter?.outletId)" :width="wide ? 1160 : 460"
             @tried="hold({}); refresh()" />
           <p class="ways">
             <button type="button" class="plain way" @click="hold({ drilled: '' })">返回 {{ total }} 件</button>
-            <RouterLink v-if="drilled.enterpriseId" class="way" :to="`/sources/${drilled.enterpriseId}`" target="_blank">企业档案 ›</RouterLink>
+            <RouterLink v-if="openMatter.enterpriseId" class="way" :to="`/sources/${openMatter.enterpriseId}`" target="_blank">企业档案 ›</RouterLink>
           </p>
         </template>
         <template v-else-if="total">
-          <PressingList :matters="listed" :curves="wide ? outlets.data?.curves : undefined" @drill="drill" />
-          <p v-if="total > SHOWN" class="ways">
-            <button v-if="first + SHOWN < all.length" type="button" class="plain way" @click="hold({ page: first / SHOWN + 1 })">还有 {{ left }} 件</button>
-            <RouterLink v-else-if="left" class="way" to="/duty" target="_blank">其余 {{ left }} 件见值守</RouterLink>
-            <button v-if="first" type="button" class="plain way" @click="hold({ page: 0 })">回到前 {{ SHOWN }} 件</button>
+          <PressingList :matters="pageMatters" :curves="wide ? outlets.data?.curves : undefined" @drill="showMatter" />
+          <p v-if="total > PAGE_SIZE" class="ways">
+            <button v-if="firstIndex + PAGE_SIZE < areaMatters.length" type="button" class="plain way"
+              @click="hold({ page: firstIndex / PAGE_SIZE + 1 })">还有 {{ remaining }} 件</button>
+            <RouterLink v-else-if="remaining" class="way" to="/duty" target="_blank">其余 {{ remaining }} 件见值守</RouterLink>
+            <button v-if="firstIndex" type="button" class="plain way" @click="hold({ page: 0 })">回到前 {{ PAGE_SIZE }} 件</button>
           </p>
         </template>
         <p v-else class="calm there">暂无待处理事项</p>

@@ -4,7 +4,7 @@ import type { Tally } from './screen'
 import TallyLink from './TallyLink.vue'
 import type { Feed } from './useFeed'
 
-/** One number with what of it needs a look. */
+/** Shows one count, and the part of that count that needs attention. */
 defineProps<{ title: string, feed: Feed, tally?: Tally, note?: Tally, tone: string }>()
 </script>
 

@@ -5,7 +5,7 @@ import { shortRegion } from '@/ui/map/regions'
 import { onlineIn, rowsIn, sumIn, type Outlets, type Tally } from './screen'
 import TallyLink from './TallyLink.vue'
 
-/** The counties side by side; more than fit are turned over, and the one that is shown brings its page. */
+/** Compares the counties in a table. The table is paged if they do not fit, and turns to the page of the county being shown. */
 const props = defineProps<{
   parts: readonly Schemas['ScreenKeyPart'][], county: string, outlets: Outlets, columns: readonly { word: string, tally?: Tally, tone?: string }[]
 }>()

@@ -5,13 +5,13 @@ import { sumIn, viewKey, type Outlets, type Tally } from './screen'
 import TallyLink from './TallyLink.vue'
 import type { Feed } from './useFeed'
 
-/** How the outlets of one medium stand. Its colours are those of the dots on the map. */
+/** The states of the outlets of one medium, in the same colours as the dots on the map. */
 defineProps<{ medium: 'air' | 'water', feed: Feed<Outlets> }>()
 const { division } = inject(viewKey)!
 
 const count = (tally: Tally) => sumIn(tally.parts, division.value)
 const states = ['over', 'unjudged', 'near', 'missing', 'marked', 'noLimit', 'stopped'] as const
-const shown = (of: Outlets['air']) => states.filter(state => count(of[state]))
+const shownStates = (of: Outlets['air']) => states.filter(state => count(of[state]))
 </script>
 
 <template>
@@ -22,11 +22,11 @@ const shown = (of: Outlets['air']) => states.filter(state => count(of[state]))
     <p v-else class="figure quiet none">{{ count(of.unjudged) ? '数据没有判定'
       : count(of.noLimit) ? '没有可比的数据' : count(of.all) ? '没有有效数据' : '没有联网的排放口' }}</p>
     <div class="bar" aria-hidden="true">
-      <i v-for="state in shown(of)" :key="state" :class="state" :style="{ flexGrow: count(of[state]) }" />
+      <i v-for="state in shownStates(of)" :key="state" :class="state" :style="{ flexGrow: count(of[state]) }" />
       <i v-if="count(of.within) > count(of.near)" class="fine" :style="{ flexGrow: count(of.within) - count(of.near) }" />
     </div>
     <p class="notes">
-      <TallyLink v-for="state in shown(of).slice(0, 3)" :key="state" v-slot="{ value }" :class="state" :tally="of[state]">
+      <TallyLink v-for="state in shownStates(of).slice(0, 3)" :key="state" v-slot="{ value }" :class="state" :tally="of[state]">
         {{ of[state].title }} {{ value }}
       </TallyLink>
     </p>

@@ -6,7 +6,7 @@ import { paint } from '@/features/ambient/quality/quality'
 import { dateText, plainText } from '@/ui/format'
 import { viewKey } from './screen'
 
-/** The next three days of the official forecast, with the oldest issue among them. */
+/** The next three days of the official forecast, with the oldest issue time among those days. */
 const props = defineProps<{ area: OfficialArea, stale: boolean }>()
 const { now } = inject(viewKey)!
 const days = computed(() => props.area.days.filter(one => one.day >= dateText(now.value)).slice(0, 3))

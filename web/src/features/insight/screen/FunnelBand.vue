@@ -3,12 +3,12 @@ import { computed, inject } from 'vue'
 import { sumIn, viewKey, type Tally } from './screen'
 import TallyLink from './TallyLink.vue'
 
-/** Alarms, orders, tasks and cases, each from all its origins. Below each count stands what is stuck. One that is not known has no height. */
+/** Counts alarms, orders, tasks and cases, each from all its origins. The stuck items are shown below each count. An unknown count has no bar. */
 const props = defineProps<{ steps: readonly { word: string, reached?: Tally, stuck: readonly (readonly [Tally | undefined, tone: string])[] }[] }>()
 const { division } = inject(viewKey)!
 
 const count = (tally?: Tally) => (tally ? sumIn(tally.parts, division.value) : 0)
-const tops = computed(() => {
+const barTops = computed(() => {
   const counts = props.steps.map(step => count(step.reached))
   return counts.map(one => 100 - (one && Math.max(2, 100 * one / Math.max(...counts))))
 })
@@ -26,7 +26,7 @@ const tops = computed(() => {
     </div>
   </div>
   <svg :viewBox="`0 0 ${steps.length * 100} 100`" preserveAspectRatio="none" aria-hidden="true">
-    <rect v-for="(top, at) in tops" :key="at" :x="at * 100" :y="top" width="60" :height="100 - top" />
+    <rect v-for="(top, at) in barTops" :key="at" :x="at * 100" :y="top" width="60" :height="100 - top" />
   </svg>
 </template>
 

@@ -7,7 +7,7 @@ import { plainText, shortNumber, unitText } from '@/ui/format'
 import ScreenCurve from './ScreenCurve.vue'
 import { attentionText, viewKey, type Matter, type Outlets } from './screen'
 
-/** One matter: its value and hours, who is on it, and who could go. */
+/** One matter: its current and hourly values, who is handling it, and who could be sent. */
 defineProps<{ matter: Matter, curve?: Outlets['curves'][number], width: number }>()
 const emit = defineEmits<{ tried: [] }>()
 const { now } = inject(viewKey)!

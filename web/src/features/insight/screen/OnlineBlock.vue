@@ -9,8 +9,8 @@ import type { Feed } from './useFeed'
 const props = defineProps<{ feed: Feed<Outlets> }>()
 const { division } = inject(viewKey)!
 const online = computed(() => props.feed.data && onlineIn(props.feed.data, division.value))
-const arrived = computed(() => arrivedIn(props.feed.data?.arrivals ?? [], division.value))
-const absent = ({ silent, loggers }: Outlets) =>
+const arrivals = computed(() => arrivedIn(props.feed.data?.arrivals ?? [], division.value))
+const absentTallies = ({ silent, loggers }: Outlets) =>
   [{ ...silent, title: '离线' }, loggers.late, loggers.never].filter(tally => sumIn(tally.parts, division.value))
 </script>
 
@@ -22,11 +22,12 @@ const absent = ({ silent, loggers }: Outlets) =>
     </p>
     <p v-else class="quiet none">没有数采仪</p>
     <p class="notes">
-      <TallyLink v-for="tally in absent(data)" :key="tally.title" v-slot="{ value }" class="near" :tally="tally">{{ tally.title }} {{ value }}</TallyLink>
+      <TallyLink v-for="tally in absentTallies(data)" :key="tally.title" v-slot="{ value }" class="near"
+        :tally="tally">{{ tally.title }} {{ value }}</TallyLink>
     </p>
-    <p v-if="arrived.running" class="figure quiet">
+    <p v-if="arrivals.running" class="figure quiet">
       <TallyLink v-slot="{ value }" :tally="data.missing">{{ value }} 个排放口缺小时值</TallyLink>
-      <ScreenCurve :values="arrived.line" :width="80" :height="30" />
+      <ScreenCurve :values="arrivals.line" :width="80" :height="30" />
     </p>
   </ScreenBlock>
 </template>

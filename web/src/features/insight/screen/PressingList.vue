@@ -5,7 +5,7 @@ import { plainText } from '@/ui/format'
 import ScreenCurve from './ScreenCurve.vue'
 import { attentionText, viewKey, type Numbered, type Outlets } from './screen'
 
-/** What needs a person, numbered as on the map. */
+/** The matters that need a person's attention, numbered as on the map. */
 const props = defineProps<{ matters: readonly Numbered[], curves?: Outlets['curves'] }>()
 const emit = defineEmits<{ drill: [id: string] }>()
 const { now } = inject(viewKey)!

@@ -15,10 +15,10 @@ const { division, now } = inject(viewKey)!
 
 const air = computed(() => props.feed.data?.air.find(one => one.division === division.value))
 const sections = computed(() => (props.feed.data?.sections ?? []).filter(one => liesIn(one.division, division.value)))
-// The worst first, so that it is never the one that is left out.
-const judged = computed(() => sections.value.flatMap(one => (one.grade && one.day ? [{ ...one, grade: one.grade, day: one.day }] : []))
+// Sorts the worst section first, so that it is never cut off.
+const gradedSections = computed(() => sections.value.flatMap(one => (one.grade && one.day ? [{ ...one, grade: one.grade, day: one.day }] : []))
   .sort((one, other) => other.grade.level - one.grade.level))
-const old = computed(() => judged.value.map(one => one.day).filter(day => ageText(day, now.value)).sort())
+const staleDays = computed(() => gradedSections.value.map(one => one.day).filter(day => ageText(day, now.value)).sort())
 const discharge = computed(() => props.outlets.data?.[props.medium])
 </script>
 
@@ -34,18 +34,18 @@ const discharge = computed(() => props.outlets.data?.[props.medium])
         <b :style="paint(air.now?.air.grade)">{{ airWord(air) }}</b><span class="quiet cut">{{ air.now?.air.primary.join('、') }}</span>
       </p>
     </template>
-    <template v-else-if="judged.length">
+    <template v-else-if="gradedSections.length">
       <p class="figure">
         <RouterLink to="/water" target="_blank" class="count" title="最新一日水质为优或者良好的断面">
-          <span class="big">{{ judged.filter(one => one.good).length }}</span>
+          <span class="big">{{ gradedSections.filter(one => one.good).length }}</span>
           <span class="quiet">
-            / {{ judged.length }} 个断面优良
-            <span v-if="old[0]" class="near cut">最旧的是{{ ageText(old[0], now) }}的</span>
+            / {{ gradedSections.length }} 个断面优良
+            <span v-if="staleDays[0]" class="near cut">最旧的是{{ ageText(staleDays[0], now) }}的</span>
           </span>
         </RouterLink>
       </p>
       <p class="grades sections">
-        <span v-for="(one, at) in judged" :key="at" :title="`${one.name} ${dayName(one.day)}`">
+        <span v-for="(one, at) in gradedSections" :key="at" :title="`${one.name} ${dayName(one.day)}`">
           <b :style="paint(one.grade)">{{ shortClass(one.grade) }}</b> <span class="near">{{ ageText(one.day, now) }}</span>
         </span>
       </p>

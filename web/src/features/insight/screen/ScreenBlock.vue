@@ -4,11 +4,11 @@ import { DAY, dayText, toMillis } from '@/ui/format'
 import { clockText, isOld, viewKey } from './screen'
 import { isStale, type Feed } from './useFeed'
 
-/** A block with the time of its query. Where that failed or is old, or its hourly values are, it turns grey and says since when. */
+/** A block with the time of its query. If the query failed, or the query or its hourly values are old, the block turns grey and shows when the data stopped. */
 const props = defineProps<{
   title: string
   feed: Feed<T>
-  /** Further questions whose answers it shows. */
+  /** Further feeds whose data the block shows. */
   also?: Feed[]
   /** End of the newest hour. */
   until?: string | null
@@ -17,16 +17,16 @@ defineSlots<{ default: (props: { data: T }) => unknown }>()
 const { now, ahead } = inject(viewKey)!
 
 const feeds = computed(() => [props.feed, ...props.also ?? []])
-const asked = computed(() => Math.min(...feeds.value.map(one => one.at ?? NaN)) + ahead.value)
+const queriedAt = computed(() => Math.min(...feeds.value.map(one => one.at ?? NaN)) + ahead.value)
 const stoppedAt = computed(() => {
-  if (feeds.value.some(one => isStale(one, now.value - ahead.value))) return asked.value
+  if (feeds.value.some(one => isStale(one, now.value - ahead.value))) return queriedAt.value
   return props.until && isOld(props.until, now.value) ? toMillis(props.until) : undefined
 })
 const stamp = computed(() => {
   const at = stoppedAt.value
   if (at !== undefined) return Number.isNaN(at) ? '没有取到' : `停在 ${now.value - at > DAY ? dayText(at) : clockText(at)}`
-  if (Number.isNaN(asked.value)) return '正在查询'
-  return `${props.until ? `至 ${Number(clockText(props.until).slice(0, 2))} 时 · ` : ''}${clockText(asked.value)}`
+  if (Number.isNaN(queriedAt.value)) return '正在查询'
+  return `${props.until ? `至 ${Number(clockText(props.until).slice(0, 2))} 时 · ` : ''}${clockText(queriedAt.value)}`
 })
 </script>
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 
-/** Hours beside their limit; no line crosses one that is missing. */
+/** Plots hourly values with their limit. The line breaks at a missing hour. */
 const props = defineProps<{ values: readonly (number | null)[], limit?: number | null, lower?: number | null, width: number, height: number }>()
 
 const bounds = computed(() => [props.limit, props.lower].filter((one): one is number => typeof one === 'number'))

@@ -7,14 +7,15 @@ import type { Place } from '@/ui/map/reach'
 import { boxOf, type Region } from '@/ui/map/regions'
 import { ageText, apart, clockText, isOld, liesIn, viewKey, type Numbered, type Outlets, type Quality } from './screen'
 
-/** Plain SVG, with one path for all dots of a colour: thousands of outlets are six elements, and nothing has to be disposed of. */
+/** Draws the map as plain SVG, with one path for all dots of a colour. Thousands of outlets thus need only a few elements, and nothing has to be disposed
+ * of. */
 const props = defineProps<{
   regions: readonly Region[]
-  /** The one that fills the picture; empty for all. */
+  /** The county that fills the map; empty to show all counties. */
   county: string
   outlets?: Outlets
   quality?: Quality
-  /** All of them; those of `shown` bear their number. */
+  /** All matters. Those that are also in `shown` are drawn with their number. */
   matters: readonly Numbered[]
   shown: readonly Numbered[]
   drilled?: Numbered
@@ -33,7 +34,7 @@ const project = computed(() => {
   const chosen = props.regions.filter(one => one.code === props.county)
   const shown = chosen.length ? chosen : props.regions
   const borders = shown.flatMap(one => one.rings.flat())
-  // Where a border lacks, whatever is drawn says where the area is.
+  // If a border is missing, the extent of the area is taken from the sites that are drawn.
   const sites = shown.length && shown.every(one => one.rings.length)
     ? []
     : [...dots.value, ...props.quality?.sections ?? [], ...[...props.matters, ...props.crews].flatMap(one => one.site ?? [])]
@@ -41,40 +42,42 @@ const project = computed(() => {
     ...borders, ...shown.flatMap(one => (one.middle ? [one.middle] : [])), ...sites.map((site): Place => [site.longitude, site.latitude]),
   ])
   const margin = borders.length ? MARGIN : 80
-  const narrow = Math.cos((south + north) / 2 * Math.PI / 180)
-  const scale = Math.min((props.width - 2 * margin) / Math.max(0.05, (east - west) * narrow), (props.height - 2 * margin) / Math.max(0.05, north - south))
+  const lonScale = Math.cos((south + north) / 2 * Math.PI / 180)
+  const scale = Math.min((props.width - 2 * margin) / Math.max(0.05, (east - west) * lonScale), (props.height - 2 * margin) / Math.max(0.05, north - south))
   return (lon: number, lat: number) => ({
-    x: Math.round(props.width / 2 + (lon - (west + east) / 2) * narrow * scale), y: Math.round(props.height / 2 - (lat - (south + north) / 2) * scale),
+    x: Math.round(props.width / 2 + (lon - (west + east) / 2) * lonScale * scale), y: Math.round(props.height / 2 - (lat - (south + north) / 2) * scale),
   })
 })
-const at = (site: { longitude: number, latitude: number }) => project.value(site.longitude, site.latitude)
+const pointOf = (site: { longitude: number, latitude: number }) => project.value(site.longitude, site.latitude)
 const pathOf = (places: readonly { x: number, y: number }[]) => places.map(({ x, y }) => `M${x} ${y}h0`).join('')
 
-const lands = computed(() => props.regions.map(one => ({
+const regionPaths = computed(() => props.regions.map(one => ({
   ...one, path: one.rings.map(ring => `M${ring.map(place => Object.values(project.value(...place)).join(' ')).join('L')}Z`).join(''),
 })))
 const layers = computed(() => (['stopped', 'noLimit', 'normal', 'marked', 'missing', 'unjudged', 'near', 'over'] as const)
-  .map(state => ({ state, path: pathOf(dots.value.filter(dot => dot.state === state).map(at)) })))
-const others = computed(() => props.matters.flatMap(matter => (matter.site && !props.shown.includes(matter) ? [{ matter, ...at(matter.site) }] : [])))
+  .map(state => ({ state, path: pathOf(dots.value.filter(dot => dot.state === state).map(pointOf)) })))
+const minorMatters = computed(() =>
+  props.matters.flatMap(matter => (matter.site && !props.shown.includes(matter) ? [{ matter, ...pointOf(matter.site) }] : [])))
 const signs = computed(() => apart<{ x: number, y: number, matter?: Numbered, crew?: Schemas['CountMattersParty'] }>([
-  ...props.shown.flatMap(matter => (matter.site ? [{ matter, ...at(matter.site) }] : [])),
-  ...props.crews.flatMap(crew => (crew.site ? [{ crew, ...at(crew.site) }] : [])),
+  ...props.shown.flatMap(matter => (matter.site ? [{ matter, ...pointOf(matter.site) }] : [])),
+  ...props.crews.flatMap(crew => (crew.site ? [{ crew, ...pointOf(crew.site) }] : [])),
 ], 54))
 
-const sections = computed(() => (props.quality?.sections ?? []).flatMap(one => (one.grade ? [{ ...one, grade: one.grade, ...at(one) }] : [])))
+const sections = computed(() => (props.quality?.sections ?? []).flatMap(one => (one.grade ? [{ ...one, grade: one.grade, ...pointOf(one) }] : [])))
 
-const names = computed(() => {
-  // A sign counts as nine dots, so a name gives way to it first.
-  const around = [-24, 0, 24].flatMap(across => [-24, 0, 24].map(down => [across, down] as const))
-  const taken = [...dots.value.map(at), ...signs.value.flatMap(({ left, top }) => around.map(([across, down]) => ({ x: left + across, y: top + down })))]
+const nameLabels = computed(() => {
+  // A sign counts as nine dots, so a name label avoids signs before it avoids dots.
+  const signOffsets = [-24, 0, 24].flatMap(across => [-24, 0, 24].map(down => [across, down] as const))
+  const occupied = [...dots.value.map(pointOf),
+    ...signs.value.flatMap(({ left, top }) => signOffsets.map(([across, down]) => ({ x: left + across, y: top + down })))]
     .map(({ x, y }) => [x, -y])
   return props.regions.flatMap(({ code, name, middle, rings }) => {
     if (!middle) return []
     const { x, y } = project.value(...middle)
     const border = rings.flat().map(place => project.value(...place)).map(corner => [corner.x, -corner.y])
-    const [across, down] = freePlace([x, -y], [...taken, ...border], 2)
-    // Later names give way to this one as to a sign.
-    taken.push(...around.map(([right, below]) => [x + 2 * across + right, -(y + 2 * down + below)]))
+    const [across, down] = freePlace([x, -y], [...occupied, ...border], 2)
+    // Later name labels avoid this label as they avoid a sign.
+    occupied.push(...signOffsets.map(([right, below]) => [x + 2 * across + right, -(y + 2 * down + below)]))
     const hour = props.quality?.air.find(one => one.division === code)?.now
     return [{ code, name, air: hour?.air, until: hour?.until, x: x + 2 * across, y: y + 2 * down }]
   })
@@ -83,7 +86,7 @@ const names = computed(() => {
 
 <template>
   <svg :viewBox="`0 0 ${width} ${height}`" :width="width" :height="height" role="group" aria-label="地图，边界仅作示意">
-    <path v-for="one in lands" :key="one.code" :d="one.path" class="land" :data-county="one.code"
+    <path v-for="one in regionPaths" :key="one.code" :d="one.path" class="land" :data-county="one.code"
       :class="{ lit: drilled && liesIn(drilled.division, one.code), aside: county && one.code !== county }" @click="emit('county', one.code)" />
     <g class="dots">
       <path v-for="{ state, path } in layers" :key="state" :d="path" :class="state" />
@@ -98,11 +101,12 @@ const names = computed(() => {
       </template>
       <text v-if="one.day" class="age near" :y="one.good ? 24 : 34">{{ ageText(one.day, now) }}</text>
     </g>
-    <circle v-for="{ matter, x, y } in others" :key="matter.id" :cx="x" :cy="y" r="13" class="other" :class="matter.attention"
+    <circle v-for="{ matter, x, y } in minorMatters" :key="matter.id" :cx="x" :cy="y" r="13" class="other" :class="matter.attention"
       @click="emit('drill', matter.id)">
       <title>{{ matter.number }} {{ matter.target }}</title>
     </circle>
-    <text v-for="one in names" :key="one.code" :x="one.x" :y="one.y" class="name" :class="{ quiet: county && one.code !== county }" role="button" tabindex="0"
+    <text v-for="one in nameLabels" :key="one.code" :x="one.x" :y="one.y" class="name" :class="{ quiet: county && one.code !== county }" role="button"
+      tabindex="0"
       @click="emit('county', one.code)" @keydown.enter="emit('county', one.code)">
       {{ one.name }}<template v-if="one.air?.grade"><tspan dx="4" :fill="one.air.grade.colour">▮</tspan><tspan dx="2">{{ one.air.index }}</tspan></template>
       <tspan v-if="one.air?.grade && isOld(one.until, now)" :x="one.x" dy="30" class="age near">停在 {{ clockText(one.until!) }}</tspan>

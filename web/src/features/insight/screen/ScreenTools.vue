@@ -5,38 +5,38 @@ import { asProblem } from '@/api/problem'
 import { useSession } from '@/frame/session'
 import { dayText } from '@/ui/format'
 
-/** What whoever stands before the screen can set. */
+/** The settings available to a person standing at the screen. */
 defineProps<{ hungUntil?: string | null, canTour: boolean }>()
 const touring = defineModel<boolean>({ required: true })
 const emit = defineEmits<{ hung: [] }>()
 const session = useSession()
 
 const DAYS = 30
-const asking = ref(false)
+const isConfirming = ref(false)
 const refusal = ref('')
 
-async function change(work: () => Promise<unknown>) {
-  [asking.value, refusal.value] = [false, '']
+async function changeScreenKey(work: () => Promise<unknown>) {
+  [isConfirming.value, refusal.value] = [false, '']
   await work().catch((thrown: unknown) => { refusal.value = asProblem(thrown).title })
   emit('hung')
 }
-const fill = () => (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen())
+const toggleFullscreen = () => (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen())
 </script>
 
 <template>
   <nav class="tools way" aria-label="屏幕设置">
-    <template v-if="asking">
+    <template v-if="isConfirming">
       <span class="quiet">此后 {{ DAYS }} 天，这个浏览器不登录也显示驾驶舱，别的页面仍须登录。</span>
-      <button type="button" class="plain" @click="change(() => call('POST', '/api/screen/key', { days: DAYS }))">确认挂屏</button>
-      <button type="button" class="plain" @click="asking = false">取消</button>
+      <button type="button" class="plain" @click="changeScreenKey(() => call('POST', '/api/screen/key', { days: DAYS }))">确认挂屏</button>
+      <button type="button" class="plain" @click="isConfirming = false">取消</button>
     </template>
     <template v-else>
       <span v-if="refusal" class="over" role="alert">{{ refusal }}</span>
       <button v-if="canTour" type="button" class="plain" @click="touring = !touring">{{ touring ? '停止轮播' : '轮播各县区' }}</button>
-      <button type="button" class="plain" @click="fill">全屏</button>
-      <button v-if="session.may('watchCrews')" type="button" class="plain" @click="asking = true">{{ hungUntil ? '续期' : '挂屏' }}</button>
+      <button type="button" class="plain" @click="toggleFullscreen">全屏</button>
+      <button v-if="session.may('watchCrews')" type="button" class="plain" @click="isConfirming = true">{{ hungUntil ? '续期' : '挂屏' }}</button>
       <span v-if="hungUntil" class="quiet">挂屏至 {{ dayText(hungUntil) }}</span>
-      <button v-if="hungUntil && session.post" type="button" class="plain" @click="change(() => call('DELETE', '/api/screen/key'))">结束挂屏</button>
+      <button v-if="hungUntil && session.post" type="button" class="plain" @click="changeScreenKey(() => call('DELETE', '/api/screen/key'))">结束挂屏</button>
       <RouterLink to="/">返回工作台</RouterLink>
     </template>
   </nav>

@@ -3,7 +3,7 @@ import { computed, inject } from 'vue'
 import { numberText } from '@/ui/format'
 import { rowsIn, sumIn, viewKey, type Tally } from './screen'
 
-/** A number that opens its rows, in another tab: the screen goes on. With `says` it is a sentence, which is left out at nought. */
+/** A number that opens its rows in another tab, so that the screen keeps running. With `says` the number is part of a sentence, which is omitted at zero. */
 const props = defineProps<{ tally: Tally, division?: string, says?: boolean }>()
 const view = inject(viewKey)!
 const division = computed(() => props.division ?? view.division.value)

@@ -1,23 +1,24 @@
 import { onScopeDispose, reactive, watch } from 'vue'
 
-const SLIDE = 15_000
-const HELD = 2 * 60_000
+const SLIDE_MS = 15_000
+const HOLD_MS = 2 * 60_000
 
-const whole = { county: '', drilled: '', page: 0 }
+const overview = { county: '', drilled: '', page: 0 }
 
-/** Where the screen looks. What somebody clicked stays two minutes; then it goes back by itself, and on with the slide show. */
+/** The current view of the screen. A view that somebody clicked stays for two minutes; then the screen resets itself and the slide show resumes. */
 export function useLook(counties: () => readonly string[], touring: () => boolean) {
-  const look = reactive({ ...whole })
+  const look = reactive({ ...overview })
   let timer: ReturnType<typeof setTimeout> | undefined
 
-  function show(to: Partial<typeof whole>, stays: number | undefined, then: () => void) {
+  function show(to: Partial<typeof overview>, duration: number | undefined, then: () => void) {
     Object.assign(look, to)
     clearTimeout(timer)
-    if (stays) timer = setTimeout(then, stays)
+    if (duration) timer = setTimeout(then, duration)
   }
-  const slide = (county: string) => show({ ...whole, county }, touring() ? SLIDE : undefined, () => slide(counties()[counties().indexOf(county) + 1] ?? ''))
-  const rest = () => slide('')
-  const hold = (to: Partial<typeof whole>) => show(to, HELD, rest)
+  const showSlide = (county: string) =>
+    show({ ...overview, county }, touring() ? SLIDE_MS : undefined, () => showSlide(counties()[counties().indexOf(county) + 1] ?? ''))
+  const rest = () => showSlide('')
+  const hold = (to: Partial<typeof overview>) => show(to, HOLD_MS, rest)
 
   watch(touring, rest, { immediate: true })
   onScopeDispose(() => clearTimeout(timer))

@@ -2,9 +2,9 @@ import { useEventListener, useTimeoutFn, useWindowSize } from '@vueuse/core'
 import { computed } from 'vue'
 
 const HEIGHT = 1080
-const STIRRED = 8_000
+const ACTIVE_MS = 8_000
 
-/** The screen is drawn 1920 or 3840 wide and scaled to its window, and knows whether somebody has just moved the pointer. */
+/** Lays the screen out 1920 or 3840 wide and scales it to its window. Also reports whether somebody has just moved the pointer. */
 export function useWall() {
   const size = useWindowSize({ listenOrientation: false })
   const wide = computed(() => size.width.value / size.height.value > 2.6)
@@ -14,7 +14,7 @@ export function useWall() {
     return { width: `${width}px`, height: `${HEIGHT}px`, transform: `translate(-50%, -50%) scale(${scale})` }
   })
 
-  const { isPending: stirred, start: stir } = useTimeoutFn(() => {}, STIRRED)
-  useEventListener(['pointermove', 'pointerdown'], () => stir())
+  const { isPending: stirred, start: markActive } = useTimeoutFn(() => {}, ACTIVE_MS)
+  useEventListener(['pointermove', 'pointerdown'], () => markActive())
   return { wide, stage, stirred }
 }

@@ -5,14 +5,14 @@ import type { Answer } from '@/api/served'
 import { words } from '@/api/words'
 import { dayText, fullText, plainText } from '@/ui/format'
 
-/** The answer to a question about a figure, by the number that its sender got. */
+/** Looks up the answer to a question about a figure, by the code that the sender received. */
 const code = ref('')
-const found = shallowRef<Answer<'/api/public/doubts/{code}'>>()
+const doubt = shallowRef<Answer<'/api/public/doubts/{code}'>>()
 const fault = ref('')
-async function look() {
-  [found.value, fault.value] = [undefined, '']
+async function lookUp() {
+  [doubt.value, fault.value] = [undefined, '']
   try {
-    found.value = await get(`/api/public/doubts/${encodeURIComponent(code.value.trim())}`)
+    doubt.value = await get(`/api/public/doubts/${encodeURIComponent(code.value.trim())}`)
   }
   catch (problem) {
     fault.value = problem instanceof Problem && problem.code === 'not-found' ? '没有这个查询码，请核对后再查。' : '暂时不能查询，请稍后再试。'
@@ -22,17 +22,17 @@ async function look() {
 
 <template>
   <h1>查质疑答复</h1>
-  <form role="search" @submit.prevent="look">
+  <form role="search" @submit.prevent="lookUp">
     <input v-model="code" required maxlength="20" placeholder="12 位查询码" aria-label="查询码"> <button type="submit">查询</button>
   </form>
   <p v-if="fault" role="alert">{{ fault }}</p>
-  <section v-if="found" class="card">
-    <h2>{{ plainText(found.enterpriseName) }}</h2>
-    <p>{{ plainText(found.figure) }} · {{ fullText(found.raisedAt) }} 提出</p>
-    <p>{{ plainText(found.text) }}</p>
-    <p><b>{{ words.DoubtState[found.state].word }}</b><template v-if="found.state === 'raised'">，将在 {{ dayText(found.dueAt) }}前答复</template></p>
-    <p v-if="found.answer">{{ plainText(found.answer) }}</p>
-    <p v-if="found.answeredAt" class="by">{{ plainText(found.answeredBy) }} · {{ fullText(found.answeredAt) }}</p>
+  <section v-if="doubt" class="card">
+    <h2>{{ plainText(doubt.enterpriseName) }}</h2>
+    <p>{{ plainText(doubt.figure) }} · {{ fullText(doubt.raisedAt) }} 提出</p>
+    <p>{{ plainText(doubt.text) }}</p>
+    <p><b>{{ words.DoubtState[doubt.state].word }}</b><template v-if="doubt.state === 'raised'">，将在 {{ dayText(doubt.dueAt) }}前答复</template></p>
+    <p v-if="doubt.answer">{{ plainText(doubt.answer) }}</p>
+    <p v-if="doubt.answeredAt" class="by">{{ plainText(doubt.answeredBy) }} · {{ fullText(doubt.answeredAt) }}</p>
   </section>
 </template>
 

@@ -3,39 +3,39 @@ import { ref, shallowRef, watch } from 'vue'
 import { call, Problem } from '@/api/client'
 import { dayText } from '@/ui/format'
 
-/** 这个数据有误: without a name; whoever asks gets a number that shows the answer. */
+/** 这个数据有误: an anonymous form. The sender receives a code with which to look up the answer. */
 const props = defineProps<{ enterprise: string, figure: string }>()
 const open = defineModel<boolean>('open', { required: true })
 const dialog = ref<HTMLDialogElement>()
 const text = ref('')
 const fault = ref('')
-const sending = ref(false)
-const raised = shallowRef<{ code: string, dueAt: string }>()
+const isSending = ref(false)
+const receipt = shallowRef<{ code: string, dueAt: string }>()
 watch(open, now => {
   if (!now) return dialog.value?.close()
-  // What was typed and not sent is still there when the form is opened again.
-  if (raised.value) text.value = ''
-  ;[fault.value, raised.value] = ['', undefined]
+  // Clears the text only after it was sent, so that unsent text is still there when the form is reopened.
+  if (receipt.value) text.value = ''
+  ;[fault.value, receipt.value] = ['', undefined]
   dialog.value?.showModal()
 })
 async function send() {
-  sending.value = true
+  isSending.value = true
   try {
-    raised.value = await call('POST', '/api/public/doubts', { enterpriseId: props.enterprise, figure: props.figure, text: text.value })
+    receipt.value = await call('POST', '/api/public/doubts', { enterpriseId: props.enterprise, figure: props.figure, text: text.value })
   }
   catch (problem) {
     fault.value = problem instanceof Problem ? problem.title : '没有发出，请稍后再试。'
   }
-  sending.value = false
+  isSending.value = false
 }
 </script>
 
 <template>
   <dialog ref="dialog" aria-label="这个数据有误" @close="open = false">
-    <template v-if="raised">
+    <template v-if="receipt">
       <h2>已收到</h2>
-      <p>查询码 <b class="code">{{ raised.code }}</b></p>
-      <p>生态环境部门会在 {{ dayText(raised.dueAt) }}前答复。答复显示在企业页面上，也可以凭查询码在“<RouterLink to="/doubts">查质疑答复</RouterLink>”中查看。</p>
+      <p>查询码 <b class="code">{{ receipt.code }}</b></p>
+      <p>生态环境部门会在 {{ dayText(receipt.dueAt) }}前答复。答复显示在企业页面上，也可以凭查询码在“<RouterLink to="/doubts">查质疑答复</RouterLink>”中查看。</p>
       <button type="button" @click="open = false">知道了</button>
     </template>
     <form v-else @submit.prevent="send">
@@ -44,7 +44,7 @@ async function send() {
       <label for="doubt">哪里有误</label>
       <textarea id="doubt" v-model="text" rows="5" maxlength="500" required placeholder="例如：当天企业已经停产，数据不应是这个数值。不需要填写姓名和电话。" />
       <p v-if="fault" role="alert" class="fault">{{ fault }}</p>
-      <p class="acts"><button type="button" @click="open = false">取消</button><button type="submit" class="main" :disabled="sending">提交</button></p>
+      <p class="acts"><button type="button" @click="open = false">取消</button><button type="submit" class="main" :disabled="isSending">提交</button></p>
     </form>
   </dialog>
 </template>

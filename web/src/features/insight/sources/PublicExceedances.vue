@@ -12,7 +12,7 @@ import { dayName, plainText } from '@/ui/format'
 const month = useAsked().asked('month')
 const load = useLoad(() => get('/api/public/exceedances', { month: month.value || undefined }))
 watch(month, () => void load.reload())
-const nameOf = (key: string) => `${key.slice(0, 4)}年${Number(key.slice(5))}月`
+const monthName = (key: string) => `${key.slice(0, 4)}年${Number(key.slice(5))}月`
 </script>
 
 <template>
@@ -20,9 +20,9 @@ const nameOf = (key: string) => `${key.slice(0, 4)}年${Number(key.slice(5))}月
     <PublicLinks />
     <LoadState v-slot="{ data }" :load="load">
       <header>
-        <h1>{{ nameOf(data.key) }}自动监测超标的企业</h1>
+        <h1>{{ monthName(data.key) }}自动监测超标的企业</h1>
         <select :value="data.key" aria-label="月份" @change="month = ($event.target as HTMLSelectElement).value">
-          <option v-for="one in data.months" :key="one" :value="one">{{ nameOf(one) }}</option>
+          <option v-for="one in data.months" :key="one" :value="one">{{ monthName(one) }}</option>
         </select>
       </header>
       <p class="hint">数据至{{ dayName(data.until) }}，共 {{ data.enterprises.length }} 家。超标不等于已经认定违法；数据更正后，名单随之更正。</p>

@@ -8,14 +8,14 @@ import { dateText, dayName, minuteText, plainText, shortNumber, unitText } from 
 import DoubtForm from './DoubtForm.vue'
 import ThirtyDays from './ThirtyDays.vue'
 
-/** One enterprise as anybody may see it: what it emits now, thirty days, the year, and what was done about it. Beside each figure stands its day. */
+/** The public page of one enterprise: its current emissions, the last thirty days, the year, and the enforcement record. Each figure is shown with its date. */
 const id = String(useRoute().params.id)
 const load = useLoad(() => get(`/api/public/sources/${id}`))
-const doubted = ref('')
-const asking = ref(false)
-const over = computed(() => load.data.value?.figures.days.filter(day => day.state === 'over').slice(-3) ?? [])
-const width = (value: number, limit: number) => `${Math.min(100, value / limit * 80)}%`
-function doubt(figure: string) { [doubted.value, asking.value] = [figure, true] }
+const doubtedFigure = ref('')
+const isFormOpen = ref(false)
+const exceededDays = computed(() => load.data.value?.figures.days.filter(day => day.state === 'over').slice(-3) ?? [])
+const barWidth = (value: number, limit: number) => `${Math.min(100, value / limit * 80)}%`
+function openDoubtForm(figure: string) { [doubtedFigure.value, isFormOpen.value] = [figure, true] }
 </script>
 
 <template>
@@ -25,12 +25,12 @@ function doubt(figure: string) { [doubted.value, asking.value] = [figure, true] 
         <div><h1>{{ plainText(data.name) }}</h1><p>{{ data.industryName }}，{{ plainText(data.address) || data.divisionName }}</p></div>
         <RouterLink class="follow" :to="`/sources/${id}/follow`">关注这家企业</RouterLink>
       </header>
-      <section v-if="over.length" class="over">
+      <section v-if="exceededDays.length" class="over">
         <div>
-          <h2>{{ over.map(day => dayName(day.day)).join('、') }}排放高于限值</h2>
-          <p>{{ over.at(-1)?.say }}。企业自动监测，是否违法以核查结果为准</p>
+          <h2>{{ exceededDays.map(day => dayName(day.day)).join('、') }}排放高于限值</h2>
+          <p>{{ exceededDays.at(-1)?.say }}。企业自动监测，是否违法以核查结果为准</p>
         </div>
-        <button type="button" class="as-link" @click="doubt(`${over.at(-1)?.day} ${over.at(-1)?.say}`)">这个数据有误</button>
+        <button type="button" class="as-link" @click="openDoubtForm(`${exceededDays.at(-1)?.day} ${exceededDays.at(-1)?.say}`)">这个数据有误</button>
       </section>
       <div class="two">
         <div>
@@ -38,7 +38,7 @@ function doubt(figure: string) { [doubted.value, asking.value] = [figure, true] 
             <div class="title">
               <h2>{{ plainText(outlet.name) }}</h2>
               <span>{{ outlet.at ? `${minuteText(outlet.at)} 起的小时均值，未经审核` : '近 24 小时没有数据' }}
-                <button type="button" class="as-link" @click="doubt(`${outlet.name} ${outlet.at ? minuteText(outlet.at) : ''}`)">这个数据有误</button></span>
+                <button type="button" class="as-link" @click="openDoubtForm(`${outlet.name} ${outlet.at ? minuteText(outlet.at) : ''}`)">这个数据有误</button></span>
             </div>
             <ul v-if="outlet.values.length" class="values">
               <li v-for="value in outlet.values" :key="value.name">
@@ -46,7 +46,8 @@ function doubt(figure: string) { [doubted.value, asking.value] = [figure, true] 
                 <b v-if="value.value !== null">{{ shortNumber(value.value) }}</b><b v-else class="word" :title="'这个数值不计入'">{{ value.word ?? '未上传' }}</b>
                 <span v-if="value.limit && value.lower === null && value.value !== null" class="bar" role="img"
                   :aria-label="`限值的 ${Math.round(Number(value.value) / Number(value.limit) * 100)}%`">
-                  <i :class="{ high: Number(value.value) > Number(value.limit) }" :style="{ width: width(Number(value.value), Number(value.limit)) }" /><em />
+                  <i :class="{ high: Number(value.value) > Number(value.limit) }"
+                    :style="{ width: barWidth(Number(value.value), Number(value.limit)) }" /><em />
                 </span>
                 <span v-else class="bar" />
                 <span>
@@ -60,7 +61,7 @@ function doubt(figure: string) { [doubted.value, asking.value] = [figure, true] 
           <section>
             <div class="title">
               <h2>近 30 天</h2>
-              <button type="button" class="as-link" @click="doubt('近 30 天')">这个数据有误</button>
+              <button type="button" class="as-link" @click="openDoubtForm('近 30 天')">这个数据有误</button>
             </div>
             <ThirtyDays :days="data.figures.days" />
           </section>
@@ -80,14 +81,14 @@ function doubt(figure: string) { [doubted.value, asking.value] = [figure, true] 
             <div v-for="row in data.figures.year" :key="row.name" class="year">
               <p><b>{{ shortNumber(row.tonnes) }}</b> 吨{{ row.name }}{{ row.incomplete ? '（数据不全）' : '' }}，许可 {{ shortNumber(row.permit) }} 吨</p>
               <span class="bar">
-                <i :class="{ high: Number(row.tonnes) > Number(row.permit) }" :style="{ width: width(Number(row.tonnes), Number(row.permit)) }" /><em />
+                <i :class="{ high: Number(row.tonnes) > Number(row.permit) }" :style="{ width: barWidth(Number(row.tonnes), Number(row.permit)) }" /><em />
               </span>
-              <button type="button" class="as-link" @click="doubt(`今年排放量 ${row.name}`)">这个数据有误</button>
+              <button type="button" class="as-link" @click="openDoubtForm(`今年排放量 ${row.name}`)">这个数据有误</button>
             </div>
           </section>
         </aside>
       </div>
-      <DoubtForm v-model:open="asking" :enterprise="id" :figure="doubted" />
+      <DoubtForm v-model:open="isFormOpen" :enterprise="id" :figure="doubtedFigure" />
     </template>
   </LoadState>
 </template>

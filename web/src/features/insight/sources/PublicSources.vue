@@ -4,7 +4,7 @@ import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { plainText } from '@/ui/format'
 
-/** 查企业: enterprises with automatic monitoring; those above a limit stand first. */
+/** 查企业: enterprises with automatic monitoring. Those above a limit are listed first. */
 const read = (query: PublicQuery) => get('/api/public/sources', query)
 </script>
 

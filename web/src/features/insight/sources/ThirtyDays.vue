@@ -3,16 +3,17 @@ import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import { dayName } from '@/ui/format'
 
-/** One block a day. What has no figure says why: stopped, or nothing that counts. */
+/** One block per day. A day without a figure shows the reason: production was stopped, or there is no valid data. */
 const props = defineProps<{ days: readonly Schemas['PublicDay'][] }>()
 const kinds = [
   { state: 'good', word: '达标' }, { state: 'over', word: '高于限值' }, { state: 'stopped', word: '停产' }, { state: 'none', word: '无有效数据或未判定' },
 ]
-const counted = computed(() => kinds.map(kind => ({ ...kind, days: props.days.filter(day => day.state === kind.state).length })).filter(kind => kind.days > 0))
+const kindCounts = computed(() =>
+  kinds.map(kind => ({ ...kind, days: props.days.filter(day => day.state === kind.state).length })).filter(kind => kind.days > 0))
 /** A day can comply in some factors and lack valid data of others. */
-const lacks = computed(() => {
-  const said = props.days.filter(day => day.state !== 'over' && day.say).map(day => day.say)
-  return [...new Set(said)].map(say => `${said.filter(one => one === say).length} 天${say}`)
+const gapNotes = computed(() => {
+  const notes = props.days.filter(day => day.state !== 'over' && day.say).map(day => day.say)
+  return [...new Set(notes)].map(say => `${notes.filter(one => one === say).length} 天${say}`)
 })
 const wordOf = (state: string) => kinds.find(kind => kind.state === state)?.word
 </script>
@@ -23,8 +24,8 @@ const wordOf = (state: string) => kinds.find(kind => kind.state === state)?.word
       :title="`${dayName(day.day)} ${wordOf(day.state)} ${day.say}`" />
   </div>
   <p class="legend"><span>{{ days.length ? dayName(days[0]!.day) : '' }}</span><span>{{ days.length ? dayName(days.at(-1)!.day) : '' }}</span></p>
-  <p class="legend kinds"><span v-for="kind in counted" :key="kind.state"><i :class="kind.state" /> {{ kind.word }} {{ kind.days }} 天</span></p>
-  <p v-if="lacks.length" class="legend">其中 {{ lacks.join('；') }}。“达标”只就有效数据而言。</p>
+  <p class="legend kinds"><span v-for="kind in kindCounts" :key="kind.state"><i :class="kind.state" /> {{ kind.word }} {{ kind.days }} 天</span></p>
+  <p v-if="gapNotes.length" class="legend">其中 {{ gapNotes.join('；') }}。“达标”只就有效数据而言。</p>
 </template>
 
 <style scoped>

@@ -15,7 +15,7 @@ const base = `/api/typical-cases/${id}` as const
 const session = useSession()
 const looks = { submit: { primary: true }, approve: { primary: true, confirm: '发布后，任何人都可以查阅右栏的文本。' }, withdraw: { danger: true } }
 
-// A decision names its words, so it holds on whatever version stands now.
+// A decision to hide or keep identifies its words, so it can be applied to whichever version is current.
 const decide = (piece: Piece, hidden: boolean) =>
   perform(async () => call('POST', `${base}/decide`, { words: piece.words, hidden, version: (await get(base)).version }), hidden ? '已隐去' : '已照登')
 </script>

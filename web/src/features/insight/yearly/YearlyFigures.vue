@@ -6,32 +6,32 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import YearlyTable from './YearlyTable.vue'
 
-/** 填写数字: what the program does not know, and what is to be added to what it counted or taken off it. */
+/** 填写数字: enters the figures that the program does not know, and amounts to add to or subtract from the figures that it counted. */
 const props = defineProps<{ id: string, version: number, sheets: readonly Schemas['ReadYearlySheet'][], note: string }>()
 const open = defineModel<boolean>('open', { required: true })
 defineEmits<{ done: [] }>()
-const isAsked = (figure: Schemas['YearFigure']) => figure.counted === null || figure.partial
+const needsInput = (figure: Schemas['YearFigure']) => figure.counted === null || figure.partial
 const headingOf = ({ counted, partial, title, money }: Schemas['YearFigure']) =>
   `${counted === null ? '' : partial ? '启用前的' : '增减'}${title}${money ? '（元）' : ''}${partial && counted ? `，已有 ${counted}` : ''}`
-const typed = computed(() => props.sheets.map(sheet => ({
+const inputSheets = computed(() => props.sheets.map(sheet => ({
   ...sheet,
   note: '',
-  cells: sheet.cells.filter(({ figure }) => !figure.parts.length && (adding.value || isAsked(figure)))
+  cells: sheet.cells.filter(({ figure }) => !figure.parts.length && (isAdjusting.value || needsInput(figure)))
     .map(({ figure }) => ({ figure, heading: headingOf(figure) })),
 })).filter(sheet => sheet.cells.length))
-const all = computed(() => props.sheets.flatMap(sheet => sheet.cells.map(cell => cell.figure)))
+const allFigures = computed(() => props.sheets.flatMap(sheet => sheet.cells.map(cell => cell.figure)))
 const model = ref({ figures: {} as Record<string, number | undefined>, typedNote: '' })
-const adding = ref(false)
+const isAdjusting = ref(false)
 watch(open, () => {
-  model.value = { figures: Object.fromEntries(all.value.map(figure => [figure.key, figure.typed ?? undefined])), typedNote: props.note }
-  adding.value = !!props.note
+  model.value = { figures: Object.fromEntries(allFigures.value.map(figure => [figure.key, figure.typed ?? undefined])), typedNote: props.note }
+  isAdjusting.value = !!props.note
 })
-const explains = computed(() => all.value.some(figure => figure.counted !== null && model.value.figures[figure.key]))
-function restIsNought() {
-  for (const figure of all.value) if (isAsked(figure) && !figure.parts.length) model.value.figures[figure.key] ??= 0
+const needsReason = computed(() => allFigures.value.some(figure => figure.counted !== null && model.value.figures[figure.key]))
+function zeroTheRest() {
+  for (const figure of allFigures.value) if (needsInput(figure) && !figure.parts.length) model.value.figures[figure.key] ??= 0
 }
 function save() {
-  const figures = typed.value.flatMap(sheet => sheet.cells).flatMap(({ figure: { key } }) => {
+  const figures = inputSheets.value.flatMap(sheet => sheet.cells).flatMap(({ figure: { key } }) => {
     const value = model.value.figures[key]
     return typeof value === 'number' ? [[key, value] as const] : []
   })
@@ -44,15 +44,15 @@ function save() {
   <ActionDialog v-model="model" v-model:open="open" title="填写数字" verb="保存" wide :save="save" @done="$emit('done')">
     <p class="ways">
       本系统没有这些记录，请按本局的台账填写。“启用前的”只填没有导入的部分，系统把它与已有的记录相加。
-      <el-button size="small" @click="restIsNought">其余都是 0</el-button>
-      <el-checkbox v-model="adding">还要增减系统统计的数字</el-checkbox>
+      <el-button size="small" @click="zeroTheRest">其余都是 0</el-button>
+      <el-checkbox v-model="isAdjusting">还要增减系统统计的数字</el-checkbox>
     </p>
-    <YearlyTable v-for="sheet in typed" :key="sheet.title" v-slot="{ cell }" :sheet="sheet">
+    <YearlyTable v-for="sheet in inputSheets" :key="sheet.title" v-slot="{ cell }" :sheet="sheet">
       <el-input-number v-model="model.figures[cell.figure.key]" :min="-(cell.figure.counted ?? 0)" :precision="cell.figure.money ? 2 : 0"
         :controls="false" :aria-label="cell.heading"
         class="figure" />
     </YearlyTable>
-    <FormField v-if="explains" v-slot="{ id: field }" field="typedNote" label="增减的理由" hint="这句话印在年报里。" required>
+    <FormField v-if="needsReason" v-slot="{ id: field }" field="typedNote" label="增减的理由" hint="这句话印在年报里。" required>
       <el-input :id="field" v-model="model.typedNote" maxlength="500" placeholder="例如：1至5月的处罚取自原办案系统" />
     </FormField>
   </ActionDialog>

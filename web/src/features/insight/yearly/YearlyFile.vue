@@ -15,44 +15,44 @@ import YearlyTable from './YearlyTable.vue'
 
 type Report = RowOf<'/api/yearly-reports'>
 
-/** One yearly report: its words, and its tables, in which each counted figure opens its rows. */
+/** One yearly report: its text, and its tables, in which each counted figure opens its rows. */
 const id = String(useRoute().params.id)
-const at = `/api/yearly-reports/${id}` as const
-const sheets = useLoad(() => get(`${at}/sheets`))
+const reportPath = `/api/yearly-reports/${id}` as const
+const sheets = useLoad(() => get(`${reportPath}/sheets`))
 useLive('yearly-reports', () => void sheets.reload())
 const cells = computed(() => sheets.data.value?.flatMap(sheet => sheet.cells) ?? [])
-const changed = computed(() => cells.value.filter(cell => cell.now !== null).length)
-const typed = (key: string) => cells.value.find(cell => cell.figure.key === key)?.figure.typed ?? 0
-const overstated = computed(() => Math.max(typed('accepted'), typed('granted')) > typed('applied'))
+const changedCount = computed(() => cells.value.filter(cell => cell.now !== null).length)
+const typedValue = (key: string) => cells.value.find(cell => cell.figure.key === key)?.figure.typed ?? 0
+const overstated = computed(() => Math.max(typedValue('accepted'), typedValue('granted')) > typedValue('applied'))
 const page = ref<{ reload: () => Promise<void> }>()
-const filled = shallowRef<{ version: number, note: string }>({ version: 0, note: '' })
-const filling = ref(false)
-function fill(_: string, file: { version: number, thing: Report }) {
-  [filled.value, filling.value] = [{ version: file.version, note: file.thing.typedNote ?? '' }, true]
+const fillProps = shallowRef<{ version: number, note: string }>({ version: 0, note: '' })
+const isFillOpen = ref(false)
+function openFillForm(_: string, file: { version: number, thing: Report }) {
+  [fillProps.value, isFillOpen.value] = [{ version: file.version, note: file.thing.typedNote ?? '' }, true]
 }
 const looks = computed(() => ({
-  [cells.value.some(cell => cell.text === null) ? 'fill' : changed.value ? 'recount' : 'submit']: { primary: true },
+  [cells.value.some(cell => cell.text === null) ? 'fill' : changedCount.value ? 'recount' : 'submit']: { primary: true },
   publish: { primary: true, confirm: '批准后，年报立即在公众网站上公开。' },
   send: { primary: true },
   withdraw: { danger: true },
 }))
-const given = (one: Report) => ({ ...one, sentTo: one.sentTo ?? '', sentOn: one.sentOn ?? today() })
+const initialValues = (one: Report) => ({ ...one, sentTo: one.sentTo ?? '', sentOn: one.sentOn ?? today() })
 </script>
 
 <template>
   <div>
-    <WorkflowPage ref="page" :path="at" topic="yearly-reports" :title="one => `${one.year}年度行政执法统计年报`" :subtitle="one => one.agency"
-      :state="one => words.YearlyState[one.state]" :due="one => one.dueOn" :looks="looks" :own-forms="['fill']" :given="given"
+    <WorkflowPage ref="page" :path="reportPath" topic="yearly-reports" :title="one => `${one.year}年度行政执法统计年报`" :subtitle="one => one.agency"
+      :state="one => words.YearlyState[one.state]" :due="one => one.dueOn" :looks="looks" :own-forms="['fill']" :given="initialValues"
       :facts="one => [['统计于', minuteText(one.countedAt)], ['被撤销的决定', one.withRevoked ? '计入' : '不计入'], ['公开日期', one.publishedOn],
-        ['报送', one.sentOn && `${one.sentTo}，${one.sentOn}`], ['增减的理由', one.typedNote]]" @act="fill">
+        ['报送', one.sentOn && `${one.sentTo}，${one.sentOn}`], ['增减的理由', one.typedNote]]" @act="openFillForm">
       <template #default="{ thing }">
         <p class="words">{{ plainText(`${thing.drafted}\n${thing.words}`) }}</p>
         <p v-if="thing.knownFrom && thing.state === 'draft'" class="blank">
           本系统从 {{ thing.knownFrom }} 起才有记录。此前的处罚和检查只算导入的，请核对是否导全；标着“待填”的，请填写启用以前没有导入的数。
         </p>
         <p class="ways">
-          <el-button class="no-print" @click="perform(() => download(`${at}/paper`), '已下载')">下载年报</el-button>
-          <b v-if="changed">统计以后有 {{ changed }} 个数字变了。{{ thing.state === 'draft' ? '请重新统计。' : '要更正的，请先退回或者撤下。' }}</b>
+          <el-button class="no-print" @click="perform(() => download(`${reportPath}/paper`), '已下载')">下载年报</el-button>
+          <b v-if="changedCount">统计以后有 {{ changedCount }} 个数字变了。{{ thing.state === 'draft' ? '请重新统计。' : '要更正的，请先退回或者撤下。' }}</b>
           <span v-else class="hint">点数字看明细。保密的专案没有计入。</span>
         </p>
         <p v-if="overstated" class="blank">行政许可的受理或者许可比申请多。除了上一年结转的，请核对是否填错。</p>
@@ -71,7 +71,7 @@ const given = (one: Report) => ({ ...one, sentTo: one.sentTo ?? '', sentOn: one.
         </LoadState>
       </template>
     </WorkflowPage>
-    <YearlyFigures :id="id" v-model:open="filling" v-bind="filled" :sheets="sheets.data.value ?? []" @done="page?.reload(); sheets.reload()" />
+    <YearlyFigures :id="id" v-model:open="isFillOpen" v-bind="fillProps" :sheets="sheets.data.value ?? []" @done="page?.reload(); sheets.reload()" />
   </div>
 </template>
 

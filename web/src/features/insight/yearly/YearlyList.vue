@@ -6,7 +6,7 @@ import ListPage from '@/ui/ListPage.vue'
 import { today } from '@/ui/format'
 
 const router = useRouter()
-const open = (made: unknown) => router.push(`/yearly-reports/${(made as Schemas['MakeYearlyMade']).id}`)
+const openReport = (report: unknown) => router.push(`/yearly-reports/${(report as Schemas['MakeYearlyMade']).id}`)
 </script>
 
 <template>
@@ -15,7 +15,7 @@ const open = (made: unknown) => router.push(`/yearly-reports/${(made as Schemas[
     <template #actions>
       <RequestButton path="/api/yearly-reports" word="编制年报" permission="publish" next="生成草稿；批准以前不会公开。"
         :given="() => ({ year: Number(today().slice(0, 4)) - 1 })"
-        @done="open" />
+        @done="openReport" />
     </template>
   </ListPage>
 </template>

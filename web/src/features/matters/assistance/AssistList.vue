@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import ListPage from '@/ui/ListPage.vue'
 
-// What we asked of other bureaus, and they of us.
+// The requests for assistance that this bureau sent to or received from other bureaus.
 </script>
 
 <template>

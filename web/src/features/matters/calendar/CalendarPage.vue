@@ -16,20 +16,20 @@ import YearGrid from './YearGrid.vue'
 
 const session = useSession()
 const years = useLoad(() => get('/api/calendar'))
-const chosen = ref(thisYear())
-const file = useLoad(() => get(`/api/calendar/${chosen.value}`), false)
-const loading = ref(false)
+const chosenYear = ref(thisYear())
+const file = useLoad(() => get(`/api/calendar/${chosenYear.value}`), false)
+const isImportOpen = ref(false)
 
-watch(years.data, (known, before) => {
-  const last = known?.[known.length - 1]
+watch(years.data, (knownYears, before) => {
+  const last = knownYears?.[knownYears.length - 1]
   if (before || !last) return
-  if (known.some(year => year.year === thisYear())) void file.reload()
-  else chosen.value = last.year
+  if (knownYears.some(year => year.year === thisYear())) void file.reload()
+  else chosenYear.value = last.year
 })
-watch(chosen, () => void file.reload())
+watch(chosenYear, () => void file.reload())
 async function reload(year?: number) {
   await years.reload()
-  if (year && year !== chosen.value) chosen.value = year
+  if (year && year !== chosenYear.value) chosenYear.value = year
   else await file.reload()
 }
 useLive('calendar', () => void reload())
@@ -45,13 +45,14 @@ const menu = useMenuChoices()
             <PageTitle />
             <p class="hint">法定期限按这里的工作日计算。没有载入的年份不推算日期，只说最早可能的一天；没有正式安排的年份标“暂定”。</p>
           </div>
-          <el-button v-if="session.may('manageSettings') && menu.whole" type="primary" @click="loading = true">载入一年</el-button>
+          <el-button v-if="session.may('manageSettings') && menu.whole" type="primary" @click="isImportOpen = true">载入一年</el-button>
         </header>
         <EmptyState v-if="data.length === 0" kind="empty" title="暂无工作日历" detail="由系统管理员载入。" />
         <template v-else>
           <nav class="years" aria-label="年份">
-            <button v-for="year in data" :key="year.year" type="button" class="year" :class="{ on: year.year === chosen }" :aria-pressed="year.year === chosen"
-              @click="chosen = year.year">
+            <button v-for="year in data" :key="year.year" type="button" class="year" :class="{ on: year.year === chosenYear }"
+              :aria-pressed="year.year === chosenYear"
+              @click="chosenYear = year.year">
               {{ year.year }}年<StateTag v-if="year.provisional" word="暂定" tone="near" />
             </button>
           </nav>
@@ -91,7 +92,7 @@ const menu = useMenuChoices()
           </LoadState>
         </template>
       </div>
-      <LoadYear v-model:open="loading" @loaded="reload($event.year)" />
+      <LoadYear v-model:open="isImportOpen" @loaded="reload($event.year)" />
     </template>
   </LoadState>
 </template>

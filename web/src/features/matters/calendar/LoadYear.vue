@@ -11,60 +11,60 @@ import { monthAndDay, plainText } from '@/ui/format'
 import { base64Of } from '@/ui/base64'
 import { changedDays, type LoadedYear } from './calendar'
 
-/** An administrator chooses the table of a year and sees what was read of it; what it moves is told afterwards. */
+/** An administrator chooses the calendar file of a year and previews the parsed days. The deadlines that the calendar moves are reported after loading. */
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ loaded: [LoadedYear] }>()
-const empty = () => ({ file: '', provisional: false, document: '' })
-const model = ref(empty())
+const emptyModel = () => ({ file: '', provisional: false, document: '' })
+const model = ref(emptyModel())
 let answer: LoadedYear | undefined
 
-const read = shallowRef<Schemas['LoadCalendarYearUnderstood']>()
+const preview = shallowRef<Schemas['LoadCalendarYearUnderstood']>()
 const fault = ref('')
 const warning = ref('')
 const lines = computed(() => {
-  const named = new Map<string, string[]>()
-  for (const { date, workday, name } of read.value?.days ?? []) {
+  const daysByTitle = new Map<string, string[]>()
+  for (const { date, workday, name } of preview.value?.days ?? []) {
     const title = workday ? '周末上班' : `${plainText(name)}放假`
-    named.set(title, [...named.get(title) ?? [], monthAndDay(date)])
+    daysByTitle.set(title, [...daysByTitle.get(title) ?? [], monthAndDay(date)])
   }
-  return [...named]
+  return [...daysByTitle]
 })
 
-async function replacing({ year, days }: Schemas['LoadCalendarYearUnderstood']) {
+async function replacementWarning({ year, days }: Schemas['LoadCalendarYearUnderstood']) {
   if (!(await get('/api/calendar')).some(one => one.year === year && !one.provisional)) return ''
-  const known = await get(`/api/calendar/${year}`)
-  const changed = changedDays(known.days, days).map(day => `${monthAndDay(day.date)}改为${day.workday ? '休息' : '上班'}`)
+  const existingYear = await get(`/api/calendar/${year}`)
+  const changed = changedDays(existingYear.days, days).map(day => `${monthAndDay(day.date)}改为${day.workday ? '休息' : '上班'}`)
   return `${year}年已有正式的工作日历，载入后将被替换：${changed.join('、') || '工作日没有变化'}。`
 }
-async function take(file: File) {
-  [read.value, fault.value, warning.value] = [undefined, '', '']
+async function previewFile(file: File) {
+  [preview.value, fault.value, warning.value] = [undefined, '', '']
   model.value.file = await base64Of(file)
   try {
-    const understood = await call('POST', '/api/calendar/preview', { file: model.value.file })
-    warning.value = await replacing(understood)
-    read.value = understood
+    const parsed = await call('POST', '/api/calendar/preview', { file: model.value.file })
+    warning.value = await replacementWarning(parsed)
+    preview.value = parsed
   }
   catch (thrown) { fault.value = asProblem(thrown).message }
 }
 async function save() {
   answer = await call('POST', '/api/calendar', { text: null, file: model.value.file, provisional: model.value.provisional, document: model.value.document })
 }
-function done() {
+function onLoaded() {
   showSuccess(`已载入${answer!.year}年工作日历，重算期限 ${answer!.moved.length} 项。`)
-  model.value = empty()
-  read.value = undefined
+  model.value = emptyModel()
+  preview.value = undefined
   emit('loaded', answer!)
 }
 </script>
 
 <template>
-  <ActionDialog v-model="model" v-model:open="open" title="载入工作日历" verb="载入" next="用到这一年的未了结期限当即重算，原来的日期记入办理记录。" :save="save" @done="done">
+  <ActionDialog v-model="model" v-model:open="open" title="载入工作日历" verb="载入" next="用到这一年的未了结期限当即重算，原来的日期记入办理记录。" :save="save" @done="onLoaded">
     <FormField v-slot="{ id }" field="text" label="日历文件" required hint="Excel、WPS 表格、CSV 或 JSON，一次一个年份。列名：日期、是否工作日（或类型）、名称。列出全年，或者只列放假和调休的日子。">
-      <FileChoice :id="id" accept=".xlsx,.xls,.csv,.txt,.json" @chosen="take" />
+      <FileChoice :id="id" accept=".xlsx,.xls,.csv,.txt,.json" @chosen="previewFile" />
     </FormField>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <section v-else-if="read && model.file" class="read" aria-label="读到的内容">
-      <b>读到 {{ read.year }} 年的安排，请对照通知核对</b>
+    <section v-else-if="preview && model.file" class="read" aria-label="读到的内容">
+      <b>读到 {{ preview.year }} 年的安排，请对照通知核对</b>
       <p v-if="warning" class="fault" role="status">{{ warning }}</p>
       <p v-for="[title, days] in lines" :key="title">{{ title }}：{{ days.join('、') }}</p>
     </section>

@@ -2,11 +2,11 @@
 import { computed } from 'vue'
 import { markOf, monthsOf, type CalendarFile } from './calendar'
 
-/** Twelve months; every day that is no plain workday carries its word, not only its colour. */
+/** Shows twelve months. Every day that is not an ordinary workday is identified by text, not only by colour. */
 const props = defineProps<{ file: CalendarFile }>()
 const months = computed(() => monthsOf(props.file.days))
 const words = { makeup: '班', holiday: '休', weekend: '', work: '' } as const
-const say = (day: CalendarFile['days'][number]) =>
+const describeDay = (day: CalendarFile['days'][number]) =>
   `${day.date} ${day.workday ? '工作日' : '非工作日'}${day.name ? `，${day.name}` : ''}${props.file.year.provisional ? '（暂定）' : ''}`
 </script>
 
@@ -17,7 +17,7 @@ const say = (day: CalendarFile['days'][number]) =>
       <thead><tr><th v-for="word in '一二三四五六日'" :key="word" scope="col">{{ word }}</th></tr></thead>
       <tbody>
         <tr v-for="(week, at) in month.weeks" :key="at">
-          <td v-for="(day, place) in week" :key="place" :class="day && markOf(day)" :title="day && say(day)">
+          <td v-for="(day, place) in week" :key="place" :class="day && markOf(day)" :title="day && describeDay(day)">
             <template v-if="day">{{ Number(day.date.slice(8)) }}<small v-if="words[markOf(day)]">{{ words[markOf(day)] }}</small></template>
           </td>
         </tr>

@@ -11,9 +11,9 @@ export interface Month { number: number, weeks: (CalendarDay | undefined)[][] }
 /** Lays the days of a year out by month and week. */
 export function monthsOf(days: readonly CalendarDay[]): Month[] {
   return Array.from({ length: 12 }, (_, at) => {
-    const own = days.filter(day => Number(day.date.slice(5, 7)) === at + 1)
-    const before = own[0] ? weekdayOf(own[0].date) - 1 : 0
-    const places: (CalendarDay | undefined)[] = [...Array.from({ length: before }, () => undefined), ...own]
+    const monthDates = days.filter(day => Number(day.date.slice(5, 7)) === at + 1)
+    const leadingBlanks = monthDates[0] ? weekdayOf(monthDates[0].date) - 1 : 0
+    const places: (CalendarDay | undefined)[] = [...Array.from({ length: leadingBlanks }, () => undefined), ...monthDates]
     while (places.length % 7 > 0) places.push(undefined)
     return { number: at + 1, weeks: Array.from({ length: places.length / 7 }, (_week, week) => places.slice(week * 7, week * 7 + 7)) }
   })

@@ -9,7 +9,7 @@ import { useLoad } from '@/ui/useLoad'
 import { fullText, plainText, shortText } from '@/ui/format'
 import { type Mark, markText } from './marks'
 
-/** The video calls of a task and the clips that were kept of them. It shows nothing where there was no call. */
+/** The video calls of a task and the clips stored from them. Shows nothing if there was no call. */
 const props = defineProps<{ taskId: string }>()
 const load = useLoad(() => get(`/api/tasks/${props.taskId}/video-calls`))
 useLive('video-calls', () => void load.reload())

@@ -11,39 +11,39 @@ const props = defineProps<{ taskId: string, id: string }>()
 const emit = defineEmits<{ left: [] }>()
 
 const voice = shallowRef<MediaStream>()
-const sending = shallowRef<Connection>()
-const lacking = ref('')
+const connection = shallowRef<Connection>()
+const micFault = ref('')
 const muted = ref(false)
-let gone = false
+let isUnmounted = false
 watchEffect(() => voice.value?.getTracks().forEach((track) => { track.enabled = !muted.value }))
 
-function silence() {
-  sending.value?.close()
+function stopMicrophone() {
+  connection.value?.close()
   release(voice.value)
 }
 
-async function speak() {
-  lacking.value = ''
-  silence()
+async function startMicrophone() {
+  micFault.value = ''
+  stopMicrophone()
   try {
     voice.value = await navigator.mediaDevices.getUserMedia({ audio: microphone })
-    if (gone) return silence()
-    for (const track of voice.value.getTracks()) track.onended = () => { lacking.value = '麦克风断开了。' }
-    sending.value = publish(offer => call('POST', `/api/tasks/${props.taskId}/video-calls/${props.id}/send`, offer), voice.value)
+    if (isUnmounted) return stopMicrophone()
+    for (const track of voice.value.getTracks()) track.onended = () => { micFault.value = '麦克风断开了。' }
+    connection.value = publish(offer => call('POST', `/api/tasks/${props.taskId}/video-calls/${props.id}/send`, offer), voice.value)
   } catch (fault) {
-    lacking.value = deviceTrouble(fault, '麦克风')
+    micFault.value = deviceTrouble(fault, '麦克风')
   }
 }
-void speak()
+void startMicrophone()
 onBeforeUnmount(() => {
-  gone = true
-  silence()
+  isUnmounted = true
+  stopMicrophone()
 })
 
 const signal: Signal = offer => call('POST', `/api/tasks/${props.taskId}/video-calls/${props.id}/receive`, offer)
 const mark = () => perform(() => call('POST', `/api/tasks/${props.taskId}/video-calls/${props.id}/marks`), '已标记：前 30 秒和后 15 秒将存入任务的“现场动态”')
 
-// The microphone goes off also when the server cannot be told.
+// The microphone is switched off even if the server cannot be notified.
 function hangUp() {
   void perform(() => call('POST', `/api/tasks/${props.taskId}/video-calls/${props.id}/end`), '已挂断')
   emit('left')
@@ -53,8 +53,8 @@ function hangUp() {
 <template>
   <div class="call-window">
     <LivePlayer :signal="signal" label="现场画面" sound />
-    <p v-if="lacking" role="alert">现场听不到您：{{ lacking }} <el-button size="small" @click="speak">再试一次</el-button></p>
-    <p v-else-if="sending?.state.value !== 'live'" class="hint">现场还听不到您：{{ sending?.trouble.value || '正在接通麦克风。浏览器询问时，请选“允许”。' }}</p>
+    <p v-if="micFault" role="alert">现场听不到您：{{ micFault }} <el-button size="small" @click="startMicrophone">再试一次</el-button></p>
+    <p v-else-if="connection?.state.value !== 'live'" class="hint">现场还听不到您：{{ connection?.trouble.value || '正在接通麦克风。浏览器询问时，请选“允许”。' }}</p>
     <p>
       <el-button type="primary" @click="mark">标记此刻</el-button>
       <el-button :aria-pressed="muted" @click="muted = !muted">{{ muted ? '已静音' : '静音' }}</el-button>

@@ -3,7 +3,7 @@ import { plainText, toMillis } from '@/ui/format'
 
 export type Mark = Schemas['ReadCallsMark']
 
-/** What has become of a marked moment. */
+/** Describes the state of the clips for a marked moment. */
 export function markText(mark: Mark): string {
   if (mark.withdrawnFor) return `已撤回：${plainText(mark.withdrawnFor)}`
   if (mark.waits) return '正在留存，一般在一分钟内完成'

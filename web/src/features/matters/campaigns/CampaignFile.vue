@@ -27,11 +27,12 @@ import OpenProblems from './OpenProblems.vue'
 import PointTable from './PointTable.vue'
 import RingComplaints from './RingComplaints.vue'
 
-/** One campaign: what is still wrong, where, and how far each group has come. */
+/** One campaign: its open problems, their places, and the progress of each group. */
 const id = String(useRoute().params.id)
-const at = `/api/campaigns/${id}` as const
+const campaignPath = `/api/campaigns/${id}` as const
 const load = useLoad(async () => {
-  const [file, board, progress, plan] = await Promise.all([get(at), get(`${at}/board`), get(`${at}/progress`), get(`${at}/plan`)])
+  const [file, board, progress,
+    plan] = await Promise.all([get(campaignPath), get(`${campaignPath}/board`), get(`${campaignPath}/progress`), get(`${campaignPath}/plan`)])
   return { file: { ...file, thing: file.thing! }, board, progress, plan, open: openOf(board).length, left: progress.totals.points - progress.totals.done }
 })
 usePage(() => load.data.value?.file.thing.title)
@@ -39,61 +40,61 @@ useLive(['campaigns', 'problems'], () => void load.reload())
 useLive(['tasks', 'clues'], () => void load.reload(), 3000)
 const campaign = computed(() => load.data.value?.file.thing)
 const sites = computed(() => load.data.value?.board.sites ?? [])
-const by = ref<Narrowing>({})
+const narrowing = ref<Narrowing>({})
 const selected = ref('')
 const picking = ref(false)
-const withdrawn = ref(false)
+const isWithdrawn = ref(false)
 const table = ref<HTMLElement>()
-function show(these: Narrowing) {
-  by.value = these
+function showPoints(filter: Narrowing) {
+  narrowing.value = filter
   table.value?.scrollIntoView({ behavior: 'smooth' })
 }
 
 const now = useNow()
 const exam = computed(() => sites.value.filter(site => toMillis(site.endsAt) > now.value).sort((a, b) => toMillis(a.beginsAt) - toMillis(b.beginsAt))[0])
-const lead = computed(() => {
+const headline = computed(() => {
   if (!exam.value || campaign.value?.state === 'ended') return campaign.value?.title ?? ''
   const day = dateText(exam.value.beginsAt)
   if (toMillis(exam.value.beginsAt) <= now.value) return '正在考试'
   return `${day === today() ? '今天' : day === today(1) ? '明天' : monthAndDay(day)}开考`
 })
-const distinct = (values: (string | number)[]) => [...new Set(values)].join('、')
+const joinDistinct = (values: (string | number)[]) => [...new Set(values)].join('、')
 
-const offered = (key: string) => load.data.value?.file.next.find(one => one.act === key)
-// What belongs to the approval stands beside it, once that is shown.
-const others = computed(() => {
+const findAction = (key: string) => load.data.value?.file.next.find(one => one.act === key)
+// The actions that belong to the approval are shown beside it, and left out of the menu, once the approval is shown.
+const menuActions = computed(() => {
   const { needsApproval, approval } = load.data.value?.plan ?? {}
-  const beside = ['start', 'endGuest', ...needsApproval || approval ? ['approve', 'file', 'publish'] : []]
-  return load.data.value?.file.next.filter(one => !beside.includes(one.act)) ?? []
+  const inlineActs = ['start', 'endGuest', ...needsApproval || approval ? ['approve', 'file', 'publish'] : []]
+  return load.data.value?.file.next.filter(one => !inlineActs.includes(one.act)) ?? []
 })
-const asked = shallowRef<{ next: NextAction, given: FormValues }>()
-const asking = ref(false)
+const formAction = shallowRef<{ next: NextAction, given: FormValues }>()
+const isFormOpen = ref(false)
 const fit = computed((): FieldOverrides => {
   const choice = { kind: 'choice' as const, choices: Object.fromEntries(campaign.value?.groups.map(({ name }) => [name, name]) ?? []) }
-  if (asked.value?.next.act === 'share') return { to: choice, from: choice }
-  const people = asked.value?.next.act === 'invite' ? load.data.value?.plan.offered : load.data.value?.plan.guests
+  if (formAction.value?.next.act === 'share') return { to: choice, from: choice }
+  const people = formAction.value?.next.act === 'invite' ? load.data.value?.plan.offered : load.data.value?.plan.guests
   const choices = Object.fromEntries(people?.map(one => [one.personId, `${one.name}（${one.unit}）`]) ?? [])
   return { group: campaign.value?.groups.length ? choice : null, personId: { kind: 'choice', choices } }
 })
-async function press(key: string, given: FormValues = {}) {
-  const next = offered(key)
+async function onAction(key: string, given: FormValues = {}) {
+  const next = findAction(key)
   if (!next) return
   if (next.asks !== 'nothing') {
-    // A further site is mostly of the same exam as the last.
+    // A new site usually belongs to the same exam as the last site, so its values are the defaults.
     const { beginsAt = null, endsAt = null, quietHours = '22:00-06:00', radius = 500 } = sites.value[sites.value.length - 1] ?? {}
-    ;[asked.value, asking.value] = [{ next, given: { ...key === 'sites' && { beginsAt, endsAt, quietHours, radius }, ...given } }, true]
+    ;[formAction.value, isFormOpen.value] = [{ next, given: { ...key === 'sites' && { beginsAt, endsAt, quietHours, radius }, ...given } }, true]
     return
   }
-  await perform(() => take(at, key, load.data.value!.file.version), `已${next.word}`)
+  await perform(() => take(campaignPath, key, load.data.value!.file.version), `已${next.word}`)
   await load.reload()
 }
-function group(name?: string) {
+function editGroup(name?: string) {
   const one = campaign.value?.groups.find(each => each.name === name)
-  void press('group', one && { name, members: one.members, duty: one.duty, partners: one.partners ?? '' })
+  void onAction('group', one && { name, members: one.members, duty: one.duty, partners: one.partners ?? '' })
 }
-function pick(lon: number, lat: number) {
+function addSiteAt(lon: number, lat: number) {
   picking.value = false
-  void press('sites', { places: `考点${sites.value.length + 1} ${lon.toFixed(5)} ${lat.toFixed(5)}` })
+  void onAction('sites', { places: `考点${sites.value.length + 1} ${lon.toFixed(5)} ${lat.toFixed(5)}` })
 }
 </script>
 
@@ -103,63 +104,66 @@ function pick(lon: number, lat: number) {
       <header class="head">
         <div class="name">
           <h1>
-            {{ plainText(lead) }}：<span v-if="open" class="bad">{{ open }} 个问题未整改</span>{{ open && left ? '，' : '' }}{{
+            {{ plainText(headline) }}：<span v-if="open" class="bad">{{ open }} 个问题未整改</span>{{ open && left ? '，' : '' }}{{
               left ? `${left} 个点位未检查` : open ? '' : progress.totals.points ? '点位都已查完，没有未改的问题' : '暂无点位' }}
           </h1>
           <p class="hint">
-            <StateTag v-if="withdrawn" word="已撤回" tone="paused" /><StateTag v-else v-bind="words.CampaignState[file.thing.state]" />
-            {{ plainText(lead === file.thing.title ? words.CampaignKind[file.thing.kind].word : file.thing.title) }}
+            <StateTag v-if="isWithdrawn" word="已撤回" tone="paused" /><StateTag v-else v-bind="words.CampaignState[file.thing.state]" />
+            {{ plainText(headline === file.thing.title ? words.CampaignKind[file.thing.kind].word : file.thing.title) }}
             · {{ file.thing.from }} 至 {{ file.thing.until }}
-            · <template v-if="sites.length">{{ sites.length }} 个考点，周边 {{ distinct(sites.map(site => site.radius)) }} 米，</template>
+            · <template v-if="sites.length">{{ sites.length }} 个考点，周边 {{ joinDistinct(sites.map(site => site.radius)) }} 米，</template>
             共 {{ progress.totals.points }} 个点位
           </p>
         </div>
-        <p v-if="file.thing.state !== 'ended' && !withdrawn" class="clock">
-          <span class="hint">{{ !exam ? '行动结束' : lead === '正在考试' ? `${minuteText(exam.endsAt)} 考完` : `${minuteText(exam.beginsAt)} 开考` }}</span>
-          <DeadlineTag :due="!exam ? file.thing.until : lead === '正在考试' ? exam.endsAt : exam.beginsAt" />
+        <p v-if="file.thing.state !== 'ended' && !isWithdrawn" class="clock">
+          <span class="hint">{{ !exam ? '行动结束' : headline === '正在考试' ? `${minuteText(exam.endsAt)} 考完` : `${minuteText(exam.beginsAt)} 开考` }}</span>
+          <DeadlineTag :due="!exam ? file.thing.until : headline === '正在考试' ? exam.endsAt : exam.beginsAt" />
         </p>
-        <el-button v-if="offered('start')?.blocked" type="primary" @click="press('approve', { on: today() })">登记批准</el-button>
-        <el-button v-else-if="offered('start')" type="primary" @click="press('start')">启动</el-button>
-        <el-button v-if="offered('bulletin')" @click="press('bulletin', { from: today(), until: today() })">生成日报</el-button>
-        <el-dropdown v-if="others.length" trigger="click" @command="(key: string) => press(key)">
+        <el-button v-if="findAction('start')?.blocked" type="primary" @click="onAction('approve', { on: today() })">登记批准</el-button>
+        <el-button v-else-if="findAction('start')" type="primary" @click="onAction('start')">启动</el-button>
+        <el-button v-if="findAction('bulletin')" @click="onAction('bulletin', { from: today(), until: today() })">生成日报</el-button>
+        <el-dropdown v-if="menuActions.length" trigger="click" @command="(key: string) => onAction(key)">
           <el-button>更多 ▾</el-button>
           <template #dropdown>
-            <el-dropdown-menu><el-dropdown-item v-for="one in others" :key="one.act" :command="one.act">{{ one.word }}</el-dropdown-item></el-dropdown-menu>
+            <el-dropdown-menu><el-dropdown-item v-for="one in menuActions" :key="one.act"
+              :command="one.act">{{ one.word }}</el-dropdown-item></el-dropdown-menu>
           </template>
         </el-dropdown>
-        <CorrectionBar :id="id" @withdrawn="is => { withdrawn = is }" />
+        <CorrectionBar :id="id" @withdrawn="is => { isWithdrawn = is }" />
       </header>
-      <CampaignPlan v-if="!withdrawn" :plan="plan" :next="file.next" :from="file.thing.from" :until="file.thing.until" @act="press" />
+      <CampaignPlan v-if="!isWithdrawn" :plan="plan" :next="file.next" :from="file.thing.from" :until="file.thing.until" @act="onAction" />
       <div class="board">
         <section class="panel ground">
           <header>
             <h2>{{ file.thing.kind === 'exams' ? '考点与周边' : '点位分布' }}</h2>
             <span v-if="file.thing.kind === 'exams'" class="hint">{{ picking ? '请在图上点考点的位置' : '圈内在产的单位自动列为点位' }}</span>
             <span class="more" />
-            <button v-if="by.site" type="button" class="as-link" @click="by = {}">全部考点</button>
-            <template v-if="offered('sites')">
+            <button v-if="narrowing.site" type="button" class="as-link" @click="narrowing = {}">全部考点</button>
+            <template v-if="findAction('sites')">
               <button type="button" class="as-link" @click="picking = !picking">{{ picking ? '取消' : '在图上点选' }}</button>
-              <button type="button" class="as-link" @click="press('sites')">添加考点</button>
+              <button type="button" class="as-link" @click="onAction('sites')">添加考点</button>
             </template>
-            <button type="button" class="as-link" @click="show({ site: by.site })">{{ tally(board, { site: by.site }).points }} 个点位 ›</button>
+            <button type="button" class="as-link"
+              @click="showPoints({ site: narrowing.site })">{{ tally(board, { site: narrowing.site }).points }} 个点位 ›</button>
           </header>
-          <CampaignMap v-model:by="by" v-model:selected="selected" :board="board" :picking="picking" class="map" @pick="pick" />
+          <CampaignMap v-model:by="narrowing" v-model:selected="selected" :board="board" :picking="picking" class="map" @pick="addSiteAt" />
           <footer v-if="sites.length">
             <span>
               <b :class="{ bad: sites.some(site => site.quiet) }">{{ sites.some(site => site.quiet) ? '现在禁噪' : '禁噪' }}</b>
-              {{ distinct(sites.filter(site => !by.site || site.id === by.site).flatMap(site => site.quietHours.split('、'))) }}
+              {{ joinDistinct(sites.filter(site => !narrowing.site || site.id === narrowing.site).flatMap(site => site.quietHours.split('、'))) }}
             </span>
             <span>已排值守 <b>{{ sites.filter(site => site.keeper).length }} / {{ sites.length }}</b></span>
             <span>承诺停工 <b>{{ board.spots.filter(spot => spot.pledgedOn).length }}</b></span>
-            <RingComplaints v-if="board.complaints" :board="board" :site="by.site" />
-            <RouterLink :to="by.site ? `/exam-sites/${by.site}` : '/exam-sites'" class="more">{{ by.site ? '这个考点' : '值守表' }} ›</RouterLink>
+            <RingComplaints v-if="board.complaints" :board="board" :site="narrowing.site" />
+            <RouterLink :to="narrowing.site ? `/exam-sites/${narrowing.site}` : '/exam-sites'" class="more">{{ narrowing.site ? '这个考点' : '值守表' }} ›</RouterLink>
           </footer>
         </section>
         <OpenProblems :id="id" v-model:selected="selected" :board="board" @done="load.reload()" />
-        <GroupDays :board="board" :campaign="file.thing" :version="file.version" @show="show" @group="group" @done="load.reload()" />
+        <GroupDays :board="board" :campaign="file.thing" :version="file.version" @show="showPoints" @group="editGroup" @done="load.reload()" />
       </div>
       <div ref="table" class="below">
-        <PointTable v-model:by="by" :board="board" :campaign="file.thing" :withheld="tally(board, {}).points < progress.totals.points" @done="load.reload()" />
+        <PointTable v-model:by="narrowing" :board="board" :campaign="file.thing" :withheld="tally(board, {}).points < progress.totals.points"
+          @done="load.reload()" />
       </div>
       <div class="below pair">
         <section class="card">
@@ -180,9 +184,10 @@ function pick(lon: number, lat: number) {
         </section>
         <section class="card"><h2>办理记录</h2><HistoryList :entries="historyOf(file.steps)" /></section>
       </div>
-      <RequestForm v-if="asked" v-model:open="asking" :path="pathOf(at, asked.next.act)" :title="asked.next.word" :verb="asked.next.word" :given="asked.given"
-        :own="asked.next.asks === 'reason' ? reasonFor(asked.next.word) : undefined"
-        :fit="fit" :along="{ version: file.version }" :preview="asked.next.previewPath" @done="load.reload()" @stale="load.reload()" />
+      <RequestForm v-if="formAction" v-model:open="isFormOpen" :path="pathOf(campaignPath, formAction.next.act)" :title="formAction.next.word"
+        :verb="formAction.next.word" :given="formAction.given"
+        :own="formAction.next.asks === 'reason' ? reasonFor(formAction.next.word) : undefined"
+        :fit="fit" :along="{ version: file.version }" :preview="formAction.next.previewPath" @done="load.reload()" @stale="load.reload()" />
     </template>
   </LoadState>
 </template>

@@ -5,9 +5,9 @@ import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { useLoad } from '@/ui/useLoad'
 
-/** Campaigns and rounds, compared by what they came to. */
+/** Lists campaigns and rounds with their results for comparison. */
 const totals = useLoad(() => get('/api/campaigns/totals'))
-const by = computed(() => new Map(totals.data.value?.map(one => [one.campaignId, one])))
+const totalsById = computed(() => new Map(totals.data.value?.map(one => [one.campaignId, one])))
 </script>
 
 <template>
@@ -17,9 +17,9 @@ const by = computed(() => new Map(totals.data.value?.map(one => [one.campaignId,
     <template #actions="{ reload }"><RequestButton path="/api/campaigns" word="新建行动" next="建好后添加检查组和点位，再启动。" permission="dispatchTasks"
       @done="reload" /></template>
     <template #cell-id="{ row }">
-      <span v-if="by.get(row.id)" class="done">
-        <span class="bar" aria-hidden="true"><i :style="{ width: `${by.get(row.id)!.done / by.get(row.id)!.points * 100}%` }" /></span>
-        {{ by.get(row.id)!.done }}/{{ by.get(row.id)!.points }}，有问题 {{ by.get(row.id)!.found }}
+      <span v-if="totalsById.get(row.id)" class="done">
+        <span class="bar" aria-hidden="true"><i :style="{ width: `${totalsById.get(row.id)!.done / totalsById.get(row.id)!.points * 100}%` }" /></span>
+        {{ totalsById.get(row.id)!.done }}/{{ totalsById.get(row.id)!.points }}，有问题 {{ totalsById.get(row.id)!.found }}
       </span>
       <span v-else class="hint">没有点位</span>
     </template>

@@ -19,11 +19,11 @@ const bases = useLoad(() => get('/api/base-maps'))
 
 const rings = computed(() => props.board.sites.filter(site => !by.value.site || site.id === by.value.site).map(site => {
   const { open, left, problems, points } = tally(props.board, { site: site.id })
-  const lacks = [open && `${open} 个问题未整改`, left && `${left} 个点位未查`].filter(Boolean).join('，')
+  const outstanding = [open && `${open} 个问题未整改`, left && `${left} 个点位未查`].filter(Boolean).join('，')
   return {
     site, border: borderOf({ middle: [site.longitude, site.latitude], km: site.radius / 1000 }),
     tone: open ? 'bad' as const : left ? 'near' as const : 'accent' as const,
-    words: lacks || (problems ? '已查完，问题已整改' : points ? '已查完' : '圈内没有点位'),
+    words: outstanding || (problems ? '已查完，问题已整改' : points ? '已查完' : '圈内没有点位'),
   }
 }))
 const areas = computed(() => rings.value.map(({ site, border, tone }): MapArea =>
@@ -31,7 +31,7 @@ const areas = computed(() => rings.value.map(({ site, border, tone }): MapArea =
 const signs = computed(() => rings.value.flatMap(({ site, border, tone, words }): MapPoint[] => [
   { id: site.id, lon: site.longitude, lat: site.latitude, label: site.name, sign: '考', tone: 'plain' },
   { id: `${site.id} name`, lon: site.longitude, lat: site.latitude, label: site.name, shape: 'caption', tone: 'plain', shift: [0, -22] },
-  // Among many rings only those with an open problem have room for words.
+  // When there are many rings, only those with an open problem get a status caption, for lack of room.
   ...rings.value.length <= 8 || tone === 'bad'
     ? [{ id: `${site.id} words`, lon: border[0]![0], lat: border[0]![1], label: words, shape: 'caption', tone, shift: [0, 16] } satisfies MapPoint]
     : [],
@@ -47,19 +47,19 @@ const points = computed(() => {
 const legend = computed(() => (['open', 'waiting', 'mended', 'clean'] as Mark[])
   .map(mark => ({ mark, ...marks[mark], count: narrowed(props.board, { ...by.value, mark }).length })))
 
-function toggle(site?: string) { by.value = { site: site === by.value.site ? undefined : site } }
+function toggleSite(site?: string) { by.value = { site: site === by.value.site ? undefined : site } }
 function select(id = '') {
   const site = props.board.sites.find(one => id.startsWith(one.id))
-  if (site) toggle(site.id)
+  if (site) toggleSite(site.id)
   else selected.value = id
 }
-const ground = (lon: number, lat: number) =>
-  toggle(props.board.sites.find(site => getDistance([lon, lat], [site.longitude, site.latitude]) <= site.radius)?.id)
+const onGroundClick = (lon: number, lat: number) =>
+  toggleSite(props.board.sites.find(site => getDistance([lon, lat], [site.longitude, site.latitude]) <= site.radius)?.id)
 </script>
 
 <template>
   <RegionMap v-if="divisions.tree.length" :selected="selected" :region="divisions.tree[0]!.code" :points="points" :marks="signs" :areas="areas"
-    :base="bases.data.value?.[0]" :picking="picking" fit-drawn label="点位地图" @update:selected="select" @ground="ground"
+    :base="bases.data.value?.[0]" :picking="picking" fit-drawn label="点位地图" @update:selected="select" @ground="onGroundClick"
     @pick="(lon, lat) => emit('pick', lon, lat)">
     <div class="legend">
       <button v-for="one in legend" :key="one.mark" type="button" :aria-pressed="by.mark === one.mark"

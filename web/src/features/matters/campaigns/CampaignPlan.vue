@@ -8,7 +8,7 @@ import { plainText, today } from '@/ui/format'
 /** The approval of a campaign, its filing and publication, and who joins it from elsewhere. */
 const props = defineProps<{ plan: Schemas['ReadCampaignPlanPlan'], next: readonly NextAction[], from: string, until: string }>()
 defineEmits<{ act: [key: string, given: FormValues] }>()
-const offered = (key: string) => props.next.some(one => one.act === key)
+const isOffered = (key: string) => props.next.some(one => one.act === key)
 const steps = computed(() => {
   const { needsApproval, approval, filing, notice } = props.plan
   return !needsApproval && !approval ? [] : [
@@ -26,7 +26,7 @@ const steps = computed(() => {
   <section v-if="steps.length || plan.guests.length" class="card plan" aria-label="批准、备案、公布和外地人员">
     <span v-for="{ key, name, word, given, done } in steps" :key="key">
       <b :class="{ open: !done }">{{ done ? '已' : '未' }}{{ name }}</b> {{ plainText(done ?? '') }}
-      <button v-if="offered(key)" type="button" class="as-link" :aria-label="done ? `更正${name}` : word" @click="$emit('act', key, given)">
+      <button v-if="isOffered(key)" type="button" class="as-link" :aria-label="done ? `更正${name}` : word" @click="$emit('act', key, given)">
         {{ done ? '更正' : word }}
       </button>
     </span>
@@ -36,7 +36,7 @@ const steps = computed(() => {
     <span v-if="plan.needsApproval" class="hint">{{ from.slice(0, 4) }}年本局自定的专项检查共 {{ plan.ofYear }} 次</span>
     <span v-for="one in plan.guests" :key="one.personId">
       <b>外地人员</b> {{ plainText(`${one.unit} ${one.name}（${one.group ?? '全部点位'}）`) }}
-      <button v-if="offered('endGuest')" type="button" class="as-link" @click="$emit('act', 'endGuest', { personId: one.personId })">取消邀请</button>
+      <button v-if="isOffered('endGuest')" type="button" class="as-link" @click="$emit('act', 'endGuest', { personId: one.personId })">取消邀请</button>
     </span>
   </section>
 </template>

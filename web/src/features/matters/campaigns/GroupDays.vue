@@ -6,34 +6,35 @@ import { perform } from '@/ui/feedback'
 import { plainText, today } from '@/ui/format'
 import { lastDays, tally, type Board, type Campaign, type Narrowing } from './board'
 
-/** How many points each group looked at on each day. A bar or a cell lists its points. */
+/** Shows how many points each group checked on each day. A click on a bar or a cell lists its points. */
 const props = defineProps<{ board: Board, campaign: Campaign, version: number }>()
 const emit = defineEmits<{ show: [by: Narrowing], group: [name?: string], done: [] }>()
 const session = useSession()
-const leads = computed(() => session.may('dispatchTasks') && props.campaign.state !== 'ended')
-const whole = computed(() => tally(props.board, {}))
+const mayDispatch = computed(() => session.may('dispatchTasks') && props.campaign.state !== 'ended')
+const totals = computed(() => tally(props.board, {}))
 const days = computed(() => lastDays(props.campaign, today()).map(day => {
-  const lacks = day === today() ? whole.value.left : 0
+  const lacks = day === today() ? totals.value.left : 0
   return { day, word: day === today() ? '今天' : `${Number(day.slice(8))}日`, lacks, ...tally(props.board, { day }) }
 }))
-const tallest = computed(() => Math.max(1, ...days.value.map(one => one.done + one.lacks)))
-const high = (count: number) => ({ height: `${count / tallest.value * 56}px` })
+const maxCount = computed(() => Math.max(1, ...days.value.map(one => one.done + one.lacks)))
+const barHeight = (count: number) => ({ height: `${count / maxCount.value * 56}px` })
 const groups = computed(() => [...props.campaign.groups, { name: '', members: '', partners: null }]
   .map(({ name, members, partners }) => ({
     name, people: [members, partners].filter(Boolean).join('、'), ...tally(props.board, { group: name }),
     cells: days.value.map(({ day }) => ({ day, done: tally(props.board, { group: name, day }).done })),
   }))
   .filter(one => one.name || one.points))
-const shade = (count: number) => ({ background: `rgba(31, 111, 92, ${count ? 0.1 + 0.3 * count / tallest.value : 0.03})` })
+const cellStyle = (count: number) => ({ background: `rgba(31, 111, 92, ${count ? 0.1 + 0.3 * count / maxCount.value : 0.03})` })
 
-/** Half of what the busiest group has left can go to one that has finished. */
-const help = computed(() => {
-  const [busy] = groups.value.filter(one => one.name).sort((a, b) => b.waiting - a.waiting)
-  const free = groups.value.find(one => one.name && one.points && !one.left)
-  return busy && free && busy.waiting > 1 ? { from: busy.name, to: free.name, count: Math.floor(busy.waiting / 2), left: busy.left } : undefined
+/** Suggests moving half of the busiest group's waiting points to a group that has finished. */
+const rebalance = computed(() => {
+  const [busiestGroup] = groups.value.filter(one => one.name).sort((a, b) => b.waiting - a.waiting)
+  const freeGroup = groups.value.find(one => one.name && one.points && !one.left)
+  return busiestGroup && freeGroup && busiestGroup.waiting > 1
+    ? { from: busiestGroup.name, to: freeGroup.name, count: Math.floor(busiestGroup.waiting / 2), left: busiestGroup.left } : undefined
 })
-async function share() {
-  const { from, to, count } = help.value!
+async function sharePoints() {
+  const { from, to, count } = rebalance.value!
   await perform(() => call('POST', `/api/campaigns/${props.campaign.id}/share`, { version: props.version, from, to, count }), `已分给${to}`)
   emit('done')
 }
@@ -42,8 +43,8 @@ async function share() {
 <template>
   <section class="panel">
     <header>
-      <h2>每天、各组检查数量</h2><span class="hint">已查 {{ whole.done }} / {{ whole.points }}</span>
-      <button v-if="leads" type="button" class="as-link more" @click="emit('group')">添加检查组 ›</button>
+      <h2>每天、各组检查数量</h2><span class="hint">已查 {{ totals.done }} / {{ totals.points }}</span>
+      <button v-if="mayDispatch" type="button" class="as-link more" @click="emit('group')">添加检查组 ›</button>
     </header>
     <div class="rows">
       <table>
@@ -53,8 +54,8 @@ async function share() {
             <td v-for="one in days" :key="one.day">
               <button type="button" :aria-label="`${one.word}检查 ${one.done} 个，发现问题 ${one.found} 个`" @click="emit('show', { day: one.day })">
                 <b v-if="one.lacks" class="near">差 {{ one.lacks }}</b><b v-else>{{ one.done }}</b>
-                <i v-if="one.lacks" class="lacks" :style="high(one.lacks)" />
-                <i class="found" :style="high(one.found)" /><i :style="high(one.done - one.found)" />
+                <i v-if="one.lacks" class="lacks" :style="barHeight(one.lacks)" />
+                <i class="found" :style="barHeight(one.found)" /><i :style="barHeight(one.done - one.found)" />
               </button>
             </td>
             <td colspan="2" />
@@ -64,12 +65,12 @@ async function share() {
         <tbody>
           <tr v-for="one in groups" :key="one.name">
             <td class="name">
-              <button v-if="leads && one.name" type="button" title="调整成员" @click="emit('group', one.name)"><b>{{ plainText(one.name) }}</b></button>
+              <button v-if="mayDispatch && one.name" type="button" title="调整成员" @click="emit('group', one.name)"><b>{{ plainText(one.name) }}</b></button>
               <b v-else>{{ plainText(one.name) || '未分组' }}</b>
               <p v-if="one.name" class="hint" :title="plainText(one.people)">{{ plainText(one.people) || '暂无成员' }}</p>
             </td>
             <td v-for="cell in one.cells" :key="cell.day">
-              <button type="button" class="cell" :style="shade(cell.done)" :aria-label="`${one.name || '未分组'} ${cell.day} 检查 ${cell.done} 个`"
+              <button type="button" class="cell" :style="cellStyle(cell.done)" :aria-label="`${one.name || '未分组'} ${cell.day} 检查 ${cell.done} 个`"
                 @click="emit('show', { group: one.name, day: cell.day })">{{ cell.done || '' }}</button>
             </td>
             <td class="sum">
@@ -84,9 +85,9 @@ async function share() {
         </tbody>
       </table>
     </div>
-    <footer v-if="help && leads" class="help">
-      <span>{{ plainText(help.from) }}还剩 {{ help.left }} 个点位；{{ plainText(help.to) }}已查完</span>
-      <el-button size="small" class="more" @click="share">分 {{ help.count }} 个给{{ plainText(help.to) }}</el-button>
+    <footer v-if="rebalance && mayDispatch" class="help">
+      <span>{{ plainText(rebalance.from) }}还剩 {{ rebalance.left }} 个点位；{{ plainText(rebalance.to) }}已查完</span>
+      <el-button size="small" class="more" @click="sharePoints">分 {{ rebalance.count }} 个给{{ plainText(rebalance.to) }}</el-button>
     </footer>
   </section>
 </template>

@@ -14,10 +14,10 @@ import { openOf, type Board, type Finding } from './board'
 const props = defineProps<{ id: string, board: Board }>()
 const selected = defineModel<string>('selected', { required: true })
 const emit = defineEmits<{ done: [] }>()
-const decides = useSession().may('triageClues')
-const dispatches = useSession().may('dispatchTasks')
+const mayTriage = useSession().may('triageClues')
+const mayDispatch = useSession().may('dispatchTasks')
 const router = useRouter()
-const open = computed(() => openOf(props.board))
+const openProblems = computed(() => openOf(props.board))
 const list = ref<HTMLElement>()
 watch(selected, () => nextTick(() => list.value?.querySelector('.chosen')?.scrollIntoView({ block: 'nearest' })))
 
@@ -26,7 +26,7 @@ function placeOf({ pointId, target }: Finding) {
   const site = props.board.sites.find(one => one.id === spot?.siteId)
   return site ? `${target} · 距${site.name} ${spot!.metres} 米` : target
 }
-const standing = ({ state, owner, handedTo }: Finding) =>
+const statusText = ({ state, owner, handedTo }: Finding) =>
   (state === 'handedOver' ? `已移交${handedTo ?? ''}` : [words.ProblemState[state].word, owner].filter(Boolean).join(' · '))
 
 function recheckText({ found, state, crew, visitOn }: NonNullable<Finding['recheck']>) {
@@ -45,24 +45,24 @@ async function recheck(problem: Finding) {
   <section class="panel problems">
     <header>
       <h2>未整改问题</h2>
-      <span class="hint">共发现 {{ board.problems.length }} 个，已整改 {{ board.problems.length - open.length }} 个</span>
+      <span class="hint">共发现 {{ board.problems.length }} 个，已整改 {{ board.problems.length - openProblems.length }} 个</span>
       <RouterLink to="/problems" class="more">全局的交办问题 ›</RouterLink>
     </header>
-    <ol v-if="open.length" ref="list">
-      <li v-for="(one, at) in open" :key="one.id" :class="{ chosen: one.pointId === selected }">
+    <ol v-if="openProblems.length" ref="list">
+      <li v-for="(one, at) in openProblems" :key="one.id" :class="{ chosen: one.pointId === selected }">
         <button type="button" class="figure" :aria-label="`在地图上看第 ${at + 1} 个问题`" @click="selected = one.pointId ?? ''"><span>{{ at + 1 }}</span></button>
         <div>
           <RouterLink :to="`/problems/${one.id}`" class="matter">{{ plainText(one.matter) }}</RouterLink>
           <p class="hint">{{ plainText(placeOf(one)) }}</p>
           <p class="hint">
-            <b v-if="one.inQuietHours" class="quiet">禁噪时段内发现 · </b>{{ plainText(standing(one)) }}
+            <b v-if="one.inQuietHours" class="quiet">禁噪时段内发现 · </b>{{ plainText(statusText(one)) }}
             <DeadlineTag v-if="one.mendBy && one.state !== 'mended'" :due="one.mendBy" />
             <template v-if="one.recheck"> · <RouterLink :to="`/tasks/${one.recheck.taskId}`">{{ plainText(recheckText(one.recheck)) }}</RouterLink></template>
-            <template v-else-if="dispatches"> · 尚未安排复查</template>
+            <template v-else-if="mayDispatch"> · 尚未安排复查</template>
           </p>
         </div>
-        <div v-if="decides" class="steps">
-          <el-button v-if="dispatches && one.recheck?.found !== null" size="small" @click="recheck(one)">派人复查</el-button>
+        <div v-if="mayTriage" class="steps">
+          <el-button v-if="mayDispatch && one.recheck?.found !== null" size="small" @click="recheck(one)">派人复查</el-button>
           <ProblemStep v-if="one.state === 'listed'" :id="one.id" act="assign" word="交办" @done="emit('done')" />
           <ProblemStep v-if="one.state === 'mended'" :id="one.id" act="close" word="销号" @done="emit('done')" />
           <ProblemStep v-else-if="one.state !== 'handedOver'" :id="one.id" act="handOver" word="发函移交" :primary="at === 0" @done="emit('done')" />

@@ -12,21 +12,22 @@ import { plainText } from '@/ui/format'
 import { marks, narrowed, type Board, type Campaign, type Mark, type Narrowing, type Spot } from './board'
 import PointActs from './PointActs.vue'
 
-/** The points of a campaign, as the map and the table of groups narrow them. */
+/** The points of a campaign, filtered by the selection on the map and in the table of groups. */
 const props = defineProps<{ board: Board, campaign: Campaign, withheld: boolean }>()
-const by = defineModel<Narrowing>('by', { required: true })
+const narrowing = defineModel<Narrowing>('by', { required: true })
 const emit = defineEmits<{ done: [] }>()
 const SIZE = 50
-const phone = matchMedia('(max-width: 700px)').matches
+const isPhone = matchMedia('(max-width: 700px)').matches
 const many = useBulkAction({ done: () => emit('done') })
-const typed = ref('')
+const searchText = ref('')
 const page = ref(1)
-watch([by, typed], () => { page.value = 1 })
-const found = computed(() => narrowed(props.board, by.value).filter(spot => spot.point.name.includes(typed.value.trim())))
-const rows = computed(() => found.value.slice((page.value - 1) * SIZE, page.value * SIZE))
+watch([narrowing, searchText], () => { page.value = 1 })
+const matches = computed(() => narrowed(props.board, narrowing.value).filter(spot => spot.point.name.includes(searchText.value.trim())))
+const rows = computed(() => matches.value.slice((page.value - 1) * SIZE, page.value * SIZE))
 const siteOf = (id?: string | null) => props.board.sites.find(site => site.id === id)?.name
-const said = computed(() => [siteOf(by.value.site), by.value.group === '' ? '未分组' : by.value.group, by.value.day].filter(Boolean).join(' · '))
-const picked = (spots: Spot[]) => spots.map(({ point }) => ({ id: point.id, name: point.name }))
+const filterText = computed(() =>
+  [siteOf(narrowing.value.site), narrowing.value.group === '' ? '未分组' : narrowing.value.group, narrowing.value.day].filter(Boolean).join(' · '))
+const toBulkItems = (spots: Spot[]) => spots.map(({ point }) => ({ id: point.id, name: point.name }))
 const stage = computed(() =>
   ({ running: props.campaign.state === 'running', ended: props.campaign.state === 'ended', survey: props.campaign.kind === 'survey' }))
 const whereabouts = ({ point, siteId, metres, pledgedOn }: Spot) =>
@@ -36,44 +37,44 @@ const whereabouts = ({ point, siteId, metres, pledgedOn }: Spot) =>
 <template>
   <section class="panel">
     <header>
-      <h2>点位 {{ found.length }}</h2>
-      <el-tag v-if="said" closable @close="by = { mark: by.mark }">{{ plainText(said) }}</el-tag>
-      <el-radio-group aria-label="点位的结果" :model-value="by.mark ?? ''" size="small"
-        @update:model-value="mark => { by = { ...by, mark: (mark || undefined) as Mark | undefined } }">
+      <h2>点位 {{ matches.length }}</h2>
+      <el-tag v-if="filterText" closable @close="narrowing = { mark: narrowing.mark }">{{ plainText(filterText) }}</el-tag>
+      <el-radio-group aria-label="点位的结果" :model-value="narrowing.mark ?? ''" size="small"
+        @update:model-value="mark => { narrowing = { ...narrowing, mark: (mark || undefined) as Mark | undefined } }">
         <el-radio-button value="">全部</el-radio-button>
         <el-radio-button v-for="(one, key) in marks" :key="key" :value="key">{{ one.word }}</el-radio-button>
       </el-radio-group>
-      <el-input v-model="typed" size="small" clearable placeholder="点位名称" aria-label="点位名称" class="find more" />
+      <el-input v-model="searchText" size="small" clearable placeholder="点位名称" aria-label="点位名称" class="find more" />
       <el-button size="small" @click="perform(() => downloadList('/api/campaign-points', { campaignId: campaign.id, format: 'xlsx' }))">导出全部</el-button>
       <RequestButton v-if="!stage.ended" :path="`/api/campaigns/${campaign.id}/points`" word="添加点位" permission="dispatchTasks" size="small"
         :given="() => (campaign.groups.length === 1 ? { group: campaign.groups[0]!.name } : {})" @done="emit('done')" />
     </header>
     <p v-if="withheld" class="hint none">有的点位没有列出：待查的只对负责人和行动启动后登记结果的人员开放；已派发检查的，到达现场以前只对承办人和负责人开放。</p>
     <el-table v-if="rows.length" :data="rows" size="small" :row-key="(spot: Spot) => spot.point.id">
-      <el-table-column v-if="!phone" width="42">
+      <el-table-column v-if="!isPhone" width="42">
         <template #header>
-          <el-checkbox :model-value="rows.every(spot => many.has(spot.point.id))" aria-label="选择本页" @change="on => many.tick(picked(rows), Boolean(on))" />
+          <el-checkbox :model-value="rows.every(spot => many.has(spot.point.id))" aria-label="选择本页" @change="on => many.tick(toBulkItems(rows), Boolean(on))" />
         </template>
         <template #default="{ row, $index }">
           <el-checkbox v-if="$index >= 0" :model-value="many.has(row.point.id)" :aria-label="`选择${row.point.name}`"
-            @change="on => many.tick(picked([row as Spot]), Boolean(on))" />
+            @change="on => many.tick(toBulkItems([row as Spot]), Boolean(on))" />
         </template>
       </el-table-column>
       <TableColumn v-slot="{ row }" :of="rows" label="点位" min-width="260">
         <RouterLink v-if="row.point.enterpriseId" :to="`/sources/${row.point.enterpriseId}`">{{ plainText(row.point.name) }}</RouterLink>
         <span v-else>{{ plainText(row.point.name) }}</span>
         <span class="hint where">{{ plainText(whereabouts(row)) }}</span>
-        <PointActs v-if="phone" :point="row.point" v-bind="stage" @done="emit('done')" />
+        <PointActs v-if="isPhone" :point="row.point" v-bind="stage" @done="emit('done')" />
       </TableColumn>
       <TableColumn v-slot="{ row }" :of="rows" label="结果" width="110"><StateTag v-bind="words.PointState[row.point.state]" /></TableColumn>
       <TableColumn v-slot="{ row }" :of="rows" label="情况" min-width="200">{{ plainText(row.point.note ?? '') || '未登记' }}</TableColumn>
       <TableColumn v-slot="{ row }" :of="rows" label="检查人" width="90">{{ row.point.visitedBy ?? '无' }}</TableColumn>
-      <TableColumn v-if="!phone" v-slot="{ row }" :of="rows" label="办理" width="280">
+      <TableColumn v-if="!isPhone" v-slot="{ row }" :of="rows" label="办理" width="280">
         <PointActs :point="row.point" v-bind="stage" @done="emit('done')" />
       </TableColumn>
     </el-table>
     <p v-else-if="!withheld" class="hint none">{{ board.spots.length ? '没有这样的点位。' : '暂无点位：按标签添加企业，粘贴地点，或者查找地点周边的单位。' }}</p>
-    <el-pagination v-if="found.length > SIZE" v-model:current-page="page" layout="total, prev, pager, next" :total="found.length" :page-size="SIZE" />
+    <el-pagination v-if="matches.length > SIZE" v-model:current-page="page" layout="total, prev, pager, next" :total="matches.length" :page-size="SIZE" />
     <BulkBar :many="many" />
   </section>
 </template>

@@ -5,7 +5,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { hoursText, minuteText, plainText, toMillis } from '@/ui/format'
 import type { Board } from './board'
 
-/** The complaints within the rings, or within the chosen one, and how soon officers were there. */
+/** The complaints within all rings or the chosen ring, and how soon officers arrived. */
 const props = defineProps<{ board: Board, site?: string }>()
 const open = ref(false)
 const rows = computed(() => (props.board.complaints ?? []).filter(one => !props.site || one.siteId === props.site).map(one => ({
@@ -13,14 +13,14 @@ const rows = computed(() => (props.board.complaints ?? []).filter(one => !props.
   near: props.board.sites.find(each => each.id === one.siteId)?.name ?? '',
   hours: one.arrivedAt ? (toMillis(one.arrivedAt) - toMillis(one.registeredAt)) / 3_600_000 : null,
 })))
-const waiting = computed(() => rows.value.filter(one => one.hours === null && ['registered', 'verified', 'inspecting'].includes(one.state)).length)
-const slowest = computed(() => Math.max(...rows.value.map(one => one.hours ?? -1)))
+const waitingCount = computed(() => rows.value.filter(one => one.hours === null && ['registered', 'verified', 'inspecting'].includes(one.state)).length)
+const slowestHours = computed(() => Math.max(...rows.value.map(one => one.hours ?? -1)))
 </script>
 
 <template>
   <button v-if="rows.length" type="button" class="as-link" @click="open = true">
-    圈内投诉 <b>{{ rows.length }}</b><span v-if="waiting" class="bad">，{{ waiting }} 件未到场</span>
-    <template v-else-if="slowest >= 0">，最慢 {{ hoursText(slowest) }}到场</template>
+    圈内投诉 <b>{{ rows.length }}</b><span v-if="waitingCount" class="bad">，{{ waitingCount }} 件未到场</span>
+    <template v-else-if="slowestHours >= 0">，最慢 {{ hoursText(slowestHours) }}到场</template>
   </button>
   <span v-else>圈内投诉 <b>0</b></span>
   <el-dialog v-model="open" :title="`圈内投诉（${rows.length} 件）`" width="min(900px, 94vw)" append-to-body>

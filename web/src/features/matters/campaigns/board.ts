@@ -7,7 +7,7 @@ export type Spot = Board['spots'][number]
 export type Finding = Board['problems'][number]
 export type Campaign = EntityOf<'/api/campaigns/{id}'>
 
-/** Which points are listed. The group '' is that of points without one. */
+/** The filter for the listed points. The group '' selects the points that have no group. */
 export interface Narrowing { site?: string, group?: string, day?: string, mark?: Mark }
 
 export const marks = {
@@ -19,22 +19,22 @@ export const marks = {
 } as const satisfies Record<string, Pick<MapPoint, 'word' | 'shape' | 'tone'>>
 export type Mark = keyof typeof marks
 
-/** Problems that are not closed: first those that somebody has to hand out, then by their last day. */
+/** The problems that are not closed: first those still to be assigned, then the others by deadline. */
 export const openOf = (board: Board) => board.problems.filter(one => one.state !== 'closed')
   .sort((a, b) => (a.mendBy ?? '').localeCompare(b.mendBy ?? ''))
 
 export function markOf({ point }: Spot, board: Board): Mark {
   if (point.state === 'removed' || point.state === 'discovered') return 'aside'
   if (point.state !== 'clean' && point.state !== 'found') return 'waiting'
-  const own = board.problems.filter(one => one.pointId === point.id)
-  return own.length === 0 ? 'clean' : own.some(one => one.state !== 'closed') ? 'open' : 'mended'
+  const pointProblems = board.problems.filter(one => one.pointId === point.id)
+  return pointProblems.length === 0 ? 'clean' : pointProblems.some(one => one.state !== 'closed') ? 'open' : 'mended'
 }
 
 export const narrowed = (board: Board, { site, group, day, mark }: Narrowing) => board.spots.filter(spot =>
   (!site || spot.siteId === site) && (group === undefined || (spot.point.group ?? '') === group) && (!day || spot.on === day)
   && (mark ? markOf(spot, board) === mark : spot.point.state !== 'removed'))
 
-/** How some points stand. */
+/** Counts the points that match a filter, and their problems, by state. */
 export function tally(board: Board, by: Narrowing) {
   const spots = narrowed(board, by).filter(spot => markOf(spot, board) !== 'aside')
   const ids = new Set(spots.map(spot => spot.point.id))

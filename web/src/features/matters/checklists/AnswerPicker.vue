@@ -3,7 +3,7 @@ import { choicesOf, isTime, type FormQuestion } from '@/ui/answers'
 import TimeAnswer from '@/ui/TimeAnswer.vue'
 import { halfWidth } from '@/ui/format'
 
-/** One answer that a question may have: for a condition, or as its usual answer. */
+/** Picks one possible answer to a question, for use in a condition or as the question's usual answer. */
 defineProps<{ question: FormQuestion, label: string }>()
 const answer = defineModel<string>({ required: true })
 </script>

@@ -5,21 +5,21 @@ import { call } from '@/api/client'
 import { useSession } from '@/frame/session'
 import { perform } from '@/ui/feedback'
 
-/** Begins a draft and opens it in the editor: an empty one, the next edition of a checklist, or a copy that stands beside it. */
+/** Creates a draft and opens it in the editor. The draft is empty, the next edition of a checklist, or an independent copy. */
 const props = defineProps<{ copyOf?: string, revisable?: boolean }>()
 const [session, router, busy] = [useSession(), useRouter(), ref(false)]
 
-async function begin(revises: boolean) {
+async function createDraft(revises: boolean) {
   busy.value = true
-  const begun = await perform(() => call('POST', '/api/checklists/drafts', { copyOf: props.copyOf ?? null, revises }))
+  const draft = await perform(() => call('POST', '/api/checklists/drafts', { copyOf: props.copyOf ?? null, revises }))
   busy.value = false
-  if (begun) await router.push(`/checklists/${begun.id}/edit`)
+  if (draft) await router.push(`/checklists/${draft.id}/edit`)
 }
 </script>
 
 <template>
   <template v-if="session.may('dispatchTasks')">
-    <el-button v-if="revisable" type="primary" :disabled="busy" title="新版本启用后代替这一版" @click="begin(true)">修订</el-button>
-    <el-button :type="copyOf ? 'default' : 'primary'" :disabled="busy" @click="begin(false)">{{ copyOf ? '复制为另一份清单' : '新建清单' }}</el-button>
+    <el-button v-if="revisable" type="primary" :disabled="busy" title="新版本启用后代替这一版" @click="createDraft(true)">修订</el-button>
+    <el-button :type="copyOf ? 'default' : 'primary'" :disabled="busy" @click="createDraft(false)">{{ copyOf ? '复制为另一份清单' : '新建清单' }}</el-button>
   </template>
 </template>

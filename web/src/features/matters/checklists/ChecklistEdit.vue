@@ -7,10 +7,10 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import DraftEditor from './DraftEditor.vue'
 
-/** Opens a draft in the editor, for its author and while it is being written. */
+/** Opens a draft in the editor, only for its author and only while it is still being drafted. */
 const id = usePage().param('id')
 const load = useLoad(async () => {
-  // The version is read first: a form that is newer than its version cannot be saved over anything.
+  // The version is read before the form. If the form changes in between, saving is refused and cannot overwrite that change.
   const file = await get(`/api/checklists/${id}`)
   return { file, content: await get(`/api/checklists/${id}/questions`) }
 })

@@ -11,11 +11,11 @@ import { fullText, plainText, today } from '@/ui/format'
 import BeginButtons from './BeginButtons.vue'
 import ChecklistQuestions from './ChecklistQuestions.vue'
 
-/** One edition of a bureau's own checklist; as a draft this is its preview. */
+/** One edition of a bureau's own checklist. For a draft, this page is the preview. */
 const id = String(useRoute().params.id)
 const content = useLoad(() => get(`/api/checklists/${id}/questions`))
 useLive('checklists', () => void content.reload())
-const save = () => perform(() => download(`/api/checklists/${id}/xlsform`), '已下载')
+const downloadForm = () => perform(() => download(`/api/checklists/${id}/xlsform`), '已下载')
 </script>
 
 <template>
@@ -36,7 +36,7 @@ const save = () => perform(() => download(`/api/checklists/${id}/xlsform`), '已
       </section>
       <p class="save">
         <BeginButtons :copy-of="id" :revisable="!['editing', 'drafted'].includes(thing.state)" />
-        <el-button @click="save">下载表格（XLSForm）</el-button>
+        <el-button @click="downloadForm">下载表格（XLSForm）</el-button>
       </p>
       <LoadState :load="content"><template #default="{ data }"><ChecklistQuestions :content="data" /></template></LoadState>
     </template>

@@ -6,7 +6,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import BeginButtons from './BeginButtons.vue'
 
-/** 检查清单: those that came with the program, and the editions that bureaus wrote themselves. */
+/** 检查清单: the checklists shipped with the program, and the editions that bureaus wrote themselves. */
 const session = useSession()
 const shipped = useLoad(() => get('/api/shipped-checklists'))
 </script>

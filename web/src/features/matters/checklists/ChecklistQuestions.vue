@@ -10,9 +10,9 @@ import { conditionText, kinds } from './wording'
 const props = defineProps<{ content: Answer<'/api/checklists/{id}/questions'> }>()
 const items = computed(() => props.content.form.items)
 
-const answered = ({ answerType, choices, unit, range }: FormQuestion) =>
+const describeAnswer = ({ answerType, choices, unit, range }: FormQuestion) =>
   [kinds[answerType], choices.join('、'), range && rangeText(range), unit].filter(Boolean).join('，')
-const said = (condition: FormQuestion['askedWhen'], own?: FormQuestion) => condition ? plainText(conditionText(condition, items.value, own)) : ''
+const describeCondition = (condition: FormQuestion['askedWhen'], own?: FormQuestion) => condition ? plainText(conditionText(condition, items.value, own)) : ''
 
 function sentences(question: FormQuestion) {
   const { says, facts } = question
@@ -32,16 +32,16 @@ function sentences(question: FormQuestion) {
         <div>
           <p><b>{{ plainText(question.question) }}</b><span v-if="question.key" class="must"> 必答</span></p>
           <p v-if="question.repeat" class="when">每个“{{ plainText(items.find(one => one.id === question.repeat)?.question ?? '') }}”各问一遍</p>
-          <p v-if="conditionOf(question)" class="when">{{ said(conditionOf(question)) }}时才问</p>
+          <p v-if="conditionOf(question)" class="when">{{ describeCondition(conditionOf(question)) }}时才问</p>
           <p v-if="question.how" class="hint">{{ plainText(question.how) }}</p>
           <p class="hint">
-            作答：{{ plainText(answered(question)) }}<template v-if="question.factor">；对照{{ content.names[question.factor] }}的限值和自动监测值</template>
+            作答：{{ plainText(describeAnswer(question)) }}<template v-if="question.factor">；对照{{ content.names[question.factor] }}的限值和自动监测值</template>
             <template v-if="question.evidenceOnNo && (question.findingWhen || question.answerType === 'yes_no_na')">；发现问题须拍照</template>
           </p>
-          <p v-if="question.constraint" class="hint">要求：{{ said(question.constraint, question) }}</p>
+          <p v-if="question.constraint" class="hint">要求：{{ describeCondition(question.constraint, question) }}</p>
           <p v-if="question.default" class="hint">常用答案：{{ plainText(answerText(question, question.default)) }}</p>
           <p v-if="question.findingWhen" class="when">
-            {{ question.findingWhen.anyOf.length ? `${said(question.findingWhen, question)}时算发现问题` : '怎样答都不算发现问题' }}
+            {{ question.findingWhen.anyOf.length ? `${describeCondition(question.findingWhen, question)}时算发现问题` : '怎样答都不算发现问题' }}
           </p>
           <p v-if="question.article" class="hint">依据：{{ plainText(question.article) }}</p>
         </div>

@@ -6,7 +6,7 @@ import { comparisons, comparisonText, conditionText } from './wording'
 /** A condition, picked from lists: a question, a comparison and an answer, joined by 并且 and 或者. */
 const props = defineProps<{
   label: string
-  /** The questions that it may look at; a new test begins with the last. */
+  /** The questions that the condition may refer to. A new test starts with the last of them. */
   offered: readonly FormQuestion[]
   /** All questions, for their numbers. */
   items: readonly FormQuestion[]
@@ -14,17 +14,18 @@ const props = defineProps<{
 }>()
 const condition = defineModel<FormCondition | null | undefined>({ required: true })
 
-const find = (id: string) => props.offered.find(one => one.id === id)
+const findOffered = (id: string) => props.offered.find(one => one.id === id)
 const keyOf = ({ comparison, negated }: Pick<FormTest, 'comparison' | 'negated'>) => `${comparison} ${negated}`
-const about = (question: FormQuestion): FormTest => ({ item: question.id, ...comparisons(question)[0]!, value: '', counted: false, other: null })
+const newTest = (question: FormQuestion): FormTest => ({ item: question.id, ...comparisons(question)[0]!, value: '', counted: false, other: null })
 const nameOf = (question: FormQuestion) =>
   question.id === props.own.id ? '本题的答案' : `${props.items.findIndex(one => one.id === question.id) + 1}．${question.question}`
 
-// What only an import can write is shown as a sentence.
-const pickable = (test: FormTest) => !test.counted && !test.other && (!find(test.item) || comparisons(find(test.item)!).some(one => keyOf(one) === keyOf(test)))
+// A test that only an import can create cannot be edited here, and is shown as a sentence.
+const isPickable = (test: FormTest) => !test.counted && !test.other
+  && (!findOffered(test.item) || comparisons(findOffered(test.item)!).some(one => keyOf(one) === keyOf(test)))
 
 function add(tests?: FormTest[]) {
-  const test = about(props.offered.at(-1)!)
+  const test = newTest(props.offered.at(-1)!)
   if (tests) tests.push(test)
   else condition.value = { anyOf: [...condition.value?.anyOf ?? [], [test]] }
 }
@@ -41,18 +42,20 @@ function remove(test: FormTest) {
       <b v-if="index" class="hint">或者</b>
       <div class="all">
         <div v-for="(test, at) in tests" :key="at" class="test">
-          <template v-if="pickable(test)">
-            <el-select v-if="offered.length > 1 || offered[0]?.id !== own.id" :model-value="find(test.item)?.id" class="which" aria-label="选择题目" filterable
-              placeholder="请重新选择一题" @update:model-value="(id: string) => { tests[at] = about(find(id)!) }">
+          <template v-if="isPickable(test)">
+            <el-select v-if="offered.length > 1 || offered[0]?.id !== own.id" :model-value="findOffered(test.item)?.id" class="which" aria-label="选择题目"
+              filterable
+              placeholder="请重新选择一题" @update:model-value="(id: string) => { tests[at] = newTest(findOffered(id)!) }">
               <el-option v-for="one in offered" :key="one.id" :value="one.id" :label="nameOf(one)" />
             </el-select>
             <span v-else>答案</span>
-            <template v-if="find(test.item)">
+            <template v-if="findOffered(test.item)">
               <el-select :model-value="keyOf(test)" class="how" aria-label="比较方式"
-                @update:model-value="(key: string) => Object.assign(test, comparisons(find(test.item)!).find(one => keyOf(one) === key))">
-                <el-option v-for="one in comparisons(find(test.item)!)" :key="keyOf(one)" :value="keyOf(one)" :label="comparisonText(one, find(test.item)!)" />
+                @update:model-value="(key: string) => Object.assign(test, comparisons(findOffered(test.item)!).find(one => keyOf(one) === key))">
+                <el-option v-for="one in comparisons(findOffered(test.item)!)" :key="keyOf(one)" :value="keyOf(one)"
+                  :label="comparisonText(one, findOffered(test.item)!)" />
               </el-select>
-              <AnswerPicker v-if="test.comparison !== 'answered'" v-model="test.value" class="what" :question="find(test.item)!" label="与什么比较" />
+              <AnswerPicker v-if="test.comparison !== 'answered'" v-model="test.value" class="what" :question="findOffered(test.item)!" label="与什么比较" />
             </template>
           </template>
           <span v-else class="which">{{ conditionText({ anyOf: [[test]] }, items, own) }}</span>

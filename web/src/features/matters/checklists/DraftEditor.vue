@@ -15,7 +15,7 @@ import DraftOutline from './DraftOutline.vue'
 import PhonePreview from './PhonePreview.vue'
 import QuestionEdit from './QuestionEdit.vue'
 
-/** The editor of a checklist: its outline, the open question, and the phone. What is not saved yet stays in this browser. */
+/** The editor of a checklist: its outline, the open question, and the phone preview. Unsaved changes are stored in this browser. */
 const props = defineProps<{
   id: string
   version: number
@@ -24,54 +24,54 @@ const props = defineProps<{
   reload: () => Promise<void>
 }>()
 const [router, key] = [useRouter(), `checklist.${props.id}`]
-const left = recall<{ version: number, draft: Draft }>(key)
-const draft = ref(left?.draft ?? draftOf(props.content.form))
-/** The version from which the draft on this page descends. */
-const base = ref(left?.version ?? props.version)
-const saved = ref(JSON.stringify(draftOf(props.content.form)))
-const changed = computed(() => JSON.stringify(draft.value) !== saved.value)
-watch([draft, saved, base], () => remember(key, changed.value ? { version: base.value, draft: draft.value } : undefined), { deep: true })
+const storedDraft = recall<{ version: number, draft: Draft }>(key)
+const draft = ref(storedDraft?.draft ?? draftOf(props.content.form))
+/** The version on which the draft on this page is based. */
+const baseVersion = ref(storedDraft?.version ?? props.version)
+const savedJson = ref(JSON.stringify(draftOf(props.content.form)))
+const isChanged = computed(() => JSON.stringify(draft.value) !== savedJson.value)
+watch([draft, savedJson, baseVersion], () => remember(key, isChanged.value ? { version: baseVersion.value, draft: draft.value } : undefined), { deep: true })
 const page = usePage(() => `修改：${props.content.form.title || '新清单'}`)
 
 const form = computed(() => formOf(draft.value))
-const open = ref(itemsOf(draft.value)[0]?.id)
-const question = computed(() => itemsOf(draft.value).find(one => one.id === open.value))
-const section = computed(() => draft.value.sections.find(one => one.items.some(item => item.id === open.value)))
+const openId = ref(itemsOf(draft.value)[0]?.id)
+const question = computed(() => itemsOf(draft.value).find(one => one.id === openId.value))
+const section = computed(() => draft.value.sections.find(one => one.items.some(item => item.id === openId.value)))
 const flaws = computed(() => props.content.flaws ?? [])
-const [busy, tried] = [ref(false), ref(false)]
+const [busy, hasTriedSave] = [ref(false), ref(false)]
 
 const causes = useLoad(() => get('/api/checklists/causes'))
 const factors = useLoad(() => get('/api/factors'))
 void perform(loadIndustries)
-const below = (some: IndustryChoice[]): IndustryChoice[] => some.flatMap(one => [one, ...below(one.children ?? [])])
-const industries = computed(() => below(useChoices().industries.value).filter(one => /^\d+$/.test(one.value)))
+const flattenTree = (some: IndustryChoice[]): IndustryChoice[] => some.flatMap(one => [one, ...flattenTree(one.children ?? [])])
+const industries = computed(() => flattenTree(useChoices().industries.value).filter(one => /^\d+$/.test(one.value)))
 
 function restore() {
   draft.value = draftOf(props.content.form)
-  saved.value = JSON.stringify(draft.value)
-  base.value = props.version
+  savedJson.value = JSON.stringify(draft.value)
+  baseVersion.value = props.version
 }
 
 async function discard() {
   if (await confirmAction('放弃上次保存以后的全部修改？', '放弃')) restore()
 }
 
-async function store() {
-  if (!changed.value) return
-  const sent = JSON.stringify(draft.value)
-  await call('POST', `/api/checklists/${props.id}/edit`, { version: base.value, form: form.value })
-  saved.value = sent
-  base.value++
+async function saveDraft() {
+  if (!isChanged.value) return
+  const sentJson = JSON.stringify(draft.value)
+  await call('POST', `/api/checklists/${props.id}/edit`, { version: baseVersion.value, form: form.value })
+  savedJson.value = sentJson
+  baseVersion.value++
   await props.reload()
 }
 
-async function run(submit: boolean) {
+async function saveOrSubmit(submit: boolean) {
   busy.value = true
   await perform(async () => {
-    await store()
-    tried.value = true
+    await saveDraft()
+    hasTriedSave.value = true
     if (!submit || flaws.value.length) return showSuccess(flaws.value.length ? `草稿已保存，还有 ${flaws.value.length} 处需要修改` : '草稿已保存')
-    await take(`/api/checklists/${props.id}`, 'submit', base.value)
+    await take(`/api/checklists/${props.id}`, 'submit', baseVersion.value)
     showSuccess('已报请启用')
     await router.push(`/checklists/${props.id}`)
     await page.close()
@@ -82,16 +82,17 @@ async function run(submit: boolean) {
 function duplicate() {
   const [{ items }, copy] = [section.value!, copyOf(draft.value, question.value!)]
   items.splice(items.indexOf(question.value!) + 1, 0, copy)
-  open.value = copy.id
+  openId.value = copy.id
 }
 
 async function remove() {
-  const [{ items }, gone] = [section.value!, question.value!]
-  const others = dependents(draft.value, gone.id).length
-  if (gone.question && !await confirmAction(`删除“${gone.question}”？${others ? `另有 ${others} 道题的条件看它的答案，删除后须重新设置。` : ''}`, '删除')) return
-  const at = items.indexOf(gone)
+  const [{ items }, removedItem] = [section.value!, question.value!]
+  const dependentCount = dependents(draft.value, removedItem.id).length
+  if (removedItem.question
+    && !await confirmAction(`删除“${removedItem.question}”？${dependentCount ? `另有 ${dependentCount} 道题的条件看它的答案，删除后须重新设置。` : ''}`, '删除')) return
+  const at = items.indexOf(removedItem)
   items.splice(at, 1)
-  open.value = (items[at] ?? items.at(-1))?.id
+  openId.value = (items[at] ?? items.at(-1))?.id
 }
 
 function moveTo(at: number) {
@@ -99,8 +100,8 @@ function moveTo(at: number) {
   draft.value.sections[at]!.items.push(...items.splice(items.indexOf(question.value!), 1))
 }
 
-// Somebody who has changed nothing follows what was saved in another window.
-watch(() => props.version, version => { if (version > base.value && !changed.value && !busy.value) restore() })
+// If nothing was changed here, loads the version that was saved in another window.
+watch(() => props.version, version => { if (version > baseVersion.value && !isChanged.value && !busy.value) restore() })
 </script>
 
 <template>
@@ -116,20 +117,20 @@ watch(() => props.version, version => { if (version > base.value && !changed.val
         <el-select-v2 :id="control" v-model="draft.industries" :options="industries" multiple filterable placeholder="输入行业名称或者代码" />
       </FormField>
       <div class="acts">
-        <span class="hint" role="status">{{ changed ? '有修改没有保存' : '已保存' }}</span>
-        <button v-if="changed" type="button" class="as-link" @click="discard">放弃修改</button>
-        <el-button :disabled="busy" @click="run(false)">保存草稿</el-button>
-        <el-button type="primary" :disabled="busy" title="由局领导看过并启用；已经开始的检查仍用原来的清单" @click="run(true)">报请启用</el-button>
+        <span class="hint" role="status">{{ isChanged ? '有修改没有保存' : '已保存' }}</span>
+        <button v-if="isChanged" type="button" class="as-link" @click="discard">放弃修改</button>
+        <el-button :disabled="busy" @click="saveOrSubmit(false)">保存草稿</el-button>
+        <el-button type="primary" :disabled="busy" title="由局领导看过并启用；已经开始的检查仍用原来的清单" @click="saveOrSubmit(true)">报请启用</el-button>
       </div>
     </header>
-    <p v-if="version > base && !busy" class="card told flaws" role="alert">
+    <p v-if="version > baseVersion && !busy" class="card told flaws" role="alert">
       这份草稿在别处保存过。<button type="button" class="as-link" @click="restore">改用那一份</button>，或者
-      <button type="button" class="as-link" @click="base = version">保留本页的内容</button>。
+      <button type="button" class="as-link" @click="baseVersion = version">保留本页的内容</button>。
     </p>
-    <details v-if="flaws.length" class="card told flaws" :open="tried">
-      <summary>报请启用前还有 {{ flaws.length }} 处需要修改{{ changed ? '（保存后重新检查）' : '' }}</summary>
+    <details v-if="flaws.length" class="card told flaws" :open="hasTriedSave">
+      <summary>报请启用前还有 {{ flaws.length }} 处需要修改{{ isChanged ? '（保存后重新检查）' : '' }}</summary>
       <p v-for="one in flaws" :key="one.message">
-        <button v-if="one.itemId" type="button" class="as-link" @click="open = one.itemId">{{ plainText(one.message) }}</button>
+        <button v-if="one.itemId" type="button" class="as-link" @click="openId = one.itemId">{{ plainText(one.message) }}</button>
         <template v-else>{{ plainText(one.message) }}</template>
       </p>
     </details>
@@ -138,7 +139,7 @@ watch(() => props.version, version => { if (version > base.value && !changed.val
       <p v-for="(one, at) in remarks" :key="at">{{ plainText(one) }}</p>
     </details>
     <div class="columns">
-      <DraftOutline v-model="draft" v-model:open="open" class="card side" :flawed="new Set(flaws.map(one => one.itemId))" />
+      <DraftOutline v-model="draft" v-model:open="openId" class="card side" :flawed="new Set(flaws.map(one => one.itemId))" />
       <section v-if="question && section" :key="question.id" class="card question">
         <div class="tools">
           <h2>第 {{ itemsOf(draft).indexOf(question) + 1 }} 题</h2>
@@ -161,7 +162,7 @@ watch(() => props.version, version => { if (version > base.value && !changed.val
           @reworded="(was, is) => reworded(draft, question!, was, is)" />
       </section>
       <p v-else class="card hint">在左边添加问题，或者点一道题来修改。</p>
-      <PhonePreview class="side" :form="form" :open="open" />
+      <PhonePreview class="side" :form="form" :open="openId" />
     </div>
   </div>
 </template>

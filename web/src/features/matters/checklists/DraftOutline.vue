@@ -8,19 +8,19 @@ import { itemsOf, newQuestion, repeatOf, shift, type Draft, type Section } from 
 /** The groups and questions of a draft in their order; one question is open. */
 defineProps<{ flawed: ReadonlySet<string | null> }>()
 const draft = defineModel<Draft>({ required: true })
-const open = defineModel<string | undefined>('open', { required: true })
+const openId = defineModel<string | undefined>('open', { required: true })
 const numbers = computed(() => new Map(itemsOf(draft.value).map((one, at) => [one.id, at + 1])))
 
 function add(section: Section, words = '') {
   const question = newQuestion(draft.value, words)
   section.items.push(question)
-  open.value = question.id
+  openId.value = question.id
 }
 
-function repeat(section: Section) {
+function addRepeat(section: Section) {
   const question = newQuestion(draft.value, section.title, 'repeat')
   section.items.unshift(question)
-  open.value = question.id
+  openId.value = question.id
 }
 
 async function remove(section: Section) {
@@ -28,14 +28,14 @@ async function remove(section: Section) {
   draft.value.sections = draft.value.sections.filter(one => one !== section)
 }
 
-const [pasting, pasted] = [ref(false), ref({ lines: '' })]
-let into: Section
-function paste(section: Section) {
-  into = section
-  pasted.value = { lines: '' }
-  pasting.value = true
+const [isPasteOpen, pasteForm] = [ref(false), ref({ lines: '' })]
+let targetSection: Section
+function openPasteDialog(section: Section) {
+  targetSection = section
+  pasteForm.value = { lines: '' }
+  isPasteOpen.value = true
 }
-const addAll = () => Promise.resolve(pasted.value.lines.split('\n').filter(line => line.trim()).forEach(line => add(into, line.trim())))
+const addAll = () => Promise.resolve(pasteForm.value.lines.split('\n').filter(line => line.trim()).forEach(line => add(targetSection, line.trim())))
 </script>
 
 <template>
@@ -50,7 +50,7 @@ const addAll = () => Promise.resolve(pasted.value.lines.split('\n').filter(line 
               <el-dropdown-item :disabled="at === 0" @click="shift(draft.sections, at, -1)">整组上移</el-dropdown-item>
               <el-dropdown-item :disabled="at + 1 === draft.sections.length" @click="shift(draft.sections, at, 1)">整组下移</el-dropdown-item>
               <el-dropdown-item v-if="repeatOf(section)" @click="section.items.shift()">改为只填一遍</el-dropdown-item>
-              <el-dropdown-item v-else @click="repeat(section)">逐项填写（如每个排放口一遍）</el-dropdown-item>
+              <el-dropdown-item v-else @click="addRepeat(section)">逐项填写（如每个排放口一遍）</el-dropdown-item>
               <el-dropdown-item @click="section.items.forEach(one => { one.key = one.answerType !== 'note' })">全部设为必答</el-dropdown-item>
               <el-dropdown-item @click="section.items.forEach(one => { one.key = false })">全部设为选答</el-dropdown-item>
               <el-dropdown-item divided @click="remove(section)">删除这一组</el-dropdown-item>
@@ -59,20 +59,20 @@ const addAll = () => Promise.resolve(pasted.value.lines.split('\n').filter(line 
         </el-dropdown>
       </div>
       <button v-for="(one, place) in section.items" :key="one.id" type="button" class="item" :class="{ member: place > 0 && repeatOf(section) }"
-        :aria-current="one.id === open" @click="open = one.id">
+        :aria-current="one.id === openId" @click="openId = one.id">
         <span class="hint">{{ numbers.get(one.id) }}</span>
         <span class="words">{{ one.answerType === 'repeat' ? '逐项填写：' : '' }}{{ one.question || '（未填写）' }}</span>
         <span v-if="flawed.has(one.id)" class="mark flawed">待改</span><span v-else-if="one.askedWhen" class="mark hint">有条件</span>
       </button>
       <p class="adding">
         <button type="button" class="as-link" @click="add(section)">添加问题</button>
-        <button type="button" class="as-link" @click="paste(section)">粘贴多题</button>
+        <button type="button" class="as-link" @click="openPasteDialog(section)">粘贴多题</button>
       </p>
     </section>
     <el-button @click="draft.sections.push({ title: '', items: [] })">添加分组</el-button>
-    <ActionDialog v-model="pasted" v-model:open="pasting" title="粘贴多题" verb="添加" next="先按是否题添加，题型可以再改。" :save="addAll">
+    <ActionDialog v-model="pasteForm" v-model:open="isPasteOpen" title="粘贴多题" verb="添加" next="先按是否题添加，题型可以再改。" :save="addAll">
       <FormField v-slot="{ id }" field="lines" label="问题" hint="每行一题，可以从文档或者表格里复制。">
-        <el-input :id="id" v-model="pasted.lines" type="textarea" :rows="10" />
+        <el-input :id="id" v-model="pasteForm.lines" type="textarea" :rows="10" />
       </FormField>
     </ActionDialog>
   </nav>

@@ -11,42 +11,42 @@ const question = defineModel<FormQuestion>({ required: true })
 
 const parts = { production: '建设和生产情况', permits: '环保手续', treatment: '产污和治污设施运行情况', sampling: '采样及拍摄情况', other: '其他' }
 const yesOrNo = computed(() => question.value.answerType === 'yes_no_na')
-const judged = computed(() => !['photo', 'note', 'repeat', 'position'].includes(question.value.answerType))
-const finds = computed(() => question.value.findingWhen ? question.value.findingWhen.anyOf.length > 0 : yesOrNo.value)
+const isJudgeable = computed(() => !['photo', 'note', 'repeat', 'position'].includes(question.value.answerType))
+const canBeFinding = computed(() => question.value.findingWhen ? question.value.findingWhen.anyOf.length > 0 : yesOrNo.value)
 
-/** Of a yes-or-no question: the answer that is a finding, or never. Undefined for anything else, which only an import writes. */
-const bad = computed(() => {
+/** For a yes-or-no question, the answer that counts as a finding, or 'never'. Undefined for any other condition, which only an import can create. */
+const findingAnswer = computed(() => {
   const tests = question.value.findingWhen?.anyOf.flat()
   if (!tests?.length) return tests ? 'never' : 'no'
   return tests.length === 1 && tests[0]!.comparison === 'equal' && !tests[0]!.negated && tests[0]!.value !== 'na' ? tests[0]!.value : undefined
 })
 
-function findOn(answer: unknown) {
+function setFindingAnswer(answer: unknown) {
   const yes = { item: question.value.id, comparison: 'equal', value: 'yes', negated: false, counted: false, other: null } as const
   question.value.findingWhen = answer === 'no' ? undefined : { anyOf: answer === 'yes' ? [[{ ...yes }]] : [] }
 }
 
-const chosen = computed(() => props.causes.filter(one => question.value.violationCodes.includes(one.code)))
-const typed = ref('')
-// Of several hundred causes only a few dozen are drawn; they are found by what officers call them too.
-const offered = computed(() => [...new Set([...chosen.value, ...props.causes
-  .filter(one => [one.code, one.name, ...one.words ?? []].some(text => text.toUpperCase().includes(typed.value))).slice(0, 40)])])
-const articles = computed(() => [...new Set(chosen.value.map(one => one.article).filter(Boolean))].join('；'))
+const chosenCauses = computed(() => props.causes.filter(one => question.value.violationCodes.includes(one.code)))
+const searchText = ref('')
+// Only a few dozen of the several hundred causes are rendered. The search also matches the informal names that officers use.
+const causeOptions = computed(() => [...new Set([...chosenCauses.value, ...props.causes
+  .filter(one => [one.code, one.name, ...one.words ?? []].some(text => text.toUpperCase().includes(searchText.value))).slice(0, 40)])])
+const articles = computed(() => [...new Set(chosenCauses.value.map(one => one.article).filter(Boolean))].join('；'))
 const says = computed(() => question.value.says ?? { part: 'other' as const, yes: null, no: null, value: null })
-const say = (change: Partial<Schemas['FormSentences']>) => { question.value.says = { ...says.value, ...change } }
+const updateSays = (change: Partial<Schemas['FormSentences']>) => { question.value.says = { ...says.value, ...change } }
 const sentences = computed(() => ([['yes', '答为是'], ['no', '答为否'], ['value', '语句（{} 处写入答案）']] as const)
   .filter(([key]) => says.value[key] || (key === 'value') !== yesOrNo.value))
 </script>
 
 <template>
-  <FormField v-if="judged || question.findingWhen" field="findingWhen" label="何时算发现问题" hint="发现问题的，现场须写明所见。">
-    <el-radio-group v-if="yesOrNo && bad" :model-value="bad" aria-label="何时算发现问题" @update:model-value="findOn">
+  <FormField v-if="isJudgeable || question.findingWhen" field="findingWhen" label="何时算发现问题" hint="发现问题的，现场须写明所见。">
+    <el-radio-group v-if="yesOrNo && findingAnswer" :model-value="findingAnswer" aria-label="何时算发现问题" @update:model-value="setFindingAnswer">
       <el-radio value="no">答为否</el-radio><el-radio value="yes">答为是</el-radio><el-radio value="never">都不算，只作记录</el-radio>
     </el-radio-group>
     <ConditionPicker v-else v-model="question.findingWhen" label="何时算发现问题" :offered="[question]" :items="items" :own="question" />
-    <el-checkbox v-if="finds" v-model="question.evidenceOnNo">发现问题时必须拍照或录像</el-checkbox>
+    <el-checkbox v-if="canBeFinding" v-model="question.evidenceOnNo">发现问题时必须拍照或录像</el-checkbox>
   </FormField>
-  <FormField v-if="finds || question.facts?.length" field="facts" label="发现问题时可选的情况"
+  <FormField v-if="canBeFinding || question.facts?.length" field="facts" label="发现问题时可选的情况"
     hint="每种情况写一句确定的事实，要能接在“你（单位）”后面。现场填写的空写成 {位置}。没有合适的，检查人员自己写。">
     <div v-for="(fact, at) in question.facts" :key="at" class="fact">
       <el-input v-model="fact.label" :aria-label="`情况 ${at + 1} 的简称`" placeholder="如：露天堆放" maxlength="20" />
@@ -55,10 +55,10 @@ const sentences = computed(() => ([['yes', '答为是'], ['no', '答为否'], ['
     </div>
     <p><button type="button" class="as-link" @click="question.facts = [...question.facts ?? [], { label: '', sentence: '' }]">添加情况</button></p>
   </FormField>
-  <FormField v-if="finds || question.violationCodes.length" v-slot="{ id }" field="violationCodes" label="可能涉及的案由">
-    <el-select :id="id" v-model="question.violationCodes" multiple filterable :filter-method="(text: string) => { typed = text.trim().toUpperCase() }"
-      placeholder="输入几个字或者俗称查找" @visible-change="typed = ''">
-      <el-option v-for="one in offered" :key="one.code" :value="one.code" :label="`${one.code} ${one.name}`" />
+  <FormField v-if="canBeFinding || question.violationCodes.length" v-slot="{ id }" field="violationCodes" label="可能涉及的案由">
+    <el-select :id="id" v-model="question.violationCodes" multiple filterable :filter-method="(text: string) => { searchText = text.trim().toUpperCase() }"
+      placeholder="输入几个字或者俗称查找" @visible-change="searchText = ''">
+      <el-option v-for="one in causeOptions" :key="one.code" :value="one.code" :label="`${one.code} ${one.name}`" />
     </el-select>
   </FormField>
   <FormField v-slot="{ id }" field="article" label="依据的条文">
@@ -76,12 +76,12 @@ const sentences = computed(() => ([['yes', '答为是'], ['no', '答为否'], ['
         </el-checkbox-group>
       </FormField>
       <FormField v-for="[key, label] in sentences" :key="key" v-slot="{ id }" :field="key" :label="label"
-        :hint="yesOrNo && finds ? '检查人员点选后才写入笔录。' : undefined">
+        :hint="yesOrNo && canBeFinding ? '检查人员点选后才写入笔录。' : undefined">
         <el-input :id="id" :model-value="says[key] ?? ''" type="textarea" autosize placeholder="只写事实。不填的，笔录照录问题和答案"
-          @update:model-value="text => say({ ...says, [key]: text || null })" />
+          @update:model-value="text => updateSays({ ...says, [key]: text || null })" />
       </FormField>
       <FormField v-slot="{ id }" field="part" label="写入笔录的哪一部分">
-        <el-select :id="id" :model-value="says.part" @update:model-value="(part: keyof typeof parts) => say({ part })">
+        <el-select :id="id" :model-value="says.part" @update:model-value="(part: keyof typeof parts) => updateSays({ part })">
           <el-option v-for="(word, key) in parts" :key="key" :value="key" :label="word" />
         </el-select>
       </FormField>

@@ -6,32 +6,32 @@ import QuestionRow from '@/field/visit/QuestionRow.vue'
 import { asked, grouped, type Asked, type FormAnswer, type FormDefinition } from '@/ui/answers'
 import { nothingFound, nothingFoundText, openChecks, type Change } from '@/ui/findings'
 
-/** The draft as the phone asks it, with the phone's own controls and rules. What is answered here is kept nowhere. */
+/** Previews the draft as on the phone, with the phone's own controls and rules. The answers given here are not stored. */
 const props = defineProps<{ form: FormDefinition, open?: string }>()
 const answers = ref<FormAnswer[]>([])
-const all = computed(() => asked(props.form, answers.value))
-const shown = ref(props.open)
-watch(() => props.open, id => { shown.value = id })
-const groups = computed(() => grouped(all.value))
-const isShown = ({ question }: Asked) => [shown.value, `${shown.value}~1`].includes(question.id)
-const at = computed(() => shown.value ? groups.value.findIndex(some => some.some(isShown)) : 0)
-const group = computed(() => groups.value[at.value])
-const lacks = ({ question, answer }: Asked) => answer?.answer ? lacksOfAnswer(question, answer, false, all.value) : []
+const askedItems = computed(() => asked(props.form, answers.value))
+const shownId = ref(props.open)
+watch(() => props.open, id => { shownId.value = id })
+const groups = computed(() => grouped(askedItems.value))
+const isShown = ({ question }: Asked) => [shownId.value, `${shownId.value}~1`].includes(question.id)
+const groupIndex = computed(() => shownId.value ? groups.value.findIndex(some => some.some(isShown)) : 0)
+const group = computed(() => groups.value[groupIndex.value])
+const lacks = ({ question, answer }: Asked) => answer?.answer ? lacksOfAnswer(question, answer, false, askedItems.value) : []
 
-function change(itemId: string, made: Change) {
+function change(itemId: string, update: Change) {
   const before = answers.value.find(each => each.itemId === itemId) ?? { itemId, answer: '', note: '' }
-  answers.value = [...answers.value.filter(each => each !== before), { ...before, ...made(before) }]
+  answers.value = [...answers.value.filter(each => each !== before), { ...before, ...update(before) }]
   return Promise.resolve()
 }
 
-const step = (by: number) => { shown.value = groups.value[at.value + by]?.[0]?.question.id }
+const moveGroup = (by: number) => { shownId.value = groups.value[groupIndex.value + by]?.[0]?.question.id }
 
-function goOn() {
+function finishGroup() {
   for (const { question } of openChecks(group.value ?? [])) void change(question.id, nothingFound(question))
-  if (openChecks(group.value ?? []).length === 0) step(1)
+  if (openChecks(group.value ?? []).length === 0) moveGroup(1)
 }
 
-// The phone's styles hold inside a shadow root alone, and the console's do not reach into it.
+// A shadow root confines the phone's styles and keeps the console's styles out.
 const [frame, screen] = [ref<HTMLElement>(), shallowRef<HTMLElement>()]
 onMounted(() => {
   const [root, sheet] = [frame.value!.attachShadow({ mode: 'open' }), new CSSStyleSheet()]
@@ -45,14 +45,15 @@ onMounted(() => {
   <aside class="preview" aria-label="手机预览">
     <p class="title">
       <b>手机预览</b><span class="hint">可以试答，不会保存</span>
-      <button type="button" class="as-link" @click="answers = []; shown = undefined">从头试答</button>
+      <button type="button" class="as-link" @click="answers = []; shownId = undefined">从头试答</button>
     </p>
     <div ref="frame" class="phone" />
     <Teleport v-if="screen" :to="screen">
       <div v-if="group">
-        <p class="row"><b class="grow">{{ group[0]!.question.group || '检查清单' }}</b><span class="hint">第 {{ at + 1 }} 组，共 {{ groups.length }} 组</span></p>
+        <p class="row"><b class="grow">{{ group[0]!.question.group || '检查清单' }}</b><span
+          class="hint">第 {{ groupIndex + 1 }} 组，共 {{ groups.length }} 组</span></p>
         <QuestionRow v-for="one in group" :key="one.question.id + one.question.answerType" :question="one.question" :given="one.answer" :lacks="lacks(one)"
-          :change="made => change(one.question.id, made)" @open="shown = one.question.id">
+          :change="made => change(one.question.id, made)" @open="shownId = one.question.id">
           <template v-if="one.question.answerType === 'photo'" #beside><button type="button" class="button" disabled>拍照</button></template>
           <template v-if="isShown(one)">
             <p v-if="one.question.how" class="hint">{{ one.question.how }}</p>
@@ -61,15 +62,15 @@ onMounted(() => {
           </template>
         </QuestionRow>
         <div class="pad">
-          <button type="button" class="button filled" @click="goOn">
-            {{ openChecks(group).length ? nothingFoundText(group) : at + 1 < groups.length ? '下一组' : '答完了' }}
+          <button type="button" class="button filled" @click="finishGroup">
+            {{ openChecks(group).length ? nothingFoundText(group) : groupIndex + 1 < groups.length ? '下一组' : '答完了' }}
           </button>
-          <button v-if="at > 0" type="button" class="plain" @click="step(-1)">上一组</button>
+          <button v-if="groupIndex > 0" type="button" class="plain" @click="moveGroup(-1)">上一组</button>
         </div>
       </div>
       <div v-else class="pad">
-        <p class="note">{{ all.length ? '按现在试答的内容，这一题不用答。请先答它前面的题。' : '添加问题后，在这里看手机上的样子。' }}</p>
-        <button v-if="all.length" type="button" class="button" @click="shown = undefined">到第 1 组</button>
+        <p class="note">{{ askedItems.length ? '按现在试答的内容，这一题不用答。请先答它前面的题。' : '添加问题后，在这里看手机上的样子。' }}</p>
+        <button v-if="askedItems.length" type="button" class="button" @click="shownId = undefined">到第 1 组</button>
       </div>
     </Teleport>
   </aside>

@@ -9,7 +9,7 @@ import { retype, shift } from './draft'
 import FindingEdit from './FindingEdit.vue'
 import { kinds } from './wording'
 
-/** One question of a draft: what is asked, when, and which answers will do. */
+/** Edits one question of a draft: its text, when it is asked, and which answers are valid. */
 const props = defineProps<{
   /** All questions in their order, each with the repeat that it belongs to. */
   items: readonly FormQuestion[]
@@ -20,24 +20,24 @@ const emit = defineEmits<{ reworded: [was: string, is: string] }>()
 const question = defineModel<FormQuestion>({ required: true })
 
 const kind = computed(() => question.value.answerType)
-const answered = computed(() => !['photo', 'note', 'repeat'].includes(kind.value))
-const earlier = computed(() => {
+const takesAnswer = computed(() => !['photo', 'note', 'repeat'].includes(kind.value))
+const earlierItems = computed(() => {
   const at = props.items.findIndex(one => one.id === question.value.id)
   return props.items.slice(0, at).filter(one => !['photo', 'note'].includes(one.answerType) && (!one.repeat || one.repeat === props.items[at]!.repeat))
 })
 const range = computed(() => question.value.range ?? { least: null, most: null, whole: false })
-const bound = (change: Partial<Schemas['FormRange']>) => { question.value.range = { ...range.value, ...change } }
+const updateRange = (change: Partial<Schemas['FormRange']>) => { question.value.range = { ...range.value, ...change } }
 
-function measure(code: string | undefined) {
+function setFactor(code: string | undefined) {
   question.value.factor = code || null
   if (code) question.value.unit = props.factors.find(one => one.code === code)?.unit || '无量纲'
 }
 
-let wording = ''
-const begin = (choice: string) => { wording = choice }
+let oldWording = ''
+const rememberWording = (choice: string) => { oldWording = choice }
 function reword(choice: string) {
-  emit('reworded', wording, choice)
-  wording = choice
+  emit('reworded', oldWording, choice)
+  oldWording = choice
 }
 </script>
 
@@ -58,7 +58,8 @@ function reword(choice: string) {
   </div>
   <FormField v-if="kind === 'choice' || kind === 'several'" field="choices" label="选项" required>
     <div v-for="(choice, at) in question.choices" :key="at" class="choice">
-      <el-input :model-value="choice" :aria-label="`选项 ${at + 1}`" @update:model-value="text => { question.choices[at] = text }" @focus="begin(choice)"
+      <el-input :model-value="choice" :aria-label="`选项 ${at + 1}`" @update:model-value="text => { question.choices[at] = text }"
+        @focus="rememberWording(choice)"
         @change="reword" />
       <button type="button" class="as-link" @click="shift(question.choices, at, -1)">上移</button>
       <button type="button" class="as-link" @click="question.choices.splice(at, 1)">删除</button>
@@ -68,18 +69,18 @@ function reword(choice: string) {
   <div v-if="kind === 'number'" class="row">
     <FormField v-for="[side, label] in ([['least', '最小值'], ['most', '最大值']] as const)" :key="side" v-slot="{ id }" :field="side" :label="label" class="grow">
       <el-input-number :id="id" :model-value="range[side] ?? undefined" :controls="false" placeholder="不限" class="full"
-        @update:model-value="value => bound({ ...range, [side]: value ?? null })" />
+        @update:model-value="value => updateRange({ ...range, [side]: value ?? null })" />
     </FormField>
     <FormField v-slot="{ id }" field="unit" label="单位" class="grow">
       <el-input :id="id" :model-value="question.unit ?? ''" @update:model-value="text => { question.unit = text || null }" />
     </FormField>
-    <el-checkbox :model-value="range.whole" @update:model-value="whole => bound({ whole: whole === true })">只填整数</el-checkbox>
+    <el-checkbox :model-value="range.whole" @update:model-value="whole => updateRange({ whole: whole === true })">只填整数</el-checkbox>
   </div>
   <FormField field="askedWhen" label="何时才问" :hint="question.askedWhen ? undefined : '没有条件，总是问。'">
-    <ConditionPicker v-model="question.askedWhen" label="何时才问" :offered="earlier" :items="items" :own="question" />
+    <ConditionPicker v-model="question.askedWhen" label="何时才问" :offered="earlierItems" :items="items" :own="question" />
   </FormField>
   <FindingEdit v-model="question" :items="items" :causes="causes" />
-  <details v-if="answered || question.factor || question.constraint || question.default"
+  <details v-if="takesAnswer || question.factor || question.constraint || question.default"
     :open="!!(question.factor || question.constraint || question.constraintMessage || question.default)">
     <summary>常用答案和对答案的要求</summary>
     <div class="more">
@@ -92,13 +93,13 @@ function reword(choice: string) {
           @update:model-value="text => { question.default = text }" />
       </FormField>
       <FormField field="constraint" label="对答案的要求" hint="不符合的答案不能封存。">
-        <ConditionPicker v-model="question.constraint" label="对答案的要求" :offered="[...earlier, question]" :items="items" :own="question" />
+        <ConditionPicker v-model="question.constraint" label="对答案的要求" :offered="[...earlierItems, question]" :items="items" :own="question" />
       </FormField>
       <FormField v-if="question.constraint || question.range" v-slot="{ id }" field="constraintMessage" label="不符合时的提示">
         <el-input :id="id" :model-value="question.constraintMessage ?? ''" @update:model-value="text => { question.constraintMessage = text || undefined }" />
       </FormField>
       <FormField v-if="kind === 'number' || question.factor" v-slot="{ id }" field="factor" label="对照哪个因子的限值" hint="手机会把读数与排放口的限值和自动监测值比较。">
-        <el-select :id="id" :model-value="question.factor ?? undefined" filterable clearable placeholder="不对照" @update:model-value="measure">
+        <el-select :id="id" :model-value="question.factor ?? undefined" filterable clearable placeholder="不对照" @update:model-value="setFactor">
           <el-option v-for="one in factors" :key="one.code" :value="one.code" :label="`${one.name}（${one.code}）`" />
         </el-select>
       </FormField>

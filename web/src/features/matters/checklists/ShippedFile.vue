@@ -12,18 +12,18 @@ import ChecklistQuestions from './ChecklistQuestions.vue'
 
 /** A checklist that came with the program, as it is in force today. */
 const id = String(useRoute().params.id)
-const all = useLoad(() => get('/api/shipped-checklists'))
-const head = computed(() => all.data.value?.find(one => one.id === id))
+const shippedList = useLoad(() => get('/api/shipped-checklists'))
+const head = computed(() => shippedList.data.value?.find(one => one.id === id))
 const content = useLoad(() => get(`/api/shipped-checklists/${id}/questions`))
 usePage(() => content.data.value?.form.title)
-const save = () => perform(() => download(`/api/shipped-checklists/${id}/xlsform`), '已下载')
+const downloadForm = () => perform(() => download(`/api/shipped-checklists/${id}/xlsform`), '已下载')
 </script>
 
 <template>
   <LoadState :load="content">
     <template #default="{ data }">
       <DetailPage :title="data.form.title" :subtitle="`${id} 第 ${data.form.version} 版`" :sections="[{ key: 'questions', title: '检查项和写入笔录的语句' }]">
-        <template #head><BeginButtons :copy-of="id" revisable /><el-button @click="save">下载表格（XLSForm）</el-button></template>
+        <template #head><BeginButtons :copy-of="id" revisable /><el-button @click="downloadForm">下载表格（XLSForm）</el-button></template>
         <template #section-questions>
           <p v-if="head" class="hint">{{ head.document }}。自 {{ head.firstDay }} 起适用于：{{ head.industries || '各行业的企业自查' }}。</p>
           <ChecklistQuestions :content="data" />

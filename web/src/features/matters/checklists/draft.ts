@@ -1,6 +1,6 @@
 import { chosen, conditionOf, type FormDefinition, type FormQuestion } from '@/ui/answers'
 
-/** Questions under one heading. Where the first is a repeat, the others are asked for each of its entries. */
+/** The questions under one heading. If the first question is a repeat, the others are asked for each of its entries. */
 export interface Section { title: string, items: FormQuestion[] }
 
 /** A checklist as the editor holds it. */
@@ -28,11 +28,11 @@ export const itemsOf = (draft: Draft) => draft.sections.flatMap(section => secti
 
 const testsOf = (question: FormQuestion) => [question.askedWhen, question.constraint, question.findingWhen].flatMap(one => one?.anyOf.flat() ?? [])
 
-/** A new question. Its id is none that a condition still names, so that it does not take the place of one that was removed. */
+/** Creates a question. Its id avoids every id that a condition still names, so that it does not take the place of a removed question. */
 export function newQuestion(draft: Draft, question = '', answerType: FormQuestion['answerType'] = 'yes_no_na'): FormQuestion {
-  const taken = new Set(itemsOf(draft).flatMap(one => [one.id, ...testsOf(one).flatMap(test => [test.item, test.other])]))
+  const usedIds = new Set(itemsOf(draft).flatMap(one => [one.id, ...testsOf(one).flatMap(test => [test.item, test.other])]))
   let number = itemsOf(draft).length + 1
-  while (taken.has(`q${number}`)) number++
+  while (usedIds.has(`q${number}`)) number++
   return {
     id: `q${number}`, group: '', question, how: '', evidence: [], answerType, violationCodes: [], evidenceOnNo: false, key: true,
     choices: [], unit: null, article: null, shownWhen: null, says: null, factor: null, sameAs: null,
@@ -45,22 +45,22 @@ export function copyOf(draft: Draft, question: FormQuestion): FormQuestion {
   return copy
 }
 
-/** The questions whose conditions look at one. */
+/** The questions whose conditions refer to the given question. */
 export const dependents = (draft: Draft, id: string) =>
   itemsOf(draft).filter(one => one.id !== id && testsOf(one).some(test => test.item === id || test.other === id))
 
-/** Gives a question another kind, and drops what only made sense of the old one. */
+/** Changes the answer type of a question, and clears the settings that applied only to the old type. */
 export function retype(question: FormQuestion, answerType: FormQuestion['answerType']) {
-  const listed = answerType === 'choice' || answerType === 'several'
+  const hasChoices = answerType === 'choice' || answerType === 'several'
   const keepsSentences = answerType !== 'note' && (answerType === 'yes_no_na') === (question.answerType === 'yes_no_na')
   Object.assign(question, {
-    answerType, choices: listed ? question.choices.length ? question.choices : ['', ''] : [], key: question.key && answerType !== 'note',
+    answerType, choices: hasChoices ? question.choices.length ? question.choices : ['', ''] : [], key: question.key && answerType !== 'note',
     says: keepsSentences ? question.says : null, unit: null, factor: null, facts: undefined,
     range: undefined, constraint: undefined, constraintMessage: undefined, default: undefined, findingWhen: undefined,
   } satisfies Partial<FormQuestion>)
 }
 
-/** A choice was reworded: the conditions and the usual answer that name it follow. */
+/** After a choice is reworded, updates the conditions and the usual answer that name it. */
 export function reworded(draft: Draft, question: FormQuestion, was: string, is: string) {
   if (!was || question.choices.includes(was)) return
   for (const test of itemsOf(draft).flatMap(testsOf)) if (test.item === question.id && test.value === was && !test.counted) test.value = is

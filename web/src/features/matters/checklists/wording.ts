@@ -8,12 +8,12 @@ export const kinds: Record<FormQuestion['answerType'], string> = {
 type Comparing = Pick<FormTest, 'comparison' | 'negated'>
 const ordered = ['less', 'atMost', 'greater', 'atLeast'] as const
 
-/** The comparisons that make sense of a question. */
+/** The comparisons that apply to a question. */
 export function comparisons(question: FormQuestion): Comparing[] {
-  const both = (comparison: FormTest['comparison']) => [{ comparison, negated: false }, { comparison, negated: true }]
-  const sized = isTime(question) || ['number', 'repeat'].includes(question.answerType)
-  const orders = sized ? ordered.map(comparison => ({ comparison, negated: false })) : []
-  return [...orders, ...question.answerType === 'position' ? [] : both('equal'), ...both('answered')]
+  const withNegation = (comparison: FormTest['comparison']) => [{ comparison, negated: false }, { comparison, negated: true }]
+  const isOrderable = isTime(question) || ['number', 'repeat'].includes(question.answerType)
+  const orders = isOrderable ? ordered.map(comparison => ({ comparison, negated: false })) : []
+  return [...orders, ...question.answerType === 'position' ? [] : withNegation('equal'), ...withNegation('answered')]
 }
 
 export function comparisonText({ comparison, negated, counted }: Comparing & { counted?: boolean }, question: FormQuestion) {
@@ -25,7 +25,7 @@ export function comparisonText({ comparison, negated, counted }: Comparing & { c
   return what + (negated ? `并非${word}` : word)
 }
 
-/** A condition as a sentence. `own` is the question that has it. */
+/** Describes a condition as a sentence. `own` is the question to which the condition belongs. */
 export function conditionText({ anyOf }: FormCondition, items: readonly FormQuestion[], own?: FormQuestion) {
   const name = (id: string) => id === own?.id ? '答案' : `第 ${items.findIndex(one => one.id === id) + 1} 题`
   function testText(test: FormTest) {

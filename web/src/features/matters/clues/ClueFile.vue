@@ -34,15 +34,15 @@ const id = page.param('id')
 const load = useLoad(() => get(`/api/clues/${id}`))
 useLiveFor(load, ['clues', 'tasks'], () => void load.reload())
 
-const acting = ref('')
+const openAct = ref('')
 const session = useSession()
-const official = session.may('readClues')
-const assisting = ref(false)
+const mayReadClues = session.may('readClues')
+const isAssistOpen = ref(false)
 const acts = computed(() => actionButtons(load.data.value?.next, { verify: { primary: true }, openCase: { primary: true } }))
 
-function press(key: string) {
+function onAction(key: string) {
   if (key === 'openCase') void router.push(`/clues/${id}/case`)
-  else acting.value = key
+  else openAct.value = key
 }
 </script>
 
@@ -51,18 +51,19 @@ function press(key: string) {
     <template #default="{ data }">
       <DetailPage :title="`线索 ${data.number}`" :subtitle="`${data.target} · ${data.divisionName}`" :state="clueStates[data.state]"
         :due="data.filingDue ?? null" :since="data.filingFrom" :done="!data.running"
-        :provisional="data.filingProvisional" :due-why="() => get(`/api/clues/${id}/filing-clock`)" :acts="acts" :time-line="historyOf(data.steps)" @act="press"
+        :provisional="data.filingProvisional" :due-why="() => get(`/api/clues/${id}/filing-clock`)" :acts="acts" :time-line="historyOf(data.steps)"
+        @act="onAction"
         :sections="[
           { key: 'facts', title: '线索登记' },
           { key: 'review', title: '初核与答复' },
-          ...official ? [
+          ...mayReadClues ? [
             { key: 'tasks', title: '任务', count: data.tasks.length },
             { key: 'records', title: '检查笔录', count: data.inspections.length },
             { key: 'thread', title: '同一事项的线索', count: data.thread.length }
           ] : []
         ]">
         <template #acts>
-          <el-button v-if="session.may('handleTasks') && (!data.filingDone || data.state === 'filed')" @click="assisting = true">请求协查</el-button>
+          <el-button v-if="session.may('handleTasks') && (!data.filingDone || data.state === 'filed')" @click="isAssistOpen = true">请求协查</el-button>
           <el-button v-if="data.next.some(next => next.act === 'openCase' && !next.blocked)" @click="router.push(`/clues/${id}/spot-penalty`)">当场处罚</el-button>
         </template>
         <template #section-facts>
@@ -82,7 +83,7 @@ function press(key: string) {
             <el-descriptions-item label="线索来源">{{ data.source }}</el-descriptions-item>
             <el-descriptions-item label="发现时间"><DateTimeText :value="data.foundAt" /></el-descriptions-item>
             <el-descriptions-item label="被反映对象">
-              <RouterLink v-if="data.enterpriseId && official" :to="`/sources/${data.enterpriseId}`">{{ plainText(data.target) }}</RouterLink>
+              <RouterLink v-if="data.enterpriseId && mayReadClues" :to="`/sources/${data.enterpriseId}`">{{ plainText(data.target) }}</RouterLink>
               <template v-else>{{ plainText(data.target) }}</template>
             </el-descriptions-item>
             <el-descriptions-item label="排放口">{{ data.outletName ?? '未指明' }}</el-descriptions-item>
@@ -112,7 +113,7 @@ function press(key: string) {
             <el-descriptions-item label="承办机构">{{ data.handlerName ?? '未指定' }}</el-descriptions-item>
           </el-descriptions>
           <OutletVideo v-if="data.outletId" :outlet="data.outletId" :from="data.factFrom" :until="data.factTo" />
-          <ClueHits v-if="official" :id="id" />
+          <ClueHits v-if="mayReadClues" :id="id" />
           <ul v-if="data.files.length" class="files">
             <li v-for="file in data.files" :key="file.id">
               <a :href="`/api/files/${file.id}`" target="_blank">{{ plainText(file.name) }}</a> <span class="hint">{{ sizeText(file.size) }}</span>
@@ -178,9 +179,9 @@ function press(key: string) {
           </ul>
         </template>
       </DetailPage>
-      <RequestForm v-model:open="assisting" path="/api/assist-requests" title="请求协助调查" verb="发出协助调查函" next="证据连同取证经过交回后，由您核对接收。"
+      <RequestForm v-model:open="isAssistOpen" path="/api/assist-requests" title="请求协助调查" verb="发出协助调查函" next="证据连同取证经过交回后，由您核对接收。"
         :given="{ dueOn: today(15) }" :along="{ clueId: id }" @done="made => router.push(`/assist-requests/${(made as { id: string }).id}`)" />
-      <ClueActs v-model="acting" :clue="data" @done="load.reload()" />
+      <ClueActs v-model="openAct" :clue="data" @done="load.reload()" />
     </template>
   </LoadState>
 </template>

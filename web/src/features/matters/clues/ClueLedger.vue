@@ -9,13 +9,13 @@ import { usualDays } from '@/ui/periods'
 import { useLoad } from '@/ui/useLoad'
 import { today } from '@/ui/format'
 
-/** What each source of clues is worth: found, nothing, open, and the visits it cost. */
+/** The yield of each source of clues: how many were confirmed, unfounded or still open, and how many visits they cost. */
 const divisions = useDivisions()
 const from = ref<string | undefined>(usualDays().from)
 const to = ref<string | undefined>(today())
 const load = useLoad(() => get('/api/clues/ledger', { from: from.value, to: to.value, division: divisions.scope.division }))
 watch([from, to, () => divisions.scope.division], () => void load.reload())
-const most = computed(() => Math.max(1, ...load.data.value?.map(row => row.clues) ?? []))
+const maxClues = computed(() => Math.max(1, ...load.data.value?.map(row => row.clues) ?? []))
 const parts = [['found', '查实'], ['none', '查无'], ['open', '在查'], ['aside', '排除或移送']] as const
 </script>
 
@@ -32,7 +32,7 @@ const parts = [['found', '查实'], ['none', '查无'], ['open', '在查'], ['as
             <tbody><tr v-for="row in data" :key="row.name">
               <td>{{ row.name }}</td>
               <td><span class="bar" role="img" :aria-label="parts.map(([key, word]) => `${word} ${row[key]} 件`).join('，')"
-                :style="{ width: `${row.clues / most * 100}%` }">
+                :style="{ width: `${row.clues / maxClues * 100}%` }">
                 <i v-for="[key] in parts" :key="key" :class="key" :style="{ flexGrow: row[key] }" /></span></td>
               <td>{{ row.clues }}</td>
               <td>{{ row.found + row.none ? `${Math.round(row.found / (row.found + row.none) * 100)}%` : '未知' }}</td>

@@ -10,7 +10,7 @@ import ClueCard from './ClueCard.vue'
 const router = useRouter()
 const session = useSession()
 const sources = useLoad(() => get('/api/clues/sources'))
-// The name stands in the first column already.
+// Strips the target's name from the start of the text, because the first column already shows it.
 const matterOf = ({ content, target }: RowOf<'/api/clues'>) => (content.startsWith(target) ? content.slice(target.length).replace(/^[\s：，的]+/, '') : content)
 </script>
 

@@ -5,37 +5,37 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { plainText } from '@/ui/format'
 
-/** 查看举报人 of a complaint or clue: asks for the purpose, then shows who he is and the texts as they came. */
+/** 查看举报人 of a complaint or clue: asks for the purpose, then shows the informant's identity and the original texts. */
 const props = defineProps<{ id: string, of: 'complaints' | 'clues', files?: { id: string, name: string }[] }>()
-const asking = ref(false)
+const isDialogOpen = ref(false)
 const purpose = ref({ reason: '' })
 const version = ref(0)
-const seen = shallowRef<{ name?: string, phone?: string, words: { label: string, text: string }[] }>()
-async function ask() {
+const informant = shallowRef<{ name?: string, phone?: string, words: { label: string, text: string }[] }>()
+async function openDialog() {
   version.value = (props.of === 'clues' ? await get(`/api/clues/${props.id}`) : await get(`/api/complaints/${props.id}`)).version
-  ;[purpose.value, asking.value] = [{ reason: '' }, true]
+  ;[purpose.value, isDialogOpen.value] = [{ reason: '' }, true]
 }
 async function reveal() {
   const body = { version: version.value, reason: purpose.value.reason }
-  seen.value = props.of === 'clues' ? await call('POST', `/api/clues/${props.id}/informant`, body)
+  informant.value = props.of === 'clues' ? await call('POST', `/api/clues/${props.id}/informant`, body)
     : await call('POST', `/api/complaints/${props.id}/informant`, body)
 }
 </script>
 
 <template>
   <div class="informant">
-    <el-button v-if="!seen" size="small" @click="ask">查看举报人</el-button>
+    <el-button v-if="!informant" size="small" @click="openDialog">查看举报人</el-button>
     <dl v-else class="seen">
-      <template v-if="seen.name || seen.phone">
-        <dt>举报人</dt><dd class="person">{{ plainText(seen.name ?? '') || '未留姓名' }}　{{ seen.phone || '未留电话' }}</dd>
+      <template v-if="informant.name || informant.phone">
+        <dt>举报人</dt><dd class="person">{{ plainText(informant.name ?? '') || '未留姓名' }}　{{ informant.phone || '未留电话' }}</dd>
       </template>
-      <template v-for="(one, at) in seen.words" :key="at"><dt>{{ plainText(one.label) }}</dt><dd>{{ plainText(one.text) }}</dd></template>
+      <template v-for="(one, at) in informant.words" :key="at"><dt>{{ plainText(one.label) }}</dt><dd>{{ plainText(one.text) }}</dd></template>
       <template v-if="files?.length">
         <dt>下载原件</dt>
         <dd><a v-for="file in files" :key="file.id" :href="`/api/${of}/${id}/originals/${file.id}`">{{ plainText(file.name) }}</a></dd>
       </template>
     </dl>
-    <ActionDialog v-model="purpose" v-model:open="asking" title="查看举报人" verb="查看" next="查看的时间、人员和用途记入办理记录。" :save="reveal">
+    <ActionDialog v-model="purpose" v-model:open="isDialogOpen" title="查看举报人" verb="查看" next="查看的时间、人员和用途记入办理记录。" :save="reveal">
       <FormField v-slot="{ id: field }" field="reason" label="用途" required>
         <el-input :id="field" v-model="purpose.reason" type="textarea" :rows="3" />
       </FormField>

@@ -19,18 +19,18 @@ const router = useRouter()
 const page = usePage()
 const divisions = useDivisions()
 const sources = useLoad(() => get('/api/clues/sources'))
-const fresh = () => ({
+const blankModel = () => ({
   sourceCode: '', sourceSubcode: '', foundAt: isoText(), enterpriseId: '', outletId: '', target: '', division: '', place: '', element: '',
   content: '', files: [] as StoredFile[], label: '',
 })
-const model = ref(fresh())
+const model = ref(blankModel())
 const labels = useLoad(async () => (useSession().may('readSources') ? get('/api/labels', { size: 200 }) : undefined))
 const firms = ref<RowOf<'/api/sources'>[]>([])
 const outlets = ref<Answer<'/api/sources/{id}'>['outlets']>([])
 const subcodes = computed(() => sources.data.value?.sources.find(one => one.code === model.value.sourceCode)?.subcodes ?? [])
-const counties = computed(() => flat(divisions.tree).filter(one => one.code.length === 6 && !one.code.endsWith('00')))
+const counties = computed(() => flattenTree(divisions.tree).filter(one => one.code.length === 6 && !one.code.endsWith('00')))
 
-function flat(tree: readonly Division[]): Division[] { return tree.flatMap(one => [one, ...flat(one.children ?? [])]) }
+function flattenTree(tree: readonly Division[]): Division[] { return tree.flatMap(one => [one, ...flattenTree(one.children ?? [])]) }
 
 async function findFirms(text: string) {
   if (text.trim()) firms.value = (await get('/api/sources', { q: text, size: 20 })).items
@@ -43,9 +43,9 @@ async function chooseFirm(id: string) {
 
 if (page.route.query.from === 'grid') Object.assign(model.value, { sourceCode: 'routine_inspection', sourceSubcode: 'grid' })
 
-// Whoever comes from the file of an enterprise need not look for it again.
-const known = page.route.query.enterprise
-if (typeof known === 'string') void get(`/api/sources/${known}`).then(firm => {
+// Preselects the enterprise if the user came from its file.
+const presetFirmId = page.route.query.enterprise
+if (typeof presetFirmId === 'string') void get(`/api/sources/${presetFirmId}`).then(firm => {
   firms.value = [firm as unknown as RowOf<'/api/sources'>]
   model.value.enterpriseId = firm.id
   outlets.value = firm.outlets

@@ -10,16 +10,16 @@ import MomentPicker from '@/ui/MomentPicker.vue'
 import { isoText } from '@/ui/format'
 import AttendeeFields from './AttendeeFields.vue'
 
-/** Begins a joint session and opens its record. Beside a task or an emergency it is about that. */
+/** Begins a joint session and opens its record. Placed beside a task or an emergency, the button links the session to that task or emergency. */
 const props = defineProps<{ about?: { taskId?: string, emergencyId?: string }, topic?: string, size?: 'small' }>()
 const [session, router] = [useSession(), useRouter()]
 
-// A minute back: this machine's clock may be ahead of the server's.
-const blank = () => ({
+// The default time is a minute ago, because this machine's clock may be ahead of the server's.
+const blankModel = () => ({
   topic: props.topic?.slice(0, 100) ?? '', heldAt: isoText(Date.now() - 60_000), place: '指挥中心', people: [] as string[], others: '',
   enterpriseId: null as string | null,
 })
-const model = ref(blank())
+const model = ref(blankModel())
 const open = ref(false)
 
 async function save() {
@@ -31,7 +31,7 @@ async function save() {
 
 <template>
   <template v-if="session.may('triageClues')">
-    <el-button :type="size ? 'default' : 'primary'" :size="size" @click="model = blank(); open = true">发起会商</el-button>
+    <el-button :type="size ? 'default' : 'primary'" :size="size" @click="model = blankModel(); open = true">发起会商</el-button>
     <ActionDialog v-model="model" v-model:open="open" title="发起会商" verb="开始记录" next="您是主持人；接着记录发言和议定事项。" :save="save"
       :check="now => ({ heldAt: now.heldAt ? [] : ['请选择时间。'] })">
       <FormField v-slot="{ id }" field="topic" label="议题" required><el-input :id="id" v-model="model.topic" maxlength="100" /></FormField>

@@ -6,18 +6,18 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import { sendPair, type Errand, type Pair } from './send'
 
-/** Free pairs that could go today. Sending issues papers, so the button asks once more. Sizes follow the text around it. */
+/** The free pairs of officers who could go today. Sending issues papers, so the button asks for confirmation. Sizes follow the surrounding text. */
 const props = defineProps<{ errand: Errand }>()
 const emit = defineEmits<{ /** Also after a refusal: the matter may have moved a step. */ tried: [sent: boolean] }>()
 
 const offers = useLoad(() => get('/api/command/pairs', { taskId: props.errand.taskId ?? undefined, enterpriseId: props.errand.enterpriseId ?? undefined }))
 watch(() => props.errand.version, () => offers.reload())
-const sure = ref('')
+const confirmingId = ref('')
 const busy = ref(false)
 const refusal = ref('')
 
 async function send(pair: Pair) {
-  if (sure.value !== pair.lead.personId) { sure.value = pair.lead.personId; return }
+  if (confirmingId.value !== pair.lead.personId) { confirmingId.value = pair.lead.personId; return }
   [busy.value, refusal.value] = [true, '']
   try {
     await sendPair(props.errand, pair)
@@ -25,7 +25,7 @@ async function send(pair: Pair) {
     const problem = asProblem(thrown)
     refusal.value = Object.values(problem.errors).flat()[0] ?? problem.message
   }
-  [busy.value, sure.value] = [false, '']
+  [busy.value, confirmingId.value] = [false, '']
   emit('tried', !refusal.value)
 }
 </script>
@@ -36,10 +36,10 @@ async function send(pair: Pair) {
     <div v-for="(pair, at) in offers.data.value?.slice(0, 2)" :key="pair.lead.personId" class="pair">
       <span>
         <b>{{ plainText(`${pair.lead.name}、${pair.second.name}`) }}</b>
-        <small>{{ sure === pair.lead.personId ? '今天去，签发检查审批表' : `${pair.unit}，${pair.free} 人可派` }}</small>
+        <small>{{ confirmingId === pair.lead.personId ? '今天去，签发检查审批表' : `${pair.unit}，${pair.free} 人可派` }}</small>
       </span>
-      <button type="button" :class="{ filled: sure ? sure === pair.lead.personId : at === 0 }" :disabled="busy" @click="send(pair)">
-        {{ sure === pair.lead.personId ? '确认派出' : '派给他们' }}
+      <button type="button" :class="{ filled: confirmingId ? confirmingId === pair.lead.personId : at === 0 }" :disabled="busy" @click="send(pair)">
+        {{ confirmingId === pair.lead.personId ? '确认派出' : '派给他们' }}
       </button>
     </div>
     <p v-if="offers.data.value?.length === 0" class="none">今天没有两名可派又符合条件的执法人员，请在任务里改期或另选。</p>

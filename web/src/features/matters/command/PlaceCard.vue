@@ -11,7 +11,7 @@ import { useLoad } from '@/ui/useLoad'
 import { dayText, plainText, shortNumber, unitText } from '@/ui/format'
 import ConveneButton from './ConveneButton.vue'
 
-/** What the office has of the place of a task: its values now, the task's papers, the last visits. */
+/** The office's information about the place of a task: its current values, the task's papers and the last visits. */
 const props = defineProps<{ taskId: string }>()
 
 const load = useLoad(async () => {

@@ -18,7 +18,7 @@ import { usePeople } from './people'
 
 type Session = EntityOf<`/api/joint-sessions/${string}`>
 
-/** One joint session: who said what, what was decided, and how each decision stands now. */
+/** One joint session: who said what, what was decided, and the current state of each decision. */
 const id = String(useRoute().params.id)
 const page = ref<{ reload: () => Promise<void> }>()
 const session = useSession()
@@ -27,16 +27,16 @@ const progress = useLoad(() => get(`/api/joint-sessions/${id}/progress`))
 useLive(['resolutions', 'tasks'], () => void progress.reload())
 
 const decisionsOf = (it: Session) => it.motions.map(motion => ({ ...motion, now: progress.data.value?.find(one => one.id === motion.id) }))
-const writes = (it: Session) => it.state === 'open' && session.may('triageClues')
+const mayWrite = (it: Session) => it.state === 'open' && session.may('triageClues')
 
-const seating = ref(false)
-const seats = ref({ version: 0, people: [] as string[], others: '' })
-function seat(_: string, { thing, version }: EntityDetails<Session>) {
-  seats.value = { version, people: thing.attendees.map(one => one.personId), others: thing.others ?? '' }
-  seating.value = true
+const isAttendeesOpen = ref(false)
+const attendance = ref({ version: 0, people: [] as string[], others: '' })
+function editAttendees(_: string, { thing, version }: EntityDetails<Session>) {
+  attendance.value = { version, people: thing.attendees.map(one => one.personId), others: thing.others ?? '' }
+  isAttendeesOpen.value = true
 }
 
-async function strike(line: { id: string, text: string }) {
+async function removeLine(line: { id: string, text: string }) {
   if (!await confirmAction(`删去“${plainText(line.text.slice(0, 40))}”？原话记入办理记录。`, '删去')) return
   await perform(async () => call('POST', `/api/joint-sessions/${id}/strike`, { version: (await get(`/api/joint-sessions/${id}`)).version, lineId: line.id }))
   await page.value?.reload()
@@ -49,7 +49,7 @@ async function strike(line: { id: string, text: string }) {
     :facts="it => [
       ['时间', minuteText(it.heldAt)], ['地点或方式', it.place], ['主持人', it.chair],
       ['参加人员', it.attendees.map(one => `${one.name}（${one.unit}）`).join('、')], ['其他单位', it.others],
-    ]" @act="seat">
+    ]" @act="editAttendees">
     <template #default="{ thing }">
       <p v-if="thing.aboutPath" class="about">涉及：<RouterLink :to="thing.aboutPath">{{ plainText(thing.about ?? '') }}</RouterLink></p>
       <h3>
@@ -73,7 +73,7 @@ async function strike(line: { id: string, text: string }) {
           <span v-if="one.now" class="stands">
             <StateTag v-bind="words.ResolutionState[one.now.state]" /><DeadlineTag v-if="one.now.state === 'open'" :due="one.now.dueOn" />
           </span>
-          <button v-else-if="writes(thing)" type="button" class="as-link" @click="strike(one)">删去</button>
+          <button v-else-if="mayWrite(thing)" type="button" class="as-link" @click="removeLine(one)">删去</button>
         </li>
       </ol>
       <h3>发言要点</h3>
@@ -82,14 +82,15 @@ async function strike(line: { id: string, text: string }) {
         <li v-for="one in thing.remarks" :key="one.id">
           <b class="speaker">{{ plainText(one.speaker) }}</b>
           <div>{{ plainText(one.text) }}</div>
-          <button v-if="writes(thing)" type="button" class="as-link" @click="strike(one)">删去</button>
+          <button v-if="mayWrite(thing)" type="button" class="as-link" @click="removeLine(one)">删去</button>
         </li>
       </ol>
     </template>
   </WorkflowPage>
-  <ActionDialog v-model="seats" v-model:open="seating" title="调整参加人员" verb="保存" :save="() => call('POST', `/api/joint-sessions/${id}/seat`, seats)"
+  <ActionDialog v-model="attendance" v-model:open="isAttendeesOpen" title="调整参加人员" verb="保存"
+    :save="() => call('POST', `/api/joint-sessions/${id}/seat`, attendance)"
     @done="page?.reload()">
-    <AttendeeFields v-model:people="seats.people" v-model:others="seats.others" />
+    <AttendeeFields v-model:people="attendance.people" v-model:others="attendance.others" />
   </ActionDialog>
 </template>
 

@@ -12,11 +12,11 @@ import PlaceCard from './PlaceCard.vue'
 
 /** The tasks that wait for a crew, and who is free for them. */
 defineProps<{ load: Load<Schemas['ReadBoardAnswer']> }>()
-const chosen = defineModel<string>({ required: true })
+const chosenId = defineModel<string>({ required: true })
 const emit = defineEmits<{ moved: [] }>()
 const session = useSession()
 
-function tried(sent: boolean) {
+function onSendTried(sent: boolean) {
   if (sent) showSuccess('已派发')
   emit('moved')
 }
@@ -28,8 +28,8 @@ function tried(sent: boolean) {
       <h2>待派任务 <small v-if="load.data.value" class="hint">{{ load.data.value.count }} 项</small></h2>
       <p v-if="load.problem.value" role="alert">{{ load.problem.value.title }}</p>
       <p v-if="load.data.value?.count === 0" class="hint">没有等着派人的任务。</p>
-      <section v-for="one in load.data.value?.tasks" :key="one.id" :class="{ chosen: one.id === chosen }">
-        <button type="button" :aria-expanded="one.id === chosen" @click="chosen = one.id === chosen ? '' : one.id">
+      <section v-for="one in load.data.value?.tasks" :key="one.id" :class="{ chosen: one.id === chosenId }">
+        <button type="button" :aria-expanded="one.id === chosenId" @click="chosenId = one.id === chosenId ? '' : one.id">
           <b>{{ plainText(one.target) }}</b>
           <span class="hint facts">{{ plainText(one.facts) }}</span>
           <span class="tags">
@@ -37,8 +37,8 @@ function tried(sent: boolean) {
             <DeadlineTag :due="one.stepDue" />
           </span>
         </button>
-        <div v-if="one.id === chosen" class="more">
-          <PairOffers v-if="session.may('dispatchTasks')" :errand="{ taskId: one.id, version: one.version }" @tried="tried" />
+        <div v-if="one.id === chosenId" class="more">
+          <PairOffers v-if="session.may('dispatchTasks')" :errand="{ taskId: one.id, version: one.version }" @tried="onSendTried" />
           <PlaceCard :task-id="one.id" />
           <RouterLink :to="`/tasks/${one.id}`">{{ one.number }} ›</RouterLink>
         </div>

@@ -3,7 +3,7 @@ import { get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import { useLoad } from '@/ui/useLoad'
 
-/** Who can take part in a session, and as a field of a form, who can be given a decision. */
+/** Loads the people who can take part in a session, and builds the form field for choosing the owner of a decision. */
 export function usePeople() {
   const load = useLoad(() => get('/api/joint-sessions/people'), useSession().may('triageClues'))
   const all = computed(() => load.data.value ?? [])

@@ -3,10 +3,10 @@ import type { Schemas } from '@/api/served'
 
 export type Pair = Schemas['OfferPairsPair']
 
-/** What a pair is sent for: a task in the version that was shown, or an alarm that has none yet. */
+/** The matter for which a pair is sent: a task in the version that was shown, or an alarm that has no task yet. */
 export type Errand = Partial<Pick<Schemas['Pressing'], 'taskId' | 'version' | 'clueId' | 'enterpriseId' | 'outletId' | 'element' | 'facts' | 'since'>>
 
-async function taskFor({ clueId, since, enterpriseId, outletId, element, facts }: Errand) {
+async function createTask({ clueId, since, enterpriseId, outletId, element, facts }: Errand) {
   const id = clueId ?? (await call('POST', '/api/clues', {
     sourceCode: 'auto_monitoring', sourceSubcode: null, foundAt: since!, enterpriseId: enterpriseId!, outletId: outletId ?? null,
     target: null, division: null, place: null, element: element ?? 'other', content: facts!, fileIds: null,
@@ -15,10 +15,10 @@ async function taskFor({ clueId, since, enterpriseId, outletId, element, facts }
   return (await call('POST', `/api/clues/${id}/verify`, { version, opinion: '警情没有处置，派人现场核查。', joinTaskId: null })).taskId
 }
 
-/** Takes the ordinary actions that are still due, each with its own checks and papers: clue, verification, triage, dispatch for today. Where one is refused,
- * the matter waits at that step, and the next try goes on from there. */
+/** Performs the ordinary actions that are still due, each with its own checks and papers: clue, verification, triage, dispatch for today. If an action is
+ * refused, the matter stays at that step, and the next attempt resumes there. */
 export async function sendPair(errand: Errand, pair: Pair) {
-  const id = errand.taskId ?? await taskFor(errand)
+  const id = errand.taskId ?? await createTask(errand)
   const task = await get(`/api/tasks/${id}`)
   let version = errand.version ?? task.version
   if (task.state === 'initiated') {

@@ -3,7 +3,7 @@ import type { Answer } from '@/api/served'
 import { words } from '@/api/words'
 import { dayText, plainText } from '@/ui/format'
 
-/** 复查 and 复核 of a reply, the same for the office and for whoever complained. */
+/** 复查 and 复核 of a reply, shown alike to the office and to the complainant. */
 defineProps<{ appeals: Answer<'/api/public/complaints/{code}'>['appeals'] }>()
 </script>
 

@@ -6,40 +6,40 @@ import { useAssistant } from '@/ui/assistant/useAssistant'
 import StateTag from '@/ui/StateTag.vue'
 import { plainText } from '@/ui/format'
 
-/** The assistant's choice of type, county and source. Nothing reaches the form until a person takes it over. */
+/** The assistant's suggestion of type, county and source. Nothing is written to the form until a person accepts it. */
 type Field = 'kind' | 'county' | 'source'
 const props = defineProps<{
-  /** The id of a stored complaint, or what is being typed. */
+  /** The id of a stored complaint, or the complaint that is being typed. */
   of: string | BodyOf<'post', '/api/complaints/suggestion'>
-  /** What the form holds now. */
+  /** The current values of the form. */
   chosen: Record<Field, string | null>
 }>()
 defineEmits<{ take: [field: Field, value: string, word: string] }>()
-const asking = useAssistant()
+const assistant = useAssistant()
 const suggestion = shallowRef<Answer<'/api/complaints/suggestion', 'post'>>()
 const labels = [['kind', '类别'], ['county', '区县'], ['source', '企业']] as const
 const rows = computed(() => labels.map(([field, label]) => ({ field, label, choice: suggestion.value?.[field] })))
 
-function forget() {
-  asking.cancel()
+function clearSuggestion() {
+  assistant.cancel()
   suggestion.value = undefined
 }
-watch(() => JSON.stringify(props.of), forget)
+watch(() => JSON.stringify(props.of), clearSuggestion)
 
-async function ask() {
-  forget()
+async function requestSuggestion() {
+  clearSuggestion()
   const { of } = props
-  suggestion.value = typeof of === 'string' ? await asking.ask(`/api/complaints/${of}/suggestion`) : await asking.ask('/api/complaints/suggestion', of)
+  suggestion.value = typeof of === 'string' ? await assistant.ask(`/api/complaints/${of}/suggestion`) : await assistant.ask('/api/complaints/suggestion', of)
 }
 </script>
 
 <template>
   <section class="suggestion" aria-label="智能助手的建议">
     <div class="line">
-      <el-button size="small" :disabled="asking.busy.value" @click="ask">请智能助手建议</el-button>
+      <el-button size="small" :disabled="assistant.busy.value" @click="requestSuggestion">请智能助手建议</el-button>
       <slot />
       <span v-if="suggestion" class="hint">由模型生成，可能有错，请对照来件核对。</span>
-      <AssistantProgress :asking="asking" />
+      <AssistantProgress :asking="assistant" />
     </div>
     <template v-if="suggestion">
       <p v-for="{ field, label, choice } in rows" :key="field" class="line">

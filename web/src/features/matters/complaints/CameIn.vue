@@ -14,7 +14,7 @@ import { dateText, dayText, plainText, shortText } from '@/ui/format'
 import { channelWord, codesGiven, type Beside, type Complaint, type Progress, type Proposal } from './complaint'
 import StepCard from './StepCard.vue'
 
-/** 来件: what was said and where, and what was said of that place before. Who said it is shown for a purpose only. */
+/** 来件: the complaint's text and place, and earlier complaints about that place. The informant is shown only after a purpose is stated. */
 const props = defineProps<{ one: Complaint, beside: Beside, progress: Progress, suspects?: Proposal['suspects'] }>()
 const session = useSession()
 const divisions = useDivisions()
@@ -23,8 +23,8 @@ const pin = computed<Place | undefined>(() => {
   return longitude === null || latitude === null ? undefined : [longitude, latitude]
 })
 const bases = useLoad(() => get('/api/base-maps'), Boolean(pin.value))
-const look = ref<string>()
-watch(() => pin.value?.join(','), at => { look.value = at && `${at},14` }, { immediate: true })
+const mapView = ref<string>()
+watch(() => pin.value?.join(','), at => { mapView.value = at && `${at},14` }, { immediate: true })
 const marks = computed(() => [
   ...pin.value ? [{ id: 'pin', lon: pin.value[0], lat: pin.value[1], label: '反映的位置', tone: 'blue' as const }] : [],
   ...(props.suspects ?? []).flatMap(({ id, name, longitude: lon, latitude: lat }, at) =>
@@ -38,9 +38,9 @@ const kind = computed(() => {
   const word = words.Nuisance[props.one.kind].word
   return ['其他', word].includes(props.progress.element) ? word : `${props.progress.element} · ${word}`
 })
-const alike = computed(() => props.beside.like.filter(other => !props.progress.earlier.some(one => one.id === other.id)))
-const sealed = computed(() => props.one.named || props.beside.sealed)
-const assistant = useAssistantOn()
+const similarComplaints = computed(() => props.beside.like.filter(other => !props.progress.earlier.some(one => one.id === other.id)))
+const isSealed = computed(() => props.one.named || props.beside.sealed)
+const isAssistantOn = useAssistantOn()
 async function noteSecrecy() {
   if (!await confirmAction(`举报人要求保密或者奖励的，记下后${props.one.number}不再发给智能助手，不能撤销。`, '记下')) return
   await perform(() => call('POST', `/api/complaints/${props.one.id}/secrecy`), '已记下，这件举报不再发给智能助手')
@@ -58,12 +58,12 @@ async function noteSecrecy() {
       <template v-if="codesGiven.has(one.id)">
         <dt>查询码</dt><dd><b class="code">{{ codesGiven.get(one.id) }}</b> <span class="hint">只显示这一次。举报人凭它在公开网站查进度</span></dd>
       </template>
-      <template v-if="sealed || !one.importedOn">
-        <dt>举报人</dt><dd>{{ sealed ? '已封存，查看须填用途并留记录' : '本系统没有登记姓名和电话；转来的工单请到来源平台查看' }}</dd>
+      <template v-if="isSealed || !one.importedOn">
+        <dt>举报人</dt><dd>{{ isSealed ? '已封存，查看须填用途并留记录' : '本系统没有登记姓名和电话；转来的工单请到来源平台查看' }}</dd>
       </template>
     </dl>
-    <LookAtInformant v-if="session.may('triageClues') && sealed" :id="one.id" of="complaints" :files="beside.files" class="look" />
-    <p v-if="assistant && session.may('triageClues')"><button type="button" class="as-link" @click="noteSecrecy">记下保密要求</button></p>
+    <LookAtInformant v-if="session.may('triageClues') && isSealed" :id="one.id" of="complaints" :files="beside.files" class="look" />
+    <p v-if="isAssistantOn && session.may('triageClues')"><button type="button" class="as-link" @click="noteSecrecy">记下保密要求</button></p>
     <template v-if="beside.files.length">
       <h3>照片和录像</h3>
       <div class="files">
@@ -74,7 +74,7 @@ async function noteSecrecy() {
       </div>
     </template>
     <p v-if="beside.filesRemovedAt" class="hint">不予受理后保留期满，举报人上传的照片和录像已于 {{ dateText(beside.filesRemovedAt) }} 删除。</p>
-    <RegionMap v-if="pin" v-model:look="look" class="map" :region="one.division.slice(0, 6)" label="反映的位置和周围 300 米" :marks="marks"
+    <RegionMap v-if="pin" v-model:look="mapView" class="map" :region="one.division.slice(0, 6)" label="反映的位置和周围 300 米" :marks="marks"
       :reach="[borderOf({ middle: pin, km: 0.3 })]" :base="bases.data.value?.[0]" />
     <div>
       <h3>这里以前的投诉 <small class="hint">本件之前的半年内{{ progress.earlier.length ? ` ${progress.earlier.length} 件` : '没有' }}</small></h3>
@@ -85,10 +85,10 @@ async function noteSecrecy() {
         </li>
       </ul>
     </div>
-    <div v-if="alike.length">
-      <h3>可能是同一事项 <small class="hint">另有 {{ alike.length }} 件</small></h3>
+    <div v-if="similarComplaints.length">
+      <h3>可能是同一事项 <small class="hint">另有 {{ similarComplaints.length }} 件</small></h3>
       <ul class="rows">
-        <li v-for="other in alike" :key="other.id">
+        <li v-for="other in similarComplaints" :key="other.id">
           <span>{{ dayText(other.receivedAt) }}</span>
           <RouterLink class="wide" :to="`/complaints/${other.id}`">{{ other.number }}{{ other.metres === null ? '' : `，相距 ${other.metres} 米` }}</RouterLink>
           <span class="end">{{ words.ComplaintState[other.state].word }}</span>

@@ -28,40 +28,41 @@ import ReplyCard from './ReplyCard.vue'
 import SentCard from './SentCard.vue'
 import StageBar from './StageBar.vue'
 
-/** One complaint from its arrival to its reply: four steps, of which the one that is due is framed and holds the one filled button. */
-const at = `/api/complaints/${String(useRoute().params.id)}` as const
+/** One complaint from its arrival to its reply, in four steps. The step that is due is framed and has the page's only primary button. */
+const complaintPath = `/api/complaints/${String(useRoute().params.id)}` as const
 const load = useLoad(async () => {
-  const [file, beside, progress] = await Promise.all([get(at), get(`${at}/beside`), get(`${at}/progress`)])
+  const [file, beside, progress] = await Promise.all([get(complaintPath), get(`${complaintPath}/beside`), get(`${complaintPath}/progress`)])
   return { ...file, thing: file.thing!, beside, progress }
 })
 usePage(() => load.data.value?.thing.number)
 useLive(['complaints', 'tasks', 'clues', 'problems', 'countersignatures'], () => void load.reload())
 const proposal = shallowRef<Proposal>()
-const withdrawn = ref(false)
+const isWithdrawn = ref(false)
 
 const next = computed(() => load.data.value?.next ?? [])
 const may = (act: string) => next.value.some(one => one.act === act && !one.blocked)
-const due = computed(() => (may('accept') || may('dispatch') ? 'dispatch' : may('reply') && load.data.value?.progress.draft ? 'reply' : undefined))
-// The other ways out of a step stand beside its button, all else in the head.
-const beside = computed(() => (may('accept') ? ['forward', 'return'] : due.value === 'reply' ? ['extendOuter'] : []))
-const inCard = computed(() => actionButtons(next.value.filter(one => beside.value.includes(one.act) && !one.blocked)))
-// Once officers are sent for this complaint alone, it is answered here.
-const kept = computed(() => Boolean(load.data.value?.progress.task) && !load.data.value?.progress.together.length)
-const inHead = computed(() => actionButtons(next.value.filter(({ act }) =>
-  !['accept', 'acceptDispatch', 'dispatch', 'reply', ...kept.value ? ['forward'] : []].includes(act) && !inCard.value.some(one => one.key === act))))
+const dueStep = computed(() => (may('accept') || may('dispatch') ? 'dispatch' : may('reply') && load.data.value?.progress.draft ? 'reply' : undefined))
+// A step's alternative actions are shown beside its button. All other actions are in the page header.
+const beside = computed(() => (may('accept') ? ['forward', 'return'] : dueStep.value === 'reply' ? ['extendOuter'] : []))
+const cardActions = computed(() => actionButtons(next.value.filter(one => beside.value.includes(one.act) && !one.blocked)))
+// Once officers are sent for this complaint alone, it must be answered here and cannot be forwarded.
+const isAnsweredHere = computed(() => Boolean(load.data.value?.progress.task) && !load.data.value?.progress.together.length)
+const headActions = computed(() => actionButtons(next.value.filter(({ act }) =>
+  !['accept', 'acceptDispatch', 'dispatch', 'reply', ...isAnsweredHere.value ? ['forward'] : []].includes(act)
+    && !cardActions.value.some(one => one.key === act))))
 
-const asked = shallowRef<NextAction>()
-const [filling, reasoning, showsSteps] = [ref(false), ref(false), ref(false)]
-const why = ref({ reason: '' })
-function press(key: string) {
-  asked.value = next.value.find(one => one.act === key)
-  if (asked.value?.asks === 'form') filling.value = true
-  else [why.value, reasoning.value] = [{ reason: '' }, true]
+const chosenAction = shallowRef<NextAction>()
+const [isFormOpen, isReasonOpen, showsSteps] = [ref(false), ref(false), ref(false)]
+const reasonForm = ref({ reason: '' })
+function onAction(key: string) {
+  chosenAction.value = next.value.find(one => one.act === key)
+  if (chosenAction.value?.asks === 'form') isFormOpen.value = true
+  else [reasonForm.value, isReasonOpen.value] = [{ reason: '' }, true]
 }
-const save = () => take(at, asked.value!.act, load.data.value!.version, why.value.reason)
-const given = computed(() => (asked.value?.act === 'return' && load.data.value?.thing.channel === 'cityLine' ? { to: '12345热线' } : undefined))
+const save = () => take(complaintPath, chosenAction.value!.act, load.data.value!.version, reasonForm.value.reason)
+const given = computed(() => (chosenAction.value?.act === 'return' && load.data.value?.thing.channel === 'cityLine' ? { to: '12345热线' } : undefined))
 const clock = computed(() => {
-  if (withdrawn.value) return undefined
+  if (isWithdrawn.value) return undefined
   const data = load.data.value
   const appeal = data?.thing.appeals.find(one => !one.toldOn)
   if (appeal?.answerBy) return { word: `${words.AppealStage[appeal.stage].word}期限`, at: appeal.answerBy }
@@ -78,8 +79,8 @@ const acceptedBy = computed(() => load.data.value?.steps.find(step => step.kind.
           <div class="name">
             <h1>
               {{ plainText(data.thing.gist) }}
-              <StateTag v-if="withdrawn" word="已撤回" tone="paused" />
-              <StateTag v-else v-bind="due === 'reply' ? { word: '待答复', tone: 'blue' } : words.ComplaintState[data.thing.state]" />
+              <StateTag v-if="isWithdrawn" word="已撤回" tone="paused" />
+              <StateTag v-else v-bind="dueStep === 'reply' ? { word: '待答复', tone: 'blue' } : words.ComplaintState[data.thing.state]" />
               <StateTag v-if="data.progress.earlier.length" :word="`半年内第 ${data.progress.earlier.length + 1} 次`" tone="near" />
             </h1>
             <p class="hint">
@@ -87,17 +88,19 @@ const acceptedBy = computed(() => load.data.value?.steps.find(step => step.kind.
               <button type="button" class="as-link" @click="showsSteps = true">办理记录 {{ data.steps.length }} 条 ›</button>
             </p>
           </div>
-          <ActionButtons :acts="inHead" size="small" @act="press"><CorrectionBar :id="data.thing.id" @withdrawn="is => { withdrawn = is }" /></ActionButtons>
+          <ActionButtons :acts="headActions" size="small" @act="onAction"><CorrectionBar :id="data.thing.id"
+            @withdrawn="is => { isWithdrawn = is }" /></ActionButtons>
           <p v-if="clock" class="clock"><small>{{ clock.word }}</small><b>{{ lastText(clock.at) }}</b></p>
           <p v-if="clock" class="clock"><small>距期限</small><DeadlineTag :due="clock.at" /></p>
         </header>
         <ImportedNote v-if="data.thing.importedOn" :id="data.thing.id" :on="data.thing.importedOn" @done="load.reload()" />
-        <StageBar v-else-if="!withdrawn && !['declined', 'forwarded'].includes(data.thing.state)" :one="data.thing" :progress="data.progress" />
+        <StageBar v-else-if="!isWithdrawn && !['declined', 'forwarded'].includes(data.thing.state)" :one="data.thing" :progress="data.progress" />
         <div class="columns">
           <div><CameIn :one="data.thing" :beside="data.beside" :progress="data.progress" :suspects="proposal?.suspects" /></div>
-          <div v-if="!withdrawn || data.thing.acceptedAt">
-            <DispatchCard v-if="due === 'dispatch'" :key="data.thing.state" :one="data.thing" :version="data.version" :others="inCard" :like="data.beside.like"
-              :dispatches="may('acceptDispatch') || may('dispatch')" :returned="data.progress.task?.returnReason" @act="press" @done="load.reload()"
+          <div v-if="!isWithdrawn || data.thing.acceptedAt">
+            <DispatchCard v-if="dueStep === 'dispatch'" :key="data.thing.state" :one="data.thing" :version="data.version" :others="cardActions"
+              :like="data.beside.like"
+              :dispatches="may('acceptDispatch') || may('dispatch')" :returned="data.progress.task?.returnReason" @act="onAction" @done="load.reload()"
               @proposed="now => { proposal = now }" />
             <template v-else>
               <SentCard :one="data.thing" :beside="data.beside" :progress="data.progress" :by="acceptedBy" class="short" />
@@ -105,19 +108,21 @@ const acceptedBy = computed(() => load.data.value?.steps.find(step => step.kind.
                 :due="data.thing.state === 'accepted' && !data.progress.draft" />
             </template>
           </div>
-          <div v-if="!withdrawn || data.thing.repliedAt">
-            <FindingsCard v-if="due === 'dispatch'" :progress="data.progress" :last-visit="proposal?.lastVisit" class="short" />
-            <ReplyCard v-if="due === 'reply' && data.progress.draft" :one="data.thing" :version="data.version" :progress="data.progress"
-              :draft="data.progress.draft" :others="inCard" @act="press" @done="load.reload()" />
+          <div v-if="!isWithdrawn || data.thing.repliedAt">
+            <FindingsCard v-if="dueStep === 'dispatch'" :progress="data.progress" :last-visit="proposal?.lastVisit" class="short" />
+            <ReplyCard v-if="dueStep === 'reply' && data.progress.draft" :one="data.thing" :version="data.version" :progress="data.progress"
+              :draft="data.progress.draft" :others="cardActions" @act="onAction" @done="load.reload()" />
             <RepliedCard v-else :one="data.thing" :beside="data.beside" @done="load.reload()" />
           </div>
         </div>
       </article>
       <el-drawer v-model="showsSteps" title="办理记录" size="380px" append-to-body><HistoryList :entries="historyOf(data.steps)" /></el-drawer>
-      <RequestForm v-model:open="filling" :path="pathOf(at, asked?.act ?? '')" :title="asked?.word ?? ''" :verb="asked?.word ?? ''" :given="given"
+      <RequestForm v-model:open="isFormOpen" :path="pathOf(complaintPath, chosenAction?.act ?? '')" :title="chosenAction?.word ?? ''"
+        :verb="chosenAction?.word ?? ''" :given="given"
         :along="{ version: data.version }" @done="load.reload()" @stale="load.reload()" />
-      <ActionDialog v-model="why" v-model:open="reasoning" :title="asked?.word ?? ''" :verb="asked?.word ?? ''" :save="save" @done="load.reload()">
-        <FormField v-slot="{ id }" field="reason" label="理由" required><el-input :id="id" v-model="why.reason" type="textarea" :rows="3" /></FormField>
+      <ActionDialog v-model="reasonForm" v-model:open="isReasonOpen" :title="chosenAction?.word ?? ''" :verb="chosenAction?.word ?? ''" :save="save"
+        @done="load.reload()">
+        <FormField v-slot="{ id }" field="reason" label="理由" required><el-input :id="id" v-model="reasonForm.reason" type="textarea" :rows="3" /></FormField>
       </ActionDialog>
     </template>
   </LoadState>

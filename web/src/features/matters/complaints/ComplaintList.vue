@@ -12,7 +12,7 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import RegisterComplaint from './RegisterComplaint.vue'
 
-/** What people complain of: first what is open, by its last day. Above it the rates of the last year and the places it clusters at. */
+/** Lists the complaints, open ones first by deadline. Above the list are the rates of the last year and the places with repeated complaints. */
 const [session, divisions] = [useSession(), useDivisions()]
 const lastMonths = daysOfPeriod('twelveMonths')
 const rates = useLoad(() => get('/api/complaints/rates', { ...lastMonths, ...divisions.scope }))
@@ -25,9 +25,9 @@ const forms = {
     return overrideFields(fieldsOf('/api/complaints/{}/accept') ?? [], { joinNumber: { kind: 'choice', choices, hint: '已有人反映同一件事的，选那一件，一起办理' } })
   },
 }
-const entering = ref(false)
-const share = (part: number, of: number) => `${Math.round(part / of * 100)}%`
-const ofYear = (query: Record<string, string> = {}) => ({ path: '/complaints', query: { ...lastMonths, ...query } })
+const isRegisterOpen = ref(false)
+const percentOf = (part: number, of: number) => `${Math.round(part / of * 100)}%`
+const yearLink = (query: Record<string, string> = {}) => ({ path: '/complaints', query: { ...lastMonths, ...query } })
 </script>
 
 <template>
@@ -41,8 +41,8 @@ const ofYear = (query: Record<string, string> = {}) => ({ path: '/complaints', q
     :empty="{ title: '暂无举报', detail: '群众在公开网站上投诉的、12369和12345转来的，都在这里办理。' }">
     <template #actions>
       <el-button v-if="session.may('triageClues')" @click="$router.push('/complaints/import')">导入工单</el-button>
-      <el-button v-if="session.may('triageClues')" type="primary" @click="entering = true">登记举报</el-button>
-      <RegisterComplaint v-model:open="entering" />
+      <el-button v-if="session.may('triageClues')" type="primary" @click="isRegisterOpen = true">登记举报</el-button>
+      <RegisterComplaint v-model:open="isRegisterOpen" />
     </template>
     <template #filters="{ filter }">
       <el-tag v-if="filter.county" closable @close="filter.county = undefined">{{ divisions.nameOf(filter.county) ?? '一个区县' }}</el-tag>
@@ -54,18 +54,20 @@ const ofYear = (query: Record<string, string> = {}) => ({ path: '/complaints', q
     </template>
     <template #above>
       <div v-if="rates.data.value?.received" class="rates">
-        <p>近一年收到 <RouterLink :to="ofYear()">{{ rates.data.value.received }}</RouterLink> 件</p>
+        <p>近一年收到 <RouterLink :to="yearLink()">{{ rates.data.value.received }}</RouterLink> 件</p>
         <p v-if="rates.data.value.due">
-          按期办结 <RouterLink :to="ofYear({ figure: 'inTime' })">{{ share(rates.data.value.inTime, rates.data.value.due) }}</RouterLink>
+          按期办结 <RouterLink :to="yearLink({ figure: 'inTime' })">{{ percentOf(rates.data.value.inTime, rates.data.value.due) }}</RouterLink>
         </p>
         <p v-if="rates.data.value.looked">
-          属实 <RouterLink :to="ofYear({ figure: 'proved' })">{{ share(rates.data.value.proved, rates.data.value.looked) }}</RouterLink>
+          属实 <RouterLink :to="yearLink({ figure: 'proved' })">{{ percentOf(rates.data.value.proved, rates.data.value.looked) }}</RouterLink>
         </p>
-        <p v-if="rates.data.value.rated">{{ rates.data.value.rated }} 人评价，满意 <b>{{ share(rates.data.value.content, rates.data.value.rated) }}</b></p>
+        <p v-if="rates.data.value.rated">{{ rates.data.value.rated }} 人评价，满意 <b>{{ percentOf(rates.data.value.content, rates.data.value.rated) }}</b></p>
         <p v-if="rates.data.value.spots.length" class="spots">
           反复反映：
           <RouterLink v-for="spot in rates.data.value.spots.slice(0, 3)" :key="spot.name"
-            :to="ofYear(spot.enterpriseId ? { enterpriseId: spot.enterpriseId } : { q: spot.name })">{{ plainText(spot.name) }} {{ spot.count }} 件</RouterLink>
+            :to="yearLink(spot.enterpriseId ? { enterpriseId: spot.enterpriseId } : { q: spot.name })">
+            {{ plainText(spot.name) }} {{ spot.count }} 件
+          </RouterLink>
         </p>
       </div>
     </template>

@@ -14,7 +14,7 @@ import { dayName, monthDays, today } from '@/ui/format'
 
 type Line = Answer<'/api/complaints/monthly'>['lines'][number]
 
-/** 信访举报月报: what came in a month and what has become of it. Every number opens its rows. */
+/** 信访举报月报: the complaints received in a month and their outcomes. Every number opens its rows. */
 const divisions = useDivisions()
 const [first, last] = monthDays(today())
 const { from, to } = toRefs(useAddress({ from: first, to: last }))
@@ -38,8 +38,8 @@ const rowsOf = (line: Line, figure: string) => ({
 })
 const total = computed(() => load.data.value?.lines[0])
 const parts = computed(() => ['区县', '类别', '渠道'].map(part => ({ part, lines: load.data.value?.lines.filter(line => line.part === part) ?? [] })))
-const highest = computed(() => Math.max(1, ...load.data.value?.trend.map(one => one.received) ?? []))
-const share = (part: number, of: number) => `${of ? part / of * 100 : 0}%`
+const maxReceived = computed(() => Math.max(1, ...load.data.value?.trend.map(one => one.received) ?? []))
+const percentOf = (part: number, of: number) => `${of ? part / of * 100 : 0}%`
 const monthName = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7))}月`
 </script>
 
@@ -75,7 +75,8 @@ const monthName = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7
                 </button>
                 <button v-else type="button" :aria-label="`${monthName(one.from)}收到 ${one.received} 件，逾期 ${one.overdue} 件`" @click="month = one.from">
                   <span v-if="one.partial">不全</span><span>{{ one.received }}</span>
-                  <i :style="{ height: `${one.received / highest * 68}px` }"><i class="late" :style="{ height: share(one.overdue, one.received) }" /></i>
+                  <i :style="{ height: `${one.received / maxReceived * 68}px` }"><i class="late"
+                    :style="{ height: percentOf(one.overdue, one.received) }" /></i>
                 </button>
                 <small>{{ Number(one.from.slice(5, 7)) }}月</small>
               </li>
@@ -89,7 +90,7 @@ const monthName = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7
               <tr v-for="line in lines" :key="line.name">
                 <th scope="row">{{ line.name }}</th>
                 <td class="bar">
-                  <i :style="{ width: share(line.received * 0.85, total.received) }" />{{ Math.round(line.received / total.received * 100) }}%
+                  <i :style="{ width: percentOf(line.received * 0.85, total.received) }" />{{ Math.round(line.received / total.received * 100) }}%
                 </td>
                 <td v-for="[key] in figures" :key="key" class="count" :class="{ late: key === 'overdue' && line[key] }">
                   <RouterLink v-if="line[key]" :to="rowsOf(line, key)">{{ line[key] }}</RouterLink><span v-else class="hint">0</span>

@@ -16,75 +16,75 @@ import AssistantSuggestion from './AssistantSuggestion.vue'
 import { sourcesChosen, wholeDay, type Beside, type Complaint, type Proposal } from './complaint'
 import StepCard from './StepCard.vue'
 
-/** 受理并派发, filled in from what is known. Whoever may not dispatch only accepts; a complaint that was accepted before is only dispatched. */
+/** 受理并派发, prefilled from the known facts. A user who may not dispatch only accepts; a complaint that was already accepted is only dispatched. */
 const props = defineProps<{ one: Complaint, version: number, dispatches: boolean, like: Beside['like'], others: PageAction[], returned?: string | null }>()
 const emit = defineEmits<{ done: [], act: [key: string], proposed: [proposal: Proposal] }>()
 const NONE = 'none'
-const fresh = props.one.state === 'received'
+const isNew = props.one.state === 'received'
 const proposal = shallowRef<Proposal>()
 const problem = shallowRef<Problem>()
 const busy = ref(true)
-const choosing = ref(false)
-const assistant = useAssistantOn()
+const isPickingFirm = ref(false)
+const isAssistantOn = useAssistantOn()
 const model = reactive({
   firm: null as string | null, matter: '', place: '', crew: [] as string[], visitOn: '', feedbackBy: null as string | null | undefined,
   matters: [] as string[], instruction: '', joins: null as string | null,
 })
 provide(formTie, { errors: computed(() => problem.value?.errors ?? {}), name: () => {} })
-/** What a person has chosen himself is not proposed anew. */
-const own = { crew: false, feedbackBy: false }
+/** Marks the fields that the user has set, which a new proposal must not overwrite. */
+const userEdited = { crew: false, feedbackBy: false }
 
-let turn = 0
-async function propose() {
-  const [mine, first] = [++turn, !proposal.value]
+let latestRequest = 0
+async function loadProposal() {
+  const [thisRequest, isFirst] = [++latestRequest, !proposal.value]
   busy.value = true
   try {
-    const asked = first ? { enterpriseId: sourcesChosen.get(props.one.id) } : { enterpriseId: model.firm ?? NONE, on: model.visitOn || undefined }
-    const answer = await get(`/api/complaints/${props.one.id}/proposal`, asked)
-    if (mine !== turn) return
-    if (first) Object.assign(model, { firm: answer.enterpriseId, matter: answer.matter, place: answer.place, instruction: answer.instruction })
+    const query = isFirst ? { enterpriseId: sourcesChosen.get(props.one.id) } : { enterpriseId: model.firm ?? NONE, on: model.visitOn || undefined }
+    const answer = await get(`/api/complaints/${props.one.id}/proposal`, query)
+    if (thisRequest !== latestRequest) return
+    if (isFirst) Object.assign(model, { firm: answer.enterpriseId, matter: answer.matter, place: answer.place, instruction: answer.instruction })
     const unlisted = model.firm !== null && !answer.suspects.some(firm => firm.id === model.firm)
-    if (unlisted || answer.suspects.length === 0) choosing.value = true
+    if (unlisted || answer.suspects.length === 0) isPickingFirm.value = true
     if (answer.running?.id !== proposal.value?.running?.id) model.joins = answer.running?.number ?? null
-    const free = answer.officers.map(officer => officer.personId)
-    model.crew = own.crew ? model.crew.filter(id => free.includes(id)) : free.slice(0, 2)
+    const freeIds = answer.officers.map(officer => officer.personId)
+    model.crew = userEdited.crew ? model.crew.filter(id => freeIds.includes(id)) : freeIds.slice(0, 2)
     model.visitOn = answer.visitOn
-    if (!own.feedbackBy) model.feedbackBy = answer.feedbackBy
+    if (!userEdited.feedbackBy) model.feedbackBy = answer.feedbackBy
     proposal.value = answer
     emit('proposed', answer)
   }
   catch (thrown) { problem.value = asProblem(thrown) }
-  if (mine === turn) busy.value = false
+  if (thisRequest === latestRequest) busy.value = false
 }
-void propose()
-function choose(firm: string | null) {
+void loadProposal()
+function chooseFirm(firm: string | null) {
   model.firm = firm
-  void propose()
+  void loadProposal()
 }
 watch(model, () => { if (!busy.value) problem.value = undefined })
 
-/** The complaint that is proposed to be joined, then the like ones that are being handled; one for each clue. */
+/** The complaints that this one can join: the proposed one, then similar ones that are being handled, one per clue. */
 const joinable = computed(() => {
   const running = proposal.value?.running
   const like = props.like.filter(other => other.state === 'accepted' && other.clueId).map(other => ({ ...other, gist: other.place }))
-  return [...running ? [running] : [], ...like].filter((one, at, all) => all.findIndex(other => other.clueId === one.clueId) === at)
+  return [...running ? [running] : [], ...like].filter((one, path, all) => all.findIndex(other => other.clueId === one.clueId) === path)
 })
-const sends = computed(() => props.dispatches && !model.joins)
-const verb = computed(() => (model.joins ? '受理并入' : !fresh ? '派发' : sends.value ? '受理并派发' : '受理'))
-const lacking = computed(() => (!sends.value || model.crew.length === 2 || !proposal.value ? ''
+const sendsCrew = computed(() => props.dispatches && !model.joins)
+const verb = computed(() => (model.joins ? '受理并入' : !isNew ? '派发' : sendsCrew.value ? '受理并派发' : '受理'))
+const crewFault = computed(() => (!sendsCrew.value || model.crew.length === 2 || !proposal.value ? ''
   : proposal.value.officers.length < 2 ? '这一天能派的持证人员不足两名，请改到场日期。' : '请选两名执法人员。'))
 async function send() {
-  const at = `/api/complaints/${props.one.id}` as const
-  const accepted = { version: props.version, matter: model.matter, enterpriseId: model.firm, place: model.firm ? null : model.place }
-  const sent = {
-    ...accepted, lead: model.crew[0]!, second: model.crew[1]!, visitOn: model.visitOn, feedbackBy: model.feedbackBy, instruction: model.instruction,
+  const path = `/api/complaints/${props.one.id}` as const
+  const acceptBody = { version: props.version, matter: model.matter, enterpriseId: model.firm, place: model.firm ? null : model.place }
+  const dispatchBody = {
+    ...acceptBody, lead: model.crew[0]!, second: model.crew[1]!, visitOn: model.visitOn, feedbackBy: model.feedbackBy, instruction: model.instruction,
     matters: model.matters,
   }
   busy.value = true
   try {
-    if (!sends.value) await call('POST', `${at}/accept`, { ...accepted, joinNumber: model.joins })
-    else if (fresh) await call('POST', `${at}/accept-dispatch`, sent)
-    else await call('POST', `${at}/dispatch`, sent)
+    if (!sendsCrew.value) await call('POST', `${path}/accept`, { ...acceptBody, joinNumber: model.joins })
+    else if (isNew) await call('POST', `${path}/accept-dispatch`, dispatchBody)
+    else await call('POST', `${path}/dispatch`, dispatchBody)
     showSuccess(`已${verb.value}`)
   }
   catch (thrown) { problem.value = asProblem(thrown) }
@@ -95,25 +95,25 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
 </script>
 
 <template>
-  <StepCard :number="2" :title="fresh ? '受理并派发' : '派发'" stands="due" note="已按来件填好，核对即可">
+  <StepCard :number="2" :title="isNew ? '受理并派发' : '派发'" stands="due" note="已按来件填好，核对即可">
     <p v-if="returned" class="fault">执法人员退回：{{ plainText(returned) }}</p>
     <template v-if="proposal">
-      <template v-if="fresh">
+      <template v-if="isNew">
         <FormField v-slot="{ id }" field="enterpriseId" label="被反映方" class="noted">
-          <button v-if="proposal.suspects.length" type="button" class="as-link note" @click="choosing = !choosing; choose(null)">
-            {{ choosing ? '查看建议的企业' : '另选，或到现场再定' }}
+          <button v-if="proposal.suspects.length" type="button" class="as-link note" @click="isPickingFirm = !isPickingFirm; chooseFirm(null)">
+            {{ isPickingFirm ? '查看建议的企业' : '另选，或到现场再定' }}
           </button>
-          <FirmPicker v-if="choosing" :id="id" :model-value="model.firm" @update:model-value="choose" />
+          <FirmPicker v-if="isPickingFirm" :id="id" :model-value="model.firm" @update:model-value="chooseFirm" />
           <div v-else :id="id" role="radiogroup" aria-label="被反映方" class="suspects">
             <label v-for="(firm, at) in proposal.suspects" :key="firm.id" :class="{ on: model.firm === firm.id }">
-              <input type="radio" :name="id" :checked="model.firm === firm.id" @change="choose(firm.id)">
+              <input type="radio" :name="id" :checked="model.firm === firm.id" @change="chooseFirm(firm.id)">
               <span><b>{{ at + 1 }}　{{ plainText(firm.name) }}</b><small>{{ plainText(firm.why) }}</small></span>
               <em v-if="firm.likely">最可能</em>
             </label>
           </div>
         </FormField>
-        <AssistantSuggestion v-if="assistant" :of="one.id" :chosen="{ kind: one.kind, county: one.division.slice(0, 6), source: model.firm }"
-          @take="(_, firm) => choose(firm)" />
+        <AssistantSuggestion v-if="isAssistantOn" :of="one.id" :chosen="{ kind: one.kind, county: one.division.slice(0, 6), source: model.firm }"
+          @take="(_, firm) => chooseFirm(firm)" />
         <FormField v-if="!model.firm && !model.joins" v-slot="{ id }" field="place" label="检查地点" class="noted">
           <span class="note">没选企业时填；不写举报人的住处</span><el-input :id="id" v-model="model.place" :maxlength="maxLengthOf('/api/complaints/{}/accept', 'place')" />
         </FormField>
@@ -128,10 +128,10 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
             :maxlength="maxLengthOf('/api/complaints/{}/accept', 'matter')" />
         </FormField>
       </template>
-      <template v-if="sends">
+      <template v-if="sendsCrew">
         <FormField v-slot="{ id }" field="crew" label="执法人员" class="noted">
           <span class="note">执法证有效，无须回避；前一位主办</span>
-          <el-select :id="id" v-model="model.crew" multiple :multiple-limit="2" placeholder="请选两人" @change="own.crew = true">
+          <el-select :id="id" v-model="model.crew" multiple :multiple-limit="2" placeholder="请选两人" @change="userEdited.crew = true">
             <el-option v-for="officer in proposal.officers" :key="officer.personId" :value="officer.personId" :label="officer.name">
               {{ officer.name }} <span class="hint">{{ officer.unit }}，{{ officer.busy ? `当天已有 ${officer.busy} 项` : '当天有空' }}</span>
             </el-option>
@@ -139,12 +139,12 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
         </FormField>
         <div class="pair">
           <FormField v-slot="{ id }" field="visitOn" label="到场日期">
-            <el-date-picker :id="id" v-model="model.visitOn" value-format="YYYY-MM-DD" :clearable="false" @change="propose" />
+            <el-date-picker :id="id" v-model="model.visitOn" value-format="YYYY-MM-DD" :clearable="false" @change="loadProposal" />
           </FormField>
           <FormField v-slot="{ id }" field="feedbackBy" label="反馈期限" class="noted">
             <span v-if="proposal.feedbackBy" class="note">按期限倒排</span>
             <MomentPicker :id="id" :model-value="model.feedbackBy" placeholder="按各环节时限"
-              @update:model-value="at => { [model.feedbackBy, own.feedbackBy] = [wholeDay(at), true] }" />
+              @update:model-value="at => { [model.feedbackBy, userEdited.feedbackBy] = [wholeDay(at), true] }" />
           </FormField>
         </div>
         <FormField v-slot="{ id }" field="matters" label="检查清单" class="noted">
@@ -159,12 +159,12 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
       </template>
     </template>
     <template #foot>
-      <p v-if="faults || lacking" class="fault" role="alert">{{ faults?.join(' ') ?? lacking }}</p>
+      <p v-if="faults || crewFault" class="fault" role="alert">{{ faults?.join(' ') ?? crewFault }}</p>
       <p v-else class="hint">
-        {{ model.joins ? '不另派人，期限按最近的一件算' : !fresh ? '同时出具检查审批表和通知书' : sends ? '一次完成：受理、登记线索、派发任务、拟好回告' : '受理后由执法负责人派人' }}
+        {{ model.joins ? '不另派人，期限按最近的一件算' : !isNew ? '同时出具检查审批表和通知书' : sendsCrew ? '一次完成：受理、登记线索、派发任务、拟好回告' : '受理后由执法负责人派人' }}
       </p>
       <div class="buttons">
-        <el-button type="primary" :loading="busy" :disabled="!proposal || lacking !== ''" @click="send">{{ verb }}</el-button>
+        <el-button type="primary" :loading="busy" :disabled="!proposal || crewFault !== ''" @click="send">{{ verb }}</el-button>
         <ActionButtons :acts="others" @act="key => emit('act', key)" />
       </div>
     </template>

@@ -7,34 +7,35 @@ import { dayName, dayText, plainText, shortText } from '@/ui/format'
 import type { Beside, Progress } from './complaint'
 import StepCard from './StepCard.vue'
 
-/** 核查情况: what the officers recorded and what was ordered since; until then, what the last visit found. */
+/** 核查情况: what the officers recorded and what was ordered afterwards. Until there is a record, shows the findings of the last visit. */
 const props = defineProps<{ beside?: Beside, progress: Progress, lastVisit?: Progress['lastVisit'], due?: boolean }>()
-const seen = computed(() => props.progress.seen)
-const furtherFaults = computed(() => seen.value?.faults.filter(fault => !seen.value?.findings.some(finding => finding.includes(fault))) ?? [])
+const inspection = computed(() => props.progress.seen)
+const furtherFaults = computed(() => inspection.value?.faults.filter(fault => !inspection.value?.findings.some(finding => finding.includes(fault))) ?? [])
 const order = computed(() => props.progress.case?.order ?? props.progress.siteOrder)
-const last = computed(() => props.lastVisit ?? props.progress.lastVisit)
+const priorVisit = computed(() => props.lastVisit ?? props.progress.lastVisit)
 const note = computed(() => {
-  const arrived = props.progress.task?.arrivedAt
-  if (seen.value) return `${shortText(seen.value.at)} ${seen.value.onSite ? '到场' : '非现场检查'}`
-  return arrived ? `${shortText(arrived)} 到场，尚未反馈` : '尚未到场'
+  const arrivedAt = props.progress.task?.arrivedAt
+  if (inspection.value) return `${shortText(inspection.value.at)} ${inspection.value.onSite ? '到场' : '非现场检查'}`
+  return arrivedAt ? `${shortText(arrivedAt)} 到场，尚未反馈` : '尚未到场'
 })
 </script>
 
 <template>
-  <StepCard :number="3" title="核查情况" :stands="seen ? 'done' : due ? 'due' : 'ahead'" :note="note">
-    <template v-if="seen" #aside><RouterLink :to="seen.path">{{ seen.onSite ? '检查笔录' : '任务' }} ›</RouterLink></template>
-    <template v-if="seen">
+  <StepCard :number="3" title="核查情况" :stands="inspection ? 'done' : due ? 'due' : 'ahead'" :note="note">
+    <template v-if="inspection" #aside><RouterLink :to="inspection.path">{{ inspection.onSite ? '检查笔录' : '任务' }} ›</RouterLink></template>
+    <template v-if="inspection">
       <p>
-        <StateTag :word="seen.found ? '发现问题' : '未发现问题'" :tone="seen.found ? 'bad' : 'good'" />
-        <b v-if="seen.asked">　检查 {{ seen.asked }} 项{{ seen.faults.length ? `，${seen.faults.length} 项发现问题` : '' }}</b>
+        <StateTag :word="inspection.found ? '发现问题' : '未发现问题'" :tone="inspection.found ? 'bad' : 'good'" />
+        <b v-if="inspection.asked">　检查 {{ inspection.asked }} 项{{ inspection.faults.length ? `，${inspection.faults.length} 项发现问题` : '' }}</b>
       </p>
       <ul class="found">
-        <li v-for="(finding, at) in seen.findings" :key="at" :class="seen.found ? 'bad' : 'good'">{{ plainText(finding) }}</li>
+        <li v-for="(finding, at) in inspection.findings" :key="at" :class="inspection.found ? 'bad' : 'good'">{{ plainText(finding) }}</li>
         <li v-for="(fault, at) in furtherFaults" :key="`f${at}`" class="bad">{{ plainText(fault) }}</li>
-        <li v-if="seen.faults.length && seen.asked > seen.faults.length" class="good">其余 {{ seen.asked - seen.faults.length }} 项没有记下问题</li>
+        <li v-if="inspection.faults.length && inspection.asked > inspection.faults.length"
+          class="good">其余 {{ inspection.asked - inspection.faults.length }} 项没有记下问题</li>
       </ul>
-      <div v-if="seen.photos.length" class="photos">
-        <a v-for="photo in seen.photos" :key="photo.fileId" :href="`/api/files/${photo.fileId}`" target="_blank" rel="noopener">
+      <div v-if="inspection.photos.length" class="photos">
+        <a v-for="photo in inspection.photos" :key="photo.fileId" :href="`/api/files/${photo.fileId}`" target="_blank" rel="noopener">
           <img :src="`/api/files/${photo.fileId}`" alt=""><small>{{ plainText(photo.subject) }}</small>
         </a>
       </div>
@@ -42,13 +43,14 @@ const note = computed(() => {
     <template v-else>
       <p v-if="progress.task?.returnReason" class="fault">{{ words.TaskState[progress.task.state].word }}：{{ plainText(progress.task.returnReason) }}</p>
       <p class="hint">执法人员封存笔录后，结论、问题和照片显示在这里。</p>
-      <div v-if="last" class="last">
-        <h3>上次查到的 <RouterLink :to="`/tasks/${last.taskId}`">{{ [dayText(last.at), last.crew.join('、')].filter(Boolean).join(' · ') }}</RouterLink></h3>
-        <ul class="found"><li :class="last.found ? 'bad' : 'good'">{{ plainText(last.findings) || (last.found ? '发现问题' : '未发现问题') }}</li></ul>
+      <div v-if="priorVisit" class="last">
+        <h3>上次查到的 <RouterLink
+          :to="`/tasks/${priorVisit.taskId}`">{{ [dayText(priorVisit.at), priorVisit.crew.join('、')].filter(Boolean).join(' · ') }}</RouterLink></h3>
+        <ul class="found"><li :class="priorVisit.found ? 'bad' : 'good'">{{ plainText(priorVisit.findings) || (priorVisit.found ? '发现问题' : '未发现问题') }}</li></ul>
       </div>
     </template>
     <ul class="rows">
-      <li v-if="seen?.measures"><b>现场处置</b><span class="wide">{{ plainText(seen.measures) }}</span></li>
+      <li v-if="inspection?.measures"><b>现场处置</b><span class="wide">{{ plainText(inspection.measures) }}</span></li>
       <li v-if="order">
         <b>责令改正</b><span class="wide">{{ dayName(order.servedOn) }}送达，限{{ dayName(order.by) }}前</span>
         <RouterLink class="end" :to="`/papers/${order.paperId}`">文书 ›</RouterLink>

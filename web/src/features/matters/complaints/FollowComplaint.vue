@@ -8,21 +8,21 @@ import { dayText, plainText } from '@/ui/format'
 import AppealList from './AppealList.vue'
 import { sendFiles } from './sendFiles'
 
-/** 查投诉进度 by the code that whoever complained was given. */
+/** 查投诉进度, by the code that the complainant was given. */
 const code = ref(String(useRoute().query.code ?? ''))
-const found = shallowRef<Answer<'/api/public/complaints/{code}'>>()
+const complaint = shallowRef<Answer<'/api/public/complaints/{code}'>>()
 const fault = ref('')
-async function look() {
+async function lookUp() {
   if (!code.value.trim()) return
-  try { [found.value, fault.value] = [await get(`/api/public/complaints/${encodeURIComponent(code.value.trim())}`), ''] }
+  try { [complaint.value, fault.value] = [await get(`/api/public/complaints/${encodeURIComponent(code.value.trim())}`), ''] }
   catch (thrown) {
-    found.value = undefined
+    complaint.value = undefined
     fault.value = thrown instanceof Problem && thrown.status === 404 ? '没有这个查询码，请核对后再查。' : '没有查到，请稍后再试。'
   }
 }
-void look()
+void lookUp()
 const steps = computed(() => {
-  const it = found.value
+  const it = complaint.value
   if (!it) return []
   const ended = it.state === 'declined' || it.state === 'forwarded'
   return [
@@ -37,51 +37,51 @@ const steps = computed(() => {
   ]
 })
 const remark = ref('')
-const views = Object.entries(words.Satisfaction) as [keyof typeof words.Satisfaction, { word: string }][]
+const ratingOptions = Object.entries(words.Satisfaction) as [keyof typeof words.Satisfaction, { word: string }][]
 async function rate(satisfaction: keyof typeof words.Satisfaction) {
   try { await call('POST', `/api/public/complaints/${encodeURIComponent(code.value.trim())}/rate`, { satisfaction, remark: remark.value || null }) }
   catch (thrown) { fault.value = thrown instanceof Problem ? thrown.title : '没有发出，请稍后再试。' }
-  await look()
+  await lookUp()
 }
-const sending = ref(false)
-const unsent = ref('')
-async function add(event: Event) {
+const isUploading = ref(false)
+const uploadFault = ref('')
+async function uploadFiles(event: Event) {
   const input = event.target as HTMLInputElement
-  ;[sending.value, unsent.value] = [true, '']
-  unsent.value = (await sendFiles(code.value.trim(), [...input.files ?? []])).said
-  ;[sending.value, input.value] = [false, '']
-  await look()
+  ;[isUploading.value, uploadFault.value] = [true, '']
+  uploadFault.value = (await sendFiles(code.value.trim(), [...input.files ?? []])).said
+  ;[isUploading.value, input.value] = [false, '']
+  await lookUp()
 }
 </script>
 
 <template>
   <h1>查投诉进度</h1>
-  <form @submit.prevent="look"><input v-model="code" aria-label="查询码" placeholder="查询码" autocomplete="off"><button type="submit">查询</button></form>
+  <form @submit.prevent="lookUp"><input v-model="code" aria-label="查询码" placeholder="查询码" autocomplete="off"><button type="submit">查询</button></form>
   <p v-if="fault" role="alert" class="fault">{{ fault }}</p>
-  <article v-if="found">
-    <h2>{{ words.Nuisance[found.kind].word }}，{{ plainText(found.place) }}</h2>
-    <p class="hint">{{ found.number }}，{{ found.desk }}</p>
+  <article v-if="complaint">
+    <h2>{{ words.Nuisance[complaint.kind].word }}，{{ plainText(complaint.place) }}</h2>
+    <p class="hint">{{ complaint.number }}，{{ complaint.desk }}</p>
     <ol><li v-for="step in steps" :key="step.word" :class="{ done: step.done }"><b>{{ step.word }}</b> <span>{{ step.at }}</span></li></ol>
-    <p v-if="found.extendedFor" class="hint">办理期限已经延长，原因：{{ plainText(found.extendedFor) }}</p>
-    <section v-if="found.reply"><h3>答复</h3><p class="said">{{ plainText(found.reply) }}</p></section>
-    <p v-if="found.filesRemovedAt" class="hint">保留期满，您上传的照片和录像已于 {{ dayText(found.filesRemovedAt) }}删除。</p>
-    <section v-if="found.state === 'received' || found.state === 'accepted'">
-      <p role="status">{{ sending ? '正在上传…' : `已收到 ${found.files} 个照片或录像` }}</p>
-      <label v-if="!sending" class="add">补传照片或录像<input type="file" multiple accept="image/*,video/*" @change="add"></label>
-      <p v-if="unsent" role="alert" class="fault">{{ plainText(unsent) }}</p>
+    <p v-if="complaint.extendedFor" class="hint">办理期限已经延长，原因：{{ plainText(complaint.extendedFor) }}</p>
+    <section v-if="complaint.reply"><h3>答复</h3><p class="said">{{ plainText(complaint.reply) }}</p></section>
+    <p v-if="complaint.filesRemovedAt" class="hint">保留期满，您上传的照片和录像已于 {{ dayText(complaint.filesRemovedAt) }}删除。</p>
+    <section v-if="complaint.state === 'received' || complaint.state === 'accepted'">
+      <p role="status">{{ isUploading ? '正在上传…' : `已收到 ${complaint.files} 个照片或录像` }}</p>
+      <label v-if="!isUploading" class="add">补传照片或录像<input type="file" multiple accept="image/*,video/*" @change="uploadFiles"></label>
+      <p v-if="uploadFault" role="alert" class="fault">{{ plainText(uploadFault) }}</p>
     </section>
-    <AppealList :appeals="found.appeals" />
-    <p v-if="found.reviewBy" class="hint">不满意的，可以在 {{ dayText(found.reviewBy) }}前请求上一级机关{{ found.appeals.length ? '复核' : '复查' }}。</p>
-    <section v-if="found.state === 'replied'">
-      <p v-if="found.satisfaction">您的评价：{{ words.Satisfaction[found.satisfaction].word }}</p>
+    <AppealList :appeals="complaint.appeals" />
+    <p v-if="complaint.reviewBy" class="hint">不满意的，可以在 {{ dayText(complaint.reviewBy) }}前请求上一级机关{{ complaint.appeals.length ? '复核' : '复查' }}。</p>
+    <section v-if="complaint.state === 'replied'">
+      <p v-if="complaint.satisfaction">您的评价：{{ words.Satisfaction[complaint.satisfaction].word }}</p>
       <template v-else>
-        <p class="rate">满意吗？<button v-for="[key, { word }] in views" :key="key" type="button" @click="rate(key)">{{ word }}</button></p>
+        <p class="rate">满意吗？<button v-for="[key, { word }] in ratingOptions" :key="key" type="button" @click="rate(key)">{{ word }}</button></p>
         <input v-model="remark" aria-label="说明" maxlength="500" placeholder="不满意的，可以先写明原因">
       </template>
     </section>
-    <section v-if="found.reward" class="reward">
-      <h3>举报奖励 {{ found.reward.amount }} 元</h3>
-      <p v-if="found.reward.payCode">领取码 <b>{{ found.reward.payCode }}</b>，{{ dayText(found.reward.claimBy) }}前带到{{ found.desk }}领取，不用说姓名。</p>
+    <section v-if="complaint.reward" class="reward">
+      <h3>举报奖励 {{ complaint.reward.amount }} 元</h3>
+      <p v-if="complaint.reward.payCode">领取码 <b>{{ complaint.reward.payCode }}</b>，{{ dayText(complaint.reward.claimBy) }}前带到{{ complaint.desk }}领取，不用说姓名。</p>
       <p v-else>已经领取。</p>
     </section>
   </article>

@@ -5,7 +5,7 @@ import DeadlineTag from '@/ui/DeadlineTag.vue'
 import { useLoad } from '@/ui/useLoad'
 import { lastText } from './complaint'
 
-/** On a clue or task: the hotline waits for it, until when, and with which orders. */
+/** On a clue or task for which the hotline awaits a reply, shows the deadline and the hotline's work orders. */
 const props = defineProps<{ channel: string | null, due: string, feedbackBy?: string | null, of: { clueId: string } | { taskId: string } }>()
 const orders = useLoad(() => get('/api/complaints', { ...props.of, state: 'accepted' }), useSession().may('readCases'))
 </script>

@@ -9,61 +9,61 @@ import { useLoad } from '@/ui/useLoad'
 import { dayText, plainText, sizeText } from '@/ui/format'
 import { sendFiles } from './sendFiles'
 
-/** 投诉举报 in three steps, without a name: what and where, what happened, where it goes. Pictures follow once the complaint has its code. */
+/** 投诉举报, anonymous, in three steps: what and where, what happened, and where the complaint goes. Pictures are uploaded once the complaint has its code. */
 const RegionMap = defineAsyncComponent(() => import('@/ui/RegionMap.vue'))
-const ground = useLoad(() => get('/api/public/complaints/ground'))
+const areaInfo = useLoad(() => get('/api/public/complaints/ground'))
 const [route, router] = [useRoute(), useRouter()]
-/** Stands in the address, so that the telephone's back key goes one step back. */
+/** The step is stored in the URL, so that the phone's back key goes one step back. */
 const step = computed(() => (model.value.place ? Number(route.query.step ?? 1) : 1))
-const go = (to: number) => void router.push({ query: to > 1 ? { step: to } : {} })
+const goToStep = (to: number) => void router.push({ query: to > 1 ? { step: to } : {} })
 const kinds = Object.entries(words.Nuisance) as [keyof typeof words.Nuisance, { word: string }][]
-const times = Object.entries(words.Lasting).filter(([key]) => key !== 'unsaid') as [keyof typeof words.Lasting, { word: string }][]
+const durations = Object.entries(words.Lasting).filter(([key]) => key !== 'unsaid') as [keyof typeof words.Lasting, { word: string }][]
 const model = ref({ kind: 'smell' as keyof typeof words.Nuisance, place: '', text: '', lasting: 'now' as keyof typeof words.Lasting, division: '', phone: '',
   website: '' })
 const pin = shallowRef<[number, number]>()
-const goes = shallowRef<Answer<'/api/public/complaints/destination'>>()
-const near = shallowRef<Answer<'/api/public/sources'>['items']>([])
+const destination = shallowRef<Answer<'/api/public/complaints/destination'>>()
+const nearbySources = shallowRef<Answer<'/api/public/sources'>['items']>([])
 const files = shallowRef<File[]>([])
-/** Without borders and sources a map has nothing to show, and the telephone's position or the county says where. */
-const blank = ref(false)
+/** True if the map has no borders or sources to show. The place is then given by the phone's position or by the county. */
+const isMapBlank = ref(false)
 const fault = ref('')
-const busy = ref('')
-const sent = shallowRef<{ code: string, number: string }>()
+const progressText = ref('')
+const receipt = shallowRef<{ code: string, number: string }>()
 const marks = computed(() => (pin.value ? [{ id: 'pin', label: '这里', lon: pin.value[0], lat: pin.value[1], tone: 'bad' as const }] : []))
 const summary = computed(() => [
   words.Nuisance[model.value.kind].word, words.Lasting[model.value.lasting].word, plainText(model.value.place), ...files.value.length
     ? [`${files.value.length} 个文件`] : [],
 ].join('，'))
-const said = (thrown: unknown) => (thrown instanceof Problem ? thrown.title : '没有连上，请检查网络后再试。')
+const errorText = (thrown: unknown) => (thrown instanceof Problem ? thrown.title : '没有连上，请检查网络后再试。')
 
 function pick(lon: number, lat: number) { [pin.value, model.value.division] = [[lon, lat], ''] }
-function here() {
+function locateUser() {
   const failed = () => { fault.value = `没有得到位置，请${otherWays()}。` }
   if (!navigator.geolocation) failed()
   else navigator.geolocation.getCurrentPosition(at => pick(at.coords.longitude, at.coords.latitude), failed, { timeout: 15_000 })
 }
-const otherWays = () => (blank.value ? '选择区县' : '在地图上点一下大致位置，或者选择区县')
-const county = computed(() => ground.data.value?.counties.find(one => goes.value?.division.startsWith(one.code)))
-let looking = Promise.resolve()
-let refused = ''
-watch([pin, () => model.value.division], () => { looking = lookUp() })
+const otherWays = () => (isMapBlank.value ? '选择区县' : '在地图上点一下大致位置，或者选择区县')
+const county = computed(() => areaInfo.data.value?.counties.find(one => destination.value?.division.startsWith(one.code)))
+let pendingLookUp = Promise.resolve()
+let lookUpFault = ''
+watch([pin, () => model.value.division], () => { pendingLookUp = lookUp() })
 
 async function lookUp() {
-  fault.value = refused = ''
-  if (!pin.value && !model.value.division) { goes.value = undefined; return }
+  fault.value = lookUpFault = ''
+  if (!pin.value && !model.value.division) { destination.value = undefined; return }
   try {
     const at = pin.value && !model.value.division ? { longitude: pin.value[0], latitude: pin.value[1] } : { division: model.value.division }
-    goes.value = await get('/api/public/complaints/destination', at)
-    near.value = pin.value ? (await get('/api/public/sources', { size: 3, near: pin.value.join(',') })).items : []
+    destination.value = await get('/api/public/complaints/destination', at)
+    nearbySources.value = pin.value ? (await get('/api/public/sources', { size: 3, near: pin.value.join(',') })).items : []
   }
   catch (thrown) {
-    goes.value = undefined
-    fault.value = refused = said(thrown)
+    destination.value = undefined
+    fault.value = lookUpFault = errorText(thrown)
   }
 }
 
-function missing() {
-  if (step.value === 1) return !model.value.place.trim() ? '请写明在哪里，例如：城关街道，水泥厂北门外。' : goes.value ? '' : refused || `请${otherWays()}。`
+function stepFault() {
+  if (step.value === 1) return !model.value.place.trim() ? '请写明在哪里，例如：城关街道，水泥厂北门外。' : destination.value ? '' : lookUpFault || `请${otherWays()}。`
   return model.value.text.trim() ? phoneFault() : '请说说看到、闻到或者听到了什么。'
 }
 const phoneFault = () => {
@@ -71,50 +71,50 @@ const phoneFault = () => {
   return digits && digits.length < 10 ? '手机号应为 11 位；不留电话的请清空。' : ''
 }
 async function next() {
-  await looking
-  fault.value = missing()
-  if (!fault.value) go(step.value + 1)
+  await pendingLookUp
+  fault.value = stepFault()
+  if (!fault.value) goToStep(step.value + 1)
 }
-function choose(event: Event) {
+function chooseFiles(event: Event) {
   const chosen = [...(event.target as HTMLInputElement).files ?? []]
-  const large = chosen.find(file => file.size > attachments.most)
-  fault.value = large ? `“${large.name}”超过 ${sizeText(attachments.most)}，请截取关键的一段再选。` : ''
+  const oversized = chosen.find(file => file.size > attachments.most)
+  fault.value = oversized ? `“${oversized.name}”超过 ${sizeText(attachments.most)}，请截取关键的一段再选。` : ''
   const all = [...files.value, ...chosen.filter(file => file.size <= attachments.most)]
   files.value = all.slice(0, 9)
   if (all.length > 9) fault.value = `最多 9 个文件，后 ${all.length - 9} 个没有选上。`
 }
-// Whoever gets no answer sends again, and the key makes that the same complaint.
+// A user who gets no response sends again; this key makes the server treat the repeat as the same complaint.
 const sendingKey = newId()
 async function send() {
-  busy.value = '正在发送…'
+  progressText.value = '正在发送…'
   try {
     const { division, phone, ...rest } = model.value
-    sent.value = await call('POST', '/api/public/complaints', {
+    receipt.value = await call('POST', '/api/public/complaints', {
       ...rest, key: sendingKey, division: division || null, longitude: pin.value?.[0] ?? null, latitude: pin.value?.[1] ?? null, phone: phone || null,
     })
-    await add()
+    await uploadFiles()
   }
-  catch (thrown) { fault.value = said(thrown) }
-  busy.value = ''
+  catch (thrown) { fault.value = errorText(thrown) }
+  progressText.value = ''
 }
-/** The complaint stands by now: a file that fails is offered again and loses nothing. */
-async function add() {
+/** The complaint is already saved at this point, so a failed upload loses nothing and the file can be sent again. */
+async function uploadFiles() {
   const all = files.value
-  const outcome = await sendFiles(sent.value!.code, all, (at) => { busy.value = `正在上传第 ${at + 1} 个文件，共 ${all.length} 个` })
+  const outcome = await sendFiles(receipt.value!.code, all, (at) => { progressText.value = `正在上传第 ${at + 1} 个文件，共 ${all.length} 个` })
   files.value = outcome.left
   fault.value = outcome.said
-  busy.value = ''
+  progressText.value = ''
 }
 </script>
 
 <template>
-  <div v-if="sent" class="sent">
+  <div v-if="receipt" class="sent">
     <h1>收到了</h1>
-    <p>查询码 <b class="code">{{ sent.code }}</b></p>
-    <p>记下或者截图保存。办到哪一步、怎么答复，都凭它在“<RouterLink :to="`/complaints?code=${sent.code}`">查投诉进度</RouterLink>”里看。</p>
-    <p v-if="busy" role="status">{{ busy }}</p>
+    <p>查询码 <b class="code">{{ receipt.code }}</b></p>
+    <p>记下或者截图保存。办到哪一步、怎么答复，都凭它在“<RouterLink :to="`/complaints?code=${receipt.code}`">查投诉进度</RouterLink>”里看。</p>
+    <p v-if="progressText" role="status">{{ progressText }}</p>
     <p v-else-if="files.length"><span role="alert" class="fault">{{ fault }}</span> <button type="button" class="plain"
-      @click="fault = ''; add()">再传一次</button></p>
+      @click="fault = ''; uploadFiles()">再传一次</button></p>
   </div>
   <div v-else class="two">
     <form @submit.prevent="step < 3 ? next() : send()">
@@ -126,27 +126,27 @@ async function add() {
             @click="model.kind = key">{{ word }}</button>
         </div>
         <h2>在哪里</h2>
-        <p class="hint">{{ blank ? '写明具体地点，再点“用我的位置”或者选择区县。' : '在地图上点大致位置即可，具体地点写在下面。' }}</p>
-        <RegionMap v-if="ground.data.value && !blank" class="map" :region="ground.data.value.region" :marks="marks" picking label="点出位置" @pick="pick"
-          @blank="blank = true" />
+        <p class="hint">{{ isMapBlank ? '写明具体地点，再点“用我的位置”或者选择区县。' : '在地图上点大致位置即可，具体地点写在下面。' }}</p>
+        <RegionMap v-if="areaInfo.data.value && !isMapBlank" class="map" :region="areaInfo.data.value.region" :marks="marks" picking label="点出位置" @pick="pick"
+          @blank="isMapBlank = true" />
         <div class="where">
           <input v-model="model.place" aria-label="在哪里" maxlength="200" placeholder="例如：水泥厂北门外">
-          <button type="button" class="plain" @click="here">用我的位置</button>
+          <button type="button" class="plain" @click="locateUser">用我的位置</button>
         </div>
-        <p v-if="pin && goes" class="hint taken" role="status">已记下位置{{ county ? `，在${county.name}` : '。知道在哪个区县的请选一下，办得更快' }}。</p>
+        <p v-if="pin && destination" class="hint taken" role="status">已记下位置{{ county ? `，在${county.name}` : '。知道在哪个区县的请选一下，办得更快' }}。</p>
         <label class="county">或者选择区县
-          <select v-model="model.division"><option value="">{{ blank ? '按我的位置' : '按地图上的位置' }}</option>
-            <option v-for="one in ground.data.value?.counties" :key="one.code" :value="one.code">{{ one.name }}</option></select></label>
+          <select v-model="model.division"><option value="">{{ isMapBlank ? '按我的位置' : '按地图上的位置' }}</option>
+            <option v-for="one in areaInfo.data.value?.counties" :key="one.code" :value="one.code">{{ one.name }}</option></select></label>
       </template>
       <template v-else-if="step === 2">
         <h1>说说经过</h1>
         <textarea v-model="model.text" rows="6" maxlength="4000" aria-label="经过" placeholder="例如：这几天晚上八点以后，有刺鼻的气味，到半夜才散。" />
         <div class="kinds three" role="radiogroup" aria-label="持续情况">
-          <button v-for="[key, { word }] in times" :key="key" type="button" role="radio" :aria-checked="model.lasting === key"
+          <button v-for="[key, { word }] in durations" :key="key" type="button" role="radio" :aria-checked="model.lasting === key"
             @click="model.lasting = key">{{ word }}</button>
         </div>
         <p class="photos"><b>照片或录像</b> <small>可以不传</small></p>
-        <label class="plain file">添加照片或录像<input type="file" multiple accept="image/*,video/*" @change="choose"></label>
+        <label class="plain file">添加照片或录像<input type="file" multiple accept="image/*,video/*" @change="chooseFiles"></label>
         <p v-if="files.length" class="hint">
           已选 {{ files.length }} 个：{{ files.map(file => plainText(file.name)).join('、') }} <button type="button" class="as-link" @click="files = []">重选</button>
         </p>
@@ -158,30 +158,30 @@ async function add() {
         <h1>看一遍再发送</h1>
         <dl>
           <dt>您写的</dt>
-          <dd>{{ summary }} <button type="button" class="as-link" @click="go(1)">改</button></dd>
-          <dt>经过</dt><dd class="said">{{ plainText(model.text) }} <button type="button" class="as-link" @click="go(2)">改</button></dd>
+          <dd>{{ summary }} <button type="button" class="as-link" @click="goToStep(1)">改</button></dd>
+          <dt>经过</dt><dd class="said">{{ plainText(model.text) }} <button type="button" class="as-link" @click="goToStep(2)">改</button></dd>
           <template v-if="model.phone"><dt>电话</dt><dd>{{ model.phone }}</dd></template>
         </dl>
       </template>
       <p v-if="fault" role="alert" class="fault">{{ fault }}</p>
       <p class="acts">
         <button v-if="step > 1" type="button" class="plain" @click="router.back()">上一步</button>
-        <button type="submit" class="main" :disabled="busy !== ''">{{ busy || (step < 3 ? '下一步' : '发送投诉') }}</button>
+        <button type="submit" class="main" :disabled="progressText !== ''">{{ progressText || (step < 3 ? '下一步' : '发送投诉') }}</button>
         <span v-if="step === 1" class="hint">还有 2 步，不用注册</span>
       </p>
     </form>
-    <aside v-if="goes">
-      <h2>会送到{{ goes.desk }}</h2>
+    <aside v-if="destination">
+      <h2>会送到{{ destination.desk }}</h2>
       <ol>
         <li><b>发送后</b><p>您拿到一个查询码</p></li>
-        <li><b>{{ dayText(goes.acceptBy) }}前</b><p>告诉您是否受理</p></li>
+        <li><b>{{ dayText(destination.acceptBy) }}前</b><p>告诉您是否受理</p></li>
         <li><b>去现场查</b><p>每一步都能用查询码看到</p></li>
-        <li><b>受理后 {{ goes.closeDays }} 天内</b><p>办结，并答复您</p></li>
+        <li><b>受理后 {{ destination.closeDays }} 天内</b><p>办结，并答复您</p></li>
       </ol>
       <p class="lock">企业看不到您是谁</p>
-      <template v-if="near.length">
+      <template v-if="nearbySources.length">
         <h3>附近企业已公开的情况</h3>
-        <p v-for="one in near" :key="one.id"><RouterLink :to="`/sources/${one.id}`">{{ plainText(one.name) }}</RouterLink>　{{ one.standing }}</p>
+        <p v-for="one in nearbySources" :key="one.id"><RouterLink :to="`/sources/${one.id}`">{{ plainText(one.name) }}</RouterLink>　{{ one.standing }}</p>
       </template>
     </aside>
   </div>

@@ -17,89 +17,89 @@ import { isoText, plainText, toMillis } from '@/ui/format'
 import AssistantSuggestion from './AssistantSuggestion.vue'
 import { codesGiven, sourcesChosen, wholeDay } from './complaint'
 
-/** 登记举报. An order that is pasted fills what can be read surely; afterwards the complaint opens, ready to be accepted. */
+/** 登记举报. A pasted work order fills the fields that can be parsed reliably. After saving, the complaint opens, ready to be accepted. */
 const open = defineModel<boolean>('open', { required: true })
 const [router, divisions] = [useRouter(), useDivisions()]
-const blank = () => ({
+const blankModel = () => ({
   channel: 'cityLine' as keyof typeof words.Channel, kind: null as keyof typeof words.Nuisance | null,
   division: (/^\d{6}$/.test(divisions.area) && !divisions.area.endsWith('00') ? divisions.area : null) as string | null,
   place: '', text: '', outerNumber: '', receivedAt: isoText() as string | null | undefined, outerDueAt: null as string | null | undefined,
   name: '', phone: '', files: [] as StoredFile[], secret: false, source: null as { id: string, name: string } | null,
 })
-const model = ref(blank())
-const [pasted, told] = [ref(''), ref('')]
-const asked = ref<{ label: string, value: string }[]>([])
+const model = ref(blankModel())
+const [pastedText, readStatus] = [ref(''), ref('')]
+const unsurePieces = ref<{ label: string, value: string }[]>([])
 const box = ref<{ focus: () => void }>()
-watch(open, now => { if (now) [model.value, pasted.value, told.value, asked.value] = [blank(), '', '', []] })
-// The dialog takes the focus for itself while it opens.
+watch(open, now => { if (now) [model.value, pastedText.value, readStatus.value, unsurePieces.value] = [blankModel(), '', '', []] })
+// Focusing is delayed because the dialog takes the focus while it opens.
 watch(box, shown => { if (shown) setTimeout(() => box.value?.focus(), 100) })
 
 let timer: ReturnType<typeof setTimeout> | undefined
-watch(pasted, text => {
+watch(pastedText, text => {
   clearTimeout(timer)
-  if (text.trim()) timer = setTimeout(() => void read(text), 200)
+  if (text.trim()) timer = setTimeout(() => void parseOrder(text), 200)
 })
-async function read(text: string) {
+async function parseOrder(text: string) {
   const order = await perform(() => call('POST', '/api/complaints/read-order', { text }))
-  if (!order || text !== pasted.value) return
+  if (!order || text !== pastedText.value) return
   const { notes, secret, unsure, ...fields } = order
-  const found = Object.entries(fields).filter(([, value]) => value !== null)
-  // What an order that was pasted before has filled in goes with it.
-  model.value = { ...told.value ? { ...blank(), files: model.value.files } : model.value, ...Object.fromEntries(found) }
+  const filledFields = Object.entries(fields).filter(([, value]) => value !== null)
+  // Pasting a new order clears the values that an earlier pasted order filled in.
+  model.value = { ...readStatus.value ? { ...blankModel(), files: model.value.files } : model.value, ...Object.fromEntries(filledFields) }
   if (secret) model.value.secret = true
-  told.value = `已填入 ${found.length} 项，请核对。${notes.join('')}`
-  asked.value = [...unsure ?? []]
+  readStatus.value = `已填入 ${filledFields.length} 项，请核对。${notes.join('')}`
+  unsurePieces.value = [...unsure ?? []]
 }
 
-// What the reader is not sure of may tell who has called, so it is in no field until somebody says which.
-const answers = { text: '并入反映内容', place: '是事发地点', name: '是举报人姓名' } as const
-function settle(at: number, field?: keyof typeof answers) {
-  const [piece] = asked.value.splice(at, 1)
+// Text that the parser is unsure about may identify the caller, so it goes into no field until the user chooses one.
+const pieceTargets = { text: '并入反映内容', place: '是事发地点', name: '是举报人姓名' } as const
+function assignPiece(at: number, field?: keyof typeof pieceTargets) {
+  const [piece] = unsurePieces.value.splice(at, 1)
   if (!piece || !field) return
-  const said = model.value.text && piece.label ? `${piece.label}：${piece.value}` : piece.value
-  model.value[field] = field === 'text' ? `${model.value.text}\n${said}`.trim() : piece.value
+  const line = model.value.text && piece.label ? `${piece.label}：${piece.value}` : piece.value
+  model.value[field] = field === 'text' ? `${model.value.text}\n${line}`.trim() : piece.value
 }
 
-const assistant = useAssistantOn()
-function take(field: string, value: string, word: string) {
+const isAssistantOn = useAssistantOn()
+function takeSuggestion(field: string, value: string, word: string) {
   if (field === 'kind') model.value.kind = value as keyof typeof words.Nuisance
   else if (field === 'county') model.value.division = value
   else model.value.source = { id: value, name: word }
 }
 
-const late = computed(() => Boolean(model.value.outerDueAt) && toMillis(model.value.outerDueAt!) < Date.now())
-const check = (now: ReturnType<typeof blank>) => ({
+const isLate = computed(() => Boolean(model.value.outerDueAt) && toMillis(model.value.outerDueAt!) < Date.now())
+const check = (now: ReturnType<typeof blankModel>) => ({
   kind: now.kind ? undefined : ['请选择问题类别。'], division: now.division ? undefined : ['请选择区县。'],
   place: now.place.trim() ? undefined : ['请填写事发地点。'], text: now.text.trim() ? undefined : ['请填写反映内容。'],
 })
-let made = ''
+let complaintId = ''
 async function save() {
   const { files, kind, division, source, ...rest } = model.value
   const answer = await call('POST', '/api/complaints', { ...rest, kind: kind!, division: division!, fileIds: files.map(file => file.id) })
-  codesGiven.set(made = answer.id, answer.code)
-  if (source) sourcesChosen.set(made, source.id)
+  codesGiven.set(complaintId = answer.id, answer.code)
+  if (source) sourcesChosen.set(complaintId, source.id)
 }
 </script>
 
 <template>
   <ActionDialog v-model="model" v-model:open="open" title="登记举报" verb="登记" next="举报人的姓名和电话单独加密保存。" wide :save="save" :check="check"
-    @done="router.push(`/complaints/${made}`)">
+    @done="router.push(`/complaints/${complaintId}`)">
     <div class="fields">
       <div class="whole">
-        <el-input ref="box" v-model="pasted" type="textarea" :rows="2" resize="none" maxlength="10000" aria-label="粘贴工单"
+        <el-input ref="box" v-model="pastedText" type="textarea" :rows="2" resize="none" maxlength="10000" aria-label="粘贴工单"
           placeholder="把 12345 工单的文字粘贴到这里（Ctrl+V），自动填入下面各项；也可以直接填写" />
-        <p v-if="told" class="hint" role="status">{{ told }}</p>
-        <section v-if="asked.length" class="asked" aria-label="拿不准的内容">
+        <p v-if="readStatus" class="hint" role="status">{{ readStatus }}</p>
+        <section v-if="unsurePieces.length" class="asked" aria-label="拿不准的内容">
           <p>
-            <b>这 {{ asked.length }} 处拿不准，还没有填入。</b>反映内容和地点会给执法人员看，举报人的住址请选“不用”。
-            <button type="button" class="as-link" @click="asked = []">都不用</button>
+            <b>这 {{ unsurePieces.length }} 处拿不准，还没有填入。</b>反映内容和地点会给执法人员看，举报人的住址请选“不用”。
+            <button type="button" class="as-link" @click="unsurePieces = []">都不用</button>
           </p>
           <ul>
-            <li v-for="(piece, at) in asked" :key="`${piece.label}：${piece.value}`">
+            <li v-for="(piece, at) in unsurePieces" :key="`${piece.label}：${piece.value}`">
               <span>{{ plainText(piece.label ? `${piece.label}：${piece.value}` : piece.value) }}</span>
               <div>
-                <el-button v-for="(word, field) in answers" :key="field" size="small" @click="settle(at, field)">{{ word }}</el-button>
-                <el-button size="small" @click="settle(at)">不用</el-button>
+                <el-button v-for="(word, field) in pieceTargets" :key="field" size="small" @click="assignPiece(at, field)">{{ word }}</el-button>
+                <el-button size="small" @click="assignPiece(at)">不用</el-button>
               </div>
             </li>
           </ul>
@@ -118,7 +118,7 @@ async function save() {
       <FormField v-slot="{ id }" field="place" label="事发地点" required>
         <el-input :id="id" v-model="model.place" :maxlength="maxLengthOf('/api/complaints', 'place')" />
       </FormField>
-      <FormField v-slot="{ id }" field="outerDueAt" :label="late ? '热线期限（已过，按逾期登记）' : '热线期限'" :class="{ late }">
+      <FormField v-slot="{ id }" field="outerDueAt" :label="isLate ? '热线期限（已过，按逾期登记）' : '热线期限'" :class="{ late: isLate }">
         <MomentPicker :id="id" :model-value="model.outerDueAt" @update:model-value="at => { model.outerDueAt = wholeDay(at) }" />
       </FormField>
       <FormField v-slot="{ id }" field="kind" label="问题类别" required class="whole">
@@ -135,8 +135,8 @@ async function save() {
       </FormField>
       <FormField v-slot="{ id }" field="phone" label="举报人电话"><el-input :id="id" v-model="model.phone" /></FormField>
       <FormField v-slot="{ id }" field="fileIds" label="材料" class="files"><FileUpload :id="id" v-model="model.files" /></FormField>
-      <AssistantSuggestion v-if="assistant" class="whole" :chosen="{ kind: model.kind, county: model.division, source: model.source?.id ?? null }"
-        :of="{ text: model.text, place: model.place, name: model.name, phone: model.phone, secret: model.secret }" @take="take">
+      <AssistantSuggestion v-if="isAssistantOn" class="whole" :chosen="{ kind: model.kind, county: model.division, source: model.source?.id ?? null }"
+        :of="{ text: model.text, place: model.place, name: model.name, phone: model.phone, secret: model.secret }" @take="takeSuggestion">
         <el-checkbox v-model="model.secret" size="small">举报人要求保密或者奖励（不发给模型）</el-checkbox>
       </AssistantSuggestion>
       <p v-if="model.source" class="whole hint">

@@ -10,23 +10,23 @@ import AppealList from './AppealList.vue'
 import { channelWord, type Beside, type Complaint } from './complaint'
 import StepCard from './StepCard.vue'
 
-/** 答复 before it can be written and after it was given, with what the informant made of it. */
+/** Shows 答复 before it can be written and after it was given, with the informant's rating. */
 const props = defineProps<{ one: Complaint, beside: Beside }>()
 const emit = defineEmits<{ done: [] }>()
 const session = useSession()
-const open = computed(() => ['received', 'accepted'].includes(props.one.state))
-const ahead = [['核查情况', '取自检查笔录'], ['处理情况', '取自已送达的文书和问题清单'], ['下一步工作', '取自整改要求']] as const
-const rewards = computed(() => props.one.named && props.one.clueId && props.beside.clue?.findings && (props.beside.reward?.state ?? 'refused') === 'refused')
+const isPending = computed(() => ['received', 'accepted'].includes(props.one.state))
+const plannedParts = [['核查情况', '取自检查笔录'], ['处理情况', '取自已送达的文书和问题清单'], ['下一步工作', '取自整改要求']] as const
+const mayReward = computed(() => props.one.named && props.one.clueId && props.beside.clue?.findings && (props.beside.reward?.state ?? 'refused') === 'refused')
 </script>
 
 <template>
-  <StepCard :number="4" :title="one.state === 'declined' ? '不受理的理由' : '答复'" :stands="open ? 'ahead' : 'done'"
-    :note="open ? '核查后自动拟稿' : one.repliedAt ? shortText(one.repliedAt) : ''">
+  <StepCard :number="4" :title="one.state === 'declined' ? '不受理的理由' : '答复'" :stands="isPending ? 'ahead' : 'done'"
+    :note="isPending ? '核查后自动拟稿' : one.repliedAt ? shortText(one.repliedAt) : ''">
     <template v-if="one.reply" #aside>
       <button type="button" class="as-link" @click="copyText(one.reply, one.outerNumber ? `已复制，请粘贴到${channelWord(one)}的平台` : '已复制')">复制答复</button>
     </template>
-    <template v-if="open">
-      <div v-for="([head, from], at) in ahead" :key="head" class="ahead"><h3>{{ '一二三'[at] }}、{{ head }}</h3><p class="hint">{{ from }}</p></div>
+    <template v-if="isPending">
+      <div v-for="([head, from], at) in plannedParts" :key="head" class="ahead"><h3>{{ '一二三'[at] }}、{{ head }}</h3><p class="hint">{{ from }}</p></div>
     </template>
     <p v-if="one.reply" class="said">{{ plainText(one.reply) }}</p>
     <p v-if="one.reply && one.outerNumber && !one.importedOn" class="hint">本系统不替您向{{ channelWord(one) }}的平台提交，请复制后在那里回复。</p>
@@ -44,7 +44,7 @@ const rewards = computed(() => props.one.named && props.one.clueId && props.besi
       </template>
     </dl>
     <AppealList :appeals="one.appeals" />
-    <p v-if="rewards && session.may('triageClues')">
+    <p v-if="mayReward && session.may('triageClues')">
       <RequestButton :path="`/api/complaints/${one.id}/reward`" word="提出奖励" next="按罚款和等级算出金额，由另一人审批。" size="small" @done="emit('done')" />
     </p>
   </StepCard>

@@ -14,29 +14,29 @@ import { plainText } from '@/ui/format'
 import type { Complaint, Progress } from './complaint'
 import StepCard from './StepCard.vue'
 
-/** 答复 as it follows from the record. Whoever sends it says whether the complaint was true, and thereby passes the officers' findings. */
+/** 答复, drafted from the record. The sender states whether the complaint was true, and thereby approves the officers' findings. */
 const props = defineProps<{ one: Complaint, version: number, progress: Progress, draft: NonNullable<Progress['draft']>, others: PageAction[] }>()
 const emit = defineEmits<{ done: [], act: [key: string] }>()
 const task = computed(() => props.progress.task)
-const chosen = ref<boolean>()
-const proved = computed({ get: () => chosen.value ?? props.progress.seen?.found, set: now => { chosen.value = now } })
-const all = ref(true)
-const several = computed(() => all.value && props.progress.together.length > 0)
-const opening = computed(() => (several.value ? props.draft.general : props.draft.opening))
+const chosenVerdict = ref<boolean>()
+const proved = computed({ get: () => chosenVerdict.value ?? props.progress.seen?.found, set: now => { chosenVerdict.value = now } })
+const replyToAll = ref(true)
+const isJointReply = computed(() => replyToAll.value && props.progress.together.length > 0)
+const opening = computed(() => (isJointReply.value ? props.draft.general : props.draft.opening))
 const parts = computed(() => props.draft.parts.map((part, at) => ({
   head: props.draft.parts.length > 1 ? `${'一二三'[at]}、${part.head}。` : '',
   pieces: part.pieces,
   verdict: at > 0 || proved.value === undefined ? '' : proved.value ? '经查，您反映的情况属实。' : '经查，未发现您反映的问题。',
 })))
-const drafted = computed(() => [
+const draftText = computed(() => [
   opening.value, ...parts.value.map(part => part.head + part.pieces.map(piece => piece.text).join('') + part.verdict), '感谢您的监督。', props.draft.signed,
 ].join('\n'))
-/** Undefined while the draft stands as it is. Where nothing is on record, a person writes it. */
-const typed = ref(props.draft.parts.length ? undefined : '')
-useUnloadWarning(() => Boolean(typed.value) && typed.value !== drafted.value)
+/** Undefined while the draft is unedited. If there is no record to draft from, a person writes the reply. */
+const typedText = ref(props.draft.parts.length ? undefined : '')
+useUnloadWarning(() => Boolean(typedText.value) && typedText.value !== draftText.value)
 const [busy, fault] = [ref(false), ref('')]
 const verb = computed(() => (task.value?.mayReview ? '审核并答复' : '答复'))
-const along = computed(() => {
+const actionHint = computed(() => {
   if (task.value?.mayReview) return '一次完成：审核通过、办结任务、答复'
   return task.value && ['feedback', 'verified'].includes(task.value.state) ? '任务由另一人审核，这里只答复' : '举报人凭查询码看到全文'
 })
@@ -44,7 +44,7 @@ async function send() {
   [busy.value, fault.value] = [true, '']
   try {
     await call('POST', `/api/complaints/${props.one.id}/reply`, {
-      version: props.version, reply: typed.value ?? drafted.value, all: several.value, proved: proved.value ?? null,
+      version: props.version, reply: typedText.value ?? draftText.value, all: isJointReply.value, proved: proved.value ?? null,
       taskVersion: task.value?.mayReview ? task.value.version : null,
     })
     showSuccess('已答复')
@@ -54,17 +54,18 @@ async function send() {
   emit('done')
 }
 
-const returning = ref(false)
-const back = ref({ reason: '' })
-const sendBack = () => call('POST', `/api/tasks/${task.value!.id}/send-back`, { version: task.value!.version, reason: back.value.reason })
+const isSendBackOpen = ref(false)
+const sendBackForm = ref({ reason: '' })
+const sendBack = () => call('POST', `/api/tasks/${task.value!.id}/send-back`, { version: task.value!.version, reason: sendBackForm.value.reason })
 </script>
 
 <template>
   <StepCard :number="4" title="答复" stands="due" :note="draft.parts.length ? '已按核查情况拟稿' : '没有可以引用的记录，请自己写'">
     <template v-if="draft.parts.length" #aside>
-      <button type="button" class="as-link" @click="typed = typed === undefined ? drafted : undefined">{{ typed === undefined ? '修改' : '恢复拟稿' }}</button>
+      <button type="button" class="as-link"
+        @click="typedText = typedText === undefined ? draftText : undefined">{{ typedText === undefined ? '修改' : '恢复拟稿' }}</button>
     </template>
-    <el-input v-if="typed !== undefined" v-model="typed" type="textarea" :autosize="{ minRows: 10 }"
+    <el-input v-if="typedText !== undefined" v-model="typedText" type="textarea" :autosize="{ minRows: 10 }"
       :maxlength="maxLengthOf('/api/complaints/{}/reply', 'reply')" aria-label="答复"
       placeholder="查了什么、结果怎样、怎么处理" />
     <div v-else class="draft">
@@ -81,21 +82,22 @@ const sendBack = () => call('POST', `/api/tasks/${task.value!.id}/send-back`, { 
       <p class="hint key"><span>带底色的字</span>取自笔录和文书，点一下看出处。没有写入举报人信息、复查日期和未决定的事。</p>
     </div>
     <template #foot>
-      <DraftButton :model-value="typed ?? drafted" label="答复" :of="{ complaintId: one.id }" @update:model-value="typed = $event" />
+      <DraftButton :model-value="typedText ?? draftText" label="答复" :of="{ complaintId: one.id }" @update:model-value="typedText = $event" />
       <el-radio-group v-if="progress.seen" v-model="proved" aria-label="反映的情况是否属实" size="small">
         <el-radio :value="true">反映属实</el-radio><el-radio :value="false">未发现所反映的问题</el-radio>
       </el-radio-group>
-      <el-checkbox v-if="progress.together.length" v-model="all" size="small" :title="progress.together.map(other => other.number).join('、')">
+      <el-checkbox v-if="progress.together.length" v-model="replyToAll" size="small" :title="progress.together.map(other => other.number).join('、')">
         一并答复同一件事的另 {{ progress.together.length }} 件
       </el-checkbox>
-      <p :class="fault ? 'fault' : 'hint'" :role="fault ? 'alert' : undefined">{{ fault || along }}</p>
+      <p :class="fault ? 'fault' : 'hint'" :role="fault ? 'alert' : undefined">{{ fault || actionHint }}</p>
       <div class="buttons">
         <el-button type="primary" :loading="busy" @click="send">{{ verb }}</el-button>
-        <el-button v-if="task?.maySendBack" @click="returning = true">退回补查</el-button>
+        <el-button v-if="task?.maySendBack" @click="isSendBackOpen = true">退回补查</el-button>
         <ActionButtons v-if="others.length" :acts="others" @act="key => emit('act', key)" />
       </div>
-      <ActionDialog v-model="back" v-model:open="returning" title="退回补查" verb="退回" next="执法人员重新检查或者补充反馈。" :save="sendBack" @done="emit('done')">
-        <FormField v-slot="{ id }" field="reason" label="补查事项" required><el-input :id="id" v-model="back.reason" type="textarea" :rows="3" /></FormField>
+      <ActionDialog v-model="sendBackForm" v-model:open="isSendBackOpen" title="退回补查" verb="退回" next="执法人员重新检查或者补充反馈。" :save="sendBack" @done="emit('done')">
+        <FormField v-slot="{ id }" field="reason" label="补查事项" required><el-input :id="id" v-model="sendBackForm.reason" type="textarea"
+          :rows="3" /></FormField>
       </ActionDialog>
     </template>
   </StepCard>

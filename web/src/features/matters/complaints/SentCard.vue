@@ -7,7 +7,7 @@ import { dayName, dayText, plainText, shortText } from '@/ui/format'
 import { channelWord, lastText, type Beside, type Complaint, type Progress } from './complaint'
 import StepCard from './StepCard.vue'
 
-/** Whom it was accepted against and who was sent. */
+/** Shows the party against which the complaint was accepted, and the officers who were sent. */
 const props = defineProps<{ one: Complaint, beside: Beside, progress: Progress, by?: string }>()
 const session = useSession()
 const demands = computed(() => {

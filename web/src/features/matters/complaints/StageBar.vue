@@ -4,75 +4,76 @@ import { useNow } from '@/ui/useNow'
 import { DAY, dateText, dayName, shortText, spanText, toMillis, weekdayOf } from '@/ui/format'
 import { dueWord, lastText, type Complaint, type Progress } from './complaint'
 
-/** The steps of a complaint over the days up to its last one: when each was done, or by when it is to be. */
+/** A timeline of a complaint's steps up to its deadline: when each step was done, or by when it is due. */
 const props = defineProps<{ one: Complaint, progress: Progress }>()
 const now = useNow()
-const MOST_DAYS = 12
-/** Per cent of the width that the words of a step need. */
-const ROOM = 10
-const brief = (text: string) => text.replace(/\d{4}年/, '')
+const MAX_DAYS = 12
+/** The percentage of the width that a step's label needs. */
+const LABEL_WIDTH = 10
+const withoutYear = (text: string) => text.replace(/\d{4}年/, '')
 
 const stages = computed(() => {
   const { one, progress: { task, seen, replyBy } } = props
   const stage = (word: string, done: string | null | undefined, plan: string | null | undefined, note?: string) =>
     ({ word, done: Boolean(done), at: done ?? plan, note: note ?? (done ? shortText(done) : plan ? `${lastText(plan)}前` : '') })
-  const waited = one.acceptedAt && `收到后 ${spanText(toMillis(one.acceptedAt) - toMillis(one.receivedAt))}`
+  const waitText = one.acceptedAt && `收到后 ${spanText(toMillis(one.acceptedAt) - toMillis(one.receivedAt))}`
   const visit = seen?.at ?? task?.arrivedAt
-  const planned = task?.visitOn ? `定在${dayName(task.visitOn)}` : '日期待定'
+  const planText = task?.visitOn ? `定在${dayName(task.visitOn)}` : '日期待定'
   return [
-    stage('受理', one.acceptedAt, one.receivedAt, waited || `${shortText(one.receivedAt)} 收到`),
-    stage('到场核查', visit, task?.visitOn && `${task.visitOn} 14:00:00`, visit || one.repliedAt ? undefined : planned),
+    stage('受理', one.acceptedAt, one.receivedAt, waitText || `${shortText(one.receivedAt)} 收到`),
+    stage('到场核查', visit, task?.visitOn && `${task.visitOn} 14:00:00`, visit || one.repliedAt ? undefined : planText),
     stage('反馈', seen && task?.feedbackAt, task?.feedbackBy ?? props.progress.feedbackBy),
     stage('审核并答复', one.repliedAt, replyBy),
   ]
 })
-// A complaint that only has a day to be accepted by has none yet for its end.
-const last = computed(() => (props.one.state === 'received' && props.one.dueAt !== props.one.outerDueAt ? null : props.one.dueAt))
+// The final deadline. It is null while the complaint has only a deadline for acceptance.
+const deadline = computed(() => (props.one.state === 'received' && props.one.dueAt !== props.one.outerDueAt ? null : props.one.dueAt))
 const days = computed(() => {
   const { receivedAt, dueAt, repliedAt } = props.one
-  if (!dueAt || !last.value || toMillis(dueAt) < toMillis(repliedAt ?? now.value)) return []
+  if (!dueAt || !deadline.value || toMillis(dueAt) < toMillis(repliedAt ?? now.value)) return []
   const first = toMillis(dateText(receivedAt))
   const count = Math.round((toMillis(dateText(dueAt)) - first) / DAY) + 1
-  return count > MOST_DAYS ? [] : Array.from({ length: count }, (_, at) => dateText(first + at * DAY))
+  return count > MAX_DAYS ? [] : Array.from({ length: count }, (_, at) => dateText(first + at * DAY))
 })
-const byTime = (time?: string | number | null) =>
+const positionOf = (time?: string | number | null) =>
   (days.value.length && time ? Math.min(99.5, (toMillis(time) - toMillis(days.value[0]!)) / DAY / days.value.length * 100) : undefined)
-const end = computed(() => byTime(last.value) ?? 95)
-// Each dot stands at its time where the days are shown. Its words step aside for those of its neighbours.
+const endPosition = computed(() => positionOf(deadline.value) ?? 95)
+// If the days are shown, each dot is placed at its time. Its label is shifted to avoid the neighbouring labels.
 const places = computed(() => {
   const placed: { dot: number, words: number }[] = []
   for (const [at, stage] of stages.value.entries()) {
-    const [before, time] = [placed[at - 1], byTime(stage.at)]
-    const least = before ? before.words + ROOM : 6
-    const most = Math.max(end.value, 5.5 * ROOM) - (stages.value.length - at) * ROOM - 2
+    const [before, time] = [placed[at - 1], positionOf(stage.at)]
+    const least = before ? before.words + LABEL_WIDTH : 6
+    const most = Math.max(endPosition.value, 5.5 * LABEL_WIDTH) - (stages.value.length - at) * LABEL_WIDTH - 2
     const words = days.value.length ? Math.min(Math.max(time ?? least, least), most) : 7 + at * 22
-    // A step without a day stays beside the one before it: further on it would seem to have one.
+    // A step without a date stays beside the previous step, because further along it would appear to have a date.
     placed.push({ words, dot: Math.max(before?.dot ?? 0, time ?? (before && days.value.length ? before.dot + 1.5 : words)) })
   }
   return placed
 })
-const met = computed(() => Boolean(props.one.repliedAt && last.value && toMillis(props.one.repliedAt) <= toMillis(last.value)))
-const due = computed(() => (props.one.repliedAt ? -1 : stages.value.findIndex(one => !one.done)))
-const reached = computed(() => Math.min(places.value[due.value < 0 ? stages.value.length - 1 : due.value]!.dot, byTime(now.value) ?? 100))
+const isOnTime = computed(() => Boolean(props.one.repliedAt && deadline.value && toMillis(props.one.repliedAt) <= toMillis(deadline.value)))
+const dueIndex = computed(() => (props.one.repliedAt ? -1 : stages.value.findIndex(one => !one.done)))
+const progressEnd = computed(() => Math.min(places.value[dueIndex.value < 0 ? stages.value.length - 1 : dueIndex.value]!.dot, positionOf(now.value) ?? 100))
 </script>
 
 <template>
-  <div class="stages" :class="{ dated: days.length, met }">
+  <div class="stages" :class="{ dated: days.length, met: isOnTime }">
     <div class="days" aria-hidden="true">
       <span v-for="day in days" :key="day" :class="{ rest: progress.restDays.includes(day) }">
         {{ Number(day.slice(8)) }}日 周{{ '一二三四五六日'[weekdayOf(day) - 1] }}
       </span>
     </div>
-    <b class="way" :style="{ left: `${places[0]!.dot}%`, right: `${100 - end}%` }" />
-    <b class="way gone" :style="{ left: `${places[0]!.dot}%`, right: `${100 - reached}%` }" />
-    <i v-for="(stage, at) in stages" :key="stage.word" class="dot" :class="{ done: stage.done, due: at === due }" :style="{ left: `${places[at]!.dot}%` }" />
-    <b v-if="last" class="limit" :style="{ left: `${end}%` }" />
+    <b class="way" :style="{ left: `${places[0]!.dot}%`, right: `${100 - endPosition}%` }" />
+    <b class="way gone" :style="{ left: `${places[0]!.dot}%`, right: `${100 - progressEnd}%` }" />
+    <i v-for="(stage, at) in stages" :key="stage.word" class="dot" :class="{ done: stage.done, due: at === dueIndex }"
+      :style="{ left: `${places[at]!.dot}%` }" />
+    <b v-if="deadline" class="limit" :style="{ left: `${endPosition}%` }" />
     <ol aria-label="办理进度">
-      <li v-for="(stage, at) in stages" :key="stage.word" :class="{ done: stage.done, due: at === due }" :style="{ left: `${places[at]!.words}%` }">
-        <span>{{ stage.word }}</span><small>{{ brief(stage.note) }}</small>
+      <li v-for="(stage, at) in stages" :key="stage.word" :class="{ done: stage.done, due: at === dueIndex }" :style="{ left: `${places[at]!.words}%` }">
+        <span>{{ stage.word }}</span><small>{{ withoutYear(stage.note) }}</small>
       </li>
-      <li v-if="last" class="last" :style="{ left: `${Math.max(end, 5.5 * ROOM)}%` }">
-        <span>{{ dueWord(one) }}</span><small>{{ brief(lastText(last)) }}</small>
+      <li v-if="deadline" class="last" :style="{ left: `${Math.max(endPosition, 5.5 * LABEL_WIDTH)}%` }">
+        <span>{{ dueWord(one) }}</span><small>{{ withoutYear(lastText(deadline)) }}</small>
       </li>
     </ol>
   </div>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One step of a complaint. The one that is due is framed; its buttons stay in sight while its body scrolls. */
+/** One step of a complaint. The step that is due is framed; its buttons stay visible while its body scrolls. */
 defineProps<{ number: number, title: string, note?: string, stands: 'done' | 'due' | 'ahead' }>()
 </script>
 

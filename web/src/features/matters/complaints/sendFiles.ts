@@ -2,13 +2,13 @@ import { call, Problem } from '@/api/client'
 import { attachments } from '@/api/words'
 import { sizeText } from '@/ui/format'
 
-/** Sends files to a complaint, one after the other. Gives those that were not taken, and a text that names each of them with its reason. */
-export async function sendFiles(code: string, files: readonly File[], begins?: (at: number) => void) {
+/** Uploads files to a complaint, one after the other. Returns the files that were not accepted, and a text that names each of them with the reason. */
+export async function sendFiles(code: string, files: readonly File[], onFileStart?: (at: number) => void) {
   const left: File[] = []
   const reasons = new Map<string, string>()
   for (const [at, file] of files.entries()) {
-    begins?.(at)
-    const why = await refusalOf(code, file)
+    onFileStart?.(at)
+    const why = await tryUpload(code, file)
     if (why === undefined) continue
     left.push(file)
     reasons.set(why, `${reasons.get(why) ?? ''}“${file.name}”`)
@@ -16,7 +16,7 @@ export async function sendFiles(code: string, files: readonly File[], begins?: (
   return { left, said: [...reasons].map(([why, names]) => `${names}没有传上：${why}`).join('') }
 }
 
-async function refusalOf(code: string, file: File): Promise<string | undefined> {
+async function tryUpload(code: string, file: File): Promise<string | undefined> {
   if (file.size > attachments.most) return `超过 ${sizeText(attachments.most)}，请截取关键的一段再选。`
   const form = new FormData()
   form.append('file', file)

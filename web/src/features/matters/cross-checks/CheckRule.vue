@@ -10,29 +10,29 @@ import { plainText } from '@/ui/format'
 import { ownOf } from './own'
 import OwnCheckFields from './OwnCheckFields.vue'
 
-/** The rule of a check. A head of enforcement changes its tolerances, or puts one of the bureau's own together, and tries it before it is saved. */
+/** The rule of a check. A head of enforcement changes its tolerances or builds a check of the bureau's own, and can try the rule before saving. */
 const props = defineProps<{ check?: Schemas['ListCrossChecksCheck'] }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
-const changes = useSession().may('dispatchTasks')
+const mayEdit = useSession().may('dispatchTasks')
 const model = ref({
   tolerances: Object.fromEntries((props.check?.tolerances ?? []).map(one => [one.name, one.value])),
   own: props.check && !props.check.own ? undefined : ownOf(props.check?.own),
   paused: props.check?.state === 'paused',
 })
 const body = () => ({ code: props.check?.code, ...model.value })
-const tried = shallowRef<Schemas['ChangeChecksTried']>()
-const trying = ref(false)
-watch(model, () => { tried.value = undefined }, { deep: true })
-async function tryOut() {
-  trying.value = true
-  tried.value = await perform(() => call('POST', '/api/cross-checks/try', body()))
-  trying.value = false
+const trialResult = shallowRef<Schemas['ChangeChecksTried']>()
+const isTrying = ref(false)
+watch(model, () => { trialResult.value = undefined }, { deep: true })
+async function runTrial() {
+  isTrying.value = true
+  trialResult.value = await perform(() => call('POST', '/api/cross-checks/try', body()))
+  isTrying.value = false
 }
 </script>
 
 <template>
-  <ActionDialog v-if="changes" v-model="model" v-model:open="open" :title="plainText(check?.title ?? '自建比对')" verb="保存" wide
+  <ActionDialog v-if="mayEdit" v-model="model" v-model:open="open" :title="plainText(check?.title ?? '自建比对')" verb="保存" wide
     next="保存后重新比对，不再成立的结果自动撤回。" :save="() => call('POST', '/api/cross-checks', body())" @done="emit('done')">
     <OwnCheckFields v-if="model.own" v-model="model.own" />
     <template v-else-if="check">
@@ -46,12 +46,12 @@ async function tryOut() {
       </div>
     </template>
     <p>
-      <el-button :loading="trying" @click="tryOut">试算</el-button>
+      <el-button :loading="isTrying" @click="runTrial">试算</el-button>
       <el-checkbox v-if="check" v-model="model.paused" class="paused">停用这项比对</el-checkbox>
     </p>
-    <section v-if="tried" aria-label="试算结果" class="tried">
-      <b>试算：{{ tried.hits }} 条不符{{ typeof check?.open === 'number' ? `（现在待核实 ${check.open} 条）` : '' }}，{{ tried.unjudged }} 行无法判断。</b>
-      <p v-for="(one, at) in tried.first" :key="at">{{ plainText(`${one.party} ${one.period}：${one.sentence}`) }}</p>
+    <section v-if="trialResult" aria-label="试算结果" class="tried">
+      <b>试算：{{ trialResult.hits }} 条不符{{ typeof check?.open === 'number' ? `（现在待核实 ${check.open} 条）` : '' }}，{{ trialResult.unjudged }} 行无法判断。</b>
+      <p v-for="(one, at) in trialResult.first" :key="at">{{ plainText(`${one.party} ${one.period}：${one.sentence}`) }}</p>
     </section>
   </ActionDialog>
   <el-dialog v-else v-model="open" :title="plainText(check?.title ?? '')" width="min(620px, 94vw)" append-to-body>

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { words } from '@/api/words'
 import type { Condition } from './own'
 
-/** Conditions that all have to hold: a column against a value, or against a multiple of another column. */
+/** Edits conditions that must all hold. Each compares a column with a value, or with a multiple of another column. */
 const props = defineProps<{ title: string, fields: readonly string[] }>()
 const rows = defineModel<Condition[]>({ required: true })
 const options = computed(() => props.fields.map(value => ({ value, label: value })))

@@ -22,30 +22,30 @@ const load = useLoad(() => get('/api/cross-checks'))
 useLive(['cross-hits', 'imports'], () => void load.reload())
 const rank = (check: Check) => (check.open ? 0 : Object.keys(words.CrossRunState).indexOf(check.state) + 1)
 const checks = computed(() => [...load.data.value?.checks ?? []].sort((a, b) => rank(a) - rank(b)))
-const idle = computed(() => checks.value.filter(one => one.state === 'missing' || one.state === 'stale').length)
-const ran = computed(() => checks.value.some(one => one.open !== null && one.open !== undefined))
+const idleCount = computed(() => checks.value.filter(one => one.state === 'missing' || one.state === 'stale').length)
+const hasRun = computed(() => checks.value.some(one => one.open !== null && one.open !== undefined))
 const sum = (count: (check: Check) => number) => checks.value.reduce((all, one) => all + count(one), 0)
 
-const chosen = ref('')
-watch(() => route.query.hit, asked => { if (typeof asked === 'string') chosen.value = asked }, { immediate: true })
-const unfolded = computed(() => checks.value.find(one => one.code === chosen.value.split('-')[0]))
-watch(checks, all => { chosen.value ||= all[0]?.hits[0]?.id ?? '' })
+const chosenHitId = ref('')
+watch(() => route.query.hit, hitId => { if (typeof hitId === 'string') chosenHitId.value = hitId }, { immediate: true })
+const expandedCheck = computed(() => checks.value.find(one => one.code === chosenHitId.value.split('-')[0]))
+watch(checks, all => { chosenHitId.value ||= all[0]?.hits[0]?.id ?? '' })
 const list = ref<HTMLElement>()
-watch([list, chosen], () => list.value?.querySelector('[aria-current="true"]')?.scrollIntoView({ block: 'nearest' }), { flush: 'post' })
-async function next() {
-  const done = chosen.value
+watch([list, chosenHitId], () => list.value?.querySelector('[aria-current="true"]')?.scrollIntoView({ block: 'nearest' }), { flush: 'post' })
+async function showNextHit() {
+  const doneId = chosenHitId.value
   await load.reload()
-  chosen.value = [...unfolded.value?.hits ?? [], ...checks.value.flatMap(one => one.hits)].find(hit => hit.id !== done)?.id ?? done
+  chosenHitId.value = [...expandedCheck.value?.hits ?? [], ...checks.value.flatMap(one => one.hits)].find(hit => hit.id !== doneId)?.id ?? doneId
 }
 
 function ageOf(day: string) {
   const days = Math.round((toMillis(today()) - toMillis(day)) / DAY)
   return days < 1 ? '今天' : `${days} 天前`
 }
-const ruled = shallowRef<Check>()
-const ruling = ref(false)
+const ruleCheck = shallowRef<Check>()
+const isRuleOpen = ref(false)
 function showRule(check?: Check) {
-  [ruled.value, ruling.value] = [check, true]
+  [ruleCheck.value, isRuleOpen.value] = [check, true]
 }
 </script>
 
@@ -53,8 +53,8 @@ function showRule(check?: Check) {
   <LoadState v-slot="{ data }" :load="load">
     <div class="head">
       <h1>
-        数据碰撞：<span v-if="data.parties" class="bad">{{ data.parties }} 家数据不符</span><template v-else>{{ ran ? '已比对的数据均相符' : '还没有比对' }}</template>{{
-          idle && ran ? `，另有 ${idle} 项因数据过旧或缺表未比对` : '' }}
+        数据碰撞：<span v-if="data.parties" class="bad">{{ data.parties }} 家数据不符</span><template v-else>{{ hasRun ? '已比对的数据均相符' : '还没有比对' }}</template>{{
+          idleCount && hasRun ? `，另有 ${idleCount} 项因数据过旧或缺表未比对` : '' }}
       </h1>
       <span v-if="data.ranAt" class="hint">{{ shortText(data.ranAt) }} 比对</span>
     </div>
@@ -68,7 +68,8 @@ function showRule(check?: Check) {
         <div ref="list" class="rows" tabindex="0" role="group" aria-label="各项比对">
           <template v-for="check in checks" :key="check.code">
             <div class="check" :class="{ idle: !check.open }">
-              <button type="button" class="title" @click="check.hits[0] ? chosen = check.hits[0].id : showRule(check)">{{ plainText(check.title) }}</button>
+              <button type="button" class="title"
+                @click="check.hits[0] ? chosenHitId = check.hits[0].id : showRule(check)">{{ plainText(check.title) }}</button>
               <StateTag v-if="check.state !== 'ran'" v-bind="words.CrossRunState[check.state]" />
               <span v-if="typeof check.open === 'number'"><b class="count">{{ check.open }}</b> 条</span>
               <p class="hint">
@@ -83,8 +84,8 @@ function showRule(check?: Check) {
                 <span v-if="check.failure" class="bad">{{ check.failure }}</span>
               </p>
             </div>
-            <template v-if="check === unfolded">
-              <button v-for="hit in check.hits" :key="hit.id" type="button" class="hit" :aria-current="hit.id === chosen" @click="chosen = hit.id">
+            <template v-if="check === expandedCheck">
+              <button v-for="hit in check.hits" :key="hit.id" type="button" class="hit" :aria-current="hit.id === chosenHitId" @click="chosenHitId = hit.id">
                 <span>{{ plainText(hit.party) }} <small class="hint">{{ hit.period }}</small></span><span>{{ plainText(hit.figure) }}</span>
               </button>
               <RouterLink v-if="(check.open ?? 0) > check.hits.length" class="hit" :to="`/cross-hits?state=open&q=${check.code}`">
@@ -99,14 +100,14 @@ function showRule(check?: Check) {
         </footer>
       </section>
       <section class="card chosen" aria-label="碰撞结果">
-        <HitDetail v-if="chosen" :id="chosen" :key="chosen" @done="next">
-          <button v-if="unfolded" type="button" class="as-link" @click="showRule(unfolded)">比对规则 ›</button>
+        <HitDetail v-if="chosenHitId" :id="chosenHitId" :key="chosenHitId" @done="showNextHit">
+          <button v-if="expandedCheck" type="button" class="as-link" @click="showRule(expandedCheck)">比对规则 ›</button>
         </HitDetail>
-        <EmptyState v-else kind="empty" :title="checks.some(one => one.state === 'running') ? '正在比对' : ran ? '没有待核实的结果' : '先导入表格'"
+        <EmptyState v-else kind="empty" :title="checks.some(one => one.state === 'running') ? '正在比对' : hasRun ? '没有待核实的结果' : '先导入表格'"
           detail="把固废平台、排污许可平台、供电公司等导出的表格原样导入，半分钟内开始比对。点左边的名称，可以看每项比对的规则。" />
       </section>
     </div>
-    <CheckRule v-if="ruling" v-model:open="ruling" :check="ruled" @done="load.reload()" />
+    <CheckRule v-if="isRuleOpen" v-model:open="isRuleOpen" :check="ruleCheck" @done="load.reload()" />
   </LoadState>
 </template>
 

@@ -3,23 +3,23 @@ import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import { shortNumber } from '@/ui/format'
 
-/** The sums of a hit by month. Months without rows are left out, so each bar bears its own. */
+/** The sums of a hit by month. Months without rows are left out, so the bars are labelled with their months. */
 const props = defineProps<{ names: readonly string[], bars: readonly Schemas['CrossBar'][] }>()
-const most = computed(() => Math.max(...props.bars.flatMap(bar => bar.values)))
-const every = computed(() => Math.ceil(props.bars.length / 5))
-const said = computed(() => props.bars.map(bar => `${bar.month} ${bar.values.join('、')}`).join('；'))
+const maxValue = computed(() => Math.max(...props.bars.flatMap(bar => bar.values)))
+const labelStep = computed(() => Math.ceil(props.bars.length / 5))
+const ariaText = computed(() => props.bars.map(bar => `${bar.month} ${bar.values.join('、')}`).join('；'))
 </script>
 
 <template>
   <figure>
     <figcaption class="hint">
       <span v-for="(name, at) in names" :key="name"><i :class="`of-${at}`" />{{ name }}</span>
-      <span>最高 {{ Number.isInteger(most) ? most : shortNumber(most) }}</span>
+      <span>最高 {{ Number.isInteger(maxValue) ? maxValue : shortNumber(maxValue) }}</span>
     </figcaption>
-    <div class="bars" role="img" :aria-label="said">
+    <div class="bars" role="img" :aria-label="ariaText">
       <div v-for="(bar, place) in bars" :key="bar.month" :title="`${bar.month}：${bar.values.join('、')}`">
-        <i v-for="(value, at) in bar.values" :key="at" :class="`of-${at}`" :style="{ height: `${most > 0 ? Math.max(0, value) / most * 100 : 0}%` }" />
-        <small v-if="place % every === 0" class="hint">{{ bar.month }}</small>
+        <i v-for="(value, at) in bar.values" :key="at" :class="`of-${at}`" :style="{ height: `${maxValue > 0 ? Math.max(0, value) / maxValue * 100 : 0}%` }" />
+        <small v-if="place % labelStep === 0" class="hint">{{ bar.month }}</small>
       </div>
     </div>
   </figure>

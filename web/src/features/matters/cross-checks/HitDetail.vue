@@ -17,7 +17,7 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import HitBars from './HitBars.vue'
 
-/** One hit: its sentence, the rows that give it, what may explain it, and what can be done. */
+/** One hit: its sentence, the rows that produced it, possible explanations, and the available actions. */
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [] }>()
 defineSlots<{ default?: () => unknown }>()
@@ -37,30 +37,31 @@ const points = computed<MapPoint[]>(() => {
         ...(around ?? []).map(one => ({ id: one.id, lon: one.longitude, lat: one.latitude, label: plainText(one.name), shape: 'dot' as const }))]
     : []
 })
-// The columns that the rule speaks of come first. A column that only repeats the party leaves its space to the figures.
+// The columns that the rule names come first. A column that only repeats the party is dropped to make room for the figures.
 const sheets = computed(() => (load.data.value?.sheets ?? []).map(sheet => {
   const { party, ruleText } = load.data.value!.thing
-  const named = (at: number) => Number(ruleText.replace(/ /g, '').includes(sheet.headings[at]!.split('（')[0]!))
-  const columns = [...sheet.headings.keys()].slice(sheet.lines.every(line => line.cells[0] === party) ? 1 : 0).sort((one, other) => named(other) - named(one))
-  const shown = <T,>(cells: readonly T[]) => columns.map(at => cells[at]!)
-  const lines = sheet.lines.map(line => ({ ...line, cells: shown(line.cells) }))
-  return { name: sheet.name, headings: shown(sheet.headings), numeric: shown(sheet.numeric), lines }
+  const isNamed = (at: number) => Number(ruleText.replace(/ /g, '').includes(sheet.headings[at]!.split('（')[0]!))
+  const columns = [...sheet.headings.keys()].slice(sheet.lines.every(line => line.cells[0] === party) ? 1 : 0).sort((one, other) =>
+    isNamed(other) - isNamed(one))
+  const pickColumns = <T,>(cells: readonly T[]) => columns.map(at => cells[at]!)
+  const lines = sheet.lines.map(line => ({ ...line, cells: pickColumns(line.cells) }))
+  return { name: sheet.name, headings: pickColumns(sheet.headings), numeric: pickColumns(sheet.numeric), lines }
 }))
 const yuan = (amount: number) => (amount < 10_000 ? `${amount} 元` : `${amount / 10_000} 万元`)
 
-const asked = shallowRef<NextAction>()
-const asking = ref(false)
-const follows: Record<string, string> = {
+const chosenAction = shallowRef<NextAction>()
+const isFormOpen = ref(false)
+const actionHints: Record<string, string> = {
   raise: '这些行写成比对表附在线索上，以后不再变动。立案期限从今天起算。',
   settle: '以后导入的表格不再重复列出；逐条比对的项目有了新的记录，才重新列出。',
   identify: '随后重新比对。',
 }
-function ask(next: NextAction) {
-  [asked.value, asking.value] = [next, true]
+function openForm(next: NextAction) {
+  [chosenAction.value, isFormOpen.value] = [next, true]
 }
-async function done() {
+async function onActionDone() {
   await load.reload()
-  if (asked.value?.act !== 'reopen') emit('done')
+  if (chosenAction.value?.act !== 'reopen') emit('done')
 }
 </script>
 
@@ -121,11 +122,12 @@ async function done() {
     </div>
     <footer class="no-print">
       <el-button v-for="one in data.next" :key="one.act" :type="one.act === 'raise' ? 'primary' : 'default'" :disabled="Boolean(one.blocked)"
-        :title="one.blocked ?? undefined" @click="ask(one)">{{ one.word }}</el-button>
+        :title="one.blocked ?? undefined" @click="openForm(one)">{{ one.word }}</el-button>
       <button type="button" class="as-link" @click="perform(() => download(`/api/cross-hits/${thing.id}/sheet`))">导出比对表</button>
     </footer>
-    <RequestForm v-if="asked" v-model:open="asking" :path="pathOf(`/api/cross-hits/${thing.id}`, asked.act)" :title="`${asked.word}：${plainText(thing.party)}`"
-      :verb="asked.word" :next="follows[asked.act]" :along="{ version: data.version }" tells @done="done" @stale="load.reload()" />
+    <RequestForm v-if="chosenAction" v-model:open="isFormOpen" :path="pathOf(`/api/cross-hits/${thing.id}`, chosenAction.act)"
+      :title="`${chosenAction.word}：${plainText(thing.party)}`"
+      :verb="chosenAction.word" :next="actionHints[chosenAction.act]" :along="{ version: data.version }" tells @done="onActionDone" @stale="load.reload()" />
   </LoadState>
 </template>
 

@@ -7,7 +7,7 @@ import { useLoad } from '@/ui/useLoad'
 import ConditionRows from './ConditionRows.vue'
 import type { ownOf } from './own'
 
-/** The choices of which a bureau makes a check of its own. */
+/** The fields with which a bureau defines a check of its own. */
 const own = defineModel<ReturnType<typeof ownOf>>({ required: true })
 const tables = useLoad(() => get('/api/cross-checks/tables'))
 const names = computed(() => tables.data.value?.map(one => one.name) ?? [])
@@ -21,12 +21,13 @@ const examples = {
   peers: '例如：按行业取用电量的中位数，用电量大于统计值的 10 倍。',
   near: '例如：图斑离污染源档案里的单位不到 500 米。',
 }
-const counts: Partial<Record<keyof typeof examples, string>> = { sums: '合计哪一列', repeats: '数哪一列有几种值', peers: '取哪一列的中位数', places: '按哪个时间排先后' }
-const paired = computed(() => !counts[own.value.shape])
+const countedLabels: Partial<Record<keyof typeof examples, string>> = { sums: '合计哪一列', repeats: '数哪一列有几种值', peers: '取哪一列的中位数', places: '按哪个时间排先后' }
+const isPaired = computed(() => !countedLabels[own.value.shape])
 const fields = computed(() => fieldsOf(own.value.table))
-const others = computed(() => (own.value.shape === 'places' ? fields.value : paired.value ? fieldsOf(own.value.with) : []))
-const shared = computed(() => fields.value.filter(name => !others.value.length || others.value.includes(name)))
-const compared = computed(() => [...paired.value || others.value.length ? [] : ['统计值'], ...fields.value, ...others.value.map(name => `对方.${name}`)])
+const otherFields = computed(() => (own.value.shape === 'places' ? fields.value : isPaired.value ? fieldsOf(own.value.with) : []))
+const sharedFields = computed(() => fields.value.filter(name => !otherFields.value.length || otherFields.value.includes(name)))
+const comparableFields = computed(() =>
+  [...isPaired.value || otherFields.value.length ? [] : ['统计值'], ...fields.value, ...otherFields.value.map(name => `对方.${name}`)])
 const options = (all: readonly string[]) => all.map(value => ({ value, label: value }))
 </script>
 
@@ -42,21 +43,21 @@ const options = (all: readonly string[]) => all.map(value => ({ value, label: va
   <p class="hint">{{ examples[own.shape] }}</p>
   <div class="pairs">
     <FormField v-slot="{ id }" field="table" label="在哪张表里找" required><el-select :id="id" v-model="own.table" :options="options(names)" /></FormField>
-    <FormField v-if="paired" v-slot="{ id }" field="with" label="对照的表" :required="own.shape !== 'period'">
+    <FormField v-if="isPaired" v-slot="{ id }" field="with" label="对照的表" :required="own.shape !== 'period'">
       <el-select :id="id" v-model="own.with" clearable :options="options(names)" />
     </FormField>
-    <FormField v-else v-slot="{ id }" field="counted" :label="counts[own.shape] ?? ''" required>
+    <FormField v-else v-slot="{ id }" field="counted" :label="countedLabels[own.shape] ?? ''" required>
       <el-select :id="id" v-model="own.counted" filterable :options="options(fields)" />
     </FormField>
-    <FormField v-slot="{ id }" field="by" :label="paired ? '按哪几列对上' : '按哪几列分组'">
-      <el-select :id="id" v-model="own.by" multiple filterable :options="options(shared)" />
+    <FormField v-slot="{ id }" field="by" :label="isPaired ? '按哪几列对上' : '按哪几列分组'">
+      <el-select :id="id" v-model="own.by" multiple filterable :options="options(sharedFields)" />
     </FormField>
     <FormField v-if="own.shape === 'near'" v-slot="{ id }" field="metres" label="距离（米）" required>
       <el-input-number :id="id" v-model="own.metres" :min="1" :max="50000" :precision="0" :value-on-clear="500" :controls="false" />
     </FormField>
   </div>
   <ConditionRows v-model="own.where" title="只看哪些行" :fields="fields" />
-  <ConditionRows v-model="own.keep" :title="own.shape === 'missing' ? '对方的行还要满足什么，才算有' : '认定不符的条件'" :fields="compared" />
+  <ConditionRows v-model="own.keep" :title="own.shape === 'missing' ? '对方的行还要满足什么，才算有' : '认定不符的条件'" :fields="comparableFields" />
   <FormField v-slot="{ id }" field="nextStep" label="怎样核查"><el-input :id="id" v-model="own.nextStep" maxlength="300" /></FormField>
 </template>
 

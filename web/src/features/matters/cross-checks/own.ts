@@ -2,7 +2,7 @@ import type { Schemas } from '@/api/served'
 
 export interface Condition { field: string, sign: Schemas['CrossSign'], value: string, other?: string }
 
-/** A check of the bureau as its form holds it; an empty one without an argument. */
+/** Converts a bureau's own check to its form values. Without an argument, returns an empty form. */
 export function ownOf(saved?: Schemas['OwnCheck'] | null) {
   const copy = (conditions: readonly Schemas['CrossCondition'][] = []): Condition[] =>
     conditions.map(({ field, sign, value, other }) => ({ field, sign, value: value ?? '', other: other ?? undefined }))

@@ -9,7 +9,7 @@ import { perform, confirmAction, showSuccess } from '@/ui/feedback'
 import { DAY, dayText, plainText, toMillis } from '@/ui/format'
 import { picked, seemsShut, useSending, type OpenVisit, type Progress, type Shown } from './progress'
 
-/** What holds the visits of a draw up: one row and one action for each cause. */
+/** The causes that delay the visits of a draw, with one row and one action for each cause. */
 const props = defineProps<{ id: string, version: number, progress: Progress, mayDispatch: boolean }>()
 const emit = defineEmits<{ done: [], show: [shown: Shown], sending: [now: boolean] }>()
 type Cause = Progress['causes'][number]
@@ -22,22 +22,22 @@ const remedies = {
   byHand: { word: '另行指定', detail: '逐项指定人员，并写明原因' },
 } as const
 const visitsOf = (cause: Cause) => props.progress.tasks.filter(one => cause.taskIds.includes(one.id))
-function where(visits: OpenVisit[]) {
+function describeCounties(visits: OpenVisit[]) {
   const names = [...new Set(visits.map(one => one.county))]
   return names.length > 2 ? `${names.length} 个区县` : names.join('、')
 }
-const reviewed = computed(() => props.progress.tasks.filter(one => one.state === 'feedback' || one.state === 'verified'))
-const clean = computed(() => reviewed.value.filter(one => !one.found))
-const found = computed(() => reviewed.value.filter(one => one.found))
-const shut = computed(() => ({ title: '两次上门无人，疑似停产', visits: props.progress.tasks.filter(seemsShut) }))
-const sentAgain = computed(() => shut.value.visits.filter(one => one.visitOn).length)
-const waited = computed(() => Math.floor(Math.max(0, ...clean.value.map(one => toMillis(props.progress.today) - toMillis(one.feedbackAt!))) / DAY))
+const underReview = computed(() => props.progress.tasks.filter(one => one.state === 'feedback' || one.state === 'verified'))
+const cleanVisits = computed(() => underReview.value.filter(one => !one.found))
+const foundVisits = computed(() => underReview.value.filter(one => one.found))
+const shutGroup = computed(() => ({ title: '两次上门无人，疑似停产', visits: props.progress.tasks.filter(seemsShut) }))
+const resentCount = computed(() => shutGroup.value.visits.filter(one => one.visitOn).length)
+const daysWaited = computed(() => Math.floor(Math.max(0, ...cleanVisits.value.map(one => toMillis(props.progress.today) - toMillis(one.feedbackAt!))) / DAY))
 
 const { told, send } = useSending(props.id)
 watch(told, now => emit('sending', Boolean(now)))
-const sending = ref(false)
+const isSendOpen = ref(false)
 const model = ref<{ visitOn: string, perDay?: number }>({ visitOn: '' })
-const busy = ref('')
+const busyKey = ref('')
 
 async function sendAll(visitOn: string, perDay?: number) {
   const sent = await send(visitOn, perDay)
@@ -47,17 +47,17 @@ async function sendAll(visitOn: string, perDay?: number) {
   if (sent.left.length) ElMessage({ type: 'warning', message: `${sent.left.length} 家没有派发：${plainText(reasons)}`, duration: 8000 })
 }
 
-async function press(cause: Cause) {
+async function applyRemedy(cause: Cause) {
   const { word, detail } = remedies[cause.remedy]
   if (cause.remedy === 'byHand') { emit('show', { title: cause.words, visits: visitsOf(cause) }); return }
-  if (cause.remedy === 'send') { [model.value, sending.value] = [{ visitOn: props.progress.nextWorkday }, true]; return }
+  if (cause.remedy === 'send') { [model.value, isSendOpen.value] = [{ visitOn: props.progress.nextWorkday }, true]; return }
   if (!await confirmAction(`${plainText(cause.words)}，涉及 ${cause.taskIds.length} 家。${detail}。`, word)) return
-  busy.value = cause.key
+  busyKey.value = cause.key
   await perform(async () => {
     await post(`/api/draws/${props.id}/substitute`, { version: props.version, cause: cause.key })
     if (props.progress.all.toDispatch < props.progress.all.total) await sendAll(props.progress.nextWorkday)
   })
-  busy.value = ''
+  busyKey.value = ''
   emit('done')
 }
 </script>
@@ -67,38 +67,39 @@ async function press(cause: Cause) {
     <li v-for="(cause, at) in progress.causes" :key="cause.key" :class="cause.remedy === 'send' ? 'near' : 'bad'">
       <button type="button" class="what" @click="emit('show', { title: cause.words, visits: visitsOf(cause) })">
         <span class="count">{{ cause.taskIds.length }}<small> 家</small></span>
-        <span><b>{{ plainText(cause.words) }}</b><span class="hint">{{ where(visitsOf(cause)) }} · {{ remedies[cause.remedy].detail }}</span></span>
+        <span><b>{{ plainText(cause.words) }}</b><span class="hint">{{ describeCounties(visitsOf(cause)) }} · {{ remedies[cause.remedy].detail }}</span></span>
       </button>
-      <el-button v-if="mayDispatch" :type="at ? 'default' : 'primary'" :loading="busy === cause.key" :disabled="Boolean(busy)" @click="press(cause)">
-        {{ (busy === cause.key && told) || remedies[cause.remedy].word }}
+      <el-button v-if="mayDispatch" :type="at ? 'default' : 'primary'" :loading="busyKey === cause.key" :disabled="Boolean(busyKey)"
+        @click="applyRemedy(cause)">
+        {{ (busyKey === cause.key && told) || remedies[cause.remedy].word }}
       </el-button>
     </li>
-    <li v-if="clean.length" class="near">
-      <button type="button" class="what" @click="emit('show', { title: '未发现问题，尚未核验', visits: clean })">
-        <span class="count">{{ clean.length }}<small> 家</small></span>
-        <span><b>未发现问题，尚未核验</b><span class="hint">{{ waited ? `最久已等 ${waited} 天 · ` : '' }}可以攒在一起，公开以前核验完</span></span>
+    <li v-if="cleanVisits.length" class="near">
+      <button type="button" class="what" @click="emit('show', { title: '未发现问题，尚未核验', visits: cleanVisits })">
+        <span class="count">{{ cleanVisits.length }}<small> 家</small></span>
+        <span><b>未发现问题，尚未核验</b><span class="hint">{{ daysWaited ? `最久已等 ${daysWaited} 天 · ` : '' }}可以攒在一起，公开以前核验完</span></span>
       </button>
-      <BulkButton :things="picked(clean)" act="finish" word="批量核验" :type="progress.causes.length ? 'default' : 'primary'" @done="emit('done')" />
+      <BulkButton :things="picked(cleanVisits)" act="finish" word="批量核验" :type="progress.causes.length ? 'default' : 'primary'" @done="emit('done')" />
     </li>
-    <li v-if="found.length" class="near">
-      <button type="button" class="what" @click="emit('show', { title: '发现问题，尚未办结', visits: found })">
-        <span class="count">{{ found.length }}<small> 家</small></span>
+    <li v-if="foundVisits.length" class="near">
+      <button type="button" class="what" @click="emit('show', { title: '发现问题，尚未办结', visits: foundVisits })">
+        <span class="count">{{ foundVisits.length }}<small> 家</small></span>
         <span><b>发现问题，尚未办结</b><span class="hint">须逐件核验</span></span>
       </button>
-      <el-button @click="emit('show', { title: '发现问题，尚未办结', visits: found })">逐件核验</el-button>
+      <el-button @click="emit('show', { title: '发现问题，尚未办结', visits: foundVisits })">逐件核验</el-button>
     </li>
-    <li v-if="shut.visits.length" class="near">
-      <button type="button" class="what" @click="emit('show', shut)">
-        <span class="count">{{ shut.visits.length }}<small> 家</small></span>
-        <span><b>{{ shut.title }}</b><span class="hint">{{ sentAgain ? `${sentAgain} 家已再次排期 · ` : '' }}档案改为停产后可以递补对象</span></span>
+    <li v-if="shutGroup.visits.length" class="near">
+      <button type="button" class="what" @click="emit('show', shutGroup)">
+        <span class="count">{{ shutGroup.visits.length }}<small> 家</small></span>
+        <span><b>{{ shutGroup.title }}</b><span class="hint">{{ resentCount ? `${resentCount} 家已再次排期 · ` : '' }}档案改为停产后可以递补对象</span></span>
       </button>
-      <el-button @click="emit('show', shut)">核实停产</el-button>
+      <el-button @click="emit('show', shutGroup)">核实停产</el-button>
     </li>
-    <li v-if="!progress.causes.length && !reviewed.length && !shut.visits.length" class="hint calm">
+    <li v-if="!progress.causes.length && !underReview.length && !shutGroup.visits.length" class="hint calm">
       {{ progress.tasks.length ? '没有卡住的：每一家都已排定，人员都能到场。' : '全部办结。' }}
     </li>
   </ul>
-  <ActionDialog v-model="model" v-model:open="sending" title="按抽取派发" verb="按抽取派发" :next="told || '每家一张审批表；检查人员的时限从各自的检查日算起。'"
+  <ActionDialog v-model="model" v-model:open="isSendOpen" title="按抽取派发" verb="按抽取派发" :next="told || '每家一张审批表；检查人员的时限从各自的检查日算起。'"
     :save="() => sendAll(model.visitOn, model.perDay)" @done="emit('done')">
     <FormField v-slot="{ id: field }" field="visitOn" label="开始检查的日期" required :hint="`从这天起尽早安排，最迟排到${dayText(progress.visitBy)}，避开休息日、请假和证件到期以后的日子。`">
       <el-date-picker :id="field" v-model="model.visitOn" value-format="YYYY-MM-DD" :clearable="false" />

@@ -3,13 +3,13 @@ import { computed } from 'vue'
 import BulkButton from '@/ui/bulk/BulkButton.vue'
 import { picked, stages, tasksOf, type Progress } from './progress'
 
-/** The stages of each county's visits, the one furthest behind first. Each part of a bar opens its tasks. */
+/** The stages of each county's visits, with the county furthest behind first. Each part of a bar opens its tasks. */
 const props = defineProps<{ id: string, progress: Progress }>()
 const emit = defineEmits<{ done: [] }>()
 const rows = computed(() => props.progress.counties.map(one => ({ ...one, lead: one.tally.done - one.tally.expected })).sort((a, b) => a.lead - b.lead))
-const due = (county: string) => props.progress.tasks.filter(one => one.county === county && !one.feedbackAt && (one.visitOn ?? '') <= props.progress.today)
-// The row of the city itself has the objects that lie in no county.
-const within = (division: string): Record<string, string> => (division.endsWith('00') ? { division, ownLevel: 'true' } : { division })
+const dueTasks = (county: string) => props.progress.tasks.filter(one => one.county === county && !one.feedbackAt && (one.visitOn ?? '') <= props.progress.today)
+// The city's own row contains the objects that belong to no county.
+const divisionQuery = (division: string): Record<string, string> => (division.endsWith('00') ? { division, ownLevel: 'true' } : { division })
 </script>
 
 <template>
@@ -24,17 +24,17 @@ const within = (division: string): Record<string, string> => (division.endsWith(
       <td class="wide"><div class="bar">
         <template v-for="stage in stages" :key="stage.key">
           <RouterLink v-if="tally[stage.key]" :class="stage.key" :style="{ flexGrow: tally[stage.key] }"
-            :to="tasksOf(id, { ...within(division), state: stage.state })"
+            :to="tasksOf(id, { ...divisionQuery(division), state: stage.state })"
             :aria-label="`${name}${stage.word} ${tally[stage.key]} 家`">{{ tally[stage.key] }}</RouterLink>
         </template>
         <i class="mark" :style="{ left: `${tally.expected / tally.total * 100}%` }" />
       </div></td>
-      <td class="number"><RouterLink :to="tasksOf(id, within(division))" class="plain"><b>{{ tally.done }}</b> / {{ tally.total }}</RouterLink></td>
+      <td class="number"><RouterLink :to="tasksOf(id, divisionQuery(division))" class="plain"><b>{{ tally.done }}</b> / {{ tally.total }}</RouterLink></td>
       <td class="number" :class="lead < -tally.total / 5 && lead < -1 ? 'bad' : lead < -1 ? 'near' : 'hint'">
         {{ lead < 0 ? `慢 ${-lead}` : lead ? `快 ${lead}` : '持平' }}
       </td>
       <td>
-        <BulkButton v-if="lead < -1 && due(name).length" :things="picked(due(name))" act="urge" word="催办" link type="primary" @done="emit('done')" />
+        <BulkButton v-if="lead < -1 && dueTasks(name).length" :things="picked(dueTasks(name))" act="urge" word="催办" link type="primary" @done="emit('done')" />
       </td>
     </tr></tbody>
   </table>

@@ -3,22 +3,22 @@ import { computed } from 'vue'
 import { dayText, plainText } from '@/ui/format'
 import type { OpenVisit, Progress, Shown } from './progress'
 
-/** What each pair still has to visit, on the next working days. Each cell opens its tasks. */
+/** The visits that each pair still has to make on the next working days. Each cell opens its tasks. */
 const props = defineProps<{ progress: Progress }>()
 const emit = defineEmits<{ show: [shown: Shown] }>()
 
 const days = computed(() => props.progress.workdays.slice(0, 6))
-const held = computed(() => new Set(props.progress.causes.flatMap(cause => cause.taskIds)))
+const blockedIds = computed(() => new Set(props.progress.causes.flatMap(cause => cause.taskIds)))
 const crews = computed(() => {
-  const by = new Map<string, OpenVisit[]>()
+  const visitsByCrew = new Map<string, OpenVisit[]>()
   for (const one of props.progress.tasks.filter(task => !task.feedbackAt)) {
     const name = one.state === 'remote' ? '非现场检查' : plainText([...one.crew].sort().join('、')) || '没有抽到人员'
-    by.set(name, [...by.get(name) ?? [], one])
+    visitsByCrew.set(name, [...visitsByCrew.get(name) ?? [], one])
   }
-  return [...by].map(([name, visits]) => ({ name, visits, stuck: visits.filter(one => held.value.has(one.id)) }))
+  return [...visitsByCrew].map(([name, visits]) => ({ name, visits, stuck: visits.filter(one => blockedIds.value.has(one.id)) }))
     .sort((a, b) => b.stuck.length - a.stuck.length || b.visits.length - a.visits.length)
 })
-const on = (visits: OpenVisit[], day: string) => visits.filter(one => one.visitOn === day && !held.value.has(one.id))
+const visitsOn = (visits: OpenVisit[], day: string) => visits.filter(one => one.visitOn === day && !blockedIds.value.has(one.id))
 </script>
 
 <template>
@@ -32,8 +32,8 @@ const on = (visits: OpenVisit[], day: string) => visits.filter(one => one.visitO
         <td class="name">{{ name }}</td>
         <td><button type="button" @click="emit('show', { title: name, visits })"><b>{{ visits.length }}</b></button></td>
         <td v-for="day in days" :key="day">
-          <button v-if="on(visits, day).length" type="button" class="cell full" :aria-label="`${name}${dayText(day)} ${on(visits, day).length} 家`"
-            @click="emit('show', { title: `${name}，${dayText(day)}`, visits: on(visits, day) })">{{ on(visits, day).length }}</button>
+          <button v-if="visitsOn(visits, day).length" type="button" class="cell full" :aria-label="`${name}${dayText(day)} ${visitsOn(visits, day).length} 家`"
+            @click="emit('show', { title: `${name}，${dayText(day)}`, visits: visitsOn(visits, day) })">{{ visitsOn(visits, day).length }}</button>
           <span v-else class="cell" />
         </td>
         <td>

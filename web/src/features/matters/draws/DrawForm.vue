@@ -7,7 +7,7 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText, today } from '@/ui/format'
 import JointPartners from './JointPartners.vue'
 
-/** 准备抽查: among whom, which share of each class, what is checked, and the number to wait for. Everything else is in the registry. */
+/** 准备抽查: the pool, the share of each class, the matters to check, and the public random number to wait for. Everything else comes from the registry. */
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [id: string] }>()
 const quarterIn = (days: number) => Math.ceil(Number(today(days).slice(5, 7)) / 3)
@@ -17,14 +17,14 @@ function daysToVisit() {
   while (days > 21 && quarterIn(days) !== quarterIn(0)) days--
   return days
 }
-const empty = () => ({
+const emptyModel = () => ({
   valueName: '', valueOn: today(3), valueTime: '', visitBy: today(daysToVisit()), publishBy: today(daysToVisit() + 7),
   counts: { joint: 1 } as Record<string, number>,
   labels: [] as string[], industries: [] as string[], kinds: [] as string[], matters: [] as string[], jointObjects: '',
   partners: [{ department: '', inspectors: [] as string[] }],
 })
-const model = ref(empty())
-/** The shares that were typed; they stay when the pool changes, and the counts follow. */
+const model = ref(emptyModel())
+/** The shares that the user typed. They are kept when the pool changes, and the counts are recalculated from them. */
 const shares = ref<Record<string, number | undefined>>({})
 const scope = computed(() => ({ labels: model.value.labels, industries: model.value.industries, kinds: model.value.kinds, visitBy: model.value.visitBy }))
 const choices = useLoad(() => get('/api/draws/choices'), false)
@@ -33,17 +33,17 @@ const pools = [['labels', '标签'], ['industries', '行业'], ['kinds', '种类
 
 watch(open, now => {
   if (!now) return
-  [model.value, shares.value] = [empty(), {}]
+  [model.value, shares.value] = [emptyModel(), {}]
   void choices.reload()
   void moveToWorkdays()
 })
-/** A day stays as it is when somebody has changed it meanwhile, or when the calendar of its year is not loaded. */
+/** Moves the default dates to workdays. A date is left alone if the user has changed it meanwhile, or if the calendar of its year is not loaded. */
 async function moveToWorkdays() {
-  const preset = empty()
-  const loaded = await get('/api/calendar').catch(() => undefined)
+  const preset = emptyModel()
+  const loadedYears = await get('/api/calendar').catch(() => undefined)
   for (const key of ['valueOn', 'visitBy', 'publishBy'] as const) {
     const year = Number(preset[key].slice(0, 4))
-    const calendar = loaded?.some(one => one.year === year) ? await get(`/api/calendar/${year}`).catch(() => undefined) : undefined
+    const calendar = loadedYears?.some(one => one.year === year) ? await get(`/api/calendar/${year}`).catch(() => undefined) : undefined
     const workdays = calendar?.days.filter(day => day.workday).map(day => day.date) ?? []
     // Moving the last visit back keeps it before the publication.
     const day = key === 'visitBy' ? workdays.filter(one => one <= preset[key]).pop() : workdays.find(one => one >= preset[key])
@@ -53,8 +53,8 @@ async function moveToWorkdays() {
 watch(scope, () => { if (open.value) void proposal.reload() })
 watch(proposal.data, (now, before) => {
   for (const { code, objects, least } of now?.quotas ?? []) {
-    const same = code in model.value.counts && before?.quotas.some(one => one.code === code && one.objects === objects && one.least === least)
-    if (!same) model.value.counts[code] = countOf(objects, shares.value[code]) ?? least
+    const isUnchanged = code in model.value.counts && before?.quotas.some(one => one.code === code && one.objects === objects && one.least === least)
+    if (!isUnchanged) model.value.counts[code] = countOf(objects, shares.value[code]) ?? least
   }
 })
 const countOf = (objects: number, share?: number) => (share === undefined ? undefined : Math.ceil(Math.round(objects * share * 100) / 10_000))
@@ -66,31 +66,31 @@ function setShare(code: string, objects: number, share?: number | null) {
 
 const quotas = computed(() => proposal.data.value?.quotas.filter(quota => quota.objects) ?? [])
 const total = computed(() => quotas.value.reduce((all, quota) => all + (model.value.counts[quota.code] ?? 0), 0))
-/** Visits of one inspector on a working day, each made by two. */
+/** The visits per inspector per working day, given that each visit takes two inspectors. */
 const load = computed(() => {
   const now = proposal.data.value
   return now?.inspectors && now.workdays ? Math.ceil(total.value * 2 / now.inspectors / now.workdays * 10) / 10 : undefined
 })
-/** Reasons with their names: a long list is not read line by line. */
+/** Groups the names by reason, because nobody reads a long list line by line. */
 function byReason(all: readonly { name: string, reason: string }[] = []) {
-  const by = new Map<string, string[]>()
+  const namesByReason = new Map<string, string[]>()
   for (const { name, reason } of all) {
-    const shared = reason.startsWith(name) ? reason.slice(name.length).replace(/^的/, '') : reason
-    by.set(shared, by.get(shared) ?? []).get(shared)!.push(name)
+    const commonReason = reason.startsWith(name) ? reason.slice(name.length).replace(/^的/, '') : reason
+    namesByReason.set(commonReason, namesByReason.get(commonReason) ?? []).get(commonReason)!.push(name)
   }
-  return [...by]
+  return [...namesByReason]
 }
 const leftOut = computed(() => byReason(proposal.data.value?.leftOut))
 const unstaffed = computed(() => byReason(proposal.data.value?.unstaffed))
-let made = ''
+let drawId = ''
 async function save() {
   const counts = Object.fromEntries(Object.entries(model.value.counts).map(([code, count]) => [code, count || 0]))
   const partners = model.value.partners.filter(one => one.department || one.inspectors.length)
   const valueTime = model.value.valueTime ? `${model.value.valueTime}:00` : null
   try {
-    made = (await call('POST', '/api/draws', { ...model.value, counts, partners, valueTime })).id
+    drawId = (await call('POST', '/api/draws', { ...model.value, counts, partners, valueTime })).id
   } catch (fault) {
-    // Officers or sources may have changed since the form was opened, and the least numbers with them.
+    // Officers or sources may have changed since the form was opened, and so may the minimum counts.
     await proposal.reload()
     throw fault
   }
@@ -99,7 +99,7 @@ async function save() {
 
 <template>
   <ActionDialog v-model="model" v-model:open="open" title="准备抽查" verb="封存名单" next="名单和随机种子的校验码当场公开，此后不能更改。" :save="save" wide
-    @done="emit('done', made)">
+    @done="emit('done', drawId)">
     <div class="row three">
       <FormField v-for="[key, word] in pools" :key="key" v-slot="{ id }" :field="key" :label="`按${word}定向`">
         <el-select :id="id" v-model="model[key]" multiple filterable collapse-tags :placeholder="key === 'kinds' ? '各类排污单位' : '不限'">

@@ -3,59 +3,62 @@ import { computed } from 'vue'
 import { dayText } from '@/ui/format'
 import type { Progress } from './progress'
 
-/** Visits done and closed over the working days, against the plan and what can still be reached. */
+/** Chart of the visits done and closed per working day, compared with the plan and with the forecast of the current schedule. */
 const props = defineProps<{ progress: Progress, publishBy: string }>()
 type Day = Progress['days'][number]
 
 const days = computed(() => props.progress.days)
 const total = computed(() => Math.max(1, props.progress.all.total))
-const placeOf = (day: string) => Math.max(0, days.value.filter(one => one.on <= day).length - 1)
+const findDayIndex = (day: string) => Math.max(0, days.value.filter(one => one.on <= day).length - 1)
 const x = (at: number) => at / Math.max(1, days.value.length - 1) * 100
 const y = (count: number) => 100 - count / total.value * 100
-const spot = (at: number, count: number) => ({ left: `${x(at)}%`, top: `${y(count)}%` })
-const line = (of: (day: Day) => number | null) => days.value.flatMap((day, at) => (of(day) === null ? [] : [`${x(at)},${y(of(day)!)}`])).join(' ')
+const positionStyle = (at: number, count: number) => ({ left: `${x(at)}%`, top: `${y(count)}%` })
+const linePoints = (of: (day: Day) => number | null) => days.value.flatMap((day, at) => (of(day) === null ? [] : [`${x(at)},${y(of(day)!)}`])).join(' ')
 
-const now = computed(() => placeOf(props.progress.today))
-const end = computed(() => placeOf(props.progress.visitBy))
-const running = computed(() => days.value.at(-1)!.on >= props.progress.today)
-const ahead = computed(() => days.value.some(day => day.forecast !== null) && props.progress.all.done < props.progress.all.total)
-const marks = computed(() => {
+const todayIndex = computed(() => findDayIndex(props.progress.today))
+const deadlineIndex = computed(() => findDayIndex(props.progress.visitBy))
+const isRunning = computed(() => days.value.at(-1)!.on >= props.progress.today)
+const hasForecast = computed(() => days.value.some(day => day.forecast !== null) && props.progress.all.done < props.progress.all.total)
+const gridValues = computed(() => {
   const step = [1, 2, 5, 10, 20, 50, 100, 200].find(size => size * 5 >= total.value) ?? 500
   return [0, 1, 2, 3, 4, 5].map(at => at * step).filter(mark => mark <= total.value)
 })
-const dates = computed(() => {
-  const taken = [...(running.value ? [now.value] : []), days.value.length - 1, 0, ...[1, 2, 3].map(part => Math.round(days.value.length * part / 4.2))]
-  return taken.filter((at, index) => at < days.value.length && taken.slice(0, index).every(other => Math.abs(x(other) - x(at)) > 11))
+const dateTicks = computed(() => {
+  const candidates = [...(isRunning.value ? [todayIndex.value] : []), days.value.length - 1, 0,
+    ...[1, 2, 3].map(part => Math.round(days.value.length * part / 4.2))]
+  return candidates.filter((at, index) => at < days.value.length && candidates.slice(0, index).every(other => Math.abs(x(other) - x(at)) > 11))
 })
-// Early on the numbers stand to the right of today's line, where there is room.
-const side = computed(() => (x(now.value) < 25 ? 'right' : 'left'))
+// Early in the period the numbers appear to the right of today's line, where there is room.
+const labelSide = computed(() => (x(todayIndex.value) < 25 ? 'right' : 'left'))
 </script>
 
 <template>
   <div class="pace" role="img" :aria-label="`已检查 ${progress.all.done} 家，已办结 ${progress.all.closed} 家，按计划应查 ${progress.all.expected} 家`">
     <div class="plot">
-      <div v-for="mark in marks" :key="mark" class="grid" :style="{ top: `${y(mark)}%` }"><span>{{ mark }}</span></div>
+      <div v-for="mark in gridValues" :key="mark" class="grid" :style="{ top: `${y(mark)}%` }"><span>{{ mark }}</span></div>
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
-        <polygon class="area" :points="`0,100 ${line(day => day.done)} ${x(now)},100`" />
-        <polyline class="planned" :points="line(day => (day.on <= progress.visitBy ? day.planned : null))" />
-        <polyline v-if="ahead" class="forecast" :points="`${x(now)},${y(progress.all.done)} ${line(day => day.forecast)}`" />
-        <polyline class="closed" :points="line(day => day.closed)" />
-        <polyline class="done" :points="line(day => day.done)" />
+        <polygon class="area" :points="`0,100 ${linePoints(day => day.done)} ${x(todayIndex)},100`" />
+        <polyline class="planned" :points="linePoints(day => (day.on <= progress.visitBy ? day.planned : null))" />
+        <polyline v-if="hasForecast" class="forecast" :points="`${x(todayIndex)},${y(progress.all.done)} ${linePoints(day => day.forecast)}`" />
+        <polyline class="closed" :points="linePoints(day => day.closed)" />
+        <polyline class="done" :points="linePoints(day => day.done)" />
       </svg>
-      <div class="limit" :style="{ left: `${x(placeOf(publishBy))}%` }"><span>公开<br>期限</span></div>
-      <div v-if="running" class="today" :style="{ left: `${x(now)}%` }" />
-      <i class="dot closed" :style="spot(now, progress.all.closed)" /><i class="dot done" :style="spot(now, progress.all.done)" />
-      <i v-if="ahead && progress.reach !== null" class="dot hollow" :style="spot(end, progress.reach)" />
-      <p class="now" :class="side" :style="{ left: `${x(now)}%`, top: `${side === 'right' ? 2 : Math.min(64, y(progress.all.closed) + 10)}%` }">
+      <div class="limit" :style="{ left: `${x(findDayIndex(publishBy))}%` }"><span>公开<br>期限</span></div>
+      <div v-if="isRunning" class="today" :style="{ left: `${x(todayIndex)}%` }" />
+      <i class="dot closed" :style="positionStyle(todayIndex, progress.all.closed)" /><i class="dot done"
+        :style="positionStyle(todayIndex, progress.all.done)" />
+      <i v-if="hasForecast && progress.reach !== null" class="dot hollow" :style="positionStyle(deadlineIndex, progress.reach)" />
+      <p class="now" :class="labelSide"
+        :style="{ left: `${x(todayIndex)}%`, top: `${labelSide === 'right' ? 2 : Math.min(64, y(progress.all.closed) + 10)}%` }">
         <span class="hint">按计划应查 {{ progress.all.expected }}</span>
         <b class="done">已检查 {{ progress.all.done }}</b><b class="closed">已办结 {{ progress.all.closed }}</b>
       </p>
-      <p v-if="ahead && progress.reach !== null" class="reach" :class="{ short: progress.reach < progress.all.total, low: y(progress.reach) > 60 }"
-        :style="spot(end, progress.reach)">
+      <p v-if="hasForecast && progress.reach !== null" class="reach" :class="{ short: progress.reach < progress.all.total, low: y(progress.reach) > 60 }"
+        :style="positionStyle(deadlineIndex, progress.reach)">
         照现有排期<br><b>{{ progress.reach < progress.all.total ? `只能到 ${progress.reach}` : '能查完' }}</b>
       </p>
-      <span v-for="at in dates" :key="at" class="date" :class="{ strong: running && at === now }" :style="{ left: `${x(at)}%` }">
-        {{ running && at === now ? '今天' : dayText(days[at]!.on) }}
+      <span v-for="at in dateTicks" :key="at" class="date" :class="{ strong: isRunning && at === todayIndex }" :style="{ left: `${x(at)}%` }">
+        {{ isRunning && at === todayIndex ? '今天' : dayText(days[at]!.on) }}
       </span>
     </div>
   </div>

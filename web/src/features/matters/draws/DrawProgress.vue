@@ -18,53 +18,53 @@ import DrawCrews from './DrawCrews.vue'
 import DrawPace from './DrawPace.vue'
 import { tasksOf, type Progress, type Shown } from './progress'
 
-/** Will the draw be finished and published in time, and what holds it up? */
+/** Progress of a draw: whether it will be finished and published in time, and what delays it. */
 const props = defineProps<{ draw: EntityOf<`/api/draws/${string}`>, version: number }>()
 const emit = defineEmits<{ changed: [], proof: [] }>()
 const id = props.draw.id
 const session = useSession()
-const heads = session.may('dispatchTasks') || session.may('approveFiling')
+const isManager = session.may('dispatchTasks') || session.may('approveFiling')
 usePage(() => `${props.draw.year}年第${props.draw.quarter}季度抽查`)
 const load = useLoad(() => get(`/api/draws/${id}/progress`))
 const proof = useLoad(() => get(`/api/draws/${id}/recomputed`))
-// Each task that this page sends out raises a signal; it looks again when it is through.
-const sending = ref(false)
-useLive(['draws', 'tasks'], () => { if (!sending.value) void load.reload() }, 3000)
-function changed() { emit('changed'); void load.reload() }
+// Each task that this page dispatches raises a live signal. The page ignores these signals and reloads when dispatching has finished.
+const isSending = ref(false)
+useLive(['draws', 'tasks'], () => { if (!isSending.value) void load.reload() }, 3000)
+function onChanged() { emit('changed'); void load.reload() }
 
-const shown = shallowRef<Shown>()
-const showing = ref(false)
-function show(some: Shown) { [shown.value, showing.value] = [some, true] }
+const shownGroup = shallowRef<Shown>()
+const isDialogOpen = ref(false)
+function showVisits(some: Shown) { [shownGroup.value, isDialogOpen.value] = [some, true] }
 
-const running = computed(() => props.draw.state === 'drawn')
-const classes = computed(() => props.draw.quotas.filter(one => one.count).map(one => `${one.name.replace('监管对象', '')} ${one.count} 家`).join('，'))
-const stuck = (now: Progress) => now.causes.filter(one => one.key !== 'Send-unsent-').reduce((all, one) => all + one.taskIds.length, 0)
+const isRunning = computed(() => props.draw.state === 'drawn')
+const quotaText = computed(() => props.draw.quotas.filter(one => one.count).map(one => `${one.name.replace('监管对象', '')} ${one.count} 家`).join('，'))
+const countStuck = (now: Progress) => now.causes.filter(one => one.key !== 'Send-unsent-').reduce((all, one) => all + one.taskIds.length, 0)
 const daysLeft = (now: Progress) => Math.round((toMillis(props.draw.publishBy) - toMillis(now.today)) / DAY)
 
-function situation({ all }: Progress) {
-  if (!running.value) return `${all.total} 家已经查完并公开`
+function describeProgress({ all }: Progress) {
+  if (!isRunning.value) return `${all.total} 家已经查完并公开`
   if (all.total && all.toDispatch === all.total) return `抽中 ${all.total} 家，尚未派发`
   if (all.done === all.total) return `${all.total} 家都已检查，${all.total - all.closed} 家尚未办结`
   const lead = all.done - all.expected
   return `${all.total} 家已查 ${all.done} 家，${lead < 0 ? `落后计划 ${-lead} 家` : lead ? `超前计划 ${lead} 家` : '与计划持平'}`
 }
 
-function steps({ all, calledOff }: Progress) {
-  const part = (word: string, count: number) => ({
+function listSteps({ all, calledOff }: Progress) {
+  const buildStep = (word: string, count: number) => ({
     word, share: all.total ? count / all.total : 1, text: `${count} 家${count < all.total ? `，还差 ${all.total - count} 家` : ''}`,
   })
   const objects = props.draw.quotas.reduce((sum, one) => sum + one.objects, 0)
   return [
     { word: '封存名录', share: 1, text: `${dayText(props.draw.preparedAt)} · ${numberText(objects)} 家` },
     { word: '随机抽取', share: 1, text: `${dayText(props.draw.drawnAt!)} · ${calledOff ? `另有 ${calledOff} 家已撤销` : '两人见证'}` },
-    part('派发', all.total - all.toDispatch), part('检查', all.done), part('核验办结', all.closed),
+    buildStep('派发', all.total - all.toDispatch), buildStep('检查', all.done), buildStep('核验办结', all.closed),
   ]
 }
 
 async function publishFinished(count: number) {
   if (!await confirmAction(`已办结的 ${count} 家当即公开，其余的办结一家、公开一家。`, '先公开已办结的')) return
   await perform(() => take(`/api/draws/${id}`, 'publishFinished', props.version), '已公开')
-  changed()
+  onChanged()
 }
 </script>
 
@@ -74,12 +74,12 @@ async function publishFinished(count: number) {
       <div class="draw-progress">
         <header>
           <div>
-            <h1>{{ situation(data) }}<template v-if="stuck(data)">；<em>{{ stuck(data) }} 家要另行安排</em></template></h1>
+            <h1>{{ describeProgress(data) }}<template v-if="countStuck(data)">；<em>{{ countStuck(data) }} 家要另行安排</em></template></h1>
             <p class="hint">
-              {{ draw.year }}年第{{ draw.quarter }}季度{{ draw.scope ? `定向抽查（${plainText(draw.scope)}）` : '双随机抽查' }} · {{ draw.number }} · {{ classes }}
+              {{ draw.year }}年第{{ draw.quarter }}季度{{ draw.scope ? `定向抽查（${plainText(draw.scope)}）` : '双随机抽查' }} · {{ draw.number }} · {{ quotaText }}
             </p>
           </div>
-          <template v-if="running">
+          <template v-if="isRunning">
             <p v-if="data.all.done < data.all.total" class="clock">
               <span class="hint">{{ dayText(data.visitBy) }}前查完</span>
               <b :class="!data.workdays.length ? 'bad' : data.all.done < data.all.expected ? 'near' : ''">
@@ -93,41 +93,41 @@ async function publishFinished(count: number) {
             <CorrectionBar :id="id" />
           </template>
         </header>
-        <div class="panels" :class="{ alone: !heads || !running }">
+        <div class="panels" :class="{ alone: !isManager || !isRunning }">
           <section class="card">
             <h2>进度与时间 <span class="hint">累计家数，横向是工作日；查完才算，派出不算</span><RouterLink :to="tasksOf(id)">全部任务 ›</RouterLink></h2>
             <DrawPace :progress="data" :publish-by="draw.publishBy" />
           </section>
-          <section v-if="heads && running" class="card">
+          <section v-if="isManager && isRunning" class="card">
             <h2>待解决问题 <span class="hint">按原因归并</span></h2>
-            <DrawCauses :id="id" :version="version" :progress="data" :may-dispatch="session.may('dispatchTasks')" @done="changed" @show="show"
-              @sending="now => { sending = now }" />
+            <DrawCauses :id="id" :version="version" :progress="data" :may-dispatch="session.may('dispatchTasks')" @done="onChanged" @show="showVisits"
+              @sending="now => { isSending = now }" />
           </section>
           <section class="card">
             <h2>各区县 <span class="hint">竖线是按排期应查到的位置，两段绿色是已查的</span></h2>
-            <DrawCounties :id="id" :progress="data" @done="changed" />
+            <DrawCounties :id="id" :progress="data" @done="onChanged" />
           </section>
-          <section v-if="heads && running" class="card">
+          <section v-if="isManager && isRunning" class="card">
             <h2>各检查组 <span class="hint">还有 {{ data.all.total - data.all.done }} 家没有查完</span></h2>
-            <DrawCrews :progress="data" @show="show" />
+            <DrawCrews :progress="data" @show="showVisits" />
           </section>
         </div>
         <section class="card">
           <h2>
-            {{ running ? '公开前待办事项' : '办理过程' }}
-            <span v-if="running" class="hint">公开前，名单只有派发人、审核人和承办人看得到</span>
+            {{ isRunning ? '公开前待办事项' : '办理过程' }}
+            <span v-if="isRunning" class="hint">公开前，名单只有派发人、审核人和承办人看得到</span>
             <button type="button" class="as-link" :class="{ bad: proof.data.value?.right === false }" @click="emit('proof')">
               抽取凭证{{ !proof.data.value ? '' : proof.data.value.right ? '：已复算一致' : '：复算不一致' }} ›
             </button>
           </h2>
           <ol>
-            <li v-for="step in steps(data)" :key="step.word">
+            <li v-for="step in listSteps(data)" :key="step.word">
               <span class="track"><i :class="{ whole: step.share === 1 }" :style="{ width: `${step.share * 100}%` }" /></span>
               <b>{{ step.word }}{{ step.share === 1 ? ' ✓' : '' }}</b><span class="hint">{{ step.text }}</span>
             </li>
             <li>
-              <span class="track"><i :style="{ width: !running ? '100%' : draw.partlyAt ? `${data.all.closed / data.all.total * 100}%` : 0 }" /></span>
-              <b>向社会公开{{ running ? '' : ' ✓' }}</b>
+              <span class="track"><i :style="{ width: !isRunning ? '100%' : draw.partlyAt ? `${data.all.closed / data.all.total * 100}%` : 0 }" /></span>
+              <b>向社会公开{{ isRunning ? '' : ' ✓' }}</b>
               <span class="hint">
                 <template v-if="draw.publishedAt">{{ dayText(draw.publishedAt) }}</template>
                 <button v-else-if="!draw.partlyAt && data.all.closed && session.may('dispatchTasks')" type="button" class="as-link"
@@ -141,19 +141,20 @@ async function publishFinished(count: number) {
       </div>
     </template>
   </LoadState>
-  <el-dialog v-model="showing" :title="`${plainText(shown?.title ?? '')}（${shown?.visits.length} 家）`" width="min(820px, 94vw)" top="5vh" append-to-body>
-    <p v-if="shown?.visits.some(one => one.unstaffed)" class="hint">可以指定名录库以外的持证人员，或者请上级机关派人；也可以在任务中改为非现场检查。</p>
+  <el-dialog v-model="isDialogOpen" :title="`${plainText(shownGroup?.title ?? '')}（${shownGroup?.visits.length} 家）`" width="min(820px, 94vw)" top="5vh"
+    append-to-body>
+    <p v-if="shownGroup?.visits.some(one => one.unstaffed)" class="hint">可以指定名录库以外的持证人员，或者请上级机关派人；也可以在任务中改为非现场检查。</p>
     <div class="visits"><table>
       <thead><tr><th>企业</th><th>区县</th><th>检查人员</th><th>检查日期</th><th>状态</th></tr></thead>
-      <tbody><tr v-for="one in shown?.visits" :key="one.id">
+      <tbody><tr v-for="one in shownGroup?.visits" :key="one.id">
         <td>
-          <RouterLink :to="`/tasks/${one.id}`" @click="showing = false">{{ plainText(one.name) }}</RouterLink>
+          <RouterLink :to="`/tasks/${one.id}`" @click="isDialogOpen = false">{{ plainText(one.name) }}</RouterLink>
           <p v-if="one.unstaffed" class="hint">
-            {{ plainText(one.unstaffed) }}。<RouterLink :to="`/tasks/${one.id}?act=dispatch`" @click="showing = false">另行指定 ›</RouterLink>
+            {{ plainText(one.unstaffed) }}。<RouterLink :to="`/tasks/${one.id}?act=dispatch`" @click="isDialogOpen = false">另行指定 ›</RouterLink>
           </p>
           <p v-if="one.nobodyInOn.length" class="hint">
             {{ one.nobodyInOn.map(day => dayText(day)).join('、') }}登记上门无人。
-            <RouterLink v-if="one.enterpriseId" :to="`/sources/${one.enterpriseId}`" @click="showing = false">查看档案 ›</RouterLink>
+            <RouterLink v-if="one.enterpriseId" :to="`/sources/${one.enterpriseId}`" @click="isDialogOpen = false">查看档案 ›</RouterLink>
           </p>
         </td>
         <td>{{ one.county }}</td>

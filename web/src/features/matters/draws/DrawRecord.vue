@@ -11,8 +11,8 @@ import { dayText, fullText, plainText, shortText } from '@/ui/format'
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ back: [] }>()
 const session = useSession()
-const inside = useLoad(() => get(`/api/draws/${props.id}/lists`), session.may('dispatchTasks'))
-useLive('draws', () => { if (session.may('dispatchTasks')) void inside.reload() })
+const drawLists = useLoad(() => get(`/api/draws/${props.id}/lists`), session.may('dispatchTasks'))
+useLive('draws', () => { if (session.may('dispatchTasks')) void drawLists.reload() })
 </script>
 
 <template>
@@ -37,10 +37,10 @@ useLive('draws', () => { if (session.may('dispatchTasks')) void inside.reload() 
         <p>随机种子的校验码 <code>{{ thing.secretDigest }}</code></p>
         <p class="hint">两个校验码在封存时已经公开。全部办结后公开名单和随机种子，任何人都能复算抽取和递补的结果。</p>
       </details>
-      <template v-if="inside.data.value">
-        <table v-if="inside.data.value.picks.length" class="picks">
+      <template v-if="drawLists.data.value">
+        <table v-if="drawLists.data.value.picks.length" class="picks">
           <thead><tr><th>序号</th><th>抽中的企业</th><th>抽中的人员</th><th>检查日期</th><th>任务</th><th>结果</th></tr></thead>
-          <tbody><tr v-for="pick in inside.data.value.picks" :key="pick.taskId">
+          <tbody><tr v-for="pick in drawLists.data.value.picks" :key="pick.taskId">
             <td>{{ pick.place > thing.quotas.reduce((all, quota) => all + quota.count, 0) ? '递补' : pick.place }}</td>
             <td><RouterLink :to="`/${pick.isBody ? 'third-parties' : 'sources'}/${pick.enterpriseId}`">{{ plainText(pick.name) }}</RouterLink></td>
             <td>{{ plainText(pick.inspectors.join('、')) || '没有抽到' }}</td>

@@ -7,9 +7,9 @@ import { useLoad } from '@/ui/useLoad'
 import { dayText, plainText, shortText } from '@/ui/format'
 import { compare, readDraw, type Compared, type DrawText } from './draw'
 
-/** One draw: was it fair? Drawn again in this browser, with any number the visitor likes to try. */
+/** Public page of one draw. The browser recomputes the draw to prove it fair, with any public value that the visitor wants to try. */
 const id = String(useRoute().params.id)
-const value = ref('')
+const publicValue = ref('')
 const file = shallowRef<DrawText>()
 const result = shallowRef<Compared>()
 const fault = ref('')
@@ -17,42 +17,43 @@ const busy = ref(false)
 const load = useLoad(async () => {
   const data = await get(`/api/public/draws/${id}`)
   if (data.draw.state === 'published') {
-    value.value = data.draw.value ?? ''
-    void begin()
+    publicValue.value = data.draw.value ?? ''
+    void loadAndVerify()
   }
   return data
 })
-const same = computed(() => result.value?.same.filter(Boolean).length ?? 0)
-const right = computed(() => result.value && result.value.pool && result.value.secret && result.value.crews && same.value === result.value.same.length)
+const matchCount = computed(() => result.value?.same.filter(Boolean).length ?? 0)
+const isVerified = computed(() => result.value && result.value.pool && result.value.secret && result.value.crews
+  && matchCount.value === result.value.same.length)
 
-async function begin() {
+async function loadAndVerify() {
   if (!globalThis.crypto?.subtle) { fault.value = '当前连接不能在浏览器中计算。请用 https 地址打开本页，或下载文件用核验工具重算。'; return }
   try {
     file.value = readDraw(await (await fetch(`/api/public/draws/${id}/file`)).text())
-    await again()
+    await recomputeDraw()
   }
   catch { fault.value = '没有取到抽取文件，请刷新后再试。' }
 }
-async function again() {
+async function recomputeDraw() {
   if (!file.value || busy.value) return
   busy.value = true
-  try { result.value = await compare(file.value, value.value) }
+  try { result.value = await compare(file.value, publicValue.value) }
   finally { busy.value = false }
 }
 const causes: Record<string, string> = {
   certificate: '执法证失效', leave: '请假或外出', left: '人员调离', recusal: '回避', barred: '借调或培训过期', closed: '企业关闭', stopped: '企业停产',
   moved: '企业迁出', capped: '检查次数已达上限',
 }
-const substitutes = computed(() => Object.entries(causes)
+const substituteText = computed(() => Object.entries(causes)
   .map(([code, word]) => ({ word, count: file.value?.substitutes.filter(one => one.cause === code).length }))
   .filter(one => one.count).map(one => `${one.word} ${one.count} 次`).join('，'))
-const print = (digest: string) => digest.slice(0, 16).replace(/(.{4})(?=.)/g, '$1 ')
-function unseen(picks: readonly { result: string }[]) {
+const shortenDigest = (digest: string) => digest.slice(0, 16).replace(/(.{4})(?=.)/g, '$1 ')
+function describeUnvisited(picks: readonly { result: string }[]) {
   const count = picks.filter(pick => pick.result === '没有检查').length
   return count ? `；${count} 家没有检查，不计入抽查数` : ''
 }
 type Share = Record<'objects' | 'count', number | string>
-const total = (list: readonly Share[], of: keyof Share) => list.reduce((all, one) => all + Number(one[of]), 0)
+const sumClasses = (list: readonly Share[], of: keyof Share) => list.reduce((all, one) => all + Number(one[of]), 0)
 </script>
 
 <template>
@@ -63,7 +64,8 @@ const total = (list: readonly Share[], of: keyof Share) => list.reduce((all, one
           <h1 v-if="pending">已公开 {{ picks.length }} 家，其余 {{ pending }} 家办结后公开</h1>
           <h1 v-else>{{ picks.length ? '抽中谁，您自己算一遍' : draw.state === 'voided' ? '这次抽查已作废' : '名单已经封存，尚未公开' }}</h1>
           <p class="hint">
-            {{ plainText(draw.agency) }}{{ draw.year }}年第{{ draw.quarter }}季度，{{ total(draw.classes, 'objects') }} 家抽 {{ total(draw.classes, 'count') }} 家
+            {{ plainText(draw.agency) }}{{ draw.year }}年第{{ draw.quarter }}季度，{{ sumClasses(draw.classes, 'objects') }} 家抽 {{ sumClasses(draw.classes,
+            'count') }} 家
             <template v-if="draw.partners.length">，与{{ plainText(draw.partners.join('、')) }}联合</template>
           </p>
           <p v-if="draw.scope" class="hint">定向抽查，{{ plainText(draw.scope) }}</p>
@@ -71,30 +73,30 @@ const total = (list: readonly Share[], of: keyof Share) => list.reduce((all, one
             <p v-for="one in draw.matters" :key="one.code">{{ plainText(one.name) }}{{ one.basis ? `，依据：${plainText(one.basis)}` : '' }}</p>
           </details>
           <p v-if="draw.voidedFor" class="card said">{{ plainText(draw.voidedFor) }}</p>
-          <div v-if="draw.publishedAt" class="verdict" :class="{ wrong: result && !right }" role="status">
+          <div v-if="draw.publishedAt" class="verdict" :class="{ wrong: result && !isVerified }" role="status">
             <div>
-              <b>{{ fault || (!result ? '正在计算…' : right ? `${picks.length} 家全部对得上` : `${picks.length} 家中只有 ${same} 家对得上`) }}</b>
+              <b>{{ fault || (!result ? '正在计算…' : isVerified ? `${picks.length} 家全部对得上` : `${picks.length} 家中只有 ${matchCount} 家对得上`) }}</b>
               <p v-if="result" class="hint">
                 {{ !result.pool ? '名单与事先公布的校验码不符' : !result.secret ? '随机种子与事先公布的校验码不符'
                   : !result.crews ? '递补的人员与算出的不同' : '刚才在您的浏览器里算的' }}
               </p>
             </div>
-            <button v-if="result" type="button" :disabled="busy" @click="value = draw.value ?? ''; again()">再算一次</button>
+            <button v-if="result" type="button" :disabled="busy" @click="publicValue = draw.value ?? ''; recomputeDraw()">再算一次</button>
           </div>
           <ol>
             <li><time>{{ dayText(draw.sealedAt) }}</time><div><b>先封存名单和随机种子</b><p class="hint">只公布校验码，之后改一个字都会露出来</p>
-              <p v-if="picks.length" class="code">名单 {{ print(draw.poolDigest) }}…<br>随机种子 {{ print(draw.secretDigest) }}…</p>
+              <p v-if="picks.length" class="code">名单 {{ shortenDigest(draw.poolDigest) }}…<br>随机种子 {{ shortenDigest(draw.secretDigest) }}…</p>
               <p v-else class="code">名单 {{ draw.poolDigest }}<br>随机种子 {{ draw.secretDigest }}</p></div></li>
             <li><time>{{ draw.valueAt ? shortText(draw.valueAt) : dayText(draw.valueOn) }}</time><div><b>再等一个谁也猜不到的数</b>
               <p class="hint">{{ plainText(draw.valueName) }}{{ draw.publishedAt ? '，改一位试试' : draw.value ? `：${draw.value}` : '' }}</p>
-              <form v-if="file" @submit.prevent="again">
-                <input v-model="value" aria-label="公开随机数" autocomplete="off"><button type="submit" :disabled="busy">用它算</button>
+              <form v-if="file" @submit.prevent="recomputeDraw">
+                <input v-model="publicValue" aria-label="公开随机数" autocomplete="off"><button type="submit" :disabled="busy">用它算</button>
               </form></div></li>
             <li><time>{{ dayText(draw.publishedAt ?? draw.publishBy) }}</time><div>
-              <b>{{ draw.publishedAt ? `结束了，全部公开${unseen(picks)}` : '最迟这天公开已办结的，其余随后' }}</b>
+              <b>{{ draw.publishedAt ? `结束了，全部公开${describeUnvisited(picks)}` : '最迟这天公开已办结的，其余随后' }}</b>
               <p class="hint">{{ draw.publishedAt ? '名单、随机种子和结果，谁都能重算' : '尚未办结的不公开，免得走漏消息；随机种子随最后一家公开' }}</p>
               <p v-if="reassigned" class="hint">{{ reassigned }} 家的检查人员中有人工指派的，不全是随机抽取的。</p>
-              <p v-if="substitutes" class="hint">随机递补：{{ substitutes }}。递补的顺序同样能重算</p></div></li>
+              <p v-if="substituteText" class="hint">随机递补：{{ substituteText }}。递补的顺序同样能重算</p></div></li>
           </ol>
           <p v-if="draw.publishedAt"><a :href="`/api/public/draws/${id}/file`">下载全部材料</a>　<span class="hint">用自己的程序或核验工具 qj-verify 也能重算</span></p>
         </section>

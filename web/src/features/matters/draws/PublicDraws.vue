@@ -6,10 +6,10 @@ import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { dayText, plainText } from '@/ui/format'
 
-/** Every draw, for anybody. */
+/** Public list of all draws. */
 const page = ref(1)
 const load = useLoad(() => get('/api/public/draws', { page: page.value, size: 20 }))
-function turn(by: number) { page.value += by; void load.reload() }
+function turnPage(by: number) { page.value += by; void load.reload() }
 </script>
 
 <template>
@@ -24,8 +24,8 @@ function turn(by: number) { page.value += by; void load.reload() }
         <p class="hint">{{ plainText(row.agency) }} · {{ dayText(row.sealedAt) }}封存 · {{ words.DrawState[row.state].word }}</p>
       </li></ul>
       <nav v-if="data.total > data.size" aria-label="翻页">
-        <button type="button" :disabled="page === 1" @click="turn(-1)">上一页</button> 第 {{ page }} 页，共 {{ data.total }} 次
-        <button type="button" :disabled="page * data.size >= data.total" @click="turn(1)">下一页</button>
+        <button type="button" :disabled="page === 1" @click="turnPage(-1)">上一页</button> 第 {{ page }} 页，共 {{ data.total }} 次
+        <button type="button" :disabled="page * data.size >= data.total" @click="turnPage(1)">下一页</button>
       </nav>
     </template>
   </LoadState>

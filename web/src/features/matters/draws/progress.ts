@@ -5,10 +5,10 @@ import type { Schemas } from '@/api/served'
 export type Progress = Schemas['ReadDrawProgressProgress']
 export type OpenVisit = Schemas['ReadDrawProgressOpen']
 
-/** Some visits that a row or a cell stands for. */
+/** The visits behind a row or a cell, with a title. */
 export interface Shown { title: string, visits: OpenVisit[] }
 
-/** The stages of the list of tasks, finished first, each with its tab there. */
+/** The stages of the task list, finished first, each with its tab in that list. */
 export const stages = [
   { key: 'closed', word: '已办结', state: 'closed' },
   { key: 'toReview', word: '待核验办结', state: 'toReview' },
@@ -17,13 +17,13 @@ export const stages = [
   { key: 'toDispatch', word: '待派发', state: 'toDispatch' },
 ] as const
 
-/** Its officers have twice met nobody, and have not got in since. */
+/** Whether the officers have found nobody at the site at least twice, and have not got in since. */
 export const seemsShut = (visit: OpenVisit) => visit.nobodyInOn.length > 1 && ['triaged', 'returned', 'dispatched', 'accepted'].includes(visit.state)
 
 export const tasksOf = (draw: string, query: Record<string, string> = {}) => ({ path: '/tasks', query: { drawId: draw, ...query } })
 export const picked = (visits: readonly OpenVisit[]) => visits.map(one => ({ id: one.id, name: one.name, path: `/tasks/${one.id}` }))
 
-/** 按抽取派发 in portions, so that a button can say how far it is. */
+/** Runs 按抽取派发 in batches, so that a button can show the progress text (`told`). */
 export function useSending(draw: string) {
   const told = ref('')
   async function send(visitOn: string, perDay?: number | null) {

@@ -2,7 +2,7 @@
 import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
 
-// Who leads what, by when, and how far it is.
+// List of duties, each with its lead unit, deadline and progress.
 </script>
 
 <template>

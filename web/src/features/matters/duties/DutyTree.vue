@@ -11,7 +11,7 @@ import { plainText, today } from '@/ui/format'
 
 type Item = RowOf<'/api/duties'>
 
-/** Each list by its goals, with how far each task is, and who is late. */
+/** Each duty list grouped by goal, with the progress of each task and the lead units that are late. */
 const load = useLoad(async () => {
   const all: Item[] = []
   for (let page = 1; ; page++) {
@@ -21,9 +21,9 @@ const load = useLoad(async () => {
   }
 })
 useLive('duties', () => void load.reload())
-const by = (items: readonly Item[], key: 'list' | 'goal' | 'lead') =>
+const groupItems = (items: readonly Item[], key: 'list' | 'goal' | 'lead') =>
   [...new Set(items.map(one => one[key]))].map(name => [name, items.filter(one => one[key] === name)] as const)
-const late = (one: Item) => one.state === 'running' && (one.milestones.find(step => !step.doneOn)?.dueOn ?? one.dueOn) < today()
+const isLate = (one: Item) => one.state === 'running' && (one.milestones.find(step => !step.doneOn)?.dueOn ?? one.dueOn) < today()
 </script>
 
 <template>
@@ -31,18 +31,18 @@ const late = (one: Item) => one.state === 'running' && (one.milestones.find(step
   <LoadState :load="load">
     <template #default="{ data }">
       <EmptyState v-if="!data.length" kind="empty" title="暂无责任清单" detail="在“专项工作 › 责任清单”中建立。" />
-      <section v-for="[list, items] in by(data, 'list')" :key="list" class="card">
+      <section v-for="[list, items] in groupItems(data, 'list')" :key="list" class="card">
         <h2>{{ plainText(list) }} <span class="hint">已完成 {{ items.filter(one => one.state === 'done').length }}/{{ items.length }}</span></h2>
-        <p v-if="items.some(late)" class="late">
-          逾期：{{ by(items.filter(late), 'lead').map(([lead, some]) => `${plainText(lead)} ${some.length} 项`).join('，') }}
+        <p v-if="items.some(isLate)" class="late">
+          逾期：{{ groupItems(items.filter(isLate), 'lead').map(([lead, some]) => `${plainText(lead)} ${some.length} 项`).join('，') }}
         </p>
-        <template v-for="[goal, some] in by(items, 'goal')" :key="goal">
+        <template v-for="[goal, some] in groupItems(items, 'goal')" :key="goal">
           <h3 v-if="goal">{{ plainText(goal) }}</h3>
           <ul><li v-for="one in some" :key="one.id">
             <RouterLink :to="`/duties/${one.id}`">{{ plainText(one.task) }}</RouterLink>
             <span class="hint">{{ plainText(one.lead) }}牵头{{ one.support ? `，${plainText(one.support)}配合` : '' }}</span>
             <span><span class="bar" aria-hidden="true"><i :style="{ width: `${one.percent}%` }" /></span>{{ one.percent }}%</span>
-            <span><StateTag v-if="late(one)" word="逾期" tone="bad" /><StateTag v-else v-bind="words.DutyState[one.state]" /></span>
+            <span><StateTag v-if="isLate(one)" word="逾期" tone="bad" /><StateTag v-else v-bind="words.DutyState[one.state]" /></span>
           </li></ul>
         </template>
       </section>

@@ -15,35 +15,35 @@ import WatchPlan from './WatchPlan.vue'
 
 type Event = EntityOf<`/api/emergencies/${string}`>
 
-/** One event: what has to be done by when, where samples are taken and what each round found, who and what is at hand. */
+/** One emergency: the response steps and their deadlines, the sampling points and each round's results, and the people and supplies available nearby. */
 const id = String(useRoute().params.id)
-const near = useLoad(() => get(`/api/emergencies/${id}/near`))
-const selected = ref('')
-const places = (it: Event) => [
+const nearbyLoad = useLoad(() => get(`/api/emergencies/${id}/near`))
+const selectedPoint = ref('')
+const mapPoints = (it: Event) => [
   ...it.longitude === null || it.latitude === null ? [] : [{ id: 'here', lon: it.longitude, lat: it.latitude, label: it.title, tone: 'bad' as const }],
   ...it.points.flatMap(one => (one.longitude === null || one.latitude === null ? [] : [{
     id: one.name, lon: one.longitude, lat: one.latitude, label: one.name, tone: it.values.some(value => value.point === one.name && value.over)
       ? 'near' as const : 'plain' as const,
   }])),
 ]
-/** A line for each factor of the plan, to be filled in. */
+/** Builds a blank result line for each factor of the monitoring plan. */
 const blankRound = (it: Event) => it.points.filter(point => !point.stopped || it.state !== 'responding')
   .flatMap(point => point.factors.split(/[\s、;；]+|[,，](?!\d)/).filter(Boolean).map(factor => `${point.name} ${factor} `)).join('\n')
-function given(it: Event, act: string): FormValues {
+function prefillAction(it: Event, act: string): FormValues {
   const last = it.points.at(-1)
   if (act === 'values') return { at: isoText(), lines: blankRound(it) }
   if (act === 'point' && last) return { factors: last.factors, standard: last.standard, everyHours: last.everyHours, who: last.who, lake: last.lake }
   if (act === 'drill') return { ...it.drillNotes }
   return act === 'step' ? { name: it.steps.find(step => !step.doneAt)?.name ?? '' } : {}
 }
-const atHand = computed(() => near.data.value)
+const nearby = computed(() => nearbyLoad.data.value)
 </script>
 
 <template>
   <WorkflowPage :path="`/api/emergencies/${id}`" topic="emergencies" :title="it => `${it.drill ? '【演练】' : ''}${it.title}`" :subtitle="it => it.place"
     :state="it => words.EmergencyState[it.state]"
       :due="it => it.state === 'responding' ? it.steps.find(step => !step.doneAt)?.dueAt : null"
-    :given="given" :fit="(act): FieldOverrides => (act === 'point' ? { standard: { required: true } } : {})" :beside="['adjust', 'strike']"
+    :given="prefillAction" :fit="(act): FieldOverrides => (act === 'point' ? { standard: { required: true } } : {})" :beside="['adjust', 'strike']"
     :looks="{ plan: { primary: true }, values: { primary: true } }"
     :facts="it => [
       ['级别', words.EmergencyLevel[it.level].word], ['发生时间', fullText(it.happenedAt)], ['接报', `${it.reportedBy}，${fullText(it.reportedAt)}`],
@@ -63,7 +63,7 @@ const atHand = computed(() => near.data.value)
         </section>
         <section>
           <h3>监测点位</h3>
-          <RegionMap v-if="places(thing).length" v-model:selected="selected" class="map" :region="thing.division.slice(0, 6)" :points="places(thing)"
+          <RegionMap v-if="mapPoints(thing).length" v-model:selected="selectedPoint" class="map" :region="thing.division.slice(0, 6)" :points="mapPoints(thing)"
             label="事件和监测点位" />
           <p v-if="thing.points.some(point => point.longitude === null)" class="hint">填写了经纬度的点位才标在图上。</p>
         </section>
@@ -82,16 +82,16 @@ const atHand = computed(() => near.data.value)
       </template>
       <template v-if="thing.lessons"><h3>总结</h3><p class="said">{{ plainText(thing.lessons) }}</p></template>
       <template v-if="thing.assessment"><h3>损害评估</h3><p class="said">{{ plainText(thing.assessment) }}</p></template>
-      <template v-if="atHand">
+      <template v-if="nearby">
         <h3>附近可用的</h3>
-        <p v-if="atHand.supplies.length === 0" class="hint">没有登记应急物资；在企业档案的“应急物资”中登记后显示在这里。</p>
-        <p v-for="one in atHand.supplies" :key="one.enterpriseId + one.name">
+        <p v-if="nearby.supplies.length === 0" class="hint">没有登记应急物资；在企业档案的“应急物资”中登记后显示在这里。</p>
+        <p v-for="one in nearby.supplies" :key="one.enterpriseId + one.name">
           {{ plainText(one.name) }} {{ one.amount }}　<RouterLink :to="`/sources/${one.enterpriseId}`">{{ plainText(one.enterpriseName) }}</RouterLink>
           <span class="hint"> {{ plainText(one.place) }}{{ one.kilometres === null ? '' : ` ${one.kilometres} 公里` }}</span>
         </p>
-        <p class="hint">执法人员：{{ atHand.people.map(one => one.name).join('、') || '没有可派的人员' }}</p>
-        <p v-if="atHand.neighbours.length"
-          class="hint">5 公里内的企业：{{ atHand.neighbours.slice(0, 10).map(one => `${plainText(one.name)}（${one.kilometres} 公里）`).join('、') }}</p>
+        <p class="hint">执法人员：{{ nearby.people.map(one => one.name).join('、') || '没有可派的人员' }}</p>
+        <p v-if="nearby.neighbours.length"
+          class="hint">5 公里内的企业：{{ nearby.neighbours.slice(0, 10).map(one => `${plainText(one.name)}（${one.kilometres} 公里）`).join('、') }}</p>
       </template>
     </template>
   </WorkflowPage>

@@ -13,14 +13,14 @@ import { numberText, plainText, shortText, toMillis } from '@/ui/format'
 
 type Value = Schemas['WatchValue']
 
-/** 应急监测方案: for each point and factor its limit, what was found last, what is due and missed; the curves; every round. */
+/** 应急监测方案: for each point and factor, the limit, the latest result and the samples due and missed; then the charts and the results of every round. */
 const props = defineProps<{ event: EntityOf<`/api/emergencies/${string}`> }>()
 const emit = defineEmits<{ changed: [] }>()
 const session = useSession()
 const at = `/api/emergencies/${props.event.id}` as const
 const plan = useLoad(() => get(`/api/emergencies/${props.event.id}/monitoring`))
 watch(() => props.event, () => void plan.reload())
-const editable = computed(() => props.event.state !== 'reviewed' && session.may('standDuty'))
+const isEditable = computed(() => props.event.state !== 'reviewed' && session.may('standDuty'))
 const valuesOf = (point: string, factor: string) =>
   props.event.values.filter(one => one.point === point && one.factor === factor).sort((a, b) => toMillis(a.at) - toMillis(b.at))
 const rows = computed(() => (plan.data.value ?? []).flatMap(({ line, limit, limitText }, index, all) => {
@@ -30,32 +30,32 @@ const rows = computed(() => (plan.data.value ?? []).flatMap(({ line, limit, limi
 }))
 const verdict = (value: Value) => (value.over ? { word: '超标', tone: 'bad' as const }
   : value.limit && !value.open ? { word: '达标', tone: 'good' as const } : { word: `未评价：${value.open ?? '没有限值'}`, tone: 'paused' as const })
-const beyond = ({ over, number, limit }: Value) =>
+const describeExcess = ({ over, number, limit }: Value) =>
   (over && number && limit?.upper && limit.lower === null && number > limit.upper ? `${numberText(number / limit.upper - 1, 3)} 倍` : '')
 const rounds = computed(() => [...new Map(props.event.values.map(one => [one.round, one.at]))].sort((a, b) => a[0] - b[0]))
 
 /** One chart for each factor and unit: a line for each point. */
 const charts = computed(() => {
   const unitOf = (one: Value) => one.limit?.unit ?? one.unit
-  const drawn = props.event.values.filter(one => typeof one.number === 'number')
-  return [...new Map(drawn.map(one => [`${one.factor} ${unitOf(one)}`, one]))].map(([title, first]) => {
-    const own = drawn.filter(one => one.factor === first.factor && unitOf(one) === unitOf(first))
-    const ends = new Set(own.flatMap(one => [one.limit?.lower, one.limit?.upper]).filter(end => typeof end === 'number'))
+  const numericValues = props.event.values.filter(one => typeof one.number === 'number')
+  return [...new Map(numericValues.map(one => [`${one.factor} ${unitOf(one)}`, one]))].map(([title, first]) => {
+    const chartValues = numericValues.filter(one => one.factor === first.factor && unitOf(one) === unitOf(first))
+    const limitValues = new Set(chartValues.flatMap(one => [one.limit?.lower, one.limit?.upper]).filter(end => typeof end === 'number'))
     return {
-      title, limits: [...ends].map(value => ({ value, label: '限值' })),
-      series: [...new Set(own.map(one => one.point))].map(point => ({
+      title, limits: [...limitValues].map(value => ({ value, label: '限值' })),
+      series: [...new Set(chartValues.map(one => one.point))].map(point => ({
         key: point, name: plainText(point), unit: unitOf(first),
-        points: valuesOf(point, first.factor).filter(one => own.includes(one)).map(one => [toMillis(one.at), one.number ?? null] as const),
+        points: valuesOf(point, first.factor).filter(one => chartValues.includes(one)).map(one => [toMillis(one.at), one.number ?? null] as const),
       })),
     }
   })
 })
 
-const [adjusting, striking, version] = [ref(false), ref(false), ref(0)]
-const [place, wrong] = [shallowRef<Schemas['WatchPoint']>(), shallowRef<Value>()]
-const look = async () => { version.value = (await get(at)).version }
-async function adjust(point: Schemas['WatchPoint']) { await look(); [place.value, adjusting.value] = [point, true] }
-async function strike(value: Value) { await look(); [wrong.value, striking.value] = [value, true] }
+const [isAdjustOpen, isStrikeOpen, version] = [ref(false), ref(false), ref(0)]
+const [place, wrongValue] = [shallowRef<Schemas['WatchPoint']>(), shallowRef<Value>()]
+const refreshVersion = async () => { version.value = (await get(at)).version }
+async function openAdjust(point: Schemas['WatchPoint']) { await refreshVersion(); [place.value, isAdjustOpen.value] = [point, true] }
+async function openStrike(value: Value) { await refreshVersion(); [wrongValue.value, isStrikeOpen.value] = [value, true] }
 </script>
 
 <template>
@@ -67,7 +67,7 @@ async function strike(value: Value) { await look(); [wrong.value, striking.value
       <tbody>
         <tr v-for="row in rows" :key="row.point + row.factor">
           <td v-if="row.span" :rowspan="row.span">
-            {{ plainText(row.point) }} <button v-if="editable" type="button" class="as-link" @click="adjust(row.place)">调整</button>
+            {{ plainText(row.point) }} <button v-if="isEditable" type="button" class="as-link" @click="openAdjust(row.place)">调整</button>
             <small>{{ row.place.everyHours ? `每 ${row.place.everyHours} 小时` : '频次未定' }}，{{ plainText(row.place.who || '采样人未定') }}</small>
             <small v-if="row.place.missedBefore">此前缺测 {{ row.place.missedBefore }} 项次</small>
           </td>
@@ -79,7 +79,7 @@ async function strike(value: Value) { await look(); [wrong.value, striking.value
           </td>
           <td v-if="row.last">
             <b :class="{ over: row.last.over }">{{ plainText(row.last.value) }}</b> {{ plainText(row.last.unit) }}
-            <StateTag v-bind="verdict(row.last)" /> {{ beyond(row.last) }}
+            <StateTag v-bind="verdict(row.last)" /> {{ describeExcess(row.last) }}
             <small>{{ shortText(row.last.at) }}{{ row.good > 1 ? `，连续 ${row.good} 次达标` : '' }}</small>
           </td>
           <td v-else class="hint">还没有</td>
@@ -94,7 +94,7 @@ async function strike(value: Value) { await look(); [wrong.value, striking.value
     <SeriesChart :series="chart.series" :limits="chart.limits" :height="240" :label="`${chart.title}各点位的变化`" />
   </section>
   <template v-if="rounds.length">
-    <h3>各轮结果 <small v-if="editable">数值错的，按原轮次重新录入；点位、项目错的，点数值撤销</small></h3>
+    <h3>各轮结果 <small v-if="isEditable">数值错的，按原轮次重新录入；点位、项目错的，点数值撤销</small></h3>
     <div class="wide">
       <table>
         <thead><tr><th>点位和项目</th><th v-for="[round, taken] in rounds" :key="round">第 {{ round }} 轮<small>{{ shortText(taken) }}</small></th></tr></thead>
@@ -103,7 +103,7 @@ async function strike(value: Value) { await look(); [wrong.value, striking.value
             <td>{{ plainText(row.point) }} {{ plainText(row.factor) }}</td>
             <td v-for="[round] in rounds" :key="round">
               <button v-for="one in row.values.filter(value => value.round === round)" :key="one.at" type="button" class="value" :class="{ over: one.over }"
-                :disabled="!editable" @click="strike(one)">{{ plainText(`${one.value} ${one.unit}`) }}{{ one.over ? ' 超标' : '' }}</button>
+                :disabled="!isEditable" @click="openStrike(one)">{{ plainText(`${one.value} ${one.unit}`) }}{{ one.over ? ' 超标' : '' }}</button>
               <span v-if="!row.values.some(value => value.round === round)" class="hint">未测</span>
             </td>
           </tr>
@@ -111,10 +111,11 @@ async function strike(value: Value) { await look(); [wrong.value, striking.value
       </table>
     </div>
   </template>
-  <RequestForm v-model:open="adjusting" :path="`${at}/adjust`" title="调整点位" verb="保存" next="这个点位已有的结果按新的标准重新评价。" :given="{ ...place }"
-    :along="{ version, point: place?.name }" @done="emit('changed')" @stale="look" />
-  <RequestForm v-model:open="striking" :path="`${at}/strike`" :title="`撤销结果：${wrong?.point ?? ''} ${wrong?.factor ?? ''} ${wrong?.value ?? ''}`" verb="撤销"
-    :along="{ version, round: wrong?.round, point: wrong?.point, factor: wrong?.factor }" @done="emit('changed')" @stale="look" />
+  <RequestForm v-model:open="isAdjustOpen" :path="`${at}/adjust`" title="调整点位" verb="保存" next="这个点位已有的结果按新的标准重新评价。" :given="{ ...place }"
+    :along="{ version, point: place?.name }" @done="emit('changed')" @stale="refreshVersion" />
+  <RequestForm v-model:open="isStrikeOpen" :path="`${at}/strike`"
+    :title="`撤销结果：${wrongValue?.point ?? ''} ${wrongValue?.factor ?? ''} ${wrongValue?.value ?? ''}`" verb="撤销"
+    :along="{ version, round: wrongValue?.round, point: wrongValue?.point, factor: wrongValue?.factor }" @done="emit('changed')" @stale="refreshVersion" />
 </template>
 
 <style scoped>

@@ -21,11 +21,11 @@ const open = ref(false)
 const version = ref(0)
 const problems = ref<Audit['problems']>([])
 const model = ref({ itemId: '', mended: '', files: [] as StoredFile[] })
-const left = computed(() => problems.value.filter(one => !one.mended))
+const openProblems = computed(() => problems.value.filter(one => !one.mended))
 
-function mend(file: { thing: Audit, version: number }) {
+function openFixDialog(file: { thing: Audit, version: number }) {
   [version.value, problems.value] = [file.version, file.thing.problems]
-  model.value = { itemId: left.value[0]?.itemId ?? '', mended: '', files: [] }
+  model.value = { itemId: openProblems.value[0]?.itemId ?? '', mended: '', files: [] }
   open.value = true
 }
 const save = () => call('POST', `/api/self-audits/${id}/mend`,
@@ -35,7 +35,7 @@ const save = () => call('POST', `/api/self-audits/${id}/mend`,
 <template>
   <WorkflowPage ref="life" :path="`/api/self-audits/${id}`" topic="self-audits" :title="it => it.title" :subtitle="it => it.enterpriseName"
     :state="it => words.AuditState[it.state]" :due="it => it.mendBy ?? undefined" :looks="{ mend: { primary: true } }"
-    :facts="it => [['填表人', it.madeBy], ['自查时间', fullText(it.madeAt)]]" @act="(_, file) => mend(file)">
+    :facts="it => [['填表人', it.madeBy], ['自查时间', fullText(it.madeAt)]]" @act="(_, file) => openFixDialog(file)">
     <template #default="{ thing }">
       <template v-if="thing.problems.length">
         <h3>发现的问题</h3>
@@ -60,7 +60,8 @@ const save = () => call('POST', `/api/self-audits/${id}/mend`,
   </WorkflowPage>
   <ActionDialog v-model="model" v-model:open="open" title="登记整改" verb="登记整改" :save="save" @done="life?.reload()">
     <FormField v-slot="{ id: control }" field="itemId" label="问题" required>
-      <el-select :id="control" v-model="model.itemId"><el-option v-for="one in left" :key="one.itemId" :value="one.itemId" :label="one.question" /></el-select>
+      <el-select :id="control" v-model="model.itemId"><el-option v-for="one in openProblems" :key="one.itemId" :value="one.itemId"
+        :label="one.question" /></el-select>
     </FormField>
     <FormField v-slot="{ id: control }" field="mended" label="整改情况" required>
       <el-input :id="control" v-model="model.mended" type="textarea" :rows="3" maxlength="1000" />

@@ -12,19 +12,19 @@ import { showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import { today } from '@/ui/format'
 
-/** A list of questions that the enterprise answers about itself; each 否 becomes a problem to be mended. */
+/** The self-check form that an enterprise fills in. Each 否 becomes a problem to be rectified. */
 const page = usePage()
 const router = useRouter()
 const load = useLoad(() => get('/api/self-audits/forms'))
 const model = ref({ formId: '', answers: [] as FormAnswer[], mendBy: today(30) })
 const form = computed(() => load.data.value?.find(one => one.id === model.value.formId))
-const problems = computed(() => model.value.answers.filter(one => one.answer === 'no').length)
+const problemCount = computed(() => model.value.answers.filter(one => one.answer === 'no').length)
 watch(load.data, forms => { model.value.formId ||= forms?.[0]?.id ?? '' })
 watch(() => model.value.formId, (_, before) => { if (before) model.value.answers = [] })
 
 async function save() {
-  await call('POST', '/api/self-audits/own', { ...model.value, mendBy: problems.value ? model.value.mendBy : null, enterpriseId: null })
-  showSuccess(problems.value ? `已提交，${problems.value} 个问题等待整改` : '已提交，没有发现问题')
+  await call('POST', '/api/self-audits/own', { ...model.value, mendBy: problemCount.value ? model.value.mendBy : null, enterpriseId: null })
+  showSuccess(problemCount.value ? `已提交，${problemCount.value} 个问题等待整改` : '已提交，没有发现问题')
   await router.push('/self-audits')
   await page.close()
 }
@@ -35,12 +35,12 @@ async function save() {
     <template #default="{ data }">
       <section class="card">
         <FormPage v-model="model" name="self-audit" title="填写自查表" verb="提交自查"
-          :next="problems ? `${problems} 个问题由本单位在期限内整改并登记结果。` : '结果供本单位和生态环境部门查阅。'" :save="save" @cancel="router.push('/self-audits')">
+          :next="problemCount ? `${problemCount} 个问题由本单位在期限内整改并登记结果。` : '结果供本单位和生态环境部门查阅。'" :save="save" @cancel="router.push('/self-audits')">
           <FormField v-if="data.length > 1" v-slot="{ id }" field="formId" label="自查表" required>
             <el-select :id="id" v-model="model.formId"><el-option v-for="one in data" :key="one.id" :value="one.id" :label="one.title" /></el-select>
           </FormField>
           <FormFields v-if="form" v-model="model.answers" :form="form" />
-          <FormField v-if="problems" v-slot="{ id }" field="mendBy" label="整改期限" required hint="到期没有登记整改的会提醒。">
+          <FormField v-if="problemCount" v-slot="{ id }" field="mendBy" label="整改期限" required hint="到期没有登记整改的会提醒。">
             <el-date-picker :id="id" v-model="model.mendBy" value-format="YYYY-MM-DD" :clearable="false" />
           </FormField>
         </FormPage>

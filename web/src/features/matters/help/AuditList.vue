@@ -3,15 +3,15 @@ import type { RowOf } from '@/api/served'
 import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
 
-/** What enterprises found about themselves, and how far they mended it. */
+/** List of the enterprises' self-checks, with the problems found and the number rectified. */
 type Row = RowOf<'/api/self-audits'>
 const session = useSession()
-const mended = (row: Row) => row.problems.filter(one => one.mended).length
+const countRectified = (row: Row) => row.problems.filter(one => one.mended).length
 </script>
 
 <template>
   <ListPage name="self-audits" path="/api/self-audits" by-division :row-path="row => `/self-audits/${row.id}`"
-    :looks="{ problems: { text: row => (row.problems.length ? `${row.problems.length} 个，已整改 ${mended(row)} 个` : '没有发现') } }"
+    :looks="{ problems: { text: row => (row.problems.length ? `${row.problems.length} 个，已整改 ${countRectified(row)} 个` : '没有发现') } }"
     :empty="{ title: '暂无自查', detail: '企业按自查表逐项核对，发现的问题自己整改并登记结果。' }">
     <template #actions>
       <RouterLink v-if="session.may('answerOrders')" to="/self-audits/new" custom><template #default="{ navigate }">

@@ -5,7 +5,7 @@ import FileLinks from '@/ui/FileLinks.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { fullText, plainText } from '@/ui/format'
 
-/** One lesson of one enterprise: what is to be read, and who has. */
+/** One lesson for one enterprise: the reading material and who has read it. */
 const id = String(useRoute().params.id)
 </script>
 

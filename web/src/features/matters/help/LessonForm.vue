@@ -10,25 +10,25 @@ import { showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import { today } from '@/ui/format'
 
-/** 发布培训: what is to be read, by whom and by when. */
+/** 发布培训: the form for the reading material, the enterprises that must read it and the deadline. */
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
 const { industries } = useChoices()
-const groups = computed(() => industries.value.flatMap(section => section.children ?? []))
+const industryGroups = computed(() => industries.value.flatMap(section => section.children ?? []))
 const labels = useLoad(() => get('/api/labels', { size: 200 }), false)
-const empty = () => ({ title: '', text: '', dueOn: today(14), files: [] as StoredFile[], industries: [] as string[], label: '' })
-const model = ref(empty())
+const emptyModel = () => ({ title: '', text: '', dueOn: today(14), files: [] as StoredFile[], industries: [] as string[], label: '' })
+const model = ref(emptyModel())
 watch(open, now => {
   if (!now) return
-  model.value = empty()
+  model.value = emptyModel()
   void loadIndustries()
   void labels.reload()
 })
 
 async function save() {
   const { files, label, ...rest } = model.value
-  const made = await call('POST', '/api/lessons', { ...rest, label: label || null, fileIds: files.map(file => file.id) })
-  showSuccess(`已发给 ${made.enterprises} 家企业`)
+  const createdLesson = await call('POST', '/api/lessons', { ...rest, label: label || null, fileIds: files.map(file => file.id) })
+  showSuccess(`已发给 ${createdLesson.enterprises} 家企业`)
 }
 </script>
 
@@ -43,7 +43,7 @@ async function save() {
     <FormField v-slot="{ id }" field="fileIds" label="附件" hint="课件、标准全文。"><FileUpload :id="id" v-model="model.files" /></FormField>
     <FormField v-slot="{ id }" field="industries" label="行业" hint="不选就是管辖范围内的全部在产企业。">
       <el-select :id="id" v-model="model.industries" multiple filterable clearable placeholder="全部行业">
-        <el-option v-for="one in groups" :key="one.value" :value="one.value" :label="one.label" />
+        <el-option v-for="one in industryGroups" :key="one.value" :value="one.value" :label="one.label" />
       </el-select>
     </FormField>
     <FormField v-if="labels.data.value?.items.length" v-slot="{ id }" field="label" label="标签">

@@ -4,9 +4,9 @@ import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
 import LessonForm from './LessonForm.vue'
 
-/** What enterprises are to read, and who has. */
+/** List of the lessons that enterprises must read, and who has read them. */
 const session = useSession()
-const publishing = ref(false)
+const isFormOpen = ref(false)
 </script>
 
 <template>
@@ -14,8 +14,8 @@ const publishing = ref(false)
     :looks="{ readers: { text: row => row.readers.map(reader => reader.name).join('、') } }" :empty="{ title: '暂无培训', detail: '生态环境部门发布的学习内容在这里，企业人员读完后确认。' }">
     <template #actions="{ reload }">
       <template v-if="session.may('checkOrders')">
-        <el-button type="primary" @click="publishing = true">发布培训</el-button>
-        <LessonForm v-model:open="publishing" @done="reload()" />
+        <el-button type="primary" @click="isFormOpen = true">发布培训</el-button>
+        <LessonForm v-model:open="isFormOpen" @done="reload()" />
       </template>
     </template>
   </ListPage>

@@ -6,31 +6,31 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { perform } from '@/ui/feedback'
 
-/** The cells of an imported row as a form. The server checks them as it checks a row of a table, and names faults by the headings. */
+/** The cells of an imported row as a form. The server validates them like a row of an imported table, and reports errors by column heading. */
 const props = defineProps<{ id: string }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
-const past = shallowRef<Schemas['CorrectPastView']>()
+const pastRecord = shallowRef<Schemas['CorrectPastView']>()
 const model = ref<Record<string, string>>({})
 
 void perform(() => get(`/api/past/${props.id}`)).then(found => {
   model.value = { reason: '', ...Object.fromEntries(found?.cells.map(cell => [cell.title, cell.text]) ?? []) }
-  past.value = found
+  pastRecord.value = found
   open.value = !!found
 })
 
 function save() {
-  const { reason = '', ...typed } = model.value
-  const cells = Object.fromEntries(Object.entries(typed).filter(([, text]) => text))
-  return call('POST', `/api/past/${props.id}/correct`, { version: past.value!.version, cells, reason })
+  const { reason = '', ...cellTexts } = model.value
+  const cells = Object.fromEntries(Object.entries(cellTexts).filter(([, text]) => text))
+  return call('POST', `/api/past/${props.id}/correct`, { version: pastRecord.value!.version, cells, reason })
 }
 </script>
 
 <template>
-  <ActionDialog v-if="past" v-model="model" v-model:open="open" :title="`更正 ${past.row.number}`" verb="更正" wide :save="save" @done="emit('done')"
-    :next="past.blocked ?? '档案、统计和期限随之更新，理由记入办理记录。'">
+  <ActionDialog v-if="pastRecord" v-model="model" v-model:open="open" :title="`更正 ${pastRecord.row.number}`" verb="更正" wide :save="save" @done="emit('done')"
+    :next="pastRecord.blocked ?? '档案、统计和期限随之更新，理由记入办理记录。'">
     <div class="cells">
-      <FormField v-for="cell in past.cells" :key="cell.title" v-slot="{ id: field }" :field="cell.title" :label="cell.title" :required="cell.required"
+      <FormField v-for="cell in pastRecord.cells" :key="cell.title" v-slot="{ id: field }" :field="cell.title" :label="cell.title" :required="cell.required"
         :class="{ wide: cell.wide }">
         <el-select v-if="cell.offers.length" :id="field" v-model="model[cell.title]" filterable allow-create clearable :placeholder="cell.hint">
           <el-option v-for="one in cell.offers" :key="one" :value="one" :label="one" />

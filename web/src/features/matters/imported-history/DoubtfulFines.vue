@@ -4,18 +4,18 @@ import { useSession } from '@/frame/session'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
-/** Imported decisions whose stored fine is not what their row said. They stay as they are until somebody corrects them. */
+/** Imported decisions whose stored fine differs from the fine in the imported row. They stay unchanged until somebody corrects them. */
 defineEmits<{ correct: [id: string] }>()
 const session = useSession()
-const doubtful = useLoad(() => get('/api/old-decisions/doubtful'))
-defineExpose({ reload: () => doubtful.reload() })
+const doubtfulFines = useLoad(() => get('/api/old-decisions/doubtful'))
+defineExpose({ reload: () => doubtfulFines.reload() })
 </script>
 
 <template>
-  <section v-if="doubtful.data.value?.length" class="notice" aria-label="罚款金额可能有误的处罚决定">
-    <p><b>{{ doubtful.data.value.length }} 件以前导入的处罚决定，罚款金额可能有误，系统没有改动。</b>请对照决定书逐件更正；保存时按处罚内容重新核对金额。</p>
+  <section v-if="doubtfulFines.data.value?.length" class="notice" aria-label="罚款金额可能有误的处罚决定">
+    <p><b>{{ doubtfulFines.data.value.length }} 件以前导入的处罚决定，罚款金额可能有误，系统没有改动。</b>请对照决定书逐件更正；保存时按处罚内容重新核对金额。</p>
     <ul>
-      <li v-for="one in doubtful.data.value" :key="one.id">
+      <li v-for="one in doubtfulFines.data.value" :key="one.id">
         <span class="said">
           <RouterLink :to="`/cases/${one.id}`">{{ plainText(one.number) }}</RouterLink>
           {{ plainText(one.party) }}，现在记为{{ one.fine === null ? '没有罚款' : `罚款 ${one.fine} 元` }}

@@ -9,17 +9,18 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import CorrectRow from './CorrectRow.vue'
 
-/** On the page of an entity from before this program: that it was imported, what its row said, and the ways to correct an entry mistake. */
+/** Notice on the page of an entity that predates this program. It says that the entity was imported, shows the imported row and offers ways to correct an entry
+ * mistake. */
 const props = defineProps<{ id: string, /** Day of the import. */ on: string, /** The row is shown at once. */ whole?: boolean }>()
 const emit = defineEmits<{ done: [] }>()
 const router = useRouter()
-const past = useLoad(() => get(`/api/past/${props.id}`), useSession().may('readCases'))
-const filled = computed(() => past.data.value?.cells.filter(cell => cell.text) ?? [])
-const shown = ref(props.whole)
-const correcting = ref(false)
+const pastRecord = useLoad(() => get(`/api/past/${props.id}`), useSession().may('readCases'))
+const filledCells = computed(() => pastRecord.data.value?.cells.filter(cell => cell.text) ?? [])
+const isExpanded = ref(props.whole)
+const isCorrecting = ref(false)
 
-function corrected() {
-  void past.reload()
+function onCorrected() {
+  void pastRecord.reload()
   emit('done')
 }
 </script>
@@ -28,17 +29,17 @@ function corrected() {
   <section class="imported" aria-label="历史导入">
     <div class="line">
       <StateTag word="历史导入" tone="blue" />
-      <span class="said">{{ on }}<template v-if="past.data.value"> 由{{ past.data.value.row.byName }}</template>导入。此前的文书、签名和证据在原案卷中。</span>
-      <button v-if="filled.length && !whole" type="button" class="as-link" @click="shown = !shown">{{ shown ? '收起' : '导入的内容' }}</button>
-      <span v-if="past.data.value?.mayChange && !past.data.value.blocked" class="acts">
-        <el-button size="small" @click="correcting = true">更正</el-button>
+      <span class="said">{{ on }}<template v-if="pastRecord.data.value"> 由{{ pastRecord.data.value.row.byName }}</template>导入。此前的文书、签名和证据在原案卷中。</span>
+      <button v-if="filledCells.length && !whole" type="button" class="as-link" @click="isExpanded = !isExpanded">{{ isExpanded ? '收起' : '导入的内容' }}</button>
+      <span v-if="pastRecord.data.value?.mayChange && !pastRecord.data.value.blocked" class="acts">
+        <el-button size="small" @click="isCorrecting = true">更正</el-button>
         <RequestButton :path="`/api/past/${id}/remove`" word="撤回" size="small" next="撤回后不再出现在档案和统计里，可以重新导入。" @done="router.replace('/past')" />
       </span>
     </div>
-    <dl v-if="shown">
-      <div v-for="cell in filled" :key="cell.title" :class="{ wide: cell.wide }"><dt>{{ cell.title }}</dt><dd>{{ plainText(cell.text) }}</dd></div>
+    <dl v-if="isExpanded">
+      <div v-for="cell in filledCells" :key="cell.title" :class="{ wide: cell.wide }"><dt>{{ cell.title }}</dt><dd>{{ plainText(cell.text) }}</dd></div>
     </dl>
-    <CorrectRow v-if="correcting" :id="id" v-model:open="correcting" @done="corrected" />
+    <CorrectRow v-if="isCorrecting" :id="id" v-model:open="isCorrecting" @done="onCorrected" />
   </section>
 </template>
 

@@ -7,9 +7,9 @@ import CorrectRow from './CorrectRow.vue'
 import DoubtfulFines from './DoubtfulFines.vue'
 import LeftDecisions from './LeftDecisions.vue'
 
-/** All that was imported from the time before this program. Each row opens its entity, among the others of its kind. */
+/** List of all imported records that predate this program. Each row opens its entity on the usual page for that kind. */
 const session = useSession()
-const correcting = ref<string>()
+const correctingId = ref<string>()
 const doubtful = ref<{ reload: () => unknown }>()
 </script>
 
@@ -21,14 +21,14 @@ const doubtful = ref<{ reload: () => unknown }>()
     </template>
     <template v-if="session.may('publish')" #row-actions="{ row, reload }">
       <template v-if="row.kind === 'decision' || session.may('dispatchTasks')">
-        <el-button size="small" @click="correcting = row.id">更正</el-button>
+        <el-button size="small" @click="correctingId = row.id">更正</el-button>
         <RequestButton :path="`/api/past/${row.id}/remove`" word="撤回" :title="`撤回 ${row.number}`" size="small" @done="reload(); doubtful?.reload()"
           next="撤回后不再出现在档案和统计里，可以重新导入。" />
       </template>
     </template>
-    <template #above><LeftDecisions /><DoubtfulFines ref="doubtful" @correct="id => { correcting = id }" /></template>
+    <template #above><LeftDecisions /><DoubtfulFines ref="doubtful" @correct="id => { correctingId = id }" /></template>
     <template #foot>
-      <CorrectRow v-if="correcting" :id="correcting" open @update:open="open => { if (!open) { correcting = undefined; doubtful?.reload() } }" />
+      <CorrectRow v-if="correctingId" :id="correctingId" open @update:open="open => { if (!open) { correctingId = undefined; doubtful?.reload() } }" />
     </template>
   </ListPage>
 </template>

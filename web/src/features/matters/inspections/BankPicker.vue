@@ -6,14 +6,14 @@ import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { offered } from './questionBanks'
 
-/** 询问提纲: a click puts a question into the interview; what stands there already is not offered again. */
+/** 询问提纲: a click adds a question to the interview. Questions already added are not offered again. */
 const props = defineProps<{ form?: FormDefinition | null, answers: FormAnswer[], taken: string[], /** Those of a case. */ causes?: readonly string[] }>()
 const emit = defineEmits<{ take: [questions: string[]] }>()
 const load = useLoad(() => get('/api/question-banks'))
 const banks = computed(() => offered(load.data.value ?? [], props.form, props.answers, props.causes))
-const chosen = ref<string>()
-const bank = computed(() => banks.value.find(one => one.id === chosen.value) ?? banks.value[0])
-const left = computed(() => bank.value?.questions.filter(one => !props.taken.includes(one)) ?? [])
+const chosenBankId = ref<string>()
+const bank = computed(() => banks.value.find(one => one.id === chosenBankId.value) ?? banks.value[0])
+const unusedQuestions = computed(() => bank.value?.questions.filter(one => !props.taken.includes(one)) ?? [])
 </script>
 
 <template>
@@ -21,12 +21,12 @@ const left = computed(() => bank.value?.questions.filter(one => !props.taken.inc
     <summary>从询问提纲中选问题</summary>
     <LoadState :load="load">
       <div class="picker">
-        <el-select :model-value="bank?.id" aria-label="询问提纲" @update:model-value="(id: string) => { chosen = id }">
+        <el-select :model-value="bank?.id" aria-label="询问提纲" @update:model-value="(id: string) => { chosenBankId = id }">
           <el-option v-for="one in banks" :key="one.id" :value="one.id"
             :label="one.pointedTo ? `${one.title}（与${causes ? '本案案由' : '答为否的检查项'}有关）` : one.title" />
         </el-select>
-        <button v-for="one in left" :key="one" type="button" class="as-link" @click="emit('take', [one])">{{ one }}</button>
-        <el-button v-if="left.length" @click="emit('take', left)">全部加入（{{ left.length }} 问）</el-button>
+        <button v-for="one in unusedQuestions" :key="one" type="button" class="as-link" @click="emit('take', [one])">{{ one }}</button>
+        <el-button v-if="unusedQuestions.length" @click="emit('take', unusedQuestions)">全部加入（{{ unusedQuestions.length }} 问）</el-button>
         <p v-else class="hint">这份提纲的问题都已加入。</p>
       </div>
     </LoadState>

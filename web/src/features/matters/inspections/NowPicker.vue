@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import MomentPicker from '@/ui/MomentPicker.vue'
 import { isoText } from '@/ui/format'
-/** A time of today's visit: one touch for now, or picked. */
+/** Input for a time during today's visit: one tap sets the current time, or the user picks a time. */
 defineProps<{ id?: string, verb?: string }>()
 const value = defineModel<string | null | undefined>({ required: true })
-const now = () => { value.value = isoText(Math.floor(Date.now() / 1000) * 1000) }
+const setToNow = () => { value.value = isoText(Math.floor(Date.now() / 1000) * 1000) }
 </script>
 
 <template>
   <div class="now-picker">
-    <el-button size="large" :type="value ? 'default' : 'primary'" @click="now">{{ value ? '改为现在' : verb ?? '现在' }}</el-button>
+    <el-button size="large" :type="value ? 'default' : 'primary'" @click="setToNow">{{ value ? '改为现在' : verb ?? '现在' }}</el-button>
     <MomentPicker :id="id" v-model="value" placeholder="或选择时间" :clearable="false" />
   </div>
 </template>

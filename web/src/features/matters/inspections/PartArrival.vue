@@ -11,37 +11,37 @@ import { rightsText } from './rights'
 defineProps<{ file: RecordFileView }>()
 const content = defineModel<RecordContent>({ required: true })
 const startedAt = defineModel<string>('startedAt', { required: true })
-// Telephone and identity number belong to the person who stood in the form at first.
-const first = { ...content.value }
-function renamed(name: string) {
-  if (name === first.siteContact) return
-  for (const key of ['siteContactPhone', 'siteContactIdentity'] as const) if (content.value[key] === first[key]) content.value[key] = ''
+// The prefilled telephone and identity number belong to the original site contact, so they are cleared when the name changes.
+const initialContent = { ...content.value }
+function onContactRenamed(name: string) {
+  if (name === initialContent.siteContact) return
+  for (const key of ['siteContactPhone', 'siteContactIdentity'] as const) if (content.value[key] === initialContent[key]) content.value[key] = ''
 }
 const words = computed(() => content.value.partyForm ? partyWords[content.value.partyForm] : undefined)
-const person = computed(() => content.value.partyForm === 'naturalPerson')
-const personal = computed(() => person.value || content.value.partyForm === 'individualBusiness')
-function choose(partyForm: PartyForm) {
+const isPerson = computed(() => content.value.partyForm === 'naturalPerson')
+const isIndividual = computed(() => isPerson.value || content.value.partyForm === 'individualBusiness')
+function choosePartyForm(partyForm: PartyForm) {
   content.value.partyForm = partyForm
   if (partyForm === 'naturalPerson') Object.assign(content.value, { creditCode: '', legalRepresentative: '' })
   else if (partyForm !== 'individualBusiness') content.value.partyIdentity = null
 }
-const head = computed(() => words.value && (person.value ? content.value.partyName : content.value.legalRepresentative))
-function isHead() {
-  renamed(head.value!)
+const headName = computed(() => words.value && (isPerson.value ? content.value.partyName : content.value.legalRepresentative))
+function setHeadAsContact() {
+  onContactRenamed(headName.value!)
   const { partyIdentity } = content.value
-  Object.assign(content.value, { siteContact: head.value, siteContactDuty: words.value!.representative ?? '本人', siteContactIdentity: partyIdentity ?? '' })
+  Object.assign(content.value, { siteContact: headName.value, siteContactDuty: words.value!.representative ?? '本人', siteContactIdentity: partyIdentity ?? '' })
 }
-const located = computed(() => {
+const locationText = computed(() => {
   const { latitude, longitude, accuracy } = content.value
   if (!latitude) return '设备没有给出位置'
-  const room = accuracy ?? 0
-  return `设备定位 ${longitude?.toFixed(5)}, ${latitude.toFixed(5)}，精度 ${Math.round(room)} 米${room > 50 ? '（偏低）' : ''}`
+  const accuracyMetres = accuracy ?? 0
+  return `设备定位 ${longitude?.toFixed(5)}, ${latitude.toFixed(5)}，精度 ${Math.round(accuracyMetres)} 米${accuracyMetres > 50 ? '（偏低）' : ''}`
 })
 </script>
 
 <template>
   <FormField v-slot="{ id }" field="startedAt" label="检查开始时间" required><NowPicker :id="id" v-model="startedAt" /></FormField>
-  <FormField v-slot="{ id }" field="content.place" label="检查地点" required :hint="located">
+  <FormField v-slot="{ id }" field="content.place" label="检查地点" required :hint="locationText">
     <el-input :id="id" v-model="content.place" />
   </FormField>
   <div class="block">
@@ -82,12 +82,12 @@ const located = computed(() => {
     <h3>三、被检查人</h3>
     <p class="hint">有档案的已经带入，与现场不符的请改正。这里填一次，立案和以后的文书都用它。</p>
     <FormField v-slot="{ id }" field="content.partyForm" label="类别" :hint="words?.what ?? '请对照营业执照或者身份证选定。'">
-      <el-radio-group :id="id" :model-value="content.partyForm ?? undefined" aria-label="当事人类别" @update:model-value="choose($event as PartyForm)">
+      <el-radio-group :id="id" :model-value="content.partyForm ?? undefined" aria-label="当事人类别" @update:model-value="choosePartyForm($event as PartyForm)">
         <el-radio-button v-for="(one, form) in partyWords" :key="form" :value="form">{{ one.word }}</el-radio-button>
       </el-radio-group>
     </FormField>
     <FormField v-slot="{ id }" field="content.partyName" label="名称或姓名" required><el-input :id="id" v-model="content.partyName" /></FormField>
-    <template v-if="!person">
+    <template v-if="!isPerson">
       <FormField v-slot="{ id }" field="content.creditCode" label="统一社会信用代码">
         <el-input :id="id" v-model="content.creditCode" placeholder="没有代码的可不填" />
       </FormField>
@@ -95,13 +95,14 @@ const located = computed(() => {
         <el-input :id="id" v-model="content.legalRepresentative" />
       </FormField>
     </template>
-    <FormField v-if="personal" v-slot="{ id }" field="content.partyIdentity" :label="person ? '本人身份证件号码' : '经营者身份证件号码'">
+    <FormField v-if="isIndividual" v-slot="{ id }" field="content.partyIdentity" :label="isPerson ? '本人身份证件号码' : '经营者身份证件号码'">
       <el-input :id="id" :model-value="content.partyIdentity ?? ''" @update:model-value="text => { content.partyIdentity = text || null }" />
     </FormField>
     <FormField v-slot="{ id }" field="content.partyAddress" :label="words?.address ?? '地址'"><el-input :id="id" v-model="content.partyAddress" /></FormField>
-    <p v-if="head && head !== content.siteContact"><el-button link type="primary" @click="isHead">在场的就是{{ plainText(head) }}</el-button></p>
+    <p v-if="headName && headName !== content.siteContact"><el-button link type="primary"
+      @click="setHeadAsContact">在场的就是{{ plainText(headName) }}</el-button></p>
     <FormField v-slot="{ id }" field="content.siteContact" label="现场负责人" required>
-      <el-input :id="id" v-model="content.siteContact" @change="renamed" />
+      <el-input :id="id" v-model="content.siteContact" @change="onContactRenamed" />
     </FormField>
     <FormField v-slot="{ id }" field="content.siteContactDuty" label="职务或与被检查人的关系" required>
       <el-input :id="id" v-model="content.siteContactDuty" placeholder="例如：环保负责人" />

@@ -7,16 +7,16 @@ import { plainText } from '@/ui/format'
 import RecordSamples from '../samples/RecordSamples.vue'
 import type { RecordContent, RecordFileView } from './record'
 
-/** What was found. The words of the source stand beside; each finding of the checklist can be taken over. */
+/** The facts found on site. The text of the originating clues is shown alongside, and the checklist's findings can be copied into the facts. */
 const props = defineProps<{ file: RecordFileView }>()
 const content = defineModel<RecordContent>({ required: true })
-const noes = computed(() => props.file.checklist ? asked(props.file.checklist, content.value.answers)
+const findingTexts = computed(() => props.file.checklist ? asked(props.file.checklist, content.value.answers)
   .filter(isFinding).map(one => statement(one.question, one.answer!)).filter(Boolean) : [])
 
-function takeOver() {
-  content.value.violation = [content.value.violation, ...noes.value.filter(text => !content.value.violation.includes(text))].filter(Boolean).join('\n')
+function copyFindings() {
+  content.value.violation = [content.value.violation, ...findingTexts.value.filter(text => !content.value.violation.includes(text))].filter(Boolean).join('\n')
 }
-function nothing() {
+function markNothingFound() {
   content.value.found = false
   content.value.violation = '未发现违法行为。'
 }
@@ -45,12 +45,12 @@ function nothing() {
         <el-radio-button :value="true">发现</el-radio-button>
         <el-radio-button :value="false">未发现</el-radio-button>
       </el-radio-group>
-      <button type="button" class="as-link" @click="nothing">未发现，一并填写</button>
+      <button type="button" class="as-link" @click="markNothingFound">未发现，一并填写</button>
     </div>
   </FormField>
   <FormField v-slot="{ id }" field="content.violation" label="违法情况" required hint="持续时间、次数、过程、排放去向、影响。从线索带入的文字，请按现场所见改写。">
     <el-input :id="id" v-model="content.violation" type="textarea" :autosize="{ minRows: 5 }" />
-    <button v-if="noes.length" type="button" class="as-link" @click="takeOver">带入检查清单中发现问题的 {{ noes.length }} 项</button>
+    <button v-if="findingTexts.length" type="button" class="as-link" @click="copyFindings">带入检查清单中发现问题的 {{ findingTexts.length }} 项</button>
   </FormField>
   <FormField v-if="content.found" v-slot="{ id }" field="content.measures" label="现场措施或处理建议" required>
     <el-input :id="id" v-model="content.measures" type="textarea" :autosize="{ minRows: 2 }" placeholder="例如：责令立即改正，建议立案" />

@@ -5,11 +5,11 @@ import BankPicker from './BankPicker.vue'
 import NowPicker from './NowPicker.vue'
 import type { RecordContent, RecordFileView } from './record'
 
-/** Interviews, one person at a time; only where one was held. */
+/** Interviews, one person at a time. This part is filled in only if an interview was held. */
 const props = defineProps<{ file: RecordFileView }>()
 const content = defineModel<RecordContent>({ required: true })
 
-const begin = () =>
+const addInterview = () =>
   content.value.interviews.push({
     person: content.value.siteContact,
     identity: content.value.siteContactIdentity,
@@ -45,7 +45,7 @@ const begin = () =>
       @take="questions => talk.rows.push(...questions.map(asked => ({ asked, answered: '' })))" />
     <FormField v-slot="{ id }" field="to" label="结束" required><NowPicker :id="id" v-model="talk.to" verb="询问结束" /></FormField>
   </section>
-  <el-button size="large" @click="begin">开始一份询问</el-button>
+  <el-button size="large" @click="addInterview">开始一份询问</el-button>
 </template>
 
 <style scoped>

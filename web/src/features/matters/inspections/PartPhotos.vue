@@ -15,91 +15,92 @@ import { tooOld } from './photo'
 import PhotoOrFilm from './PhotoOrFilm.vue'
 import type { RecordContent, RecordFileView } from './record'
 
-/** Photos with what they show and prove, place, time and who; and values measured on site. */
+/** Photos with their subject, what they prove, place, time and photographer, and the values measured on site. */
 const props = defineProps<{ file: RecordFileView, change: (send: () => Promise<unknown>) => Promise<void> }>()
 const content = defineModel<RecordContent>({ required: true })
 
-const taken = ref<{ stored: StoredFile, at: string, place: Whereabouts }>()
-/** Why the last file was not taken. */
+const pendingPhoto = ref<{ stored: StoredFile, at: string, place: Whereabouts }>()
+/** The reason why the last file was rejected. */
 const fault = ref<string>()
-const going = ref(0)
-const words = ref({ subject: '', proves: '', place: '', itemId: '' })
+const uploadProgress = ref(0)
+const caption = ref({ subject: '', proves: '', place: '', itemId: '' })
 const busy = ref(false)
-reportUploads(computed(() => ({ going: going.value ? 1 : 0, failed: 0, unused: taken.value ? 1 : 0 })))
+reportUploads(computed(() => ({ going: uploadProgress.value ? 1 : 0, failed: 0, unused: pendingPhoto.value ? 1 : 0 })))
 
-async function take(event: Event) {
+async function uploadPhoto(event: Event) {
   const input = event.target as HTMLInputElement
-  const picked = input.files?.[0]
+  const pickedFile = input.files?.[0]
   input.value = ''
-  if (!picked) return
-  // A photo taken just now bears its own time; an older one from the album says its file time.
-  const at = isoText(Math.min(Date.now(), picked.lastModified || Date.now()))
+  if (!pickedFile) return
+  // The file's modification time serves as the photo's time, both for a new photo and for an older one from the album.
+  const at = isoText(Math.min(Date.now(), pickedFile.lastModified || Date.now()))
   fault.value = tooOld(at, props.file.startedAt)
   if (fault.value) return
-  going.value = 0.01
-  const [stored, place] = await Promise.all([perform(() => upload(picked, picked.name, part => { going.value = part })), whereAmI()])
-  going.value = 0
+  uploadProgress.value = 0.01
+  const [stored, place] = await Promise.all([perform(() => upload(pickedFile, pickedFile.name, part => { uploadProgress.value = part })), whereAmI()])
+  uploadProgress.value = 0
   if (!stored) return
-  taken.value = { stored, at, place }
-  words.value = { subject: '', proves: '', place: content.value.place, itemId: '' }
+  pendingPhoto.value = { stored, at, place }
+  caption.value = { subject: '', proves: '', place: content.value.place, itemId: '' }
 }
 
-async function add() {
-  const now = taken.value!
+async function addPhoto() {
+  const newPhoto = pendingPhoto.value!
   busy.value = true
   await props.change(() => perform(async () => {
     await call('POST', `/api/inspections/${props.file.id}/photos`, {
-      ...now.place, fileId: now.stored.id, subject: words.value.subject, proves: words.value.proves, place: words.value.place || null,
-      takenAt: now.at, itemId: words.value.itemId || null,
+      ...newPhoto.place, fileId: newPhoto.stored.id, subject: caption.value.subject, proves: caption.value.proves, place: caption.value.place || null,
+      takenAt: newPhoto.at, itemId: caption.value.itemId || null,
     })
-    taken.value = undefined
+    pendingPhoto.value = undefined
   }, '照片已加入'))
   busy.value = false
 }
 
-async function remove(photo: RecordFileView['photos'][number]) {
+async function removePhoto(photo: RecordFileView['photos'][number]) {
   if (!await confirmAction(`从笔录移出照片“${photo.subject}”？原件和存证记录保留。`, '移出')) return
   await props.change(() => perform(() => call('DELETE', `/api/inspections/${props.file.id}/photos/${photo.id}`)))
 }
 
-const measure = () => content.value.measurements.push({ point: '', item: '', value: '', unit: '', method: '', at: isoText() })
+const addMeasurement = () => content.value.measurements.push({ point: '', item: '', value: '', unit: '', method: '', at: isoText() })
 </script>
 
 <template>
   <h3>照片和录像</h3>
   <label class="camera">
-    <input type="file" accept="image/*,video/*,.heic,.heif,.mts" capture="environment" class="only-read" @change="take">{{
-      going ? `上传 ${Math.round(going * 100)}%` : '拍照 / 选择文件'
+    <input type="file" accept="image/*,video/*,.heic,.heif,.mts" capture="environment" class="only-read" @change="uploadPhoto">{{
+      uploadProgress ? `上传 ${Math.round(uploadProgress * 100)}%` : '拍照 / 选择文件'
     }}
   </label>
   <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-  <div v-if="taken" class="adding">
-    <img v-if="/^image\/(jpeg|png|webp)$/.test(taken.stored.type)" :src="`/api/files/${taken.stored.id}`" alt="刚拍的照片">
-    <p v-else>{{ plainText(taken.stored.name) }} 已上传，加入笔录后可以查看。</p>
-    <FormField v-slot="{ id }" field="subject" label="拍摄对象" required><el-input :id="id" v-model="words.subject" placeholder="例如：窑尾脱硫喷淋泵" /></FormField>
-    <FormField v-slot="{ id }" field="proves" label="证明内容" required><el-input :id="id" v-model="words.proves" placeholder="例如：检查时喷淋泵停运" /></FormField>
-    <FormField v-slot="{ id }" field="place" label="拍摄地点"><el-input :id="id" v-model="words.place" /></FormField>
+  <div v-if="pendingPhoto" class="adding">
+    <img v-if="/^image\/(jpeg|png|webp)$/.test(pendingPhoto.stored.type)" :src="`/api/files/${pendingPhoto.stored.id}`" alt="刚拍的照片">
+    <p v-else>{{ plainText(pendingPhoto.stored.name) }} 已上传，加入笔录后可以查看。</p>
+    <FormField v-slot="{ id }" field="subject" label="拍摄对象" required><el-input :id="id" v-model="caption.subject" placeholder="例如：窑尾脱硫喷淋泵" /></FormField>
+    <FormField v-slot="{ id }" field="proves" label="证明内容" required><el-input :id="id" v-model="caption.proves" placeholder="例如：检查时喷淋泵停运" /></FormField>
+    <FormField v-slot="{ id }" field="place" label="拍摄地点"><el-input :id="id" v-model="caption.place" /></FormField>
     <FormField v-if="file.checklist" v-slot="{ id }" field="itemId" label="对应检查项">
-      <el-select :id="id" v-model="words.itemId" clearable filterable placeholder="不对应">
+      <el-select :id="id" v-model="caption.itemId" clearable filterable placeholder="不对应">
         <el-option v-for="{ question: item } in asked(file.checklist, content.answers)" :key="item.id" :value="item.id" :label="item.question" />
       </el-select>
     </FormField>
     <p class="hint">
-      拍摄时间 <DateTimeText :value="taken.at" />，<template v-if="taken.place.accuracy !== null">定位精度 {{ Math.round(taken.place.accuracy) }} 米</template>
-      <template v-else>没有定位</template>；原件摘要 {{ taken.stored.sha256.slice(0, 16) }}…
+      拍摄时间 <DateTimeText :value="pendingPhoto.at" />，<template
+      v-if="pendingPhoto.place.accuracy !== null">定位精度 {{ Math.round(pendingPhoto.place.accuracy) }} 米</template>
+      <template v-else>没有定位</template>；原件摘要 {{ pendingPhoto.stored.sha256.slice(0, 16) }}…
     </p>
     <div class="row">
-      <el-button type="primary" size="large" :loading="busy" :disabled="!words.subject.trim() || !words.proves.trim()" @click="add">加入笔录</el-button>
-      <el-button size="large" @click="taken = undefined">不用这张</el-button>
+      <el-button type="primary" size="large" :loading="busy" :disabled="!caption.subject.trim() || !caption.proves.trim()" @click="addPhoto">加入笔录</el-button>
+      <el-button size="large" @click="pendingPhoto = undefined">不用这张</el-button>
     </div>
   </div>
-  <p v-if="!file.photos.length && !taken" class="hint">暂无照片。每张照片须写明拍摄对象和证明内容，系统记下时间、地点、拍摄人和原件摘要。</p>
+  <p v-if="!file.photos.length && !pendingPhoto" class="hint">暂无照片。每张照片须写明拍摄对象和证明内容，系统记下时间、地点、拍摄人和原件摘要。</p>
   <ul class="photos">
     <li v-for="photo in file.photos" :key="photo.id">
       <PhotoOrFilm :photo="photo" />
       <p><b>{{ plainText(photo.subject) }}</b></p><p>{{ plainText(photo.proves) }}</p>
       <p class="hint"><DateTimeText :value="photo.takenAt" /> · {{ plainText(photo.takenByName) }}</p>
-      <button type="button" class="as-link" @click="remove(photo)">移出</button>
+      <button type="button" class="as-link" @click="removePhoto(photo)">移出</button>
     </li>
   </ul>
   <h3>现场测量</h3>
@@ -111,7 +112,7 @@ const measure = () => content.value.measurements.push({ point: '', item: '', val
     <el-input v-model="one.method" placeholder="仪器或方法" aria-label="仪器或方法" />
     <button type="button" class="as-link" @click="content.measurements.splice(at, 1)">删除</button>
   </div>
-  <el-button size="large" @click="measure">加一行测量值</el-button>
+  <el-button size="large" @click="addMeasurement">加一行测量值</el-button>
   <h3>执法记录仪和无人机</h3>
   <RecordingPanel :record="file.id" />
 </template>

@@ -20,58 +20,58 @@ const props = defineProps<{ file: RecordFileView, record: ReturnType<typeof useR
 const emit = defineEmits<{ go: [part: string] }>()
 const endedAt = defineModel<string | null>('endedAt', { required: true })
 
-const signing = ref('')
+const activeSigner = ref('')
 const partyName = ref(contentOf(props.file).siteContact)
 const busy = ref(false)
-const lacking = computed(() => props.record.faults.value.filter(fault => !fault.field.startsWith('signatures')))
+const contentFaults = computed(() => props.record.faults.value.filter(fault => !fault.field.startsWith('signatures')))
 const signatureOf = (personId: string) => props.file.signatures.find(one => one.personId === personId)
 const party = computed(() => props.file.signatures.find(one => one.role === 'party'))
-// What was just typed counts: the file is not read again after each write.
-const asked = computed(() => othersAsked(props.record.content.value ?? contentOf(props.file)).map(name =>
+// Uses the content as typed, because the record is not reloaded after each save.
+const interviewees = computed(() => othersAsked(props.record.content.value ?? contentOf(props.file)).map(name =>
   ({ name, signed: props.file.signatures.find(one => one.role === 'interviewee' && one.name === name) })))
-// Whoever was asked signs or refuses, as on the phone. The server does not insist: programs written against it seal without.
-const ready = computed(() => props.record.faults.value.length === 0 && asked.value.every(one => one.signed))
-const unsigned = computed(() => asked.value.filter(one => !one.signed).map(one => plainText(one.name)).join('、'))
-const title = (field: string) => parts.find(part => part.key === partOf(field))?.title
+// Every interviewee must sign or be recorded as refusing, as on the phone. The server does not require this: API clients may seal without these signatures.
+const canSeal = computed(() => props.record.faults.value.length === 0 && interviewees.value.every(one => one.signed))
+const unsignedNames = computed(() => interviewees.value.filter(one => !one.signed).map(one => plainText(one.name)).join('、'))
+const partTitle = (field: string) => parts.find(part => part.key === partOf(field))?.title
 
 const sheet = shallowRef<Schemas['ReadPaperPaperSheet']>()
-const reading = ref(false)
-const opening = ref(false)
+const isTextOpen = ref(false)
+const isTextLoading = ref(false)
 
-/** The whole text as it will be printed: whoever signs has read it. */
-async function read() {
-  opening.value = true
+/** Shows the whole text as it will be printed, so that each signer can read it first. */
+async function openFullText() {
+  isTextLoading.value = true
   await props.record.settle()
   sheet.value = await perform(() => get(`/api/inspections/${props.file.id}/text`))
-  opening.value = false
-  reading.value = sheet.value !== undefined
+  isTextLoading.value = false
+  isTextOpen.value = sheet.value !== undefined
 }
 
-function begin(who: string) {
-  signing.value = who
+function startSigning(who: string) {
+  activeSigner.value = who
   partyName.value = props.record.content.value?.siteContact ?? ''
 }
 
-const nobody = { personId: null, name: null, fileId: null, refused: false, reason: null, witness: null }
+const emptySignature = { personId: null, name: null, fileId: null, refused: false, reason: null, witness: null }
 
-type Signed = Pick<Schemas['SignInspectionRequest'], 'role'> & Partial<Schemas['SignInspectionRequest']>
-let sending = Promise.resolve()
+type SignatureBody = Pick<Schemas['SignInspectionRequest'], 'role'> & Partial<Schemas['SignInspectionRequest']>
+let signQueue = Promise.resolve()
 
-// One after the other: each needs the version that the one before has left.
-const sign = (who: string, body: Signed) => (sending = sending.catch(() => {}).then(() => send(who, body)))
+// Sends signatures one after another, because each needs the record version that the previous one produced.
+const sign = (who: string, body: SignatureBody) => (signQueue = signQueue.catch(() => {}).then(() => sendSignature(who, body)))
 
-async function send(who: string, body: Signed) {
+async function sendSignature(who: string, body: SignatureBody) {
   busy.value = true
   let done: unknown
   await props.record.change(async () => {
     done = await perform(
-      () => call('POST', `/api/inspections/${props.file.id}/signatures`, { ...nobody, ...body, version: props.record.version.value }),
+      () => call('POST', `/api/inspections/${props.file.id}/signatures`, { ...emptySignature, ...body, version: props.record.version.value }),
       '已记录签名',
     )
     busy.value = false
   })
   // The next signer may have begun meanwhile.
-  if (done !== undefined && signing.value === who) signing.value = ''
+  if (done !== undefined && activeSigner.value === who) activeSigner.value = ''
 }
 
 async function seal() {
@@ -89,17 +89,17 @@ async function seal() {
   <FormField v-slot="{ id }" field="endedAt" label="检查结束时间" required hint="填写后请当事人阅读全文，再签名；签名后再改内容，签名失效。">
     <NowPicker :id="id" v-model="endedAt" verb="检查结束" />
   </FormField>
-  <el-button size="large" class="whole" :loading="opening" @click="read">阅读全文</el-button>
-  <el-drawer v-model="reading" size="min(900px, 100vw)" append-to-body :title="`笔录全文 ${file.number}`">
+  <el-button size="large" class="whole" :loading="isTextLoading" @click="openFullText">阅读全文</el-button>
+  <el-drawer v-model="isTextOpen" size="min(900px, 100vw)" append-to-body :title="`笔录全文 ${file.number}`">
     <PaperSheet v-if="sheet" v-bind="sheet" />
   </el-drawer>
-  <div v-if="lacking.length" class="lacking">
-    <b>还有 {{ lacking.length }} 处需要补齐</b>
+  <div v-if="contentFaults.length" class="lacking">
+    <b>还有 {{ contentFaults.length }} 处需要补齐</b>
     <ul>
-      <li v-for="fault in lacking" :key="fault.message">
+      <li v-for="fault in contentFaults" :key="fault.message">
         {{ fault.message }}
         <button v-if="partOf(fault.field) !== 'signatures'" type="button" class="as-link" @click="emit('go', partOf(fault.field))">
-          去{{ title(fault.field) }}
+          去{{ partTitle(fault.field) }}
         </button>
       </li>
     </ul>
@@ -110,9 +110,9 @@ async function seal() {
       <img :src="`/api/files/${signatureOf(officer.personId)!.fileId}`" :alt="`${officer.name}的签名`">
       <DateTimeText :value="signatureOf(officer.personId)!.at" />
     </p>
-    <SignaturePad v-else-if="signing === officer.personId" :name="officer.name"
+    <SignaturePad v-else-if="activeSigner === officer.personId" :name="officer.name"
       :send="picture => sign(officer.personId, { role: 'officer', personId: officer.personId, fileId: picture.id })" />
-    <el-button v-else size="large" :disabled="!endedAt" @click="begin(officer.personId)">签名</el-button>
+    <el-button v-else size="large" :disabled="!endedAt" @click="startSigning(officer.personId)">签名</el-button>
   </section>
   <section class="signer">
     <h3>被检查人</h3>
@@ -122,37 +122,37 @@ async function seal() {
     <p v-else-if="party" class="signed">
       <img :src="`/api/files/${party.fileId}`" :alt="`${party.name}的签名`">{{ plainText(party.name) }} <DateTimeText :value="party.at" />
     </p>
-    <template v-else-if="signing === 'party'">
+    <template v-else-if="activeSigner === 'party'">
       <FormField v-slot="{ id }" field="name" label="签名人姓名" required><el-input :id="id" v-model="partyName" /></FormField>
       <SignaturePad :name="partyName || '被检查人'" :send="picture => sign('party', { role: 'party', name: partyName, fileId: picture.id })" />
     </template>
-    <RefusalForm v-else-if="signing === 'refused'" :busy="busy" @noted="refusal => sign('refused', { role: 'party', refused: true, ...refusal })" />
+    <RefusalForm v-else-if="activeSigner === 'refused'" :busy="busy" @noted="refusal => sign('refused', { role: 'party', refused: true, ...refusal })" />
     <div v-else class="row">
-      <el-button size="large" :disabled="!endedAt" @click="begin('party')">当事人签名</el-button>
-      <el-button size="large" :disabled="!endedAt" @click="begin('refused')">拒绝签名</el-button>
+      <el-button size="large" :disabled="!endedAt" @click="startSigning('party')">当事人签名</el-button>
+      <el-button size="large" :disabled="!endedAt" @click="startSigning('refused')">拒绝签名</el-button>
     </div>
   </section>
-  <section v-for="{ name, signed } in asked" :key="name" class="signer">
+  <section v-for="{ name, signed } in interviewees" :key="name" class="signer">
     <h3>被询问人 {{ plainText(name) }}</h3>
     <p v-if="signed" class="signed">
       <img v-if="signed.fileId" :src="`/api/files/${signed.fileId}`" :alt="`${name}的签名`">
       <template v-else>拒绝签名：{{ plainText(signed.reason ?? '') }}；见证：{{ plainText(signed.witness ?? '') }}</template> <DateTimeText :value="signed.at" />
     </p>
-    <SignaturePad v-else-if="signing === `asked ${name}`" :name="name"
+    <SignaturePad v-else-if="activeSigner === `asked ${name}`" :name="name"
       :send="picture => sign(`asked ${name}`, { role: 'interviewee', name, fileId: picture.id })" />
-    <RefusalForm v-else-if="signing === `refused ${name}`" :busy="busy"
+    <RefusalForm v-else-if="activeSigner === `refused ${name}`" :busy="busy"
       @noted="refusal => sign(`refused ${name}`, { role: 'interviewee', name, refused: true, ...refusal })" />
     <div v-else class="row">
-      <el-button size="large" :disabled="!endedAt" @click="begin(`asked ${name}`)">被询问人签名</el-button>
-      <el-button size="large" :disabled="!endedAt" @click="begin(`refused ${name}`)">被询问人拒签</el-button>
+      <el-button size="large" :disabled="!endedAt" @click="startSigning(`asked ${name}`)">被询问人签名</el-button>
+      <el-button size="large" :disabled="!endedAt" @click="startSigning(`refused ${name}`)">被询问人拒签</el-button>
     </div>
   </section>
-  <el-button type="primary" size="large" class="seal" :disabled="!ready || held !== ''" :loading="busy" @click="seal">封存笔录</el-button>
+  <el-button type="primary" size="large" class="seal" :disabled="!canSeal || held !== ''" :loading="busy" @click="seal">封存笔录</el-button>
   <p v-if="held" class="lacking" role="status">
-    {{ held }}。<button type="button" class="as-link" @click="emit('go', 'photos')">去{{ title('photos') }}</button>
+    {{ held }}。<button type="button" class="as-link" @click="emit('go', 'photos')">去{{ partTitle('photos') }}</button>
   </p>
-  <p v-if="!ready" class="hint">
-    {{ lacking.length ? '补齐上面各项并完成签名后可以封存。' : '签名齐全后可以封存。' }}<template v-if="unsigned">被询问人{{ unsigned }}须签名，或者记录拒签。</template>
+  <p v-if="!canSeal" class="hint">
+    {{ contentFaults.length ? '补齐上面各项并完成签名后可以封存。' : '签名齐全后可以封存。' }}<template v-if="unsignedNames">被询问人{{ unsignedNames }}须签名，或者记录拒签。</template>
   </p>
 </template>
 

@@ -4,25 +4,25 @@ import MediaPlayer from '@/ui/MediaPlayer.vue'
 import { isFilm } from './photo'
 import type { RecordFileView } from './record'
 
-/** The marked copy of a photo, or a film to play. */
+/** Shows the marked copy of a photo, or a player for a video. */
 const props = defineProps<{ photo: RecordFileView['photos'][number] }>()
-const film = ref(isFilm(props.photo.name))
-const unshown = ref(false)
+const playsAsVideo = ref(isFilm(props.photo.name))
+const isUndecodable = ref(false)
 
-// Without a copy the original is shown. A browser that cannot draw it may still play it, whatever its name.
-function failed() {
+// Without a marked copy the original is shown. If the browser cannot display it as an image, it may still play as a video, whatever its file name.
+function onImageError() {
   if (props.photo.shownFileId !== props.photo.fileId) return
-  if (/\.(hei[cf]|tiff?)$/i.test(props.photo.name)) unshown.value = true
-  else film.value = true
+  if (/\.(hei[cf]|tiff?)$/i.test(props.photo.name)) isUndecodable.value = true
+  else playsAsVideo.value = true
 }
 </script>
 
 <template>
-  <MediaPlayer v-if="film" :id="photo.fileId" :name="photo.name" />
+  <MediaPlayer v-if="playsAsVideo" :id="photo.fileId" :name="photo.name" />
   <template v-else>
-    <p v-if="unshown" class="hint" role="status">服务器不能解码这种照片，没有预览。原件已完整保存，请下载后查看。</p>
+    <p v-if="isUndecodable" class="hint" role="status">服务器不能解码这种照片，没有预览。原件已完整保存，请下载后查看。</p>
     <a v-else :href="`/api/files/${photo.shownFileId}`" target="_blank">
-      <img :src="`/api/files/${photo.shownFileId}`" :alt="photo.subject" loading="lazy" @error="failed">
+      <img :src="`/api/files/${photo.shownFileId}`" :alt="photo.subject" loading="lazy" @error="onImageError">
     </a>
     <a :href="`/api/files/${photo.fileId}`" :download="photo.name" class="original no-print">下载原件</a>
   </template>

@@ -5,7 +5,7 @@ import RecordForm from './RecordForm.vue'
 import RecordRead from './RecordRead.vue'
 import { useRecord } from './useRecord'
 
-/** A record: the form while it is open and mine, else the paper. */
+/** An inspection record: the form while the current user may edit it, otherwise the read-only paper. */
 const page = usePage(() => record.load.data.value?.number)
 const record = useRecord(page.param('id'))
 </script>

@@ -17,28 +17,28 @@ import PartSignatures from './PartSignatures.vue'
 import { partOf, parts, recordStates, type RecordFileView } from './record'
 import type { useRecord } from './useRecord'
 
-/** The record on site: six parts, large targets, kept at each field; usable with one hand at 390 px. */
+/** The on-site record form: six parts with large touch targets, saved after each field, and usable with one hand at 390 px. */
 const props = defineProps<{ record: ReturnType<typeof useRecord>, file: RecordFileView }>()
 const part = ref<string>('arrival')
-const shown = computed(() => parts.filter(one => one.key !== 'checklist' || props.file.checklist))
-const at = computed(() => shown.value.findIndex(one => one.key === part.value))
-const here = computed(() => props.record.faults.value.filter(fault => partOf(fault.field) === part.value))
-const words = { kept: '已保存', typing: '有改动待保存', writing: '正在保存', stopped: '未保存：他人已修改' }
+const visibleParts = computed(() => parts.filter(one => one.key !== 'checklist' || props.file.checklist))
+const partIndex = computed(() => visibleParts.value.findIndex(one => one.key === part.value))
+const partFaults = computed(() => props.record.faults.value.filter(fault => partOf(fault.field) === part.value))
+const savingWords = { kept: '已保存', typing: '有改动待保存', writing: '正在保存', stopped: '未保存：他人已修改' }
 const content = props.record.content
 const times = props.record.times
 const top = ref<HTMLElement>()
-// A photo goes on its way while another part is written; the record is not sealed without it.
+// A photo keeps uploading while another part is edited. The record cannot be sealed without that photo.
 const uploads = gatherUploads()
-const discard = computed(() => actionButtons(props.file.next).find(act => act.key === 'discard'))
-const discarding = ref(false)
-const why = ref({ reason: '' })
+const discardAction = computed(() => actionButtons(props.file.next).find(act => act.key === 'discard'))
+const isDiscardOpen = ref(false)
+const discardModel = ref({ reason: '' })
 
 async function discardRecord() {
   await props.record.settle()
-  await call('POST', `/api/inspections/${props.file.id}/discard`, { version: props.record.version.value, ...why.value })
+  await call('POST', `/api/inspections/${props.file.id}/discard`, { version: props.record.version.value, ...discardModel.value })
 }
 
-function go(key: string) {
+function goToPart(key: string) {
   part.value = key
   void props.record.settle()
   top.value?.scrollIntoView({ block: 'start' })
@@ -53,14 +53,14 @@ function go(key: string) {
         <p class="hint">{{ file.number }} · {{ plainText(file.target) }} · <RouterLink :to="`/tasks/${file.taskId}`">{{ file.taskNumber }}</RouterLink></p>
       </div>
       <div class="side">
-        <span class="saving" :class="record.saving.value" role="status">{{ words[record.saving.value] }}</span>
-        <el-button v-if="discard" size="small" @click="discarding = true">{{ discard.word }}</el-button>
+        <span class="saving" :class="record.saving.value" role="status">{{ savingWords[record.saving.value] }}</span>
+        <el-button v-if="discardAction" size="small" @click="isDiscardOpen = true">{{ discardAction.word }}</el-button>
       </div>
     </header>
-    <ActionDialog v-model="why" v-model:open="discarding" :title="`作废笔录 ${file.number}`" verb="作废" next="笔录留存备查，任务等待重新到场。" :save="discardRecord"
+    <ActionDialog v-model="discardModel" v-model:open="isDiscardOpen" :title="`作废笔录 ${file.number}`" verb="作废" next="笔录留存备查，任务等待重新到场。" :save="discardRecord"
       @done="record.again(true)">
       <FormField v-slot="{ id }" field="reason" label="理由" required>
-        <el-input :id="id" v-model="why.reason" type="textarea" :rows="3" placeholder="例如：到达的不是检查地点" />
+        <el-input :id="id" v-model="discardModel.reason" type="textarea" :rows="3" placeholder="例如：到达的不是检查地点" />
       </FormField>
     </ActionDialog>
     <div v-if="record.problem.value" class="problem" role="alert">
@@ -72,7 +72,7 @@ function go(key: string) {
       <el-button v-else size="small" @click="record.settle()">再保存一次</el-button>
     </div>
     <nav class="parts" aria-label="笔录各部分">
-      <button v-for="one in shown" :key="one.key" type="button" :aria-current="one.key === part ? 'step' : undefined" @click="go(one.key)">
+      <button v-for="one in visibleParts" :key="one.key" type="button" :aria-current="one.key === part ? 'step' : undefined" @click="goToPart(one.key)">
         {{ one.title }}<span v-if="record.faultsBy.value[one.key]" class="left" :title="`还有 ${record.faultsBy.value[one.key]} 处`">
           {{ record.faultsBy.value[one.key] }}
         </span>
@@ -86,14 +86,15 @@ function go(key: string) {
         <PartFacts v-else-if="part === 'facts'" v-model="content" :file="file" />
         <PartPhotos v-else-if="part === 'photos'" v-model="content" :file="file" :change="record.change" />
         <PartInterviews v-else-if="part === 'interviews'" v-model="content" :file="file" />
-        <PartSignatures v-else v-model:ended-at="times.endedAt" :file="file" :record="record" :held="heldBack(uploads)" @go="go" />
+        <PartSignatures v-else v-model:ended-at="times.endedAt" :file="file" :record="record" :held="heldBack(uploads)" @go="goToPart" />
       </KeepAlive>
-      <ul v-if="here.length && part !== 'signatures'" class="lacking"><li v-for="fault in here" :key="fault.message">{{ fault.message }}</li></ul>
+      <ul v-if="partFaults.length && part !== 'signatures'" class="lacking"><li v-for="fault in partFaults" :key="fault.message">{{ fault.message }}</li></ul>
     </section>
     <footer class="foot no-print">
-      <el-button size="large" :disabled="at <= 0" @click="go(shown[at - 1]!.key)">上一步</el-button>
-      <span class="hint">{{ at + 1 }} / {{ shown.length }}</span>
-      <el-button size="large" type="primary" :disabled="at >= shown.length - 1" @click="go(shown[at + 1]!.key)">下一步</el-button>
+      <el-button size="large" :disabled="partIndex <= 0" @click="goToPart(visibleParts[partIndex - 1]!.key)">上一步</el-button>
+      <span class="hint">{{ partIndex + 1 }} / {{ visibleParts.length }}</span>
+      <el-button size="large" type="primary" :disabled="partIndex >= visibleParts.length - 1"
+        @click="goToPart(visibleParts[partIndex + 1]!.key)">下一步</el-button>
     </footer>
   </div>
 </template>

@@ -27,17 +27,17 @@ import PhotoOrFilm from './PhotoOrFilm.vue'
 import { contentOf, recordStates, roleWords, type RecordFileView } from './record'
 import UnfitInRecords from './UnfitInRecords.vue'
 
-/** The record as a paper: read, printed, proven; corrected only by an amendment beside it. */
+/** The record as a paper, for reading, printing and proof. It can be corrected only by a separate amendment. */
 const props = defineProps<{ file: RecordFileView }>()
 const emit = defineEmits<{ changed: [] }>()
 const columns = matchMedia('(max-width: 700px)').matches ? 1 : 2
-const amending = ref(false)
+const isAmendOpen = ref(false)
 const model = ref({ reason: '', text: '' })
 const c = computed(() => contentOf(props.file))
 const answers = computed(() => props.file.checklist ? asked(props.file.checklist, c.value.answers).filter(one => one.answer?.answer) : [])
 const router = useRouter()
 const session = useSession()
-/** The clue that sent the officers there: a record that found something leads to its case. */
+/** The clue behind the inspection. A record that found a violation links to the clue's case. */
 const clue = useLoad(async () => (props.file.state === 'sealed' && props.file.clueId ? get(`/api/clues/${props.file.clueId}`) : undefined))
 const acts = computed(() => [
   ...actionButtons(clue.data.value?.next.filter(next => next.act === 'openCase' && !next.blocked && c.value.found), { openCase: { primary: true } }),
@@ -47,25 +47,25 @@ const acts = computed(() => [
   ...(props.file.state === 'sealed' ? [{ key: 'docx', word: '下载文书' }, { key: 'pdf', word: '下载 PDF' }] : []),
   ...(props.file.state === 'sealed' && session.may('readEvidence') ? [{ key: 'bundle', word: '下载证据包' }] : []),
 ])
-const said = computed(() => ([
+const factSections = computed(() => ([
   ['建设和生产情况', 'production'], ['环保手续', 'permits'], ['产污和治污设施运行', 'treatment'], ['违法情况', 'violation'],
   ['现场措施', 'measures'], ['采样及拍摄情况', 'sampling'], ['其他', 'other'],
 ] as const).filter(([, part]) => c.value[part]))
 
-function press(key: string) {
+function runAction(key: string) {
   if (key === 'openCase') void router.push(`/clues/${props.file.clueId}/case`)
   else if (key === 'spot') void router.push(`/clues/${props.file.clueId}/spot-penalty`)
   else if (key === 'case') void router.push(`/cases/${clue.data.value!.caseId}`)
   else if (key === 'docx') void perform(() => download(`/api/inspections/${props.file.id}/docx`))
   else if (key === 'pdf') void perform(() => download(`/api/inspections/${props.file.id}/pdf`))
   else if (key === 'bundle') void perform(() => downloadBundle('inspection', props.file.id))
-  else { model.value = { reason: '', text: '' }; amending.value = true }
+  else { model.value = { reason: '', text: '' }; isAmendOpen.value = true }
 }
 </script>
 
 <template>
   <DetailPage :title="`现场检查（勘察）笔录 ${file.number}`" :subtitle="`${file.target} · ${file.divisionName}`" :state="recordStates[file.state]" :acts="acts"
-    :time-line="historyOf(file.steps)" @act="press"
+    :time-line="historyOf(file.steps)" @act="runAction"
     :sections="[
       { key: 'head', title: '检查与告知' },
       ...file.onPhone ? [{ key: 'phones', title: '手机传来的' }] : [],
@@ -114,7 +114,7 @@ function press(key: string) {
       </el-descriptions>
     </template>
     <template #section-facts>
-      <div v-for="[title, part] in said" :key="title" class="said">
+      <div v-for="[title, part] in factSections" :key="title" class="said">
         <h3>{{ title }}</h3><p>{{ plainText(c[part]) }}</p>
         <p v-if="c.drafted?.[part]" class="hint">改写之前，由答题写成的是：{{ plainText(c.drafted[part]) }}</p>
       </div>
@@ -192,7 +192,7 @@ function press(key: string) {
       </div>
     </template>
   </DetailPage>
-  <ActionDialog v-model="model" v-model:open="amending" :title="`补正笔录 ${file.number}`" verb="补正" next="原笔录不变；制作补正书，写明被补正的笔录，另行存证。"
+  <ActionDialog v-model="model" v-model:open="isAmendOpen" :title="`补正笔录 ${file.number}`" verb="补正" next="原笔录不变；制作补正书，写明被补正的笔录，另行存证。"
     :save="() => call('POST', `/api/inspections/${file.id}/amendments`, model)" @done="emit('changed')">
     <FormField v-slot="{ id }" field="text" label="补正内容" required>
       <el-input :id="id" v-model="model.text" type="textarea" :rows="4" placeholder="原文哪一处，改为什么" />

@@ -2,7 +2,7 @@
 import { reactive } from 'vue'
 import FormField from '@/ui/FormField.vue'
 
-/** Somebody will not sign: why, and who saw it (办法30 art 28). */
+/** Records a refusal to sign, with its reason and witness (办法30 art 28). */
 defineProps<{ busy: boolean }>()
 const emit = defineEmits<{ noted: [refusal: { reason: string, witness: string }] }>()
 const refusal = reactive({ reason: '', witness: '' })

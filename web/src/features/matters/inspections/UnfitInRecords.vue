@@ -5,7 +5,8 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import UnfitValues from './UnfitValues.vue'
 
-/** What the registry of equipment says today of the values in these records. It stands beside them: a sealed record does not change. */
+/** Checks the values measured in these records against the current equipment registry. The result is shown separately, because a sealed record does not
+ * change. */
 const props = defineProps<{ ids: string[], named?: boolean }>()
 const { data, problem, reload } = useLoad(async () => (props.ids.length ? get('/api/inspections/unfit-values', { ids: props.ids }) : []))
 watch(() => props.ids.join(), () => void reload())

@@ -2,7 +2,7 @@ import { toMillis, shortText, type Instant } from '@/ui/format'
 
 /** Why a photo cannot be part of the visit that began at `startedAt`; undefined when it can. */
 export function tooOld(taken: Instant, startedAt: Instant): string | undefined {
-  // The clock of a file counts in seconds.
+  // File times have a resolution of one second.
   return toMillis(taken) + 1000 >= toMillis(startedAt)
     ? undefined
     : `这张照片是 ${shortText(taken)} 拍的，早于本次检查开始（${shortText(startedAt)}），不能加入笔录。请重新拍摄；确有证明作用的旧照片，立案后在案件中登记为证据。`

@@ -6,7 +6,7 @@ export const recordStates = words.InspectionState
 export type RecordFileView = Schemas['ReadInspectionRecordFile']
 export type RecordContent = Required<Schemas['RecordContent']>
 
-/** The content of a record. Only who sends it may leave parts out; the server answers it whole. */
+/** The content of a record. Only requests may omit parts; the server always returns all of them. */
 export const contentOf = (file: RecordFileView) => file.content as RecordContent
 
 /** The six parts of the record, in the order in which they happen on site. */

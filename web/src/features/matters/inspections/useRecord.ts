@@ -5,7 +5,7 @@ import type { Schemas } from '@/api/served'
 import { useLoad } from '@/ui/useLoad'
 import { contentOf, partOf, type RecordContent } from './record'
 
-/** An open record: what the officer types is kept at once, one write after the other, and never over somebody else's. */
+/** Edits an open record. Typed changes are saved at once, one request after another, and never overwrite another user's changes. */
 export function useRecord(id: string) {
   const load = useLoad(() => get(`/api/inspections/${id}`))
   const content = ref<RecordContent>()
@@ -16,81 +16,81 @@ export function useRecord(id: string) {
   const problem = shallowRef<Problem>()
   let dirty = false
   let timer: ReturnType<typeof setTimeout> | undefined
-  let writing: Promise<void> | undefined
-  let filling = false
+  let pendingWrite: Promise<void> | undefined
+  let isFilling = false
 
   watch(load.data, now => {
     if (!now || dirty) return
-    filling = true
+    isFilling = true
     content.value = contentOf(now)
     times.startedAt = now.startedAt
     times.endedAt = now.endedAt
     version.value = now.version
-    queueMicrotask(() => { filling = false })
-    void check()
+    queueMicrotask(() => { isFilling = false })
+    void loadFaults()
   })
 
   watch([content, times], () => {
-    if (filling || saving.value === 'stopped' || !content.value) return
+    if (isFilling || saving.value === 'stopped' || !content.value) return
     dirty = true
     saving.value = 'typing'
     clearTimeout(timer)
-    timer = setTimeout(() => void write(), 900)
+    timer = setTimeout(() => void saveDraft(), 900)
   }, { deep: true })
   onBeforeUnmount(() => void settle())
 
-  async function write() {
+  async function saveDraft() {
     clearTimeout(timer)
-    while (writing) await writing
-    const written = content.value
-    if (!dirty || !written) return
+    while (pendingWrite) await pendingWrite
+    const draftContent = content.value
+    if (!dirty || !draftContent) return
     dirty = false
     saving.value = 'writing'
-    writing = (async () => {
+    pendingWrite = (async () => {
       try {
         const answer = await call('PUT', `/api/inspections/${id}`, {
-          version: version.value, startedAt: times.startedAt, endedAt: times.endedAt, content: written,
+          version: version.value, startedAt: times.startedAt, endedAt: times.endedAt, content: draftContent,
         })
         version.value = answer.version
         problem.value = undefined
         saving.value = dirty ? 'typing' : 'kept'
         if (answer.signaturesDropped > 0) await load.reload()
-        else await check()
+        else await loadFaults()
       }
       catch (thrown) {
         dirty = true
         problem.value = asProblem(thrown)
-        // Somebody else wrote: stop, so that nothing of theirs is lost; the person decides.
+        // Another user changed the record. Saving stops so that their changes are not lost, and the current user decides what to do.
         saving.value = problem.value.changedByOther ? 'stopped' : 'typing'
       }
-      finally { writing = undefined }
+      finally { pendingWrite = undefined }
     })()
-    await writing
+    await pendingWrite
   }
 
-  /** Everything typed is at the server. */
+  /** Saves all pending changes to the server. */
   async function settle() {
-    if (saving.value !== 'stopped') await write()
+    if (saving.value !== 'stopped') await saveDraft()
   }
 
-  async function check() {
+  async function loadFaults() {
     faults.value = (await get(`/api/inspections/${id}/check`).catch(() => ({ faults: [] }))).faults
   }
 
-  /** Looks again after a photo, a signature or somebody else's change. Own unsaved words are given up only when asked. */
+  /** Reloads the record after a photo, a signature or another user's change. Unsaved text is discarded only if `giveUp` is set. */
   async function again(giveUp = false) {
     if (giveUp) { dirty = false; saving.value = 'kept'; problem.value = undefined }
     await load.reload()
     if (load.data.value) version.value = load.data.value.version
-    await check()
+    await loadFaults()
   }
 
-  /** A photo or a signature raises the version too. What is typed meanwhile is written when the new version has been read. */
+  /** A photo or a signature also raises the version. Text typed meanwhile is saved after the new version has been read. */
   async function change(send: () => Promise<unknown>) {
     await settle()
-    while (writing) await writing
-    writing = send().then(() => again()).finally(() => { writing = undefined })
-    await writing
+    while (pendingWrite) await pendingWrite
+    pendingWrite = send().then(() => again()).finally(() => { pendingWrite = undefined })
+    await pendingWrite
   }
 
   const faultsBy = computed(() => {

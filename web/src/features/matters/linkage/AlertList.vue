@@ -2,7 +2,7 @@
 import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
 
-// 平战结合: while an alert holds, tasks about the sources it names have shorter limits.
+// 平战结合: while an alert is in force, tasks about the sources that it covers have shorter time limits.
 </script>
 
 <template>

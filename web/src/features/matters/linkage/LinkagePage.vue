@@ -9,21 +9,21 @@ import { usualDays } from '@/ui/periods'
 import { useLoad } from '@/ui/useLoad'
 import { hoursText, today } from '@/ui/format'
 
-/** 三监联动 of a period: how long each step takes against its limit, how fast an alarm brings somebody, what came of it. */
+/** 三监联动 for a period: each step's duration compared with its time limit, how quickly officers respond to an alarm, and the results. */
 const divisions = useDivisions()
 const from = ref<string | undefined>(usualDays().from)
 const to = ref<string | undefined>(today())
-const asked = computed(() => ({ from: from.value, to: to.value, division: divisions.scope.division }))
-const load = useLoad(() => get('/api/linkage', asked.value))
-watch(asked, () => void load.reload())
-const longest = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(step => [step.median, step.limit]) ?? []))
+const query = computed(() => ({ from: from.value, to: to.value, division: divisions.scope.division }))
+const load = useLoad(() => get('/api/linkage', query.value))
+watch(query, () => void load.reload())
+const maxHours = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(step => [step.median, step.limit]) ?? []))
 </script>
 
 <template>
   <div class="card page">
     <header>
       <PageTitle /><DayRange v-model:from="from" v-model:to="to" />
-      <a class="el-button" :href="`/api/linkage/summary${queryText(asked)}`">下载工作总结</a>
+      <a class="el-button" :href="`/api/linkage/summary${queryText(query)}`">下载工作总结</a>
     </header>
     <p class="hint">监管、监测和监察发起的任务：各环节用了多久，是否超过时限，查实了多少。</p>
     <LoadState :load="load">
@@ -47,8 +47,8 @@ const longest = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(ste
             <tbody><tr v-for="step in data.steps" :key="step.state">
               <td>{{ step.waitsFor }}</td>
               <td><span class="bar" role="img" :aria-label="`一般 ${step.median} 小时，时限 ${step.limit} 小时`">
-                <i :class="{ late: step.median > step.limit }" :style="{ width: `${step.median / longest * 100}%` }" /><em
-                  :style="{ left: `${step.limit / longest * 100}%` }" /></span></td>
+                <i :class="{ late: step.median > step.limit }" :style="{ width: `${step.median / maxHours * 100}%` }" /><em
+                  :style="{ left: `${step.limit / maxHours * 100}%` }" /></span></td>
               <td>{{ hoursText(step.median) }}</td><td>{{ hoursText(step.limit) }}</td><td>{{ step.count }}</td><td
                 :class="{ many: step.late }">{{ step.late }}</td>
             </tr></tbody>

@@ -2,7 +2,7 @@
 import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
 
-// What other authorities are asked to do about enterprises.
+// List of measures against enterprises that other authorities are asked to take.
 </script>
 
 <template>

@@ -9,7 +9,7 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { fullText, numberText, plainText, shortText, sizeText, unitText } from '@/ui/format'
 
-/** What the phones on a task have sent: how far they are, each exhibit with its three clocks, and where the two officers differ. */
+/** The data that phones have sent for a task: their progress, each exhibit with its three timestamps, and the answers on which the two officers differ. */
 const props = defineProps<{ taskId: string }>()
 const load = useLoad(() => get(`/api/field/tasks/${props.taskId}/progress`))
 useLive('notebooks', () => void load.reload())

@@ -8,12 +8,12 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { fullText, plainText } from '@/ui/format'
 
-/** The text that was signed on a phone, and every note that led to it, also those that were later written over. */
+/** The text that was signed on a phone, and every note that led to it, including notes that were later overwritten. */
 const props = defineProps<{ id: string }>()
 const load = useLoad(() => get(`/api/notebooks/${props.id}/notes`))
 useLive('notebooks', () => void load.reload())
 
-const fields: Record<string, string> = {
+const fieldLabels: Record<string, string> = {
   place: '地点', partyName: '被检查人', siteContact: '现场负责人', siteContactDuty: '职务', siteContactIdentity: '证件号码', siteContactPhone: '电话',
   certificateShownAt: '出示证件', rightsReadAt: '告知权利义务', partyConfirmed: '对方是否确认', confirmationNote: '没有确认的情况', withdrawalOfferedAt: '询问回避',
   withdrawalAsked: '是否申请回避', withdrawalNote: '回避情况', production: '建设和生产情况', permits: '环保手续', treatment: '治污设施', violation: '违法情况',
@@ -27,10 +27,11 @@ function valueText(name: string, value: unknown) {
   return name.endsWith('At') ? fullText(String(value)) : String(value ?? '')
 }
 
-function line({ sighted, arrival, write, answer, exhibit, caption, colleague, tally, signed, abandoned, closed }: Schemas['FieldNote']) {
+function describeNote({ sighted, arrival, write, answer, exhibit, caption, colleague, tally, signed, abandoned, closed }: Schemas['FieldNote']) {
   if (arrival) return sighted?.secondId ? `开始当场检查：${sighted.urgency}` : '到场'
-  if (sighted && !Object.keys(write ?? {}).some(name => fields[name])) return `现场发现：${sighted.matter}`
-  if (write) return Object.entries(write).filter(([name]) => fields[name]).map(([name, value]) => `${fields[name]}：${valueText(name, value)}`).join('；')
+  if (sighted && !Object.keys(write ?? {}).some(name => fieldLabels[name])) return `现场发现：${sighted.matter}`
+  if (write) return Object.entries(write).filter(([name]) => fieldLabels[name]).map(([name, value]) =>
+    `${fieldLabels[name]}：${valueText(name, value)}`).join('；')
   if (answer) return `答 ${answer.itemId}：${yesNoNa[answer.answer] ?? answer.answer} ${answer.note}`
   if (exhibit) return `${words.ExhibitMedium[exhibit.medium].word} ${exhibit.name}，摘要 ${exhibit.sha256.slice(0, 16)}`
   if (caption) return `说明：${caption.subject}，证明${caption.proves}${caption.left ? '（不列入笔录）' : ''}`
@@ -56,7 +57,8 @@ function line({ sighted, arrival, write, answer, exhibit, caption, colleague, ta
       </details>
       <details>
         <summary>逐条记录（{{ data.notes.length }} 条）</summary>
-        <ol><li v-for="note in data.notes" :key="note.n"><span class="hint">{{ fullText(note.at).slice(5) }}</span> {{ plainText(line(note)) }}</li></ol>
+        <ol><li v-for="note in data.notes" :key="note.n"><span
+          class="hint">{{ fullText(note.at).slice(5) }}</span> {{ plainText(describeNote(note)) }}</li></ol>
       </details>
     </template>
   </LoadState>

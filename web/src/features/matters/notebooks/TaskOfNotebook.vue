@@ -4,13 +4,13 @@ import { asProblem } from '@/api/problem'
 import { useLoad } from '@/ui/useLoad'
 import FromPhones from './FromPhones.vue'
 
-/** The task of a notebook. One that was begun by 现场发现 has none until a head approves. */
+/** The task of a notebook. A notebook started through 现场发现 has no task until a head approves. */
 const props = defineProps<{ taskId: string }>()
-const exists = useLoad(() => get(`/api/tasks/${props.taskId}`).then(() => true, (thrown: unknown) => asProblem(thrown).status !== 404))
+const taskExists = useLoad(() => get(`/api/tasks/${props.taskId}`).then(() => true, (thrown: unknown) => asProblem(thrown).status !== 404))
 </script>
 
 <template>
-  <template v-if="exists.data.value">
+  <template v-if="taskExists.data.value">
     <p class="link"><RouterLink :to="`/tasks/${taskId}`">打开任务</RouterLink></p>
     <h3 class="link">这项任务上各部手机传来的</h3>
     <FromPhones :task-id="taskId" />

@@ -5,7 +5,7 @@ import RequestButton from '@/ui/RequestButton.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { fullText, plainText } from '@/ui/format'
 
-/** One check without a visit: where to look, what was asked for, and what was frozen with the result. */
+/** One remote check: links to the data to review, the materials requested, and the snapshot stored with the result. */
 const id = String(useRoute().params.id)
 </script>
 

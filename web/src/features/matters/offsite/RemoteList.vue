@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import ListPage from '@/ui/ListPage.vue'
 
-// Enterprises judged without going there.
+// List of remote checks, in which enterprises are assessed without a visit.
 </script>
 
 <template>

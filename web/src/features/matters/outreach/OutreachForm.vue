@@ -7,37 +7,37 @@ import FormField from '@/ui/FormField.vue'
 import { perform } from '@/ui/feedback'
 import { plainText } from '@/ui/format'
 
-/** 登记普法 on a task, or the correction of what was entered: what was explained, to how many, with which materials of the stock. */
+/** Form for 登记普法 on a task, or for correcting the entry: the topic explained, the number of people, and the materials used from stock. */
 const props = defineProps<{ task: string, version: number, corrects?: boolean }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
 const stock = shallowRef<RowOf<'/api/outreach-materials'>[]>([])
-const before = shallowRef<RowOf<'/api/outreach'>>()
-const [ready, chosen, copies] = [ref(false), ref<string[]>([]), ref<Record<string, number | undefined>>({})]
+const existingEntry = shallowRef<RowOf<'/api/outreach'>>()
+const [isLoaded, chosenIds, copies] = [ref(false), ref<string[]>([]), ref<Record<string, number | undefined>>({})]
 watch(open, async now => {
-  ready.value = false
+  isLoaded.value = false
   if (!now) return
   const found = await perform(() => Promise.all([get('/api/outreach-materials', { size: 200 }), get('/api/outreach', { taskId: props.task })]))
   if (!found) return void (open.value = false)
-  before.value = found[1].items[0]
-  const used = before.value?.materials ?? []
-  ;[chosen.value, copies.value] = [used.map(one => one.id), Object.fromEntries(used.map(one => [one.id, one.copies]))]
-  stock.value = found[0].items.filter(one => one.state === 'inUse' || chosen.value.includes(one.id))
-  ready.value = true
+  existingEntry.value = found[1].items[0]
+  const usedMaterials = existingEntry.value?.materials ?? []
+  ;[chosenIds.value, copies.value] = [usedMaterials.map(one => one.id), Object.fromEntries(usedMaterials.map(one => [one.id, one.copies]))]
+  stock.value = found[0].items.filter(one => one.state === 'inUse' || chosenIds.value.includes(one.id))
+  isLoaded.value = true
 }, { immediate: true })
 </script>
 
 <template>
-  <RequestForm v-if="ready" v-model:open="open" :path="corrects ? `/api/outreach/${task}/correct` : `/api/tasks/${task}/outreach`"
+  <RequestForm v-if="isLoaded" v-model:open="open" :path="corrects ? `/api/outreach/${task}/correct` : `/api/tasks/${task}/outreach`"
     :title="corrects ? '更正普法记录' : '登记普法'" :verb="corrects ? '更正' : '登记普法'" next="计入普法人次，发出的份数从库存中减去。"
-    :given="before && { matter: before.matter, people: before.people }"
-    :along="{ version, materials: chosen.map(id => ({ id, copies: copies[id] ?? 0 })) }" @done="emit('done')">
+    :given="existingEntry && { matter: existingEntry.matter, people: existingEntry.people }"
+    :along="{ version, materials: chosenIds.map(id => ({ id, copies: copies[id] ?? 0 })) }" @done="emit('done')">
     <FormField v-slot="{ id }" field="materials" label="使用的材料" :hint="stock.length ? undefined : '材料库还是空的，可以在“普法材料”中登记。'">
-      <el-select :id="id" v-model="chosen" multiple filterable placeholder="从材料库中选择">
+      <el-select :id="id" v-model="chosenIds" multiple filterable placeholder="从材料库中选择">
         <el-option v-for="one in stock" :key="one.id" :value="one.id" :label="plainText(one.title)" />
       </el-select>
     </FormField>
-    <p v-for="one in stock.filter(each => chosen.includes(each.id))" :key="one.id" class="handed">
+    <p v-for="one in stock.filter(each => chosenIds.includes(each.id))" :key="one.id" class="handed">
       <span>{{ plainText(one.title) }} <span class="hint">{{ one.left === null ? '电子版' : `库存 ${one.left} 份` }}</span></span>
       发放 <el-input-number v-model="copies[one.id]" :min="0" :max="10000" :precision="0" size="small" :aria-label="`${one.title}发放份数`" /> 份
     </p>

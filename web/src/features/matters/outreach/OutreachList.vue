@@ -8,8 +8,8 @@ import OutreachForm from './OutreachForm.vue'
 import OutreachTotals from './OutreachTotals.vue'
 
 const session = useSession()
-const [wrong, correcting] = [shallowRef<RowOf<'/api/outreach'>>(), ref(false)]
-function correct(row: RowOf<'/api/outreach'>) { [wrong.value, correcting.value] = [row, true] }
+const [wrongRow, isFormOpen] = [shallowRef<RowOf<'/api/outreach'>>(), ref(false)]
+function openCorrection(row: RowOf<'/api/outreach'>) { [wrongRow.value, isFormOpen.value] = [row, true] }
 </script>
 
 <template>
@@ -20,7 +20,7 @@ function correct(row: RowOf<'/api/outreach'>) { [wrong.value, correcting.value] 
       <el-tag v-if="filter.material" closable @close="filter.material = ''">只看一份材料</el-tag>
     </template>
     <template #above="{ filter }"><OutreachTotals :q="filter.q" :from="filter.from" :to="filter.to" :material="filter.material" /></template>
-    <template #row-actions="{ row }"><el-button v-if="session.may('handleTasks')" text size="small" @click.stop="correct(row)">更正</el-button></template>
-    <template #foot><OutreachForm v-if="wrong" v-model:open="correcting" :task="wrong.id" :version="wrong.version" corrects /></template>
+    <template #row-actions="{ row }"><el-button v-if="session.may('handleTasks')" text size="small" @click.stop="openCorrection(row)">更正</el-button></template>
+    <template #foot><OutreachForm v-if="wrongRow" v-model:open="isFormOpen" :task="wrongRow.id" :version="wrongRow.version" corrects /></template>
   </ListPage>
 </template>

@@ -8,11 +8,11 @@ import { useLoad } from '@/ui/useLoad'
 /** The sums of the records that a list shows. */
 const props = defineProps<{ q?: string, from?: string, to?: string, material?: string }>()
 const divisions = useDivisions()
-const asked = computed(() => ({
+const query = computed(() => ({
   q: props.q || undefined, from: props.from || undefined, to: props.to || undefined, material: props.material || undefined, ...divisions.scope,
 }))
-const { data, reload } = useLoad(() => get('/api/outreach/totals', asked.value))
-watch(asked, () => void reload())
+const { data, reload } = useLoad(() => get('/api/outreach/totals', query.value))
+watch(query, () => void reload())
 useLive('tasks', () => void reload())
 </script>
 

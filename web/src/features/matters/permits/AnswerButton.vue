@@ -9,22 +9,22 @@ const props = defineProps<{ path: string, word: string, rows: readonly { id: str
   link?: boolean }>()
 const emit = defineEmits<{ done: [] }>()
 const open = ref(false)
-// The rows may be loaded anew while the form is open.
+// A snapshot of the ids, because the rows may be reloaded while the form is open.
 const ids = ref<string[]>([])
-function begin() {
+function openForm() {
   ids.value = props.rows.map(row => row.id)
   open.value = true
 }
-function done(answer: unknown) {
+function onDone(answer: unknown) {
   sayTally(answer)
   emit('done')
 }
 </script>
 
 <template>
-  <el-button v-if="rows.length" :type="primary || link ? 'primary' : 'default'" :link="link" @click="begin">
+  <el-button v-if="rows.length" :type="primary || link ? 'primary' : 'default'" :link="link" @click="openForm">
     {{ word }}{{ rows.length > 1 ? `（${rows.length}）` : '' }}
   </el-button>
   <RequestForm v-if="ids.length" v-model:open="open" :path="path" :title="ids.length > 1 ? `${word}：${ids.length} 项` : word" :verb="word" :next="next"
-    :given="given" :along="{ ids }" @done="done"><slot /></RequestForm>
+    :given="given" :along="{ ids }" @done="onDone"><slot /></RequestForm>
 </template>

@@ -6,16 +6,16 @@ import { perform, confirmAction } from '@/ui/feedback'
 import AnswerButton from './AnswerButton.vue'
 import { sayTally, type Due } from './permit'
 
-/** What officers and enterprises do about due days. */
+/** The actions that officers and enterprises can take on permit deadlines. */
 const props = defineProps<{ rows: readonly Due[], link?: boolean }>()
 const emit = defineEmits<{ done: [] }>()
 const session = useSession()
-const open = computed(() => props.rows.filter(row => session.may('checkOrders') ? row.canRemind : row.isOpen))
-const named = computed(() => `${open.value[0]?.title ?? ''}${open.value.length > 1 ? `等 ${open.value.length} 项` : ''}`)
+const openRows = computed(() => props.rows.filter(row => session.may('checkOrders') ? row.canRemind : row.isOpen))
+const duesTitle = computed(() => `${openRows.value[0]?.title ?? ''}${openRows.value.length > 1 ? `等 ${openRows.value.length} 项` : ''}`)
 
 async function remind() {
-  const ids = open.value.map(row => row.id)
-  if (!await confirmAction(`就${named.value}提醒企业？事项列入企业的待办，订阅了消息的另收到消息。`, '提醒')) return
+  const ids = openRows.value.map(row => row.id)
+  if (!await confirmAction(`就${duesTitle.value}提醒企业？事项列入企业的待办，订阅了消息的另收到消息。`, '提醒')) return
   sayTally(await perform(() => call('POST', '/api/permit-dues/remind', { ids })))
   emit('done')
 }
@@ -25,10 +25,10 @@ async function remind() {
   <template v-if="session.may('checkOrders')">
     <AnswerButton path="/api/permit-dues/check" word="核对" :rows="rows.filter(row => !row.onFile)" :link="link" primary
       next="期限已过的才能记为逾期未完成，企业会收到提醒。" @done="emit('done')" />
-    <el-button v-if="open.length" :link="link" :type="link ? 'primary' : 'default'" @click="remind">提醒企业</el-button>
+    <el-button v-if="openRows.length" :link="link" :type="link ? 'primary' : 'default'" @click="remind">提醒企业</el-button>
     <AnswerButton path="/api/permit-answers/take-back" word="撤回" :rows="rows.filter(row => row.canTakeBack)" :link="link" next="撤回最近一次登记。"
       @done="emit('done')" />
   </template>
-  <AnswerButton v-else-if="session.may('answerOrders')" path="/api/permit-dues/own" word="告知已完成" :rows="open" :link="link" primary
-    :given="{ remark: `${named}已完成。` }" next="告知不能代替在全国排污许可证管理信息平台上提交。" @done="emit('done')" />
+  <AnswerButton v-else-if="session.may('answerOrders')" path="/api/permit-dues/own" word="告知已完成" :rows="openRows" :link="link" primary
+    :given="{ remark: `${duesTitle}已完成。` }" next="告知不能代替在全国排污许可证管理信息平台上提交。" @done="emit('done')" />
 </template>

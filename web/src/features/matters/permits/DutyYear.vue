@@ -10,41 +10,41 @@ import { DAY, dayName, plainText, toMillis } from '@/ui/format'
 import DueActs from './DueActs.vue'
 import { unsettled, type Due, type Gap } from './permit'
 
-/** The obligations of a permit on a scale of months, the urgent first. A row describes its most urgent day until another mark is clicked. */
+/** The obligations of a permit on a scale of months, most urgent first. Each row describes its most urgent deadline until the user clicks another mark. */
 const props = defineProps<{ permit: Schemas['ShowPermitView'], gaps: readonly Gap[] }>()
 const emit = defineEmits<{ report: [period: string], changed: [] }>()
 const session = useSession()
 
 const [BEFORE, MONTHS] = [11, 14]
 const monthOf = (day: string) => Number(day.slice(0, 4)) * 12 + Number(day.slice(5, 7)) - 1
-const first = computed(() => monthOf(props.permit.today) - BEFORE)
-const place = (day: string) => (monthOf(day) - first.value + (Number(day.slice(8)) - 0.5) / 31) / MONTHS * 100
-const inSight = (day: string) => place(day) > 0 && place(day) < 100
+const firstMonth = computed(() => monthOf(props.permit.today) - BEFORE)
+const percentOf = (day: string) => (monthOf(day) - firstMonth.value + (Number(day.slice(8)) - 0.5) / 31) / MONTHS * 100
+const isOnScale = (day: string) => percentOf(day) > 0 && percentOf(day) < 100
 const daysTo = (day: string) => Math.round((toMillis(`${day}T00:00:00+08:00`) - toMillis(`${props.permit.today}T00:00:00+08:00`)) / DAY)
 
-const exceeded = useLoad(async () => {
-  const years = session.may('readVerdicts') ? [...new Set([first.value, first.value + BEFORE].map(month => Math.floor(month / 12)))] : []
+const exceededWeeks = useLoad(async () => {
+  const years = session.may('readVerdicts') ? [...new Set([firstMonth.value, firstMonth.value + BEFORE].map(month => Math.floor(month / 12)))] : []
   const weeks = await Promise.all(years.map(year => get('/api/verdicts/weeks', { enterpriseId: props.permit.id, year })))
-  return weeks.flat().filter(week => week.exceeded > 0 && inSight(week.from))
+  return weeks.flat().filter(week => week.exceeded > 0 && isOnScale(week.from))
 })
 
 const urgency = ['missed', 'doubted', 'soon', 'claimed', 'unknown', 'later', 'late', 'done', 'waived']
-// A day in the coming weeks matters more than an old one that nobody has checked.
+// A deadline in the coming weeks ranks above an old deadline that nobody has checked.
 const rankOf = ({ due, look }: { due: Due, look: string }) => urgency.indexOf(look === 'later' && daysTo(due.dueOn) <= 30 ? 'soon' : look)
 const legend = { done: '已完成', later: '未到期', unknown: '未核对', doubted: '要留意', missed: '逾期未完成' }
-const picked = ref('')
+const pickedDueId = ref('')
 const rows = computed(() => props.permit.duties.filter(duty => duty.dues.length).map(duty => {
   const report = duty.kind === '执行报告'
   const marks = duty.dues.map(due => ({ due, look: report && props.gaps.some(gap => gap.period === due.period && unsettled(gap)) ? 'doubted' : due.state }))
-  const urgent = marks.filter(mark => mark.due.current || mark.look === 'doubted').sort((a, b) => rankOf(a) - rankOf(b))[0]!
+  const urgentMark = marks.filter(mark => mark.due.current || mark.look === 'doubted').sort((a, b) => rankOf(a) - rankOf(b))[0]!
   return {
-    duty, report, rank: rankOf(urgent), marks: marks.filter(mark => inSight(mark.due.dueOn)),
-    ...marks.find(mark => mark.due.id === picked.value) ?? urgent,
+    duty, report, rank: rankOf(urgentMark), marks: marks.filter(mark => isOnScale(mark.due.dueOn)),
+    ...marks.find(mark => mark.due.id === pickedDueId.value) ?? urgentMark,
   }
 }).sort((a, b) => a.rank - b.rank))
-const continuing = computed(() => props.permit.duties.filter(duty => !duty.dues.length && duty.kind !== '执行报告'))
+const undatedDuties = computed(() => props.permit.duties.filter(duty => !duty.dues.length && duty.kind !== '执行报告'))
 
-function wordOf(due: Due) {
+function describeDue(due: Due) {
   const days = daysTo(due.dueOn)
   if (due.state === 'missed') return `逾期 ${-days} 天`
   return (due.state === 'soon' || due.state === 'later') && days <= 60 ? (days ? `剩 ${days} 天` : '今天到期') : words.PermitDueState[due.state].word
@@ -60,23 +60,23 @@ function wordOf(due: Due) {
     <div class="row top">
       <span>状态</span><span>事项</span><span>期限和情况</span>
       <span class="year months">
-        <span v-for="at in MONTHS" :key="at" :class="{ now: at === BEFORE + 1 }">{{ (first + at - 1) % 12 + 1 }}月</span>
+        <span v-for="at in MONTHS" :key="at" :class="{ now: at === BEFORE + 1 }">{{ (firstMonth + at - 1) % 12 + 1 }}月</span>
       </span>
     </div>
-    <div v-if="exceeded.data.value?.length" class="row">
+    <div v-if="exceededWeeks.data.value?.length" class="row">
       <span><StateTag word="有超标" tone="bad" /></span><b>不超过排放限值</b>
-      <span>自动监测有 {{ exceeded.data.value.length }} 周出现超标</span>
+      <span>自动监测有 {{ exceededWeeks.data.value.length }} 周出现超标</span>
       <span class="year">
-        <span v-for="week in exceeded.data.value" :key="week.from" class="week" :style="{ left: `${place(week.from)}%` }"
+        <span v-for="week in exceededWeeks.data.value" :key="week.from" class="week" :style="{ left: `${percentOf(week.from)}%` }"
           :title="`${dayName(week.from)}起的一周`" />
-        <span class="today" :style="{ left: `${place(permit.today)}%` }" />
+        <span class="today" :style="{ left: `${percentOf(permit.today)}%` }" />
       </span>
       <RouterLink class="acts" :to="`/sources/${permit.id}`">看档案 ›</RouterLink>
     </div>
     <div v-for="{ duty, due, look, marks, report } in rows" :key="duty.key" class="row">
       <span>
         <StateTag v-if="look === 'doubted'" word="报告存疑" tone="near" />
-        <StateTag v-else :word="wordOf(due)" :tone="words.PermitDueState[due.state].tone" />
+        <StateTag v-else :word="describeDue(due)" :tone="words.PermitDueState[due.state].tone" />
       </span>
       <b :title="duty.article">{{ plainText(duty.name) }}</b>
       <span>
@@ -84,9 +84,9 @@ function wordOf(due: Due) {
         <small>{{ plainText(due.remark) || duty.origin }}{{ due.remindedOn ? `；${dayName(due.remindedOn)}已提醒` : '' }}</small>
       </span>
       <span class="year">
-        <span class="today" :style="{ left: `${place(permit.today)}%` }" />
-        <button v-for="mark in marks" :key="mark.due.id" type="button" :style="{ left: `${place(mark.due.dueOn)}%` }" :aria-pressed="mark.due.id === due.id"
-          :title="`${mark.due.title}：${wordOf(mark.due)}`" :aria-label="`${mark.due.title}：${wordOf(mark.due)}`" @click="picked = mark.due.id">
+        <span class="today" :style="{ left: `${percentOf(permit.today)}%` }" />
+        <button v-for="mark in marks" :key="mark.due.id" type="button" :style="{ left: `${percentOf(mark.due.dueOn)}%` }" :aria-pressed="mark.due.id === due.id"
+          :title="`${mark.due.title}：${describeDue(mark.due)}`" :aria-label="`${mark.due.title}：${describeDue(mark.due)}`" @click="pickedDueId = mark.due.id">
           <i :class="mark.look" />
         </button>
       </span>
@@ -95,8 +95,8 @@ function wordOf(due: Due) {
         <DueActs :rows="[due]" link @done="emit('changed')" />
       </span>
     </div>
-    <p v-if="continuing.length" class="rest hint">
-      没有到期日、检查时核对的：<span v-for="(duty, at) in continuing" :key="duty.key" :title="duty.article">{{ at ? '、' : '' }}{{ plainText(duty.name) }}</span>
+    <p v-if="undatedDuties.length" class="rest hint">
+      没有到期日、检查时核对的：<span v-for="(duty, at) in undatedDuties" :key="duty.key" :title="duty.article">{{ at ? '、' : '' }}{{ plainText(duty.name) }}</span>
     </p>
   </section>
 </template>

@@ -17,27 +17,27 @@ import QuestionActs from './QuestionActs.vue'
 import ReportCard from './ReportCard.vue'
 import { tonnes, unsettled } from './permit'
 
-/** Does the plant do what its permit says? The title is the weightiest open finding, or that of the report which the address names. */
+/** A plant's compliance with its permit. The heading shows the most serious open finding, or the finding of the report named in the URL. */
 const session = useSession()
 const router = useRouter()
 const page = usePage(() => load.data.value?.name)
 const id = page.param('id')
-const bureau = session.may('readClues')
+const isBureau = session.may('readClues')
 const load = useLoad(() => get(`/api/sources/${id}/permit`))
-const gaps = useLoad(async () => (bureau ? (await get('/api/permit-gaps', { enterpriseId: id, size: 100 })).items : []))
-const lacks = useLoad(async () => (bureau ? (await get('/api/permit-missing', { enterpriseId: id })).items : []))
-function reload() { for (const one of [load, gaps, lacks]) void one.reload() }
+const gaps = useLoad(async () => (isBureau ? (await get('/api/permit-gaps', { enterpriseId: id, size: 100 })).items : []))
+const missingPermits = useLoad(async () => (isBureau ? (await get('/api/permit-missing', { enterpriseId: id })).items : []))
+function reload() { for (const one of [load, gaps, missingPermits]) void one.reload() }
 useLive(['permits', 'sources', 'material-requests', 'amounts'], reload)
 
 const period = computed(() => (typeof page.route.query.period === 'string' ? page.route.query.period : ''))
-const show = (name: string) => void router.replace({ path: page.route.path, query: { period: name } })
-const lack = computed(() => lacks.data.value?.[0])
+const showPeriod = (name: string) => void router.replace({ path: page.route.path, query: { period: name } })
+const missingPermit = computed(() => missingPermits.data.value?.[0])
 const gap = computed(() => {
   const all = gaps.data.value ?? []
-  return all.find(one => one.period === period.value) ?? (lack.value && unsettled(lack.value) ? undefined : all.find(unsettled))
+  return all.find(one => one.period === period.value) ?? (missingPermit.value && unsettled(missingPermit.value) ? undefined : all.find(unsettled))
 })
-const question = computed(() => gap.value ?? lack.value)
-const missed = computed(() => load.data.value?.duties.flatMap(duty => duty.dues).find(due => due.state === 'missed'))
+const question = computed(() => gap.value ?? missingPermit.value)
+const missedDue = computed(() => load.data.value?.duties.flatMap(duty => duty.dues).find(due => due.state === 'missed'))
 </script>
 
 <template>
@@ -47,8 +47,9 @@ const missed = computed(() => load.data.value?.duties.flatMap(duty => duty.dues)
         <header class="card head">
           <div class="said">
             <h1 v-if="gap">{{ gap.period }}执行报告的{{ plainText(gap.factorName) }}<em>比实测少 {{ tonnes(gap.gap) }} 吨</em></h1>
-            <h1 v-else-if="lack">{{ lack.lack === 'needed' || lack.lack === 'depends' ? '档案里没有许可证，是否应当持证？' : words.PermitLack[lack.lack].word }}</h1>
-            <h1 v-else-if="missed">{{ plainText(missed.title) }}<em>逾期未完成</em></h1>
+            <h1 v-else-if="missingPermit">{{ missingPermit.lack === 'needed'
+              || missingPermit.lack === 'depends' ? '档案里没有许可证，是否应当持证？' : words.PermitLack[missingPermit.lack].word }}</h1>
+            <h1 v-else-if="missedDue">{{ plainText(missedDue.title) }}<em>逾期未完成</em></h1>
             <h1 v-else>排污许可执行情况</h1>
             <p class="sub">
               <RouterLink :to="`/sources/${id}`"><b>{{ plainText(data.name) }}</b></RouterLink>
@@ -56,17 +57,18 @@ const missed = computed(() => load.data.value?.duties.flatMap(duty => duty.dues)
               <span v-if="data.validTo">有效至 {{ dayName(data.validTo) }}</span>
               <RouterLink :to="`/sources/${id}?part=entries`">许可证和它规定的事项 ›</RouterLink>
             </p>
-            <p v-if="lack" class="hint">{{ lack.why }}。</p>
+            <p v-if="missingPermit" class="hint">{{ missingPermit.why }}。</p>
             <p v-if="question?.remark"><StateTag v-bind="words.PermitQuestionState[question.state]" /> {{ plainText(question.remark) }}</p>
           </div>
           <div v-if="question" class="no-print"><QuestionActs :rows="[question]" @done="reload" /></div>
         </header>
-        <DutyYear v-if="data.duties.length" :permit="data" :gaps="gaps.data.value ?? []" @report="show" @changed="reload" />
+        <DutyYear v-if="data.duties.length" :permit="data" :gaps="gaps.data.value ?? []" @report="showPeriod" @changed="reload" />
         <p v-else class="card hint">档案里登记了重点管理或者简化管理的排污许可证后，这里列出它规定的义务；已关闭的单位不列。</p>
-        <div :class="{ two: bureau }">
-          <ReportCard v-if="bureau && gaps.data.value" :source="id" :today="data.today" :period="period || gap?.period" @show="show" @changed="reload" />
+        <div :class="{ two: isBureau }">
+          <ReportCard v-if="isBureau && gaps.data.value" :source="id" :today="data.today" :period="period || gap?.period" @show="showPeriod"
+            @changed="reload" />
           <div class="permit">
-            <PermitQuestions v-if="bureau && data.duties.length" :source="id" />
+            <PermitQuestions v-if="isBureau && data.duties.length" :source="id" />
             <FileAmounts v-if="session.may('readReadings')" :enterprise="id" :day="data.today" :past="false" />
           </div>
         </div>

@@ -11,19 +11,19 @@ import { useLoad } from '@/ui/useLoad'
 import { dayName, plainText } from '@/ui/format'
 import PlanCheck from '../tasks/PlanCheck.vue'
 
-/** The checklist that the permit gives, and the planned visits that can take it along. */
+/** The checklist derived from the permit, and the planned visits that can include it. */
 const props = defineProps<{ source: string }>()
-const dispatches = useSession().may('dispatchTasks')
+const mayDispatch = useSession().may('dispatchTasks')
 const load = useLoad(() => get(`/api/sources/${props.source}/permit/checklist`))
-const firm = useLoad(() => get(`/api/sources/${props.source}`), dispatches)
+const sourceLoad = useLoad(() => get(`/api/sources/${props.source}`), mayDispatch)
 useLive(['permits', 'sources', 'tasks'], () => void load.reload())
 const questions = computed(() => load.data.value?.questions ?? [])
 const groups = computed(() => [...new Set(questions.value.map(one => one.group))]
   .map(name => ({ name, items: questions.value.filter(one => one.group === name) })))
-const reading = ref(false)
-const planning = ref(false)
+const isChecklistOpen = ref(false)
+const isPlanOpen = ref(false)
 
-async function toggle(visit: Schemas['PermitVisitsPlannedVisit']) {
+async function toggleChecklist(visit: Schemas['PermitVisitsPlannedVisit']) {
   const body = { taskId: visit.id, version: visit.version, included: !visit.included }
   await perform(() => call('POST', `/api/sources/${props.source}/permit/checklist`, body), `已${body.included ? '并入' : '取消'}，手机联网后更新清单`)
   await load.reload()
@@ -34,7 +34,7 @@ async function toggle(visit: Schemas['PermitVisitsPlannedVisit']) {
   <section class="card" aria-label="按证检查清单">
     <header>
       <h2>按证检查清单 <small>{{ groups.length }} 组 {{ questions.length }} 题</small></h2>
-      <button type="button" class="as-link" @click="reading = true">看全部 ›</button>
+      <button type="button" class="as-link" @click="isChecklistOpen = true">看全部 ›</button>
     </header>
     <LoadState :load="load" :rows="5">
       <template #default="{ data }">
@@ -46,16 +46,16 @@ async function toggle(visit: Schemas['PermitVisitsPlannedVisit']) {
           <RouterLink :to="`/tasks/${visit.id}`">
             {{ visit.visitOn ? `${dayName(visit.visitOn)}的检查` : visit.number }}，{{ visit.included ? '已' : '不' }}含本清单
           </RouterLink>
-          <el-button v-if="dispatches && !visit.drawn" @click="toggle(visit)">{{ visit.included ? '取消并入' : '并入这次检查' }}</el-button>
+          <el-button v-if="mayDispatch && !visit.drawn" @click="toggleChecklist(visit)">{{ visit.included ? '取消并入' : '并入这次检查' }}</el-button>
         </footer>
         <footer v-if="data.visits.every(visit => visit.drawn && !visit.included)">
           <span class="hint">事项含“排污许可执行情况”的检查都带这份清单。</span>
-          <el-button v-if="firm.data.value" @click="planning = true">派发检查</el-button>
+          <el-button v-if="sourceLoad.data.value" @click="isPlanOpen = true">派发检查</el-button>
         </footer>
       </template>
     </LoadState>
-    <PlanCheck v-if="firm.data.value" v-model:open="planning" :source="firm.data.value" matter="permit" element="other" />
-    <el-dialog v-model="reading" title="按证检查清单" width="min(720px, 94vw)" top="5vh" append-to-body>
+    <PlanCheck v-if="sourceLoad.data.value" v-model:open="isPlanOpen" :source="sourceLoad.data.value" matter="permit" element="other" />
+    <el-dialog v-model="isChecklistOpen" title="按证检查清单" width="min(720px, 94vw)" top="5vh" append-to-body>
       <p class="hint">由档案生成，与行业清单合成一份，检查开始后不再改变。排放口和治理设施很多的，只问其中一部分。</p>
       <template v-for="group in groups" :key="group.name">
         <h3>{{ group.name }}</h3>

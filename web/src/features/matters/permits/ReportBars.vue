@@ -4,7 +4,7 @@ import type { Schemas } from '@/api/served'
 import { shortNumber } from '@/ui/format'
 import type { Period } from './permit'
 
-/** One line of the reports through some periods, the measured total beside the reported one. */
+/** Bar chart of one report line over several periods, with the measured total beside the reported total. */
 const props = defineProps<{ periods: readonly Period[], line: Schemas['ComparedAmount'], chosen: string }>()
 const emit = defineEmits<{ show: [period: string] }>()
 const pairs = computed(() => props.periods.map(period => {
@@ -12,8 +12,8 @@ const pairs = computed(() => props.periods.map(period => {
   const [measured, reported] = [found?.measured ?? null, found?.reported ?? null]
   return { period, measured, reported, gap: found?.match === 'understated' ? measured! - reported! : 0, blank: found?.match === 'blank' }
 }))
-const most = computed(() => Math.max(...pairs.value.flatMap(pair => [pair.measured ?? 0, pair.reported ?? 0])) || 1)
-const high = (value: number) => ({ height: `${value / most.value * 160}px` })
+const maxAmount = computed(() => Math.max(...pairs.value.flatMap(pair => [pair.measured ?? 0, pair.reported ?? 0])) || 1)
+const barStyle = (value: number) => ({ height: `${value / maxAmount.value * 160}px` })
 </script>
 
 <template>
@@ -21,12 +21,12 @@ const high = (value: number) => ({ height: `${value / most.value * 160}px` })
     <button v-for="pair in pairs" :key="pair.period.name" type="button" :aria-pressed="pair.period.name === chosen" @click="emit('show', pair.period.name)">
       <span class="pair">
         <span v-if="pair.measured === null" class="none">没有<br>实测</span>
-        <span v-else>{{ shortNumber(pair.measured) }}<i class="measured" :class="{ running: !pair.period.over }" :style="high(pair.measured)" /></span>
+        <span v-else>{{ shortNumber(pair.measured) }}<i class="measured" :class="{ running: !pair.period.over }" :style="barStyle(pair.measured)" /></span>
         <span v-if="pair.reported === null" class="none">{{ !pair.period.over ? '未到\n报期' : pair.blank ? '未填' : '尚未\n录入' }}</span>
         <span v-else>
-          <template v-if="pair.gap"><b>少<br>{{ shortNumber(pair.gap) }}</b><i class="gap" :style="high(pair.gap)" /></template>
+          <template v-if="pair.gap"><b>少<br>{{ shortNumber(pair.gap) }}</b><i class="gap" :style="barStyle(pair.gap)" /></template>
           <template v-else>{{ shortNumber(pair.reported) }}</template>
-          <i class="reported" :style="high(pair.reported)" />
+          <i class="reported" :style="barStyle(pair.reported)" />
         </span>
       </span>
       {{ pair.period.name.slice(5) || '全年' }}

@@ -13,28 +13,29 @@ import ReportBars from './ReportBars.vue'
 import ReportForm from './ReportForm.vue'
 import { tonnes, type Period } from './permit'
 
-/** The reports of one year against the measured totals. `period` names the one that is shown, or only its year. */
+/** Compares one year's reports with the measured totals. `period` names the report period to show, or only its year. */
 const props = defineProps<{ source: string, today: string, period?: string }>()
 const emit = defineEmits<{ show: [period: string], changed: [] }>()
 const session = useSession()
-const latest = computed(() => Number(props.today.slice(0, 4)))
+const currentYear = computed(() => Number(props.today.slice(0, 4)))
 /** Until the first quarter is over, the latest quarterly and yearly reports are those of last year. */
-const usual = computed(() => latest.value - (Number(props.today.slice(5, 7)) <= 3 ? 1 : 0))
-const year = computed(() => Number(props.period?.slice(0, 4)) || usual.value)
+const defaultYear = computed(() => currentYear.value - (Number(props.today.slice(5, 7)) <= 3 ? 1 : 0))
+const year = computed(() => Number(props.period?.slice(0, 4)) || defaultYear.value)
 const load = useLoad(() => get(`/api/sources/${props.source}/permit/reports`, { year: year.value }))
 watch(year, () => void load.reload())
 useLive(['permits', 'amounts'], () => void load.reload())
 
 const periods = computed(() => load.data.value?.periods ?? [])
-const shown = computed(() => periods.value.find(one => one.name === props.period) ?? periods.value.filter(one => one.stamp).pop() ?? [...periods.value].pop())
-const alike = computed(() => periods.value.filter(one => one.months === shown.value?.months))
-const picked = ref('')
-const line = computed(() => shown.value?.lines.find(one => one.place + one.factor === picked.value) ?? shown.value?.lines[0])
+const shownPeriod = computed(() => periods.value.find(one => one.name === props.period) ?? periods.value.filter(one => one.stamp).pop()
+  ?? [...periods.value].pop())
+const peerPeriods = computed(() => periods.value.filter(one => one.months === shownPeriod.value?.months))
+const pickedKey = ref('')
+const line = computed(() => shownPeriod.value?.lines.find(one => one.place + one.factor === pickedKey.value) ?? shownPeriod.value?.lines[0])
 
-const typing = ref(false)
-const removing = ref(false)
-const edited = shallowRef<Period>()
-function changed(period?: string) {
+const isFormOpen = ref(false)
+const isRemoveOpen = ref(false)
+const editedPeriod = shallowRef<Period>()
+function onChanged(period?: string) {
   if (period) emit('show', period)
   emit('changed')
   void load.reload()
@@ -46,31 +47,31 @@ function changed(period?: string) {
     <header>
       <h2>执行报告与实测</h2>
       <el-select :model-value="year" class="year" size="small" aria-label="年度" @change="(chosen: number) => emit('show', String(chosen))">
-        <el-option v-for="back in 5" :key="back" :value="latest + 1 - back" :label="`${latest + 1 - back}年`" />
+        <el-option v-for="back in 5" :key="back" :value="currentYear + 1 - back" :label="`${currentYear + 1 - back}年`" />
       </el-select>
-      <el-select :model-value="shown?.name" class="year" size="small" aria-label="查看哪一期" @change="(name: string) => emit('show', name)">
+      <el-select :model-value="shownPeriod?.name" class="year" size="small" aria-label="查看哪一期" @change="(name: string) => emit('show', name)">
         <el-option v-for="one in periods" :key="one.name" :value="one.name" :label="one.name.slice(5) || '全年'" />
       </el-select>
       <span v-if="session.may('editSources')" class="acts no-print">
-        <el-button v-if="shown?.stamp" link type="primary" @click="edited = shown; typing = true">更正</el-button>
-        <el-button v-if="shown?.stamp" link type="primary" @click="edited = shown; removing = true">删除</el-button>
-        <el-button size="small" @click="edited = undefined; typing = true">录入报告</el-button>
+        <el-button v-if="shownPeriod?.stamp" link type="primary" @click="editedPeriod = shownPeriod; isFormOpen = true">更正</el-button>
+        <el-button v-if="shownPeriod?.stamp" link type="primary" @click="editedPeriod = shownPeriod; isRemoveOpen = true">删除</el-button>
+        <el-button size="small" @click="editedPeriod = undefined; isFormOpen = true">录入报告</el-button>
       </span>
     </header>
     <LoadState :load="load" :rows="6">
       <template #default="{ data }">
-        <div v-if="shown && line" class="both">
+        <div v-if="shownPeriod && line" class="both">
           <div>
             <p class="key"><b>{{ plainText(line.factorName) }}</b> {{ plainText(line.place) }}，吨<i />实测<i class="reported" />报告</p>
-            <ReportBars :periods="alike" :line="line" :chosen="shown.name" @show="name => emit('show', name)" />
+            <ReportBars :periods="peerPeriods" :line="line" :chosen="shownPeriod.name" @show="name => emit('show', name)" />
           </div>
           <div class="lines">
             <table>
               <thead><tr><th>污染物</th><th>实测</th><th>报告</th><th>有效数据</th><th>比对</th></tr></thead>
               <tbody>
-                <tr v-for="one in shown.lines" :key="one.place + one.factor" :class="{ low: one.match === 'understated' }">
+                <tr v-for="one in shownPeriod.lines" :key="one.place + one.factor" :class="{ low: one.match === 'understated' }">
                   <td>
-                    <button type="button" class="as-link" @click="picked = one.place + one.factor">{{ plainText(one.factorName) }}</button>
+                    <button type="button" class="as-link" @click="pickedKey = one.place + one.factor">{{ plainText(one.factorName) }}</button>
                     <small>{{ plainText(one.place) }}</small>
                   </td>
                   <td>{{ one.measured === null ? '无数据' : tonnes(one.measured) }}<small v-if="one.substituted">另替代 {{ tonnes(one.substituted) }}</small></td>
@@ -85,7 +86,7 @@ function changed(period?: string) {
             </table>
           </div>
         </div>
-        <p v-else class="hint">{{ shown?.name }}暂无录入的报告，也没有自动监测的排放量。</p>
+        <p v-else class="hint">{{ shownPeriod?.name }}暂无录入的报告，也没有自动监测的排放量。</p>
         <details class="hint">
           <summary>相差不等于瞒报，先请企业说明算法。计算依据</summary>
           实测是有效小时排放量之和，不含替代值，缺数只会使它偏小。有效数据是有效小时占报告期内非停运小时的比例，联网以前的小时算缺失。
@@ -95,9 +96,9 @@ function changed(period?: string) {
         </details>
       </template>
     </LoadState>
-    <ReportForm v-model:open="typing" :source="source" :today="today" :report="edited" :known="periods" @saved="changed" />
-    <RequestForm v-model:open="removing" :path="`/api/sources/${source}/permit/reports/remove`" :title="`删除${edited?.name ?? ''}执行报告`" verb="删除"
-      next="已经发出的问询和登记的线索不会随之撤回。" :along="{ period: edited?.name, stamp: edited?.stamp }" @done="changed()" />
+    <ReportForm v-model:open="isFormOpen" :source="source" :today="today" :report="editedPeriod" :known="periods" @saved="onChanged" />
+    <RequestForm v-model:open="isRemoveOpen" :path="`/api/sources/${source}/permit/reports/remove`" :title="`删除${editedPeriod?.name ?? ''}执行报告`" verb="删除"
+      next="已经发出的问询和登记的线索不会随之撤回。" :along="{ period: editedPeriod?.name, stamp: editedPeriod?.stamp }" @done="onChanged()" />
   </section>
 </template>
 

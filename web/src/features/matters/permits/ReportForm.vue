@@ -5,21 +5,21 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import type { Period } from './permit'
 
-/** Types or corrects a report. A new one begins with the outlets and pollutants that were measured or reported before, without amounts. */
+/** Form to enter or correct a report. A new report starts with the outlets and pollutants measured or reported before, without amounts. */
 const props = defineProps<{ source: string, today: string, report?: Period, known: readonly Period[] }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ saved: [period: string] }>()
-const blank = (place = '', pollutant = '') => ({ place, pollutant, amount: '' })
-const model = ref({ period: '', submittedOn: null as string | null, reason: '', lines: [blank()] })
+const blankLine = (place = '', pollutant = '') => ({ place, pollutant, amount: '' })
+const model = ref({ period: '', submittedOn: null as string | null, reason: '', lines: [blankLine()] })
 watch(open, now => {
   if (!now) return
-  const usual = new Map(props.known.flatMap(period => period.lines).map(line => [line.place + line.factor, blank(line.place, line.factorName)]))
-  const lines = props.report?.entered.map(line => ({ ...line })) ?? (usual.size ? [...usual.values()] : [blank()])
+  const knownLines = new Map(props.known.flatMap(period => period.lines).map(line => [line.place + line.factor, blankLine(line.place, line.factorName)]))
+  const lines = props.report?.entered.map(line => ({ ...line })) ?? (knownLines.size ? [...knownLines.values()] : [blankLine()])
   model.value = { period: props.report?.name ?? '', submittedOn: props.report?.submittedOn ?? null, reason: '', lines }
 })
 
 /** The periods that ended in the last three years, the latest first. */
-const offered = computed(() => Array.from({ length: 36 }, (_, back) => {
+const periodOptions = computed(() => Array.from({ length: 36 }, (_, back) => {
   const count = Number(props.today.slice(0, 4)) * 12 + Number(props.today.slice(5, 7)) - 2 - back
   const [year, month] = [`${Math.floor(count / 12)}年`, count % 12 + 1]
   return [...month === 12 ? [year] : [], ...month === 6 ? [`${year}上半年`] : [], ...month % 3 ? [] : [`${year}第${month / 3}季度`], `${year}${month}月`]
@@ -32,7 +32,7 @@ const save = () => call('POST', `/api/sources/${props.source}/permit/reports`,
   <ActionDialog v-model="model" v-model:open="open" :title="report ? '更正执行报告' : '录入执行报告'" verb="保存" next="保存后立即与实测比对。" :save="save"
     @done="emit('saved', model.period)">
     <FormField v-slot="{ id }" field="period" label="报告期" required>
-      <el-select :id="id" v-model="model.period" filterable placeholder="请选择"><el-option v-for="name in offered" :key="name" :value="name" /></el-select>
+      <el-select :id="id" v-model="model.period" filterable placeholder="请选择"><el-option v-for="name in periodOptions" :key="name" :value="name" /></el-select>
     </FormField>
     <FormField v-slot="{ id }" field="submittedOn" label="提交日期" hint="企业在全国平台提交的日期，不知道的不填">
       <el-date-picker :id="id" v-model="model.submittedOn" value-format="YYYY-MM-DD" />
@@ -43,7 +43,7 @@ const save = () => call('POST', `/api/sources/${props.source}/permit/reports`,
         <el-input v-model="line.pollutant" placeholder="污染物" :aria-label="`第${at + 1}行污染物`" />
         <el-input v-model="line.amount" placeholder="排放量（吨）" :aria-label="`第${at + 1}行排放量`" />
       </div>
-      <div><el-button size="small" @click="model.lines.push(blank(model.lines[model.lines.length - 1]?.place))">加一行</el-button></div>
+      <div><el-button size="small" @click="model.lines.push(blankLine(model.lines[model.lines.length - 1]?.place))">加一行</el-button></div>
     </FormField>
     <FormField v-if="report" v-slot="{ id }" field="reason" label="更正理由" required><el-input :id="id" v-model="model.reason" maxlength="500" /></FormField>
   </ActionDialog>

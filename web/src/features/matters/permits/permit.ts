@@ -14,11 +14,11 @@ export const reportPath = (row: { enterpriseId: string, period: string }) => `/p
 export const tonnes = (value: number) =>
   numberText(value, value > 0 && value < 0.01 ? Math.min(20, 2 - Math.floor(Math.log10(value))) : value >= 1 ? 2 : 4)
 
-/** Nobody has settled it or made it a clue. */
+/** Whether the question has been neither settled nor registered as a clue. */
 export const unsettled = (question: Question) => question.state !== 'settled' && question.state !== 'clue'
 
 export function sayTally(answer: unknown) {
-  // What waits for the signature of an enterprise has no tally yet.
+  // A request that still awaits the enterprise's signature has no tally yet.
   const { done, skipped } = (answer ?? {}) as Partial<Schemas['PermitTally']>
   if (done) showSuccess(`已办 ${done} 项${skipped ? `；另有 ${skipped} 项已经办过或者不能这样办，没有改动` : ''}`)
 }

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 
-/** The four quarters: visits made and visits only sent, stacked, against the line of those planned. */
+/** Stacked bars for the four quarters: completed visits and visits only dispatched, with a line for the planned number. */
 const props = defineProps<{ quarters: readonly { name: string, planned: number, sent: number, done: number }[] }>()
-const most = computed(() => Math.max(1, ...props.quarters.flatMap(one => [one.planned, one.sent + one.done])))
-const share = (count: number) => `${count / most.value * 100}%`
+const maxCount = computed(() => Math.max(1, ...props.quarters.flatMap(one => [one.planned, one.sent + one.done])))
+const toPercent = (count: number) => `${count / maxCount.value * 100}%`
 </script>
 
 <template>
@@ -13,8 +13,8 @@ const share = (count: number) => `${count / most.value * 100}%`
     <div v-for="one in quarters" :key="one.name" class="quarter">
       <span>{{ one.name }}</span>
       <div class="bar" aria-hidden="true">
-        <i class="done" :style="{ width: share(one.done) }" /><i class="sent" :style="{ width: share(one.sent) }" />
-        <i class="line" :style="{ left: share(one.planned) }" />
+        <i class="done" :style="{ width: toPercent(one.done) }" /><i class="sent" :style="{ width: toPercent(one.sent) }" />
+        <i class="line" :style="{ left: toPercent(one.planned) }" />
       </div>
       <span>已检查 <b>{{ one.done }}</b> / 计划 {{ one.planned }}<span v-if="one.sent" class="hint">，待查 {{ one.sent }}</span></span>
     </div>

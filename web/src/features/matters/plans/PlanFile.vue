@@ -15,25 +15,26 @@ import PlanChart from './PlanChart.vue'
 import { byQuarter, quarters, situation, sum, type Line } from './progress'
 import QuarterCells from './QuarterCells.vue'
 
-/** Planned, sent and made visits, by county, industry, matter and quarter. */
+/** Planned, dispatched and completed visits, by county, industry, matter and quarter. */
 const id = String(useRoute().params.id)
 const session = useSession()
 const progress = useLoad(() => get(`/api/year-plans/${id}/progress`))
 const byMatter = useLoad(() => get(`/api/year-plans/${id}/matters`))
 const byIndustry = useLoad(() => get(`/api/year-plans/${id}/industries`))
 useLive('tasks', () => { for (const load of [progress, byMatter, byIndustry]) void load.reload() }, 5000)
-const made = computed(() => progress.data.value ?? [])
+const countyProgress = computed(() => progress.data.value ?? [])
 
-/** A draft is changed by whoever dispatches, an approved plan corrected by whoever approves. */
-const changeOf = (state: string) =>
+/** Users who dispatch tasks may change a draft; users who approve may correct an approved plan. */
+const editActionOf = (state: string) =>
   state === 'drafted' && session.may('dispatchTasks') ? { act: 'change', word: '调整' }
   : state === 'approved' && session.may('approveFiling') ? { act: 'revise', word: '更正' } : undefined
-const changing = ref(false)
-const change = ref({ act: 'change', word: '', version: 0, given: {} as FormValues })
-async function begin(line: Line, state: string) {
+const isChangeOpen = ref(false)
+const changeForm = ref({ act: 'change', word: '', version: 0, given: {} as FormValues })
+async function openChange(line: Line, state: string) {
   const [first, second, third, fourth] = line.quarters
   const file = await perform(() => get(`/api/year-plans/${id}`))
-  if (file) [change.value, changing.value] = [{ ...changeOf(state)!, version: file.version, given: { county: line.name, first, second, third, fourth } }, true]
+  if (file) [changeForm.value,
+    isChangeOpen.value] = [{ ...editActionOf(state)!, version: file.version, given: { county: line.name, first, second, third, fourth } }, true]
 }
 </script>
 
@@ -44,17 +45,18 @@ async function begin(line: Line, state: string) {
     :facts="it => [['编制', `${it.madeByName}，${fullText(it.madeAt)}`], ['在产企业', `${sum(it.lines.map(line => line.enterprises))} 家`]]">
     <template #default="{ thing, reload }">
       <h3>各季度进度 <span class="hint">检查人员反馈后才算已检查；线索核查和回头看不在计划内</span></h3>
-      <PlanChart :quarters="byQuarter(thing.lines, made)" />
+      <PlanChart :quarters="byQuarter(thing.lines, countyProgress)" />
       <h3>按区县 <span class="hint">已检查 / 计划（家次）；初稿是本级双随机抽查每季度的最低家数，按企业数分到各区县</span></h3>
       <div class="scroll"><table>
         <thead><tr>
-          <th>区县</th><th>在产企业</th><th v-for="quarter in quarters" :key="quarter">{{ quarter }}</th><th v-if="changeOf(thing.state)">操作</th>
+          <th>区县</th><th>在产企业</th><th v-for="quarter in quarters" :key="quarter">{{ quarter }}</th><th v-if="editActionOf(thing.state)">操作</th>
         </tr></thead>
         <tbody><tr v-for="line in thing.lines" :key="line.division">
           <td><RouterLink :to="{ path: '/visits', query: { division: line.division, year: thing.year } }">{{ line.name }}</RouterLink></td>
           <td>{{ line.enterprises }}</td>
-          <QuarterCells :planned="line.quarters" :made="made.find(one => one.division === line.division)" />
-          <td v-if="changeOf(thing.state)"><el-button link type="primary" @click="begin(line, thing.state)">{{ changeOf(thing.state)!.word }}</el-button></td>
+          <QuarterCells :planned="line.quarters" :made="countyProgress.find(one => one.division === line.division)" />
+          <td v-if="editActionOf(thing.state)"><el-button link type="primary"
+            @click="openChange(line, thing.state)">{{ editActionOf(thing.state)!.word }}</el-button></td>
         </tr></tbody>
       </table></div>
       <template v-if="thing.industries.length">
@@ -77,8 +79,9 @@ async function begin(line: Line, state: string) {
           </tr></tbody>
         </table></div>
       </template>
-      <RequestForm v-model:open="changing" :path="`/api/year-plans/${id}/${change.act}`" :title="`${change.word}计划`" :verb="change.word" :given="change.given"
-        :along="{ version: change.version }" @done="reload" />
+      <RequestForm v-model:open="isChangeOpen" :path="`/api/year-plans/${id}/${changeForm.act}`" :title="`${changeForm.word}计划`" :verb="changeForm.word"
+        :given="changeForm.given"
+        :along="{ version: changeForm.version }" @done="reload" />
     </template>
   </WorkflowPage>
 </template>

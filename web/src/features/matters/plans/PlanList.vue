@@ -9,29 +9,29 @@ import PlanChart from './PlanChart.vue'
 import { byQuarter, situation } from './progress'
 
 // 年度现场检查计划. The next year's is drafted in the last quarter.
-const given = () => ({ year: today() < `${thisYear()}-10-01` ? thisYear() : thisYear() + 1 })
+const defaultValues = () => ({ year: today() < `${thisYear()}-10-01` ? thisYear() : thisYear() + 1 })
 
-const running = useLoad(async () => {
+const planLoad = useLoad(async () => {
   const plan = (await get('/api/year-plans', { state: 'approved' })).items.find(one => one.year === thisYear())
   return plan ? { plan, made: await get(`/api/year-plans/${plan.id}/progress`) } : null
 })
-const current = running.data
-useLive(['tasks', 'year-plans'], () => void running.reload(), 5000)
+const currentPlan = planLoad.data
+useLive(['tasks', 'year-plans'], () => void planLoad.reload(), 5000)
 </script>
 
 <template>
   <ListPage name="year-plans" path="/api/year-plans" :row-path="row => `/year-plans/${row.id}`"
     :looks="{ year: { kind: 'text', text: row => `${row.year} 年` } }" :empty="{ title: '暂无检查计划', detail: '按在产企业和抽查比例算出每个区县每季度要检查多少家，调整后由局领导批准，检查进展自动对照。' }">
     <template #actions="{ reload }">
-      <RequestButton path="/api/year-plans" word="编制计划" next="按企业档案和抽查比例算出初稿。" permission="dispatchTasks" :given="given" @done="reload" />
+      <RequestButton path="/api/year-plans" word="编制计划" next="按企业档案和抽查比例算出初稿。" permission="dispatchTasks" :given="defaultValues" @done="reload" />
     </template>
-    <template v-if="current" #above>
+    <template v-if="currentPlan" #above>
       <section class="current">
         <h2>
-          今年{{ situation(current.plan.lines, current.made) }}
-          <RouterLink :to="`/year-plans/${current.plan.id}`">看各区县和行业 ›</RouterLink>
+          今年{{ situation(currentPlan.plan.lines, currentPlan.made) }}
+          <RouterLink :to="`/year-plans/${currentPlan.plan.id}`">看各区县和行业 ›</RouterLink>
         </h2>
-        <PlanChart :quarters="byQuarter(current.plan.lines, current.made)" />
+        <PlanChart :quarters="byQuarter(currentPlan.plan.lines, currentPlan.made)" />
       </section>
     </template>
   </ListPage>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
-/** Visits made and visits only sent against those planned, one cell for each quarter. */
+/** Completed visits and visits only dispatched, compared with the plan, in one cell per quarter. */
 defineProps<{ planned: readonly number[], made?: { done: readonly number[], sent: readonly number[] } }>()
-const share = (count: number | undefined, of: number) => ({ width: `${Math.min(100, (count ?? 0) / Math.max(1, of) * 100)}%` })
+const widthStyle = (count: number | undefined, of: number) => ({ width: `${Math.min(100, (count ?? 0) / Math.max(1, of) * 100)}%` })
 </script>
 
 <template>
   <td v-for="(count, at) in planned" :key="at">
-    <span class="bar" aria-hidden="true"><i :style="share(made?.done[at], count)" /><i class="sent" :style="share(made?.sent[at], count)" /></span>
+    <span class="bar" aria-hidden="true"><i :style="widthStyle(made?.done[at], count)" /><i class="sent" :style="widthStyle(made?.sent[at], count)" /></span>
     <b>{{ made?.done[at] ?? '…' }}</b> / {{ count }}<span v-if="made?.sent[at]" class="hint"> 待查 {{ made.sent[at] }}</span>
   </td>
 </template>

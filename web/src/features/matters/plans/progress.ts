@@ -9,7 +9,7 @@ export const byQuarter = (lines: readonly Line[], made: readonly Made[]) => quar
   name, planned: sum(lines.map(one => one.quarters[at]!)), sent: sum(made.map(one => one.sent[at]!)), done: sum(made.map(one => one.done[at]!)),
 }))
 
-/** The whole year in a sentence. */
+/** Summarises the year's progress in one sentence. */
 export function situation(lines: readonly Line[], made: readonly Made[] | undefined) {
   const planned = `计划检查 ${sum(lines.flatMap(line => line.quarters))} 家次`
   if (!made) return planned

@@ -7,12 +7,12 @@ import LoadState from '@/ui/LoadState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLoad } from '@/ui/useLoad'
 
-/** The share of sealed records with a film of a body camera, by county; each count opens its records. */
+/** The share of sealed records that have body-camera video, by county. Each count links to its records. */
 const props = defineProps<{ from?: string, to?: string }>()
 const divisions = useDivisions()
-const asked = computed(() => ({ ...divisions.scope, from: props.from, to: props.to }))
-const load = useLoad(() => get('/api/recordings/share', asked.value))
-watch(asked, () => void load.reload())
+const query = computed(() => ({ ...divisions.scope, from: props.from, to: props.to }))
+const load = useLoad(() => get('/api/recordings/share', query.value))
+watch(query, () => void load.reload())
 const counts = ['sealed', 'filmed', 'explained', 'missing'] as const
 </script>
 

@@ -4,14 +4,14 @@ import { words } from '@/api/words'
 import { shortText, toMillis, type Instant } from '@/ui/format'
 import type { Beside } from './recording'
 
-/** The visit as the record has it, below it each file, on one axis; what no file covers is hatched. */
+/** A time axis with the visit as stated in the record and each file below it. Periods that no file covers are hatched. */
 const props = defineProps<{ beside: Beside }>()
 
 const visit = computed(() => {
   const from = toMillis(props.beside.startedAt)
   return { from, to: Math.max(from + 60_000, toMillis(props.beside.endedAt ?? Date.now())) }
 })
-// A file of another day would shrink all else to nothing; it is named below the bar.
+// Files outside the visit are left out and named below the bar, because a file from another day would shrink everything else to nothing.
 const files = computed(() => props.beside.files
   .flatMap(file => (file.startedAt && !file.withdrawnFor ? [{ file, from: toMillis(file.startedAt), to: toMillis(file.startedAt) + file.milliseconds }] : []))
   .filter(one => one.to >= visit.value.from && one.from <= visit.value.to))
@@ -20,11 +20,11 @@ const axis = computed(() => ({
 }))
 const lanes = computed(() => Object.entries(words.RecorderKind)
   .map(([kind, { word }]) => ({ kind, word, files: files.value.filter(one => one.file.kind === kind) })).filter(lane => lane.files.length))
-const holes = computed(() => props.beside.coverage.mismatches.flatMap(({ from, to, sentence }) => (from && to ? [{ from, to, sentence }] : [])))
+const gaps = computed(() => props.beside.coverage.mismatches.flatMap(({ from, to, sentence }) => (from && to ? [{ from, to, sentence }] : [])))
 
-function over(from: Instant, to: Instant) {
-  const share = (millis: number) => `${100 * millis / (axis.value.to - axis.value.from)}%`
-  return { left: share(toMillis(from) - axis.value.from), width: share(toMillis(to) - toMillis(from)) }
+function spanStyle(from: Instant, to: Instant) {
+  const toPercent = (millis: number) => `${100 * millis / (axis.value.to - axis.value.from)}%`
+  return { left: toPercent(toMillis(from) - axis.value.from), width: toPercent(toMillis(to) - toMillis(from)) }
 }
 </script>
 
@@ -32,14 +32,14 @@ function over(from: Instant, to: Instant) {
   <div v-if="lanes.length" class="bar" role="img" aria-label="音像文件与笔录时间的对照；不符之处列在下面">
     <span>笔录时间</span>
     <div class="lane">
-      <i class="visit" :style="over(visit.from, visit.to)" />
-      <i v-for="hole in holes" :key="hole.from" class="hole" :style="over(hole.from, hole.to)" :title="hole.sentence" />
+      <i class="visit" :style="spanStyle(visit.from, visit.to)" />
+      <i v-for="hole in gaps" :key="hole.from" class="hole" :style="spanStyle(hole.from, hole.to)" :title="hole.sentence" />
     </div>
     <template v-for="lane in lanes" :key="lane.kind">
       <span>{{ lane.word }}</span>
-      <div class="lane"><i v-for="one in lane.files" :key="one.file.id" :class="lane.kind" :style="over(one.from, one.to)" :title="one.file.name" /></div>
+      <div class="lane"><i v-for="one in lane.files" :key="one.file.id" :class="lane.kind" :style="spanStyle(one.from, one.to)" :title="one.file.name" /></div>
     </template>
-    <p class="ends hint"><span>{{ shortText(axis.from) }}</span><span v-if="holes.length">斜线：没有记录的时段</span><span>{{ shortText(axis.to) }}</span></p>
+    <p class="ends hint"><span>{{ shortText(axis.from) }}</span><span v-if="gaps.length">斜线：没有记录的时段</span><span>{{ shortText(axis.to) }}</span></p>
   </div>
 </template>
 

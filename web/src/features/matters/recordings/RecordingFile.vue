@@ -10,25 +10,25 @@ import StateTag from '@/ui/StateTag.vue'
 import { fullText, plainText, sizeText } from '@/ui/format'
 import { lengthText, type Recording } from './recording'
 
-/** One file with what is known of it, and from where. */
+/** One recording with its metadata and the origin of each value. */
 const props = defineProps<{ file: Recording, mayChange: boolean }>()
 const emit = defineEmits<{ changed: [] }>()
-const [playing, typing, withdrawing] = [ref(false), ref(false), ref(false)]
-const typed = ref<{ startedAt?: string | null, device?: string | null, place?: string | null }>({})
-const why = ref({ reason: '' })
-const open = computed(() => ({
+const [isPlaying, isEditOpen, isWithdrawOpen] = [ref(false), ref(false), ref(false)]
+const manualValues = ref<{ startedAt?: string | null, device?: string | null, place?: string | null }>({})
+const withdrawal = ref({ reason: '' })
+const editableFields = computed(() => ({
   startedAt: (props.file.startFrom ?? 'typed') === 'typed', device: (props.file.deviceFrom ?? 'typed') === 'typed', place: props.file.longitude === null,
 }))
 
-function beginTyping() {
+function openEdit() {
   const { startedAt, device, typedPlace } = props.file
-  typed.value = { startedAt: open.value.startedAt ? startedAt : null, device: open.value.device ? device : null, place: typedPlace }
-  typing.value = true
+  manualValues.value = { startedAt: editableFields.value.startedAt ? startedAt : null, device: editableFields.value.device ? device : null, place: typedPlace }
+  isEditOpen.value = true
 }
-const describe = () =>
-  call('POST', `/api/inspections/${props.file.inspectionId}/recordings/${props.file.id}/describe`, { version: props.file.version, ...typed.value })
+const saveDetails = () =>
+  call('POST', `/api/inspections/${props.file.inspectionId}/recordings/${props.file.id}/describe`, { version: props.file.version, ...manualValues.value })
 const withdraw = () =>
-  call('POST', `/api/inspections/${props.file.inspectionId}/recordings/${props.file.id}/withdraw`, { version: props.file.version, ...why.value })
+  call('POST', `/api/inspections/${props.file.inspectionId}/recordings/${props.file.id}/withdraw`, { version: props.file.version, ...withdrawal.value })
 </script>
 
 <template>
@@ -41,11 +41,11 @@ const withdraw = () =>
         <template v-if="file.milliseconds"> · 时长 {{ lengthText(file.milliseconds) }}</template>
       </span>
       <span class="acts no-print">
-        <button v-if="file.form !== 'still'" type="button" class="as-link" @click="playing = !playing">{{ playing ? '收起' : '播放' }}</button>
+        <button v-if="file.form !== 'still'" type="button" class="as-link" @click="isPlaying = !isPlaying">{{ isPlaying ? '收起' : '播放' }}</button>
         <a :href="`/api/files/${file.fileId}`" :download="file.name">下载原件</a>
         <template v-if="mayChange && !file.withdrawnFor">
-          <button v-if="open.startedAt || open.device || open.place" type="button" class="as-link" @click="beginTyping">补填</button>
-          <button type="button" class="as-link" @click="withdrawing = true">撤下</button>
+          <button v-if="editableFields.startedAt || editableFields.device || editableFields.place" type="button" class="as-link" @click="openEdit">补填</button>
+          <button type="button" class="as-link" @click="isWithdrawOpen = true">撤下</button>
         </template>
       </span>
     </p>
@@ -63,16 +63,17 @@ const withdraw = () =>
       <span v-else>{{ plainText(file.typedPlace ?? '位置未记载') }} <StateTag v-if="file.typedPlace" v-bind="words.RecordingSource.typed" /></span>
     </p>
     <p class="hint" :title="file.sha256">{{ plainText(file.addedByName) }} {{ fullText(file.addedAt) }} 存储 · 摘要 {{ file.sha256.slice(0, 16) }}…</p>
-    <MediaPlayer v-if="playing" :id="file.fileId" :name="file.name" :sound="file.form === 'sound'" />
-    <ActionDialog v-model="typed" v-model:open="typing" :title="`补填 ${file.name}`" verb="保存" next="只能补填文件没有记载的项目，都会标明“人工填写”。" :save="describe"
+    <MediaPlayer v-if="isPlaying" :id="file.fileId" :name="file.name" :sound="file.form === 'sound'" />
+    <ActionDialog v-model="manualValues" v-model:open="isEditOpen" :title="`补填 ${file.name}`" verb="保存" next="只能补填文件没有记载的项目，都会标明“人工填写”。" :save="saveDetails"
       @done="emit('changed')">
-      <FormField v-if="open.startedAt" v-slot="{ id }" field="startedAt" label="开始时间"><MomentPicker :id="id" v-model="typed.startedAt" /></FormField>
-      <FormField v-if="open.device" v-slot="{ id }" field="device" label="设备型号和编号"><el-input :id="id" v-model="typed.device" /></FormField>
-      <FormField v-if="open.place" v-slot="{ id }" field="place" label="拍摄地点"><el-input :id="id" v-model="typed.place" /></FormField>
+      <FormField v-if="editableFields.startedAt" v-slot="{ id }" field="startedAt" label="开始时间"><MomentPicker :id="id"
+        v-model="manualValues.startedAt" /></FormField>
+      <FormField v-if="editableFields.device" v-slot="{ id }" field="device" label="设备型号和编号"><el-input :id="id" v-model="manualValues.device" /></FormField>
+      <FormField v-if="editableFields.place" v-slot="{ id }" field="place" label="拍摄地点"><el-input :id="id" v-model="manualValues.place" /></FormField>
     </ActionDialog>
-    <ActionDialog v-model="why" v-model:open="withdrawing" :title="`撤下 ${file.name}`" verb="撤下" next="原件和存证保留，不再参与比对和统计。" :save="withdraw"
+    <ActionDialog v-model="withdrawal" v-model:open="isWithdrawOpen" :title="`撤下 ${file.name}`" verb="撤下" next="原件和存证保留，不再参与比对和统计。" :save="withdraw"
       @done="emit('changed')">
-      <FormField v-slot="{ id }" field="reason" label="理由" required><el-input :id="id" v-model="why.reason" type="textarea" :rows="2" /></FormField>
+      <FormField v-slot="{ id }" field="reason" label="理由" required><el-input :id="id" v-model="withdrawal.reason" type="textarea" :rows="2" /></FormField>
     </ActionDialog>
   </li>
 </template>

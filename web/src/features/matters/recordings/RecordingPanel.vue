@@ -12,10 +12,10 @@ import RecordingBar from './RecordingBar.vue'
 import RecordingFile from './RecordingFile.vue'
 import RecordingSender from './RecordingSender.vue'
 
-/** Files of body cameras and drones beside a record, held against its times. */
+/** The body-camera and drone files attached to a record, compared with the record's times. */
 const props = defineProps<{ record: string }>()
 const load = useLoad(() => get(`/api/inspections/${props.record}/recordings`))
-const explaining = ref(false)
+const isNoteOpen = ref(false)
 const note = ref({ reason: '' })
 </script>
 
@@ -43,7 +43,7 @@ const note = ref({ reason: '' })
           <RecordingFile v-for="file in data.files" :key="file.id" :file="file" :may-change="data.mayAdd" @changed="load.reload()" />
         </ul>
         <RecordingSender v-if="data.mayAdd" :record="record" @added="load.reload()">
-          <el-button @click="note = { reason: '' }; explaining = true">说明原因</el-button>
+          <el-button @click="note = { reason: '' }; isNoteOpen = true">说明原因</el-button>
         </RecordingSender>
         <p v-if="data.files.length" class="hint">
           允许开始晚 {{ data.rule.lateStartMinutes }} 分钟、结束早 {{ data.rule.earlyEndMinutes }} 分钟、中断 {{ data.rule.longestBreakMinutes }} 分钟；检查结束后
@@ -53,7 +53,7 @@ const note = ref({ reason: '' })
       </div>
     </template>
   </LoadState>
-  <ActionDialog v-model="note" v-model:open="explaining" title="说明音像记录情况" verb="提交" next="说明附在笔录旁并存证，提交后不能修改，可以再作说明。"
+  <ActionDialog v-model="note" v-model:open="isNoteOpen" title="说明音像记录情况" verb="提交" next="说明附在笔录旁并存证，提交后不能修改，可以再作说明。"
     :save="() => call('POST', `/api/inspections/${record}/recordings/notes`, note)" @done="load.reload()">
     <FormField v-slot="{ id }" field="reason" label="没有摄录、中断或与笔录不符的原因" required>
       <el-input :id="id" v-model="note.reason" type="textarea" :rows="3" placeholder="例如：进入防爆区域，按厂方要求关闭了记录仪" />

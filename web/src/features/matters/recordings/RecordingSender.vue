@@ -5,24 +5,24 @@ import { plainText, sizeText } from '@/ui/format'
 import type { Recording } from './recording'
 import { giveUp, send, sendings, unfinished, type Sending } from './sending'
 
-/** Chooses files of a recorder and shows each on its way. */
+/** Lets the user choose a recorder's files and shows the progress of each upload. */
 const props = defineProps<{ record: string }>()
 const emit = defineEmits<{ added: [] }>()
 const kind = ref<Recording['kind']>('bodyCamera')
-const all = computed(() => sendings.filter(one => one.record === props.record))
-const shown = computed(() => all.value.filter(one => one.step !== 'added'))
-const left = ref(unfinished(props.record).filter(name => !all.value.some(one => one.file.name === name)))
-watch(() => all.value.length - shown.value.length, () => emit('added'))
+const recordUploads = computed(() => sendings.filter(one => one.record === props.record))
+const pendingUploads = computed(() => recordUploads.value.filter(one => one.step !== 'added'))
+const unfinishedNames = ref(unfinished(props.record).filter(name => !recordUploads.value.some(one => one.file.name === name)))
+watch(() => recordUploads.value.length - pendingUploads.value.length, () => emit('added'))
 
-const steps: Record<Sending['step'], string> = {
+const stepWords: Record<Sending['step'], string> = {
   waiting: '排队中', reading: '计算摘要', sending: '上传中', offline: '连接不上，恢复后自动续传', opening: '服务器正在核对并打开文件', added: '已附入', failed: '没有附入',
 }
 
-function take(event: Event) {
+function uploadFiles(event: Event) {
   const input = event.target as HTMLInputElement
   for (const file of Array.from(input.files ?? [])) {
-    for (const before of shown.value.filter(one => one.step === 'failed' && one.file.name === file.name)) giveUp(before)
-    left.value = left.value.filter(name => name !== file.name)
+    for (const failedUpload of pendingUploads.value.filter(one => one.step === 'failed' && one.file.name === file.name)) giveUp(failedUpload)
+    unfinishedNames.value = unfinishedNames.value.filter(name => name !== file.name)
     void send(props.record, file, kind.value)
   }
   input.value = ''
@@ -34,16 +34,16 @@ function take(event: Event) {
     <el-radio-group v-model="kind" aria-label="文件来源">
       <el-radio v-for="(one, key) in words.RecorderKind" :key="key" :value="key">{{ one.word }}</el-radio>
     </el-radio-group>
-    <label class="pick"><input type="file" multiple class="only-read" @change="take">上传音像文件</label>
+    <label class="pick"><input type="file" multiple class="only-read" @change="uploadFiles">上传音像文件</label>
     <slot />
     <span class="hint">可多选，单个最大 4 GB；请保留设备起的文件名。</span>
   </div>
-  <p v-if="left.length" class="left" role="status">上次没有传完：{{ plainText(left.join('、')) }}。再选一次，会从中断处接着传。</p>
-  <div v-for="(one, at) in shown" :key="at" class="going">
+  <p v-if="unfinishedNames.length" class="left" role="status">上次没有传完：{{ plainText(unfinishedNames.join('、')) }}。再选一次，会从中断处接着传。</p>
+  <div v-for="(one, at) in pendingUploads" :key="at" class="going">
     <span class="name">{{ plainText(one.file.name) }}（{{ sizeText(one.file.size) }}）</span>
     <span v-if="one.fault" class="fault" role="alert">{{ one.fault }}</span>
     <template v-else>
-      <progress :value="one.done" :aria-label="`${one.file.name} 的进度`" /><span>{{ steps[one.step] }} {{ Math.floor(one.done * 100) }}%</span>
+      <progress :value="one.done" :aria-label="`${one.file.name} 的进度`" /><span>{{ stepWords[one.step] }} {{ Math.floor(one.done * 100) }}%</span>
     </template>
     <button v-if="one.step !== 'opening'" type="button" class="as-link" @click="giveUp(one)">{{ one.fault ? '知道了' : '取消上传' }}</button>
   </div>

@@ -13,19 +13,19 @@ import { useLoad } from '@/ui/useLoad'
 import { dateText, fullText, plainText } from '@/ui/format'
 import { draftOf, headOf, isOpen, proposed } from './drafts'
 
-/** One problem: before and after side by side, and how far it was pressed. */
+/** One problem: the state before and after rectification side by side, and how far it was escalated. */
 const id = String(useRoute().params.id)
 const session = useSession()
-/** The bureau finds every paper above. */
-const own = useLoad(() => get(`/api/problems/${id}/papers`), !session.may('readCases'))
+/** Loaded only for users outside the bureau; bureau users already see every paper higher on the page. */
+const ownPapers = useLoad(() => get(`/api/problems/${id}/papers`), !session.may('readCases'))
 const file = useLoad(() => get(`/api/problems/${id}`))
 useLive('problems', () => void file.reload())
 const problem = computed(() => file.data.value?.thing)
 const looks = computed(() => {
-  const waiting = problem.value?.delayUntil ? 'grantDelay' : proposed[problem.value?.proposal ?? '']
-  const usual = waiting && session.may('triageClues') ? [waiting] : ['assign', 'report', 'answer', 'close']
+  const pendingAct = problem.value?.delayUntil ? 'grantDelay' : proposed[problem.value?.proposal ?? '']
+  const primaryActs = pendingAct && session.may('triageClues') ? [pendingAct] : ['assign', 'report', 'answer', 'close']
   return {
-    ...Object.fromEntries(usual.map(key => [key, { primary: true }])),
+    ...Object.fromEntries(primaryActs.map(key => [key, { primary: true }])),
     ...problem.value?.state === 'handedOver' && { handOver: { word: '更正移交函' } },
   }
 })
@@ -55,7 +55,7 @@ const looks = computed(() => {
     </template>
     <template #default="{ thing, reload }">
       <ImportedNote v-if="thing.importedOn" :id="id" :key="thing.state" :on="thing.importedOn" @done="reload()" />
-      <p v-for="paper in own.data.value" :key="paper.id" class="ways">
+      <p v-for="paper in ownPapers.data.value" :key="paper.id" class="ways">
         {{ paper.title }} {{ paper.number }}
         <button type="button" class="as-link" @click="perform(() => download(`/api/problems/${id}/papers/${paper.id}`))">下载</button>
       </p>

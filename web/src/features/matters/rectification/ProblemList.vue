@@ -12,13 +12,13 @@ import { plainText } from '@/ui/format'
 import { proposed } from './drafts'
 import ProblemStep from './ProblemStep.vue'
 
-/** Everything that was found wrong, until it is in order; above it, how each unit stands (月调度). */
+/** List of all problems found, tracked until they are rectified. The status of each unit (月调度) is shown above it. */
 const session = useSession()
 const lastMonths = daysOfPeriod('twelveMonths')
-const standing = useLoad(() => get('/api/problems/standing', lastMonths), session.may('readCases'))
-useLive('problems', () => { if (session.may('readCases')) void standing.reload() })
+const unitStatus = useLoad(() => get('/api/problems/standing', lastMonths), session.may('readCases'))
+useLive('problems', () => { if (session.may('readCases')) void unitStatus.reload() })
 
-/** The step that a head takes from the row. */
+/** The action that a head can take directly from the row. */
 function stepOf({ state, proposal }: RowOf<'/api/problems'>) {
   if (state === 'listed') return { act: 'assign', word: '交办' }
   if (state === 'mended') return { act: 'close', word: '销号' }
@@ -44,16 +44,16 @@ function stepOf({ state, proposal }: RowOf<'/api/problems'>) {
       <ProblemStep v-if="stepOf(row)" :id="row.id" :key="row.id" v-bind="stepOf(row)!" @done="reload" />
       <RouterLink v-else :to="`/problems/${row.id}`">{{ row.delayUntil ? '审批延期' : '查看' }}</RouterLink>
     </template>
-    <template v-if="standing.data.value?.length" #above>
+    <template v-if="unitStatus.data.value?.length" #above>
       <details class="standing">
-        <summary>各责任单位近一年：{{ standing.data.value.length }} 个单位，逾期 {{ standing.data.value.reduce((all, one) => all + one.late, 0) }} 个问题</summary>
+        <summary>各责任单位近一年：{{ unitStatus.data.value.length }} 个单位，逾期 {{ unitStatus.data.value.reduce((all, one) => all + one.late, 0) }} 个问题</summary>
         <table>
           <thead><tr><th>责任单位</th><th>交办</th><th>已销号</th><th>未销号</th><th>逾期</th><th>督办、约谈、移交</th></tr></thead>
-          <tbody><tr v-for="one in standing.data.value" :key="one.owner">
+          <tbody><tr v-for="one in unitStatus.data.value" :key="one.owner">
             <td>
               {{ plainText(one.owner) }}
               <RequestButton v-if="one.unmatched" path="/api/departments/spellings" word="对应到名录" size="small" permission="checkOrders"
-                :given="() => ({ text: one.owner })" next="调度表里合为一行。" @done="standing.reload()" />
+                :given="() => ({ text: one.owner })" next="调度表里合为一行。" @done="unitStatus.reload()" />
             </td>
             <td>{{ one.listed }}</td><td>{{ one.closed }}</td><td>{{ one.open }}</td>
             <td :class="{ late: one.late }">{{ one.late }}</td><td>{{ one.pressed }}</td>

@@ -15,7 +15,7 @@ const file = shallowRef<Answer<'/api/problems/{id}'>>()
 const next = shallowRef<NextAction>()
 const open = ref(false)
 
-async function press() {
+async function openForm() {
   file.value = await get(`/api/problems/${props.id}`)
   next.value = file.value.next.find(one => one.act === props.act)
   if (next.value && !next.value.blocked) open.value = true
@@ -24,7 +24,7 @@ async function press() {
 </script>
 
 <template>
-  <el-button size="small" :type="primary ? 'primary' : 'default'" @click.stop="attempt(press)">{{ word }}</el-button>
+  <el-button size="small" :type="primary ? 'primary' : 'default'" @click.stop="attempt(openForm)">{{ word }}</el-button>
   <RequestForm v-if="file?.thing && next" v-model:open="open" :path="pathOf(`/api/problems/${id}`, act)"
     :title="`${next.word}：${plainText(headOf(file.thing.matter))}`"
     :verb="next.word" :given="draftOf(file.thing, act)" :fit="{ owner: { offers: [file.thing.target] } }" :along="{ version: file.version }"

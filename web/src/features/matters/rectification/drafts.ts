@@ -1,7 +1,7 @@
 import type { FormValues } from '@/ui/formOptions'
 import { today } from '@/ui/format'
 
-/** The initial values in the form of an action. The signer reads and changes them; an addressee is never filled in for him. */
+/** The initial values of an action's form. The signer reviews and edits them; an addressee is never prefilled. */
 export function draftOf(problem: { target: string, enterpriseId?: string | null, draftDemand?: string | null }, act: string): FormValues {
   switch (act) {
     case 'assign': return { owner: problem.enterpriseId ? problem.target : '', demand: problem.draftDemand ?? '' }

@@ -8,16 +8,16 @@ const props = defineProps<{ labels: readonly Label[] }>()
 const emit = defineEmits<{ printed: [] }>()
 const sheets = computed(() =>
   Array.from({ length: Math.ceil(props.labels.length / onSheet) }, (_, at) => props.labels.slice(at * onSheet, (at + 1) * onSheet)))
-const printed = () => emit('printed')
+const onPrinted = () => emit('printed')
 
-// The whole document takes the labels' page while this tab is in front: one landscape page before it would shrink them all.
-function inFront(is: boolean) {
-  document.body.style.setProperty('page', is ? 'labels' : null)
-  if (is) addEventListener('afterprint', printed)
-  else removeEventListener('afterprint', printed)
+// While this tab is active the whole document uses the labels' page format, because a single landscape page before the labels would shrink them all.
+function setLabelPage(isActive: boolean) {
+  document.body.style.setProperty('page', isActive ? 'labels' : null)
+  if (isActive) addEventListener('afterprint', onPrinted)
+  else removeEventListener('afterprint', onPrinted)
 }
-for (const hook of [onMounted, onActivated]) hook(() => inFront(true))
-for (const hook of [onDeactivated, onBeforeUnmount]) hook(() => inFront(false))
+for (const hook of [onMounted, onActivated]) hook(() => setLabelPage(true))
+for (const hook of [onDeactivated, onBeforeUnmount]) hook(() => setLabelPage(false))
 </script>
 
 <template>

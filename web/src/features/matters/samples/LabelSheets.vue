@@ -6,24 +6,24 @@ import { bottleLabel, instrumentLabel, newBottle, onSheet, type Label } from './
 /** Labels for bottles and instruments. Nothing is stored: a code means something once a record names it. */
 const kind = ref<'bottle' | 'instrument'>('bottle')
 const count = ref<number | null>(1)
-const printing = ref(0)
+const printCount = ref(0)
 const instruments = ref<Label[]>([])
-const typed = reactive({ number: '', name: '', until: '' })
+const newInstrument = reactive({ number: '', name: '', until: '' })
 const fault = ref('')
 
 const bottles = computed(() => {
-  // New codes after each print: the same sheet twice would give two bottles one code.
-  void printing.value
+  // Generates new codes after each print, because printing a sheet twice would give two bottles the same code.
+  void printCount.value
   return Array.from({ length: (count.value ?? 1) * onSheet }, () => bottleLabel(newBottle()))
 })
 const labels = computed(() => (kind.value === 'bottle' ? bottles.value : instruments.value))
 
-function add() {
-  const [number, name] = [typed.number.normalize('NFKC').trim(), typed.name.trim()]
-  fault.value = !number || !name || !typed.until ? '请填写仪器编号、名称和检定有效期。' : number.includes(':') ? '仪器编号里不能有冒号。' : ''
+function addInstrument() {
+  const [number, name] = [newInstrument.number.normalize('NFKC').trim(), newInstrument.name.trim()]
+  fault.value = !number || !name || !newInstrument.until ? '请填写仪器编号、名称和检定有效期。' : number.includes(':') ? '仪器编号里不能有冒号。' : ''
   if (fault.value) return
-  instruments.value.push(instrumentLabel(number, typed.until, name))
-  typed.number = ''
+  instruments.value.push(instrumentLabel(number, newInstrument.until, name))
+  newInstrument.number = ''
 }
 const print = () => window.print()
 </script>
@@ -39,10 +39,10 @@ const print = () => window.print()
         </el-radio-group>
         <template v-if="kind === 'bottle'"><el-input-number v-model="count" :min="1" :max="10" :precision="0" aria-label="张数" /> 张</template>
         <template v-else>
-          <el-input v-model="typed.number" :maxlength="20" aria-label="仪器编号" placeholder="仪器编号" />
-          <el-input v-model="typed.name" :maxlength="20" aria-label="仪器名称" placeholder="仪器名称" />
-          <el-date-picker v-model="typed.until" value-format="YYYY-MM-DD" aria-label="检定有效期至" placeholder="检定有效期至" />
-          <el-button @click="add">加一个</el-button>
+          <el-input v-model="newInstrument.number" :maxlength="20" aria-label="仪器编号" placeholder="仪器编号" />
+          <el-input v-model="newInstrument.name" :maxlength="20" aria-label="仪器名称" placeholder="仪器名称" />
+          <el-date-picker v-model="newInstrument.until" value-format="YYYY-MM-DD" aria-label="检定有效期至" placeholder="检定有效期至" />
+          <el-button @click="addInstrument">加一个</el-button>
           <el-button :disabled="!instruments.length" @click="instruments.pop()">去掉最后一个</el-button>
         </template>
         <el-button type="primary" :disabled="!labels.length" @click="print">打印</el-button>
@@ -53,7 +53,7 @@ const print = () => window.print()
         <template v-if="kind === 'instrument'">已经登记的装备，请在<RouterLink to="/equipment">装备台账</RouterLink>打印。</template>
       </p>
     </section>
-    <LabelPaper :labels="labels" @printed="printing++" />
+    <LabelPaper :labels="labels" @printed="printCount++" />
   </div>
 </template>
 

@@ -5,32 +5,32 @@ import MomentPicker from '@/ui/MomentPicker.vue'
 import { isoText } from '@/ui/format'
 import { bottleOf, isMistyped } from './labels'
 
-type Taken = Schemas['SampleTaken']
+type Sample = Schemas['SampleTaken']
 
-/** The samples of a record while it is written, one bottle a row. Null without any, so that such a record reads as before. */
-const samples = defineModel<Taken[] | null | undefined>({ required: true })
+/** Edits the samples of an open record, one bottle per row. The value is null when there are no samples, so that such a record's content stays unchanged. */
+const samples = defineModel<Sample[] | null | undefined>({ required: true })
 
-function add() {
+function addSample() {
   const all = samples.value ?? []
   samples.value = [...all, { bottle: '', seal: '', point: all[all.length - 1]?.point ?? '', factors: '', at: isoText(Math.floor(Date.now() / 1000) * 1000) }]
 }
-function remove(taken: Taken) {
-  const rest = samples.value!.filter(each => each !== taken)
+function removeSample(sample: Sample) {
+  const rest = samples.value!.filter(each => each !== sample)
   samples.value = rest.length ? rest : null
 }
-function doubt(taken: Taken) {
-  const code = bottleOf(taken.bottle)
+function bottleWarning(sample: Sample) {
+  const code = bottleOf(sample.bottle)
   if (isMistyped(code)) return '校验位不对，请对照标签核对'
-  return code && samples.value!.some(other => other !== taken && bottleOf(other.bottle) === code) ? '与另一个样品的瓶号相同' : ''
+  return code && samples.value!.some(other => other !== sample && bottleOf(other.bottle) === code) ? '与另一个样品的瓶号相同' : ''
 }
 </script>
 
 <template>
   <fieldset v-for="(taken, at) in samples" :key="at">
-    <legend>样品 {{ at + 1 }} <button type="button" class="as-link" @click="remove(taken)">删除</button></legend>
+    <legend>样品 {{ at + 1 }} <button type="button" class="as-link" @click="removeSample(taken)">删除</button></legend>
     <FormField v-slot="{ id }" :field="`content.samples.${at}.bottle`" label="瓶号" required>
       <el-input :id="id" v-model="taken.bottle" :maxlength="60" placeholder="扫码或输入" @change="taken.bottle = bottleOf(taken.bottle)" />
-      <span v-if="doubt(taken)" class="doubt" role="alert">{{ doubt(taken) }}</span>
+      <span v-if="bottleWarning(taken)" class="doubt" role="alert">{{ bottleWarning(taken) }}</span>
     </FormField>
     <FormField v-slot="{ id }" :field="`content.samples.${at}.seal`" label="封条号" required>
       <el-input :id="id" v-model="taken.seal" :maxlength="60" />
@@ -45,7 +45,7 @@ function doubt(taken: Taken) {
       <el-input :id="id" v-model="taken.factors" :maxlength="200" placeholder="例如：化学需氧量、氨氮" />
     </FormField>
   </fieldset>
-  <el-button size="large" class="add" @click="add">登记一个样品</el-button>
+  <el-button size="large" class="add" @click="addSample">登记一个样品</el-button>
 </template>
 
 <style scoped>

@@ -4,7 +4,7 @@ import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
-/** The papers that are set from a sealed record: one for each interview, sample and report. */
+/** The papers generated from a sealed record: one for each interview, sample and report. */
 const props = defineProps<{ record: string }>()
 const load = useLoad(() => get(`/api/inspections/${props.record}/sheets`))
 </script>

@@ -15,17 +15,17 @@ const id = String(useRoute().params.id)
 const session = useSession()
 const linkOf = (one: Schemas['SampleFile']) => `/api/samples/${id}/files/${one.id}`
 
-// The record of the bureau's own laboratory, where that has the bottle.
+// The record in the bureau's own laboratory, if that laboratory has the bottle.
 const { data: record, reload } = useLoad(async () => {
   if (!session.may('readReports')) return undefined
   const { thing } = await file<RowOf<'/api/samples'>>(`/api/samples/${id}`)
   return (await get('/api/lab-samples', { q: thing.bottle, size: 200 })).items.find(one => one.bottleId === id && one.state !== 'void')
 })
 useLive('lab-samples', () => void reload())
-const signed = () => (record.value?.state === 'issued' ? record.value.reports.at(-1) : undefined)
+const signedReport = () => (record.value?.state === 'issued' ? record.value.reports.at(-1) : undefined)
 
-function given(act: string) {
-  const [lab, report] = [record.value, signed()]
+function prefillAction(act: string) {
+  const [lab, report] = [record.value, signedReport()]
   if (lab && act === 'receive') return { laboratory: lab.laboratoryName, by: lab.receivedBy, at: lab.receivedAt }
   if (lab && report && (act === 'report' || act === 'correct')) return { number: report.number, day: dateText(report.signature.at), result: lab.results }
   return act === 'receive' || act === 'handOver' ? { at: isoText() } : { day: today() }
@@ -34,7 +34,7 @@ function given(act: string) {
 
 <template>
   <WorkflowPage :path="`/api/samples/${id}`" topic="field-samples" :title="it => `样品 ${it.bottle}`" :subtitle="it => it.target"
-    :state="it => words.FieldSampleState[it.state]" :given="(_, act) => given(act)"
+    :state="it => words.FieldSampleState[it.state]" :given="(_, act) => prefillAction(act)"
     :looks="{ receive: { primary: true }, report: { primary: true }, tell: { primary: true } }"
     :facts="it => [['采样点位', it.point], ['监测项目', it.factors], ['封条号', it.seal], ['当前位置', it.holder]]">
     <template #default="{ thing }">
@@ -43,7 +43,7 @@ function given(act: string) {
       </p>
       <p v-if="thing.receipt?.seal === 'broken'" class="doubt">实验室接收时封条破损或不符，结果用作证据前请查明原因。</p>
       <p v-if="thing.state === 'reported'" class="doubt">结果尚未告知当事人。不论是否超标都要告知（《生态环境行政处罚办法》第二十九条）。</p>
-      <p v-if="signed() && thing.reports.at(-1)?.number !== signed()?.number" class="doubt">实验室签发了{{ signed()?.number }}，这里尚未登记。</p>
+      <p v-if="signedReport() && thing.reports.at(-1)?.number !== signedReport()?.number" class="doubt">实验室签发了{{ signedReport()?.number }}，这里尚未登记。</p>
       <h3>流转</h3>
       <p v-for="(step, at) in custodyOf(thing)" :key="at"><span class="hint">{{ minuteText(step.at) }}</span> {{ plainText(step.text) }}</p>
       <h3 v-if="thing.reports.length">结果</h3>
@@ -64,7 +64,7 @@ function given(act: string) {
           <RouterLink :to="`/lab-samples/${record.id}`">{{ plainText(record.laboratoryName) }} {{ record.number }}</RouterLink>
           <StateTag v-bind="words.LabSampleState[record.state]" class="state" />
         </p>
-        <p v-if="signed()">{{ plainText(`${signed()?.number}：${record.results}`) }}{{ record.doubts && `（${record.doubts}）` }}</p>
+        <p v-if="signedReport()">{{ plainText(`${signedReport()?.number}：${record.results}`) }}{{ record.doubts && `（${record.doubts}）` }}</p>
       </template>
     </template>
   </WorkflowPage>

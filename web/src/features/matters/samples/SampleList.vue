@@ -8,12 +8,12 @@ import { perform } from '@/ui/feedback'
 import { bottleOf, isMistyped } from './labels'
 
 const router = useRouter()
-const scanned = ref('')
+const scannedText = ref('')
 
-/** A hand scanner types the label and Enter; the field is empty again for the next bottle. */
-async function open() {
-  const code = bottleOf(scanned.value)
-  scanned.value = ''
+/** A hand scanner types the label followed by Enter. The field is then cleared for the next bottle. */
+async function openSample() {
+  const code = bottleOf(scannedText.value)
+  scannedText.value = ''
   if (!code) return
   await perform(async () => {
     const [latest] = await get('/api/samples/of-bottle', { code })
@@ -28,7 +28,7 @@ async function open() {
     :shows="['bottle', 'target', 'state', 'doubts', 'holder', 'takenAt', 'point', 'factors']"
     :empty="{ title: '没有样品', detail: '检查笔录封存后，其中登记的样品列在这里。', from: '/inspections' }">
     <template #actions>
-      <el-input v-model="scanned" class="scan" aria-label="扫码或输入瓶号" placeholder="扫码或输入瓶号，回车" :maxlength="100" @keydown.enter="open" />
+      <el-input v-model="scannedText" class="scan" aria-label="扫码或输入瓶号" placeholder="扫码或输入瓶号，回车" :maxlength="100" @keydown.enter="openSample" />
       <el-button @click="router.push('/samples/labels')">打印标签</el-button>
     </template>
   </ListPage>

@@ -15,7 +15,7 @@ const id = String(useRoute().params.id)
 const material = useLoad(() => get(`/api/sightings/${id}/material`))
 useLive(['sightings', 'notebooks'], () => void material.reload())
 
-const facts = (it: Sighting) => [
+const listFacts = (it: Sighting) => [
   ['看到的情况', it.matter], ['地点', it.place], ['位置', it.longitude === null ? '没有定位' : `${it.longitude.toFixed(5)}, ${it.latitude?.toFixed(5)}`],
   ['当事人', it.partyName || '不清楚'], ['类别', it.partyForm && words.PartyForm[it.partyForm].word], ['信用代码', it.creditCode],
   [it.partyForm === 'individualBusiness' ? '经营者' : '法定代表人或负责人', it.representative], ['住所', it.address],
@@ -23,18 +23,18 @@ const facts = (it: Sighting) => [
   ['审批', it.decidedAt && minuteText(it.decidedAt)], ['不予批准的理由', it.refusedFor],
 ] as const
 
-function given(it: Sighting) {
-  const person = it.partyForm === 'naturalPerson' && it.partyName
+function prefillAction(it: Sighting) {
+  const personName = it.partyForm === 'naturalPerson' && it.partyName
   return {
-    kind: 'plant', name: person ? `${it.partyName}（${it.place}）` : it.target, address: it.place, creditCode: it.creditCode,
-    representative: person || it.representative, enterpriseId: it.enterpriseId ?? material.data.value?.alike[0]?.id,
+    kind: 'plant', name: personName ? `${it.partyName}（${it.place}）` : it.target, address: it.place, creditCode: it.creditCode,
+    representative: personName || it.representative, enterpriseId: it.enterpriseId ?? material.data.value?.alike[0]?.id,
   }
 }
 </script>
 
 <template>
   <WorkflowPage :path="`/api/sightings/${id}`" topic="sightings" :title="it => it.target" :state="it => words.SightingState[it.state]" :due="it => it.dueAt"
-    :subtitle="it => `${[it.personName, it.secondName].filter(Boolean).join('、')}现场发现`" :facts="facts" :given="given"
+    :subtitle="it => `${[it.personName, it.secondName].filter(Boolean).join('、')}现场发现`" :facts="listFacts" :given="prefillAction"
     :looks="{ approve: { primary: true }, approveOfficer: { primary: true }, refuse: { danger: true } }">
     <template #default="{ thing }">
       <LoadState :load="material">

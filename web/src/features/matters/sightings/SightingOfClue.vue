@@ -2,7 +2,7 @@
 import { get } from '@/api/client'
 import { useLoad } from '@/ui/useLoad'
 
-/** Leads from a clue to the sighting that it came from, if it came from one. */
+/** Links a clue to the sighting that it came from, if any. */
 const props = defineProps<{ clueId: string }>()
 const load = useLoad(() => get('/api/sightings', { clueId: props.clueId }))
 </script>

@@ -4,39 +4,39 @@ import type { Schemas } from '@/api/served'
 import { halfWidth, plainText } from '@/ui/format'
 import ArticleWords from './ArticleWords.vue'
 
-/** The articles of a law under their headings. A number or a heading leads to its place. */
+/** The articles of a law under their headings. Entering an article number or choosing a heading scrolls to it. */
 const { articles, at = '' } = defineProps<{ articles: readonly Schemas['StatuteArticle'][], /** Label of the article to open at. */ at?: string }>()
 const list = ref<HTMLElement>()
-const typed = ref('')
-const shown = ref(-1)
+const typedNumber = ref('')
+const shownIndex = ref(-1)
 const headings = computed(() => articles.flatMap(({ heading }, place) => (heading && heading !== articles[place - 1]?.heading ? [{ heading, place }] : [])))
-const absent = ref('')
+const notFoundText = ref('')
 
-function show(place: number) {
-  shown.value = place
+function scrollToArticle(place: number) {
+  shownIndex.value = place
   requestAnimationFrame(() => list.value?.querySelectorAll('article')[place]?.scrollIntoView({ block: 'center' }))
 }
-function find() {
-  const asked = halfWidth(typed.value).trim().replace(/^第|条$/g, '')
-  const place = articles.findIndex(({ number, label }) => String(number) === asked || label.slice(1).replace(/条$/, '') === asked)
-  absent.value = place < 0 && asked ? '这个文本里没有这一条' : ''
-  if (place >= 0) show(place)
+function findArticle() {
+  const wantedNumber = halfWidth(typedNumber.value).trim().replace(/^第|条$/g, '')
+  const place = articles.findIndex(({ number, label }) => String(number) === wantedNumber || label.slice(1).replace(/条$/, '') === wantedNumber)
+  notFoundText.value = place < 0 && wantedNumber ? '这个文本里没有这一条' : ''
+  if (place >= 0) scrollToArticle(place)
 }
-watch([list, () => at], () => { if (list.value && at) show(articles.findIndex(one => one.label === at)) })
+watch([list, () => at], () => { if (list.value && at) scrollToArticle(articles.findIndex(one => one.label === at)) })
 </script>
 
 <template>
   <div v-if="articles.length > 10" class="jump no-print">
-    <el-input v-model="typed" placeholder="条号，回车跳到该条" aria-label="跳到第几条" class="number" @keydown.enter="find" />
-    <el-select v-if="headings.length > 1" placeholder="目录" aria-label="目录" filterable class="contents" @change="show">
+    <el-input v-model="typedNumber" placeholder="条号，回车跳到该条" aria-label="跳到第几条" class="number" @keydown.enter="findArticle" />
+    <el-select v-if="headings.length > 1" placeholder="目录" aria-label="目录" filterable class="contents" @change="scrollToArticle">
       <el-option v-for="one in headings" :key="one.place" :value="one.place" :label="plainText(one.heading)" />
     </el-select>
-    <span class="hint" role="status">{{ absent }}</span>
+    <span class="hint" role="status">{{ notFoundText }}</span>
   </div>
   <div ref="list">
     <template v-for="(article, place) in articles" :key="place">
       <h3 v-if="article.heading && article.heading !== articles[place - 1]?.heading">{{ plainText(article.heading) }}</h3>
-      <article :class="{ shown: place === shown }"><b>{{ article.label }}</b><ArticleWords :paragraphs="article.paragraphs" /></article>
+      <article :class="{ shown: place === shownIndex }"><b>{{ article.label }}</b><ArticleWords :paragraphs="article.paragraphs" /></article>
     </template>
   </div>
 </template>

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { marked } from '@/ui/marked'
 import { plainText } from '@/ui/format'
 
-/** The paragraphs of one article, numbered as a citation counts them, with what was looked for marked. */
+/** The paragraphs of one article, numbered as in a citation, with the search words highlighted. */
 const { paragraphs, words = [] } = defineProps<{ paragraphs: readonly string[], words?: readonly string[] }>()
 const lines = computed(() => {
   let [count, inItems] = [0, false]

@@ -2,7 +2,7 @@
 import type { Schemas } from '@/api/served'
 import { plainText } from '@/ui/format'
 
-/** Where causes say something that the texts do not bear out. */
+/** Lists the points on which the catalogue of causes disagrees with the statute texts. */
 defineProps<{ differences: readonly Schemas['CatalogueCheckDifference'][] }>()
 </script>
 

@@ -8,15 +8,15 @@ import ArticleList from './ArticleList.vue'
 import ArticleWords from './ArticleWords.vue'
 import CauseDifferences from './CauseDifferences.vue'
 
-/** What the second person reads before he confirms a text. */
+/** The preview that the second person reads before confirming a statute text. */
 const { text } = defineProps<{ text: Schemas['ShowStatuteTextsRow'] }>()
 const load = useLoad(() => get(`/api/statute-texts/${text.id}/articles`))
 
-/** The stretches of one wording that the other does not have. */
-function changed(lines: readonly string[], other: readonly string[]) {
-  const [there, length] = [other.join(''), 3]
+/** Finds the fragments of one wording that the other wording does not contain. */
+function findDifferences(lines: readonly string[], other: readonly string[]) {
+  const [otherText, length] = [other.join(''), 3]
   const pieces = lines.flatMap(line => Array.from({ length: line.length - length + 1 }, (_, at) => line.slice(at, at + length)))
-  return other.length ? [...new Set(pieces.filter(piece => !there.includes(piece)))] : []
+  return other.length ? [...new Set(pieces.filter(piece => !otherText.includes(piece)))] : []
 }
 </script>
 
@@ -41,8 +41,8 @@ function changed(lines: readonly string[], other: readonly string[]) {
         <details v-for="one in data.changes" :key="one.label" :open="data.changes.length <= 5">
           <summary>{{ one.label }}{{ one.now.length ? '' : '（这个文本里没有）' }}</summary>
           <div class="both">
-            <div><span class="hint">现用</span><ArticleWords :paragraphs="one.was" :words="changed(one.was, one.now)" /></div>
-            <div v-if="one.now.length"><span class="hint">这个文本</span><ArticleWords :paragraphs="one.now" :words="changed(one.now, one.was)" /></div>
+            <div><span class="hint">现用</span><ArticleWords :paragraphs="one.was" :words="findDifferences(one.was, one.now)" /></div>
+            <div v-if="one.now.length"><span class="hint">这个文本</span><ArticleWords :paragraphs="one.now" :words="findDifferences(one.now, one.was)" /></div>
           </div>
         </details>
       </template>

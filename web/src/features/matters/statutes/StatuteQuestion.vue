@@ -10,43 +10,43 @@ import { paperDate, plainText } from '@/ui/format'
 import ArticleWords from './ArticleWords.vue'
 import { readPath } from './versions'
 
-/** A question of law to the assistant: its checked answer, and beside it the articles in the program's own text. */
-const [question, day, taken] = [ref(''), ref<string>(), ref('')]
-const asking = useAssistant()
-const answered = shallowRef<Schemas['AskOfLawAnswered']>()
+/** Asks the assistant a question of law. Shows the checked answer beside the articles from the program's own statute texts. */
+const [question, day, adoptedText] = [ref(''), ref<string>(), ref('')]
+const assistant = useAssistant()
+const reply = shallowRef<Schemas['AskOfLawAnswered']>()
 
-async function ask() {
-  answered.value = undefined
-  taken.value = ''
-  answered.value = await asking.ask('/api/statutes/ask', { question: question.value, day: day.value || null })
+async function askQuestion() {
+  reply.value = undefined
+  adoptedText.value = ''
+  reply.value = await assistant.ask('/api/statutes/ask', { question: question.value, day: day.value || null })
 }
-const take = (request: Schemas['TakeDraftRequest']) => call('POST', '/api/statutes/take-draft', request)
-function copy(text: string) {
-  taken.value = text
+const adoptDraft = (request: Schemas['TakeDraftRequest']) => call('POST', '/api/statutes/take-draft', request)
+function copyAnswer(text: string) {
+  adoptedText.value = text
   void copyText(text, '已复制')
 }
 </script>
 
 <template>
   <section class="card question" aria-label="问助手">
-    <form @submit.prevent="ask">
+    <form @submit.prevent="askQuestion">
       <h2>问助手</h2>
       <el-input v-model="question" class="words" maxlength="200" aria-label="法规问题" placeholder="例如：企业到期不交罚款怎么办？" />
       <el-date-picker v-model="day" type="date" value-format="YYYY-MM-DD" aria-label="行为日期" placeholder="行为日期，不填按今天" />
-      <el-button type="primary" native-type="submit" :disabled="!question.trim() || asking.busy.value">提问</el-button>
+      <el-button type="primary" native-type="submit" :disabled="!question.trim() || assistant.busy.value">提问</el-button>
     </form>
-    <p v-if="!answered" class="hint">只依据已导入的条文回答。问题会发给模型，请不要写举报人和保密案件的情况。</p>
-    <AssistantProgress :asking="asking" />
-    <div v-if="answered" class="pair">
+    <p v-if="!reply" class="hint">只依据已导入的条文回答。问题会发给模型，请不要写举报人和保密案件的情况。</p>
+    <AssistantProgress :asking="assistant" />
+    <div v-if="reply" class="pair">
       <div>
         <h3>回答</h3>
-        <CheckedDraft :draft="answered.draft" :verbs="['采用并复制']" :take="take" @taken="copy" />
-        <p v-if="taken" class="taken">{{ taken }}</p>
+        <CheckedDraft :draft="reply.draft" :verbs="['采用并复制']" :take="adoptDraft" @taken="copyAnswer" />
+        <p v-if="adoptedText" class="taken">{{ adoptedText }}</p>
       </div>
       <section class="articles" aria-label="条文原文" tabindex="0">
-        <h3>条文原文（{{ paperDate(answered.day) }}有效，{{ answered.articles.length }} 条）</h3>
+        <h3>条文原文（{{ paperDate(reply.day) }}有效，{{ reply.articles.length }} 条）</h3>
         <p class="hint">由系统检索，不经模型改写。可能有遗漏，也可能有无关的。</p>
-        <article v-for="(hit, at) in answered.articles" :key="at">
+        <article v-for="(hit, at) in reply.articles" :key="at">
           <RouterLink :to="readPath(hit.law, hit.inForceFrom, hit.article.label)"><b>{{ plainText(hit.law) }} {{ hit.article.label }}</b></RouterLink>
           <ArticleWords :paragraphs="hit.article.paragraphs" />
         </article>

@@ -9,12 +9,12 @@ import { plainText } from '@/ui/format'
 import ArticleWords from './ArticleWords.vue'
 import { daysText, readPath } from './versions'
 
-/** The articles that some words or a citation find, the best first. */
+/** The articles that match the search words or a citation, best match first. */
 const { query } = defineProps<{ query: string }>()
-const atOnce = 10
-const most = ref(atOnce)
+const pageSize = 10
+const shownCount = ref(pageSize)
 const load = useLoad(() => get('/api/statutes/search', { q: query }))
-const delayedSearch = useTimeoutFn(() => { most.value = atOnce; void load.reload() }, 300, { immediate: false })
+const delayedSearch = useTimeoutFn(() => { shownCount.value = pageSize; void load.reload() }, 300, { immediate: false })
 watch(() => query, () => delayedSearch.start())
 </script>
 
@@ -28,7 +28,7 @@ watch(() => query, () => delayedSearch.start())
           <template v-else-if="data.partly">没有全部相符的，下面是部分相符的。</template>
           <template v-else>找到 {{ data.total }} 条{{ data.total > data.hits.length ? `，列出最相符的 ${data.hits.length} 条` : '' }}，现行的在前。</template>
         </p>
-        <article v-for="(hit, at) in data.hits.slice(0, most)" :key="at">
+        <article v-for="(hit, at) in data.hits.slice(0, shownCount)" :key="at">
           <h3>
             <RouterLink :to="readPath(hit.law, hit.inForceFrom, hit.article.label)">{{ plainText(hit.law) }} {{ hit.article.label }}</RouterLink>
             <StateTag v-if="!hit.holds" :word="`非现行：${daysText(hit)}`" tone="paused" />
@@ -36,7 +36,7 @@ watch(() => query, () => delayedSearch.start())
           <p v-if="hit.causes.length" class="hint">案由：{{ plainText(hit.causes.slice(0, 4).join('；')) }}{{ hit.causes.length > 4 ? '等' : '' }}</p>
           <ArticleWords :paragraphs="hit.article.paragraphs" :words="data.words" />
         </article>
-        <el-button v-if="data.hits.length > most" @click="most += atOnce">再看更多</el-button>
+        <el-button v-if="data.hits.length > shownCount" @click="shownCount += pageSize">再看更多</el-button>
       </section>
     </template>
   </LoadState>

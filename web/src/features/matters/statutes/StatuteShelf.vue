@@ -16,11 +16,11 @@ import StatuteSearch from './StatuteSearch.vue'
 import StatuteUpload from './StatuteUpload.vue'
 import { daysText, readPath } from './versions'
 
-/** 法规全文: search and read what is at hand, see what is missing or disagrees with the catalogue, and load more. `?q=` opens it asked. */
+/** 法规全文: search and read the stored statutes, see which are missing or disagree with the catalogue, and import more. `?q=` opens the page with that search. */
 const [session, { route }] = [useSession(), usePage()]
 const assistantOn = useAssistantOn()
 const query = ref('')
-watch(() => route.query.q, asked => { if (asked) query.value = String(asked) }, { immediate: true })
+watch(() => route.query.q, urlQuery => { if (urlQuery) query.value = String(urlQuery) }, { immediate: true })
 const load = useLoad(() => get('/api/statutes'))
 useLive('statute-texts', () => void load.reload())
 </script>

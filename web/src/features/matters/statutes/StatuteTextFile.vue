@@ -5,7 +5,7 @@ import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { paperDate } from '@/ui/format'
 import StatutePreview from './StatutePreview.vue'
 
-/** A text that was brought in: what it is, what is wrong with it, what it changes, and its articles as they were split. */
+/** An imported statute text: its details, its faults, its changes from the current version, and its articles as they were split. */
 const id = usePage().param('id')
 </script>
 

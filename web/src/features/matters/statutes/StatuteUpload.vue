@@ -9,24 +9,24 @@ import StateTag from '@/ui/StateTag.vue'
 import { reportUploads } from '@/ui/uploads'
 import { plainText, sizeText } from '@/ui/format'
 
-type Brought = Schemas['ImportStatuteImportResult']
+type ImportResult = Schemas['ImportStatuteImportResult']
 
-/** Each chosen file becomes a draft, or says why not. Pasted articles become one too, and its page opens. */
+/** Imports each chosen file as a draft, or shows why it failed. Pasted articles also become a draft, whose page then opens. */
 const { largest } = defineProps<{ /** Bytes of one file. */ largest: number }>()
 const router = useRouter()
 const input = ref<HTMLInputElement>()
-const pasting = ref(false)
-const sent = ref<{ name: string, brought?: Brought, fault?: string }[]>([])
-const going = computed(() => sent.value.filter(one => !one.brought && !one.fault).length)
-reportUploads(computed(() => ({ going: going.value, failed: 0 })))
+const isPasteOpen = ref(false)
+const uploads = ref<{ name: string, brought?: ImportResult, fault?: string }[]>([])
+const pendingCount = computed(() => uploads.value.filter(one => !one.brought && !one.fault).length)
+reportUploads(computed(() => ({ going: pendingCount.value, failed: 0 })))
 
-async function send(list?: FileList | null) {
-  const [files, first] = [Array.from(list ?? []), sent.value.length]
-  // A file that was mended can be chosen again under its old name.
+async function importFiles(list?: FileList | null) {
+  const [files, firstIndex] = [Array.from(list ?? []), uploads.value.length]
+  // Clears the input, so that a corrected file can be chosen again under the same name.
   if (input.value) input.value.value = ''
-  sent.value.push(...files.map(({ name, size }) => ({ name, fault: size > largest ? `超过 ${sizeText(largest)}。请删去图片和附件后再导入。` : undefined })))
+  uploads.value.push(...files.map(({ name, size }) => ({ name, fault: size > largest ? `超过 ${sizeText(largest)}。请删去图片和附件后再导入。` : undefined })))
   for (const [at, file] of files.entries()) {
-    const line = sent.value[first + at]!
+    const line = uploads.value[firstIndex + at]!
     if (line.fault) continue
     const form = new FormData()
     form.append('file', file, file.name)
@@ -37,14 +37,15 @@ async function send(list?: FileList | null) {
 </script>
 
 <template>
-  <div class="drop" @dragover.prevent @drop.prevent="send($event.dataTransfer?.files)">
-    <input ref="input" type="file" class="only-read" accept=".docx,.txt,.html,.htm" multiple tabindex="-1" aria-hidden="true" @change="send(input?.files)">
-    <el-button type="primary" :loading="going > 0" @click="input?.click()">导入法规文件</el-button>
-    <el-button @click="pasting = true">粘贴条文</el-button>
+  <div class="drop" @dragover.prevent @drop.prevent="importFiles($event.dataTransfer?.files)">
+    <input ref="input" type="file" class="only-read" accept=".docx,.txt,.html,.htm" multiple tabindex="-1" aria-hidden="true"
+      @change="importFiles(input?.files)">
+    <el-button type="primary" :loading="pendingCount > 0" @click="input?.click()">导入法规文件</el-button>
+    <el-button @click="isPasteOpen = true">粘贴条文</el-button>
     <span class="hint">从国家法律法规数据库下载的 Word 文档，或者网页、文本文件。可以一次选择或者拖入多个，每个不超过 {{ sizeText(largest) }}。</span>
   </div>
   <ul aria-live="polite">
-    <li v-for="({ name, brought, fault }, at) in sent" :key="at">
+    <li v-for="({ name, brought, fault }, at) in uploads" :key="at">
       <template v-if="brought">
         <StateTag :word="brought.faults.length ? '待补全' : '待第二人核对'" :tone="brought.faults.length ? 'bad' : 'near'" />
         <RouterLink :to="`/statute-texts/${brought.id}`">{{ plainText(brought.title) }}</RouterLink>
@@ -55,8 +56,8 @@ async function send(list?: FileList | null) {
       </template>
     </li>
   </ul>
-  <RequestForm v-model:open="pasting" path="/api/statute-texts" title="粘贴条文" verb="保存并预览" next="另一人核对后才能引用"
-    @done="answer => router.push(`/statute-texts/${(answer as Brought).id}`)" />
+  <RequestForm v-model:open="isPasteOpen" path="/api/statute-texts" title="粘贴条文" verb="保存并预览" next="另一人核对后才能引用"
+    @done="answer => router.push(`/statute-texts/${(answer as ImportResult).id}`)" />
 </template>
 
 <style scoped>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 
-/** A share in percent with its band, on a scale from none to all. `bar` is what it is held against, `to` opens its rows. */
+/** A percentage with its interval, on a scale from 0 to 100. `bar` is the value to compare it with, and `to` links to the underlying rows. */
 defineProps<{ chance: Schemas['FindChance'], bar?: number, to?: string, tone?: string }>()
 </script>
 

@@ -6,7 +6,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 
-/** The clues that a finding stands behind with what came of them, and the way to make one of it. */
+/** The clues based on a finding, with their outcomes, and a button that turns the finding into a clue. */
 const props = defineProps<{ id: string }>()
 const { data, reload } = useLoad(() => get(`/api/model-clues/of-hit/${props.id}`))
 useLive(['clues', 'findings'], () => void reload())

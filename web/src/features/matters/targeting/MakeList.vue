@@ -6,7 +6,7 @@ import { useDivisions } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
 
-/** Makes a list to inspect of the area that is chosen above the page. */
+/** Creates an inspection list for the area selected at the top of the page. */
 const [router, session, divisions] = [useRouter(), useSession(), useDivisions()]
 const open = ref(false)
 </script>

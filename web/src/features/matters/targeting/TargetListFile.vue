@@ -14,8 +14,8 @@ import ChanceBand from './ChanceBand.vue'
 import ReasonList from './ReasonList.vue'
 
 const id = String(useRoute().params.id)
-const picked = useLoad(() => get(`/api/target-lists/${id}/picks`))
-useLive(['target-lists', 'tasks'], () => void picked.reload())
+const picksLoad = useLoad(() => get(`/api/target-lists/${id}/picks`))
+useLive(['target-lists', 'tasks'], () => void picksLoad.reload())
 </script>
 
 <template>
@@ -23,7 +23,7 @@ useLive(['target-lists', 'tasks'], () => void picked.reload())
     :looks="{ start: { primary: true, confirm: '为名单上的每家企业发起一项检查任务，之后在任务中派发人员。' } }"
     :facts="list => [['企业', `${list.size} 家：按排序 ${list.size - list.byLot} 家，随机 ${list.byLot} 家`], ['生成', `${list.madeByName} ${minuteText(list.madeAt)}`]]">
     <template #default="{ thing }">
-      <LoadState :load="picked">
+      <LoadState :load="picksLoad">
         <template #default="{ data }">
           <p v-if="data.withheld" class="hint">有 {{ data.withheld }} 家尚未检查，到达现场以前只对承办人和负责人显示。</p>
           <el-table v-if="data.picks.length" :data="data.picks" size="small" class="picks">

@@ -9,52 +9,53 @@ import { plainText, today } from '@/ui/format'
 import { sortDevices } from './devices'
 import type { TaskFileView } from './task'
 
-/** Two officers whose certificates hold on the day, and who can work the devices that are needed; nobody else is offered. */
+/** Chooses two officers whose certificates are valid on the visit day and who can operate the required devices. Nobody else is offered. */
 const props = defineProps<{ task: TaskFileView, /** The officers are replaced, the order to them stays. */ again?: boolean }>()
 const model = defineModel<{ lead: string, second: string, visitOn: string, instruction: string, partners: string, samplers: string, devices: string[] }>({
   required: true,
 })
 const offers = ref<Schemas['OfferOfficersOffers']>()
-const parts = ['lead', 'second'] as const
-const free = (person: string) => !!offers.value?.officers.some(one => one.personId === person)
-let turn = 0
+const roles = ['lead', 'second'] as const
+const isAvailable = (person: string) => !!offers.value?.officers.some(one => one.personId === person)
+let latestRequest = 0
 
-const otherOf = (part: typeof parts[number]) => (part === 'lead' ? 'second' : 'lead')
-const asProposed = computed(() => !props.again && parts.every((part, at) => model.value[part] === offers.value?.proposed[at]))
-/** Until a person chooses somebody, the pair follows the day and the devices. */
-let byHand = props.again || parts.some(part => model.value[part])
+const otherOf = (part: typeof roles[number]) => (part === 'lead' ? 'second' : 'lead')
+const isProposedPair = computed(() => !props.again && roles.every((part, at) => model.value[part] === offers.value?.proposed[at]))
+/** Until the user chooses an officer, the pair is proposed anew whenever the day or the devices change. */
+let chosenByHand = props.again || roles.some(part => model.value[part])
 
-/** Choosing the one who has the other part makes the two change places. */
-function choose(part: typeof parts[number], person: string) {
-  byHand = true
+/** Choosing the officer who holds the other role swaps the two officers. */
+function chooseOfficer(part: typeof roles[number], person: string) {
+  chosenByHand = true
   if (person && model.value[otherOf(part)] === person) model.value[otherOf(part)] = model.value[part]
   model.value[part] = person
 }
 
-/** Whether he cannot go with the other who is chosen, because a device would be left without anybody to work it. */
-function clashes(one: Schemas['OfferOfficersOffer'], part: typeof parts[number]) {
+/** Whether this officer cannot be paired with the other chosen officer, because neither could operate one of the devices. */
+function clashes(one: Schemas['OfferOfficersOffer'], part: typeof roles[number]) {
   const other = offers.value?.officers.find(each => each.personId === model.value[otherOf(part)])
   return !!other && other !== one && model.value.devices.some(code => !one.devices.includes(code) && !other.devices.includes(code))
 }
-const leftOut = computed(() => {
+const excludedText = computed(() => {
   const names = new Map<string, string[]>()
   for (const { name, reason } of offers.value?.excluded ?? []) names.set(reason, [...names.get(reason) ?? [], name])
   return [...names].map(([reason, some]) => `${some.join('、')}（${reason}）`).join('；')
 })
 
 watch([() => model.value.visitOn, () => model.value.devices.join() || 'none'], async ([on, devices]) => {
-  // Nobody is sent to a day that is over.
+  // No officers are offered for a past day.
   if (on < today()) return
-  const mine = ++turn
+  const thisRequest = ++latestRequest
   try {
-    const now = await get(`/api/tasks/${props.task.id}/officers`, { on, devices })
-    if (mine !== turn) return
-    offers.value = now
-    if (!byHand) [model.value.lead, model.value.second] = [now.proposed[0] ?? '', now.proposed[1] ?? '']
-    // Whoever does not qualify on the new day is taken out, never kept silently.
-    for (const part of parts) if (!free(model.value[part])) model.value[part] = ''
-    // Those that a draw chose go, unless somebody else is picked.
-    for (const part of parts) model.value[part] ||= now.drawn.find(person => free(person) && !parts.some(each => model.value[each] === person)) ?? ''
+    const response = await get(`/api/tasks/${props.task.id}/officers`, { on, devices })
+    if (thisRequest !== latestRequest) return
+    offers.value = response
+    if (!chosenByHand) [model.value.lead, model.value.second] = [response.proposed[0] ?? '', response.proposed[1] ?? '']
+    // An officer who does not qualify on the new day is removed, never silently retained.
+    for (const part of roles) if (!isAvailable(model.value[part])) model.value[part] = ''
+    // The officers chosen by a draw fill the empty roles, unless the user picks somebody else.
+    for (const part of roles) model.value[part] ||= response.drawn.find(person => isAvailable(person) && !roles.some(each => model.value[each] === person))
+      ?? ''
   }
   catch (thrown) { showProblem(thrown) }
 }, { immediate: true })
@@ -78,7 +79,7 @@ watch([() => model.value.visitOn, () => model.value.devices.join() || 'none'], a
   </div>
   <FormField v-for="part in ([['lead', '主办人'], ['second', '协办人']] as const)" :key="part[0]" v-slot="{ id }" :field="part[0]" :label="part[1]" required>
     <el-select :id="id" :model-value="model[part[0]]" filterable clearable value-on-clear="" placeholder="请选择"
-      :no-data-text="offers ? '当日没有可派的持证人员' : '正在查询'" @update:model-value="(person: string) => choose(part[0], person)">
+      :no-data-text="offers ? '当日没有可派的持证人员' : '正在查询'" @update:model-value="(person: string) => chooseOfficer(part[0], person)">
       <el-option v-for="one in offers?.officers ?? []" :key="one.personId" :value="one.personId" :label="`${one.name} · ${one.unit}`"
         :disabled="clashes(one, part[0])">
         <span>{{ plainText(one.name) }} · {{ one.unit }}</span>
@@ -86,13 +87,13 @@ watch([() => model.value.visitOn, () => model.value.devices.join() || 'none'], a
       </el-option>
     </el-select>
   </FormField>
-  <p v-if="asProposed" class="hint">已推荐两名持证人员：属地的、当日任务少的优先。可以改选。</p>
+  <p v-if="isProposedPair" class="hint">已推荐两名持证人员：属地的、当日任务少的优先。可以改选。</p>
   <p v-if="offers?.visits" class="hint">这家企业当年已安排检查 {{ offers.visits.made }} 次，上限 {{ offers.visits.cap }} 次。</p>
   <p v-if="offers && task.drawn.length" class="hint">
-    双随机抽中：{{ plainText(task.drawn.map(one => `${one.name}${free(one.personId) ? '' : '（当日不能派）'}`).join('、')) }}。改派他人的，请在{{
+    双随机抽中：{{ plainText(task.drawn.map(one => `${one.name}${isAvailable(one.personId) ? '' : '（当日不能派）'}`).join('、')) }}。改派他人的，请在{{
       again ? '理由' : '交代事项' }}中写明原因。
   </p>
-  <p v-if="leftOut" class="hint">未列出：{{ plainText(leftOut) }}</p>
+  <p v-if="excludedText" class="hint">未列出：{{ plainText(excludedText) }}</p>
   <template v-if="!again">
     <FormField v-slot="{ id }" field="instruction" label="交代事项"><el-input :id="id" v-model="model.instruction" type="textarea" :rows="2" /></FormField>
     <FormField v-slot="{ id }" field="partners" label="协同单位" hint="联合检查、跨区域检查时填写，写进检查审批表。">

@@ -8,33 +8,33 @@ import FormField from '@/ui/FormField.vue'
 import { maxLengthOf } from '@/ui/limits'
 import { useLoad } from '@/ui/useLoad'
 
-/** 派发检查 of a source: what to look at, then the officers on the page of the task. */
+/** 派发检查 for a source: the user chooses what to inspect here, then the officers on the task's page. */
 const props = defineProps<{
-  /** Without it the form asks for one. */
+  /** The source to inspect. If it is omitted, the form asks for a source. */
   source?: { id: string, name: string, lists: readonly { exemptsFromVisit: boolean }[] }
-  /** What the source discharges, where that is a single element. */
+  /** The environmental element of the source's discharges, if there is only one. */
   element?: string
-  /** Code of the matter that is chosen at first. */
+  /** Code of the preselected matter. */
   matter?: string
 }>()
 const open = defineModel<boolean>('open', { required: true })
 const router = useRouter()
-const law = useLoad(() => get('/api/clues/sources'))
-const firm = ref<string | null>(null)
-const picked = useLoad(async () => (firm.value ? get(`/api/sources/${firm.value}`) : undefined), false)
-const enterpriseId = computed(() => props.source?.id ?? firm.value ?? '')
+const clueOptions = useLoad(() => get('/api/clues/sources'))
+const firmId = ref<string | null>(null)
+const pickedSource = useLoad(async () => (firmId.value ? get(`/api/sources/${firmId.value}`) : undefined), false)
+const enterpriseId = computed(() => props.source?.id ?? firmId.value ?? '')
 const catalogue = useLoad(() => get('/api/tasks/matters', { enterpriseId: enterpriseId.value }), false)
-const exempt = computed(() => (props.source ?? picked.data.value)?.lists.some(list => list.exemptsFromVisit) ?? false)
+const isExempt = computed(() => (props.source ?? pickedSource.data.value)?.lists.some(list => list.exemptsFromVisit) ?? false)
 const model = ref({ element: '', matter: '', matters: [] as string[], offSite: false })
 watch(open, now => {
   if (!now) return
-  model.value = { element: props.element ?? '', matter: '', matters: props.matter ? [props.matter] : [], offSite: exempt.value }
-  firm.value = null
+  model.value = { element: props.element ?? '', matter: '', matters: props.matter ? [props.matter] : [], offSite: isExempt.value }
+  firmId.value = null
   void catalogue.reload()
 })
-watch(firm, () => Promise.all([picked.reload(), catalogue.reload()]))
-watch(exempt, now => { model.value.offSite = now })
-/** Those that concern this source come first. */
+watch(firmId, () => Promise.all([pickedSource.reload(), catalogue.reload()]))
+watch(isExempt, now => { model.value.offSite = now })
+/** The matters that concern this source come first. */
 const matters = computed(() => [...catalogue.data.value ?? []].sort((one, other) => Number(other.concerns) - Number(one.concerns)))
 watch(() => model.value.matters, ([first]) => { model.value.element ||= matters.value.find(one => one.code === first)?.element ?? '' })
 
@@ -47,9 +47,9 @@ async function save() {
 <template>
   <ActionDialog v-model="model" v-model:open="open" :title="source ? `派发检查：${source.name}` : '新建任务'" verb="发起任务"
     :next="model.offSite ? '执法人员看数据和材料，不占用检查次数。' : '任务列入待派发，接着选择检查日期和两名执法人员。'" :save="save">
-    <FormField v-if="!source" v-slot="{ id }" field="enterpriseId" label="检查对象" required><FirmPicker :id="id" v-model="firm" /></FormField>
-    <FormField field="offSite" label="检查方式" required :hint="exempt ? '这家企业在正面清单内，没有线索的不到现场。' : undefined">
-      <el-radio-group v-model="model.offSite" aria-label="检查方式" :disabled="exempt">
+    <FormField v-if="!source" v-slot="{ id }" field="enterpriseId" label="检查对象" required><FirmPicker :id="id" v-model="firmId" /></FormField>
+    <FormField field="offSite" label="检查方式" required :hint="isExempt ? '这家企业在正面清单内，没有线索的不到现场。' : undefined">
+      <el-radio-group v-model="model.offSite" aria-label="检查方式" :disabled="isExempt">
         <el-radio-button :value="false">现场</el-radio-button><el-radio-button :value="true">非现场</el-radio-button>
       </el-radio-group>
     </FormField>
@@ -60,7 +60,7 @@ async function save() {
     </FormField>
     <FormField field="element" label="环境要素" required>
       <el-radio-group v-model="model.element" aria-label="环境要素">
-        <el-radio v-for="one in law.data.value?.elements ?? []" :key="one.code" :value="one.code">{{ one.name }}</el-radio>
+        <el-radio v-for="one in clueOptions.data.value?.elements ?? []" :key="one.code" :value="one.code">{{ one.name }}</el-radio>
       </el-radio-group>
     </FormField>
     <FormField v-slot="{ id }" field="matter" label="检查事项" :required="!model.matters.length">

@@ -7,13 +7,14 @@ import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { dayText, plainText } from '@/ui/format'
 
-/** What the enterprise sees that scans the code at its door: who comes, why, and that it was approved; afterwards it says how the visit was. */
+/** The page that an enterprise sees on scanning the door code: who is visiting, why, and that the visit was approved. Afterwards the enterprise can rate the
+ * visit. */
 const code = String(useRoute().params.code)
 const load = useLoad(() => get(`/api/public/visits/${code}`))
 const ratings = Object.entries(words.VisitRating) as [keyof typeof words.VisitRating, { word: string }][]
 const remark = ref('')
 const fault = ref('')
-async function rate(rating: keyof typeof words.VisitRating) {
+async function rateVisit(rating: keyof typeof words.VisitRating) {
   try {
     await call('POST', `/api/public/visits/${code}/rate`, { rating, remark: remark.value || null })
     fault.value = ''
@@ -42,7 +43,7 @@ async function rate(rating: keyof typeof words.VisitRating) {
           <p v-if="data.rating">您的评价：{{ words.VisitRating[data.rating].word }}</p>
           <template v-else>
             <textarea v-model="remark" rows="2" maxlength="500" aria-label="说明" placeholder="可以写明情况，也可以不写" />
-            <p class="ways"><button v-for="[key, { word }] in ratings" :key="key" type="button" @click="rate(key)">{{ word }}</button></p>
+            <p class="ways"><button v-for="[key, { word }] in ratings" :key="key" type="button" @click="rateVisit(key)">{{ word }}</button></p>
           </template>
           <p v-if="fault" role="alert" class="fault">{{ fault }}</p>
         </section>

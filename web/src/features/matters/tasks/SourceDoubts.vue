@@ -4,7 +4,7 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
-/** What does not add up in the data of a source, for whoever plans or makes a visit. */
+/** Inconsistencies in a source's data, for the officers who plan or make a visit. */
 const props = defineProps<{ enterpriseId: string }>()
 const { data, reload } = useLoad(() => get(`/api/source-doubts/${props.enterpriseId}`))
 useLive(['permits', 'cross-hits'], () => void reload())

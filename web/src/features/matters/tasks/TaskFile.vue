@@ -30,7 +30,7 @@ import { priorities, taskStates, whereAmI } from './task'
 const MatterAdvice = defineAsyncComponent(() => import('@/features/staff/experts/MatterAdvice.vue'))
 const OutingPanel = defineAsyncComponent(() => import('@/features/matters/tracks/OutingPanel.vue'))
 const readsCases = useSession().may('readCases')
-const official = useSession().may('readClues')
+const isOfficial = useSession().may('readClues')
 
 const router = useRouter()
 const columns = matchMedia('(max-width: 700px)').matches ? 1 : 2
@@ -39,7 +39,7 @@ const id = page.param('id')
 const load = useLoad(() => get(`/api/tasks/${id}`))
 useLiveFor(load, 'tasks', () => void load.reload())
 
-const acting = ref('')
+const currentAct = ref('')
 const acts = computed(() => actionButtons(load.data.value?.next, {
   triage: { primary: true },
   dispatch: { primary: true },
@@ -52,25 +52,25 @@ const acts = computed(() => actionButtons(load.data.value?.next, {
   remote: { confirm: '不到现场，改为看监测数据、信用和企业提交的材料？' },
   dismiss: { danger: true },
 }))
-// Whoever has just planned a check, or was told of a recusal, goes on to name the officers.
+// A user who has just planned a check, or was notified of a recusal, goes straight to the dialog for choosing the officers.
 watch(load.data, task => {
-  const wanted = ['dispatch', 'reassign'].find(name => name === page.route.query.act)
-  if (wanted && task?.next.some(one => one.act === wanted && !one.blocked)) {
-    acting.value = wanted
+  const wantedAct = ['dispatch', 'reassign'].find(name => name === page.route.query.act)
+  if (wantedAct && task?.next.some(one => one.act === wantedAct && !one.blocked)) {
+    currentAct.value = wantedAct
     void router.replace({ path: page.route.path })
   }
 }, { flush: 'post' })
 /** Actions whose form the server describes. */
-const described: Record<string, { word: string, next: string }> = {
+const serverForms: Record<string, { word: string, next: string }> = {
   merge: { word: '并入其他任务', next: '那个任务随这次检查一起办，不再另外派人。' }, outreach: { word: '登记普法', next: '计入普法人次。' },
   noteVisit: { word: '登记检查码、联合检查', next: '计入联合检查率，录入外部系统时带上。' },
   note: { word: '登记协同情况', next: '记在任务上，不改变笔录。' },
 }
-const asking = computed({ get: () => acting.value in described, set: on => { if (!on) acting.value = '' } })
-const asked = computed(() => described[acting.value])
+const isFormOpen = computed({ get: () => currentAct.value in serverForms, set: on => { if (!on) currentAct.value = '' } })
+const currentForm = computed(() => serverForms[currentAct.value])
 const openRecord = computed(() => load.data.value?.inspections.find(one => one.state === 'draft'))
 
-async function press(key: string) {
+async function runAction(key: string) {
   const task = load.data.value!
   if (key === 'approveExtra') {
     await doing(() => call('POST', `/api/tasks/${id}/approve-extra`, { version: task.version }), '已批准，可以派发')
@@ -86,11 +86,11 @@ async function press(key: string) {
   }
   else if (key === 'arrive') {
     const place = await whereAmI()
-    const made = await doing(() => call('POST', `/api/tasks/${id}/arrive`, { version: task.version, ...place }), '已开始笔录')
-    if (made) await router.push(`/inspections/${made.id}`)
+    const createdRecord = await doing(() => call('POST', `/api/tasks/${id}/arrive`, { version: task.version, ...place }), '已开始笔录')
+    if (createdRecord) await router.push(`/inspections/${createdRecord.id}`)
     else await load.reload()
   }
-  else { acting.value = key }
+  else { currentAct.value = key }
 }
 </script>
 
@@ -99,12 +99,12 @@ async function press(key: string) {
     <template #default="{ data }">
       <DetailPage :title="data.title" :subtitle="`${data.number} · ${data.divisionName}`" :state="taskStates[data.state]" :due="data.stepDue ?? null"
         :since="data.stepSince" :done="!data.stepDue" :due-why="() => get(`/api/tasks/${id}/step-clock`)" :acts="acts" :time-line="historyOf(data.steps)"
-        @act="press"
+        @act="runAction"
         :sections="[
           { key: 'work', title: '任务' },
           ...data.clues.length ? [{ key: 'clues', title: '线索', count: data.clues.length }] : [],
           { key: 'crew', title: '执法人员', count: data.crew.length },
-          ...official && data.crew.length && !data.importedOn ? [{ key: 'outing', title: '现场动态' }] : [],
+          ...isOfficial && data.crew.length && !data.importedOn ? [{ key: 'outing', title: '现场动态' }] : [],
           { key: 'result', title: '处置反馈' },
           ...readsCases ? [{ key: 'advice', title: '专家意见' }] : [],
           ...data.looks && !data.importedOn ? [{ key: 'looks', title: '查阅记录', count: data.looks.length }] : []
@@ -116,7 +116,7 @@ async function press(key: string) {
           <OuterDay v-if="data.outerDueAt" :channel="data.outerChannel" :due="data.outerDueAt" :of="{ taskId: data.id }"
             :feedback-by="data.feedbackAt ? null : data.feedbackBy" />
           <ImportedNote v-if="data.importedOn" :id="id" :on="data.importedOn" @done="load.reload()" />
-          <SourceDoubts v-if="data.enterpriseId && !data.guest && official && !data.feedbackAt" :enterprise-id="data.enterpriseId" />
+          <SourceDoubts v-if="data.enterpriseId && !data.guest && isOfficial && !data.feedbackAt" :enterprise-id="data.enterpriseId" />
           <p v-if="data.unsigned" class="note">{{ plainText(data.unsigned) }}</p>
           <p v-if="data.returnReason && (data.state === 'returned' || data.state === 'rework')" class="note">
             {{ data.state === 'returned' ? '退回理由' : '返工要求' }}：{{ plainText(data.returnReason) }}
@@ -127,7 +127,7 @@ async function press(key: string) {
               <StateTag v-bind="priorities[data.priority]" /> <StateTag v-if="data.alert" word="战时" tone="bad" />
             </el-descriptions-item>
             <el-descriptions-item label="检查对象">
-              <RouterLink v-if="data.enterpriseId && !data.guest && official" :to="`/sources/${data.enterpriseId}`">{{ plainText(data.target) }}</RouterLink>
+              <RouterLink v-if="data.enterpriseId && !data.guest && isOfficial" :to="`/sources/${data.enterpriseId}`">{{ plainText(data.target) }}</RouterLink>
               <template v-else>{{ plainText(data.target) }}</template>
             </el-descriptions-item>
             <el-descriptions-item label="排放口">{{ data.outletName ?? '未指明' }}</el-descriptions-item>
@@ -229,13 +229,13 @@ async function press(key: string) {
           </ul>
         </template>
       </DetailPage>
-      <OutreachForm v-if="acting === 'outreach'" v-model:open="asking" :task="id" :version="data.version" @done="load.reload()" />
-      <RequestForm v-else-if="asked" v-model:open="asking" :path="pathOf(`/api/tasks/${id}`, acting)"
-        :title="asked.word" :verb="asked.word" :next="asked.next"
-        :given="acting === 'noteVisit' ? { officialCode: data.officialCode ?? '', jointWith: data.jointWith ?? '' }
-          : acting === 'merge' && data.sameSite.length === 1 ? { number: data.sameSite[0]!.number } : undefined" :along="{ version: data.version }"
+      <OutreachForm v-if="currentAct === 'outreach'" v-model:open="isFormOpen" :task="id" :version="data.version" @done="load.reload()" />
+      <RequestForm v-else-if="currentForm" v-model:open="isFormOpen" :path="pathOf(`/api/tasks/${id}`, currentAct)"
+        :title="currentForm.word" :verb="currentForm.word" :next="currentForm.next"
+        :given="currentAct === 'noteVisit' ? { officialCode: data.officialCode ?? '', jointWith: data.jointWith ?? '' }
+          : currentAct === 'merge' && data.sameSite.length === 1 ? { number: data.sameSite[0]!.number } : undefined" :along="{ version: data.version }"
         @done="load.reload()" />
-      <TaskActs v-model="acting" :task="data" @done="load.reload()" />
+      <TaskActs v-model="currentAct" :task="data" @done="load.reload()" />
     </template>
   </LoadState>
 </template>

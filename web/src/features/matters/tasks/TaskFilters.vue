@@ -7,7 +7,7 @@ import { useLoad } from '@/ui/useLoad'
 
 type Key = 'source' | 'drawId' | 'campaignId' | 'personId'
 
-/** Where tasks come from, down to one draw or campaign, and their officers. */
+/** Filters tasks by origin, down to a single draw or campaign, and by officer. */
 const props = defineProps<{ filter: Partial<Record<Key, string>> }>()
 const emit = defineEmits<{ set: [conditions: Partial<Record<Key, string>>] }>()
 

@@ -18,24 +18,26 @@ import TaskStages from './TaskStages.vue'
 import { priorities, taskStates } from './task'
 
 type Row = RowOf<'/api/tasks'>
-type Shown = ColumnKey<'/api/tasks'>[]
+type Columns = ColumnKey<'/api/tasks'>[]
 
 const [session, router, divisions] = [useSession(), useRouter(), useDivisions()]
 const counties = computed(() => (divisions.tree.length === 1 ? divisions.tree[0]!.children ?? [] : []).filter(one => one.code.length === 6))
 const list = ref<{ state: string }>()
-const planning = ref(false)
+const isPlanOpen = ref(false)
 const states = [...['toDispatch', 'toVisit', 'visiting', 'toReview', 'ended'].map(key => ({ key, word: '', across: true })), ...tabsOf(taskStates)]
 
-const toSend: Shown = ['target', 'title', 'state', 'stepDue', 'county', 'source', 'number']
-const reviewed: Shown = ['target', 'found', 'county', 'crew', 'visitOn', 'stepSince', 'materials', 'number']
-const ended: Shown = ['target', 'found', 'county', 'crew', 'visitOn', 'state', 'source', 'number']
-const byState: Record<string, Shown> = {
-  toDispatch: toSend, initiated: toSend, triaged: toSend, returned: toSend, toReview: reviewed, feedback: reviewed, verified: reviewed, ended, closed: ended,
+const dispatchCols: Columns = ['target', 'title', 'state', 'stepDue', 'county', 'source', 'number']
+const reviewCols: Columns = ['target', 'found', 'county', 'crew', 'visitOn', 'stepSince', 'materials', 'number']
+const ended: Columns = ['target', 'found', 'county', 'crew', 'visitOn', 'state', 'source', 'number']
+const columnsByState: Record<string, Columns> = {
+  toDispatch: dispatchCols, initiated: dispatchCols, triaged: dispatchCols, returned: dispatchCols, toReview: reviewCols, feedback: reviewCols,
+    verified: reviewCols, ended, closed: ended,
 }
-const shows = computed<Shown>(() => byState[list.value?.state ?? ''] ?? ['target', 'title', 'state', 'stepDue', 'crew', 'visitOn', 'county', 'number'])
+const shownColumns = computed<Columns>(() => columnsByState[list.value?.state ?? '']
+  ?? ['target', 'title', 'state', 'stepDue', 'crew', 'visitOn', 'county', 'number'])
 
 const resultOf = (row: Row) => (row.found === null ? (row.state === 'closed' ? '未记载' : '未反馈') : row.found ? '发现问题' : '未发现问题')
-function waited(row: Row) {
+function describeWait(row: Row) {
   const days = Math.floor((Date.now() - toMillis(row.stepSince)) / DAY)
   return row.waitsFor === '无' ? null : days ? `${days} 天` : '不到 1 天'
 }
@@ -46,7 +48,7 @@ const looks = {
   county: { minWidth: 76 },
   materials: { minWidth: 150 },
   crew: { minWidth: 124 },
-  stepSince: { label: '已等', kind: 'text' as const, minWidth: 86, text: waited },
+  stepSince: { label: '已等', kind: 'text' as const, minWidth: 86, text: describeWait },
   number: { minWidth: 130, text: (row: Row) => row.number.replace(/^[^〔]+(?=〔)/, '') },
 }
 const forms = {
@@ -65,7 +67,8 @@ const pages = [
 
 <template>
   <ListPage ref="list" read-back dense name="tasks" path="/api/tasks" search-for="企业、事由、编号" :row-path="row => `/tasks/${row.id}`"
-    :row-title="row => row.number" :states="states" :shows="shows" :looks="looks" :many-forms="forms" :behind="['mine', 'late', 'out', 'notDue', 'ownLevel']"
+    :row-title="row => row.number" :states="states" :shows="shownColumns" :looks="looks" :many-forms="forms"
+    :behind="['mine', 'late', 'out', 'notDue', 'ownLevel']"
     :empty="{ title: '暂无任务', detail: '任务来自线索、举报、双随机抽查和专项行动，或者由负责派发的人新建，交两名持证执法人员办理。' }">
     <template #filters="{ filter }"><TaskFilters :filter="filter" @set="conditions => Object.assign(filter, conditions)" /></template>
     <template #more="{ filter }">
@@ -81,8 +84,8 @@ const pages = [
     </template>
     <template #actions>
       <template v-if="session.may('dispatchTasks')">
-        <el-button @click="planning = true">新建任务</el-button>
-        <PlanCheck v-model:open="planning" />
+        <el-button @click="isPlanOpen = true">新建任务</el-button>
+        <PlanCheck v-model:open="isPlanOpen" />
       </template>
       <el-dropdown v-if="pages.length" trigger="click" @command="(path: string) => router.push(path)">
         <el-button>更多<el-icon class="el-icon--right"><ArrowDown /></el-icon></el-button>

@@ -9,7 +9,7 @@ import { taskStates } from './task'
 
 type Stage = Schemas['TaskStagesStage']
 
-/** The five stages above the list of tasks, and the parts of the one that is shown. Each number opens its rows. */
+/** The five stages above the task list, and the breakdown of the selected stage. Each number opens the rows that it counts. */
 const props = defineProps<{ state: string, result?: string, asked: Query }>()
 const emit = defineEmits<{ show: [state: string, result: string] }>()
 
@@ -20,29 +20,29 @@ watch(() => JSON.stringify(conditions.value), () => { clearTimeout(timer); timer
 useLive('tasks', () => void load.reload())
 
 const stages = computed(() => load.data.value ?? [])
-const all = computed(() => stages.value.reduce((sum, stage) => sum + stage.count, 0))
-const shown = computed(() => stages.value.find(stage => stage.key === props.state || stage.parts.some(part => part.state === props.state)))
+const totalCount = computed(() => stages.value.reduce((sum, stage) => sum + stage.count, 0))
+const shownStage = computed(() => stages.value.find(stage => stage.key === props.state || stage.parts.some(part => part.state === props.state)))
 
 function noteOf({ key, count, late, found, since, lastVisit, parts }: Stage): { text: string, tone?: string } {
-  const back = parts.find(part => part.state === 'returned')?.count
+  const returnedCount = parts.find(part => part.state === 'returned')?.count
   const days = since ? Math.floor((Date.now() - toMillis(since)) / DAY) : 0
   if (count === 0) return { text: '没有' }
   if (key === 'ended') return { text: found ? `其中 ${found} 项发现问题` : '没有发现问题的' }
   if (late) return { text: `${late} 项已逾期${key === 'toReview' && days ? `，最久已等 ${days} 天` : ''}`, tone: 'bad' }
-  if (back) return { text: `${back} 项被退回`, tone: 'bad' }
+  if (returnedCount) return { text: `${returnedCount} 项被退回`, tone: 'bad' }
   if (key === 'toReview' && days) return { text: `最久已等 ${days} 天`, tone: 'near' }
   return { text: key === 'toVisit' && lastVisit ? `最晚排到 ${dayText(lastVisit)}` : '没有逾期的' }
 }
 
 const chips = computed(() => {
-  const stage = shown.value
+  const stage = shownStage.value
   if (!stage) return []
   const results = [{ result: 'clean', word: '未发现问题', count: stage.clean }, { result: 'found', word: '发现问题', count: stage.found }]
-  const judged = stage.key === 'toReview' || stage.key === 'ended'
+  const hasResults = stage.key === 'toReview' || stage.key === 'ended'
   return [
     { state: stage.key, result: '', word: '全部', count: stage.count },
-    ...(judged ? results.map(one => ({ state: stage.key, ...one })) : []),
-    ...stage.parts.filter(part => part.state === props.state || !judged || (part.count > 0 && part.count < stage.count))
+    ...(hasResults ? results.map(one => ({ state: stage.key, ...one })) : []),
+    ...stage.parts.filter(part => part.state === props.state || !hasResults || (part.count > 0 && part.count < stage.count))
       .map(({ state, count }) => ({ state, result: '', word: taskStates[state].word, count })),
   ]
 })
@@ -50,18 +50,18 @@ const chips = computed(() => {
 
 <template>
   <div class="stages" role="tablist" aria-label="按阶段">
-    <button type="button" role="tab" class="all" :aria-selected="!shown" @click="emit('show', '', '')">
-      <span>全部 <b>{{ load.data.value ? all : '' }}</b></span>
+    <button type="button" role="tab" class="all" :aria-selected="!shownStage" @click="emit('show', '', '')">
+      <span>全部 <b>{{ load.data.value ? totalCount : '' }}</b></span>
     </button>
-    <button v-for="stage in stages" :key="stage.key" type="button" role="tab" :aria-selected="stage === shown" @click="emit('show', stage.key, '')">
+    <button v-for="stage in stages" :key="stage.key" type="button" role="tab" :aria-selected="stage === shownStage" @click="emit('show', stage.key, '')">
       <span>{{ stage.word }} <b>{{ stage.count }}</b></span>
       <small :class="noteOf(stage).tone">{{ noteOf(stage).text }}</small>
     </button>
   </div>
-  <div v-if="shown" class="chips no-print">
+  <div v-if="shownStage" class="chips no-print">
     <button v-for="chip in chips" :key="chip.word" type="button" :aria-pressed="chip.state === state && chip.result === (result ?? '')"
       @click="emit('show', chip.state, chip.result)">{{ chip.word }} {{ chip.count }}</button>
-    <span v-if="shown.key === 'toReview'" class="hint">发现问题的须逐件核验</span>
+    <span v-if="shownStage.key === 'toReview'" class="hint">发现问题的须逐件核验</span>
   </div>
 </template>
 

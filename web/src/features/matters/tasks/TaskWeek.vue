@@ -19,43 +19,43 @@ import { priorities, taskStates, type TaskFileView } from './task'
 type Entry = Schemas['ReadWeekEntry']
 type Person = Schemas['ReadWeekPerson']
 
-/** Officers by day. A task is dragged onto an officer's day, or picked and then put there; the form of dispatch does the rest. */
+/** A week's calendar of officers by day. The user drags a task onto an officer's day, or selects the task and then the day; the dispatch form then opens. */
 const [route, router, session] = [useRoute(), useRouter(), useSession()]
-const on = computed(() => String(route.query.on ?? today()))
+const weekDate = computed(() => String(route.query.on ?? today()))
 const division = computed(() => (route.query.division ? String(route.query.division) : null))
-const show = (change: Record<string, string | undefined>) => void router.replace({ query: { ...route.query, ...change } })
-const load = useLoad(() => get('/api/tasks/week', { on: on.value, division: division.value ?? undefined }))
-watch([on, division], () => void load.reload())
+const updateQuery = (change: Record<string, string | undefined>) => void router.replace({ query: { ...route.query, ...change } })
+const load = useLoad(() => get('/api/tasks/week', { on: weekDate.value, division: division.value ?? undefined }))
+watch([weekDate, division], () => void load.reload())
 useLive('tasks', () => void load.reload())
-const most = computed(() => Math.max(1, ...load.data.value?.people.map(one => one.open) ?? []))
+const maxOpenTasks = computed(() => Math.max(1, ...load.data.value?.people.map(one => one.open) ?? []))
 
-const held = shallowRef<Entry>()
-const movable = (entry: Entry) => session.may('dispatchTasks') && ['triaged', 'returned', 'dispatched', 'accepted'].includes(entry.state)
-const takes = (person: Person, day: string) => Boolean(held.value) && day >= today() && !person.off.includes(day)
+const heldEntry = shallowRef<Entry>()
+const isMovable = (entry: Entry) => session.may('dispatchTasks') && ['triaged', 'returned', 'dispatched', 'accepted'].includes(entry.state)
+const canDrop = (person: Person, day: string) => Boolean(heldEntry.value) && day >= today() && !person.off.includes(day)
 const visitsOf = (person: Person, day: string) => load.data.value!.planned.filter(one => one.visitOn === day && one.crew.includes(person.personId))
 // A full day shows its first visit and the number of the others, so that one busy officer does not fill the screen.
-const unfolded = ref('')
-function shownOf(person: Person, day: string) {
+const expandedCell = ref('')
+function visibleVisits(person: Person, day: string) {
   const all = visitsOf(person, day)
-  return all.length > 2 && unfolded.value !== person.personId + day ? all.slice(0, 1) : all
+  return all.length > 2 && expandedCell.value !== person.personId + day ? all.slice(0, 1) : all
 }
-function lift(event: DragEvent, entry: Entry) {
+function startDrag(event: DragEvent, entry: Entry) {
   event.dataTransfer?.setData('text/plain', entry.target)
-  held.value = entry
+  heldEntry.value = entry
 }
 
 const task = shallowRef<TaskFileView>()
-const chosen = ref<{ lead: string, visitOn: string }>()
-const acting = ref('')
-async function put(person: Person, day: string) {
-  if (!takes(person, day)) return
-  const { id } = held.value!
-  held.value = undefined
+const chosenSlot = ref<{ lead: string, visitOn: string }>()
+const currentAct = ref('')
+async function assignTask(person: Person, day: string) {
+  if (!canDrop(person, day)) return
+  const { id } = heldEntry.value!
+  heldEntry.value = undefined
   try { task.value = await get(`/api/tasks/${id}`) }
   catch (thrown) { return showProblem(thrown) }
-  chosen.value = { lead: person.personId, visitOn: day }
+  chosenSlot.value = { lead: person.personId, visitOn: day }
   await nextTick()
-  acting.value = task.value.next.some(one => one.act === 'reassign') ? 'reassign' : 'dispatch'
+  currentAct.value = task.value.next.some(one => one.act === 'reassign') ? 'reassign' : 'dispatch'
 }
 </script>
 
@@ -63,26 +63,26 @@ async function put(person: Person, day: string) {
   <div class="head">
     <PageTitle />
     <el-button-group>
-      <el-button @click="show({ on: dateText(toMillis(on) - 7 * DAY) })">上一周</el-button>
-      <el-button @click="show({ on: undefined })">本周</el-button>
-      <el-button @click="show({ on: dateText(toMillis(on) + 7 * DAY) })">下一周</el-button>
+      <el-button @click="updateQuery({ on: dateText(toMillis(weekDate) - 7 * DAY) })">上一周</el-button>
+      <el-button @click="updateQuery({ on: undefined })">本周</el-button>
+      <el-button @click="updateQuery({ on: dateText(toMillis(weekDate) + 7 * DAY) })">下一周</el-button>
     </el-button-group>
     <label for="week-county">区县</label>
-    <CountyPicker id="week-county" class="county" :model-value="division" @update:model-value="code => show({ division: code ?? undefined })" />
+    <CountyPicker id="week-county" class="county" :model-value="division" @update:model-value="code => updateQuery({ division: code ?? undefined })" />
   </div>
   <LoadState :load="load">
     <template #default="{ data }">
-      <div class="week" @keydown.esc="held = undefined">
+      <div class="week" @keydown.esc="heldEntry = undefined">
         <aside class="card">
           <h2>待派发 {{ data.allWaiting }}</h2>
           <p class="hint">{{ !data.allWaiting ? '没有等待派人的任务。' : session.may('dispatchTasks') ? '拖到某人的某一天，或者先点“安排”。' : '' }}</p>
-          <div v-for="one in data.waiting" :key="one.id" class="entry" :class="{ held: held?.id === one.id }" :draggable="movable(one)"
-            @dragstart="lift($event, one)" @dragend="held = undefined">
+          <div v-for="one in data.waiting" :key="one.id" class="entry" :class="{ held: heldEntry?.id === one.id }" :draggable="isMovable(one)"
+            @dragstart="startDrag($event, one)" @dragend="heldEntry = undefined">
             <RouterLink :to="`/tasks/${one.id}`" draggable="false">{{ plainText(one.target) }}</RouterLink>
             <p>
               <StateTag v-if="one.priority !== 'normal'" v-bind="priorities[one.priority]" /><DeadlineTag :due="one.stepDue" />
-              <button v-if="movable(one)" type="button" class="as-link" @click="held = held?.id === one.id ? undefined : one">
-                {{ held?.id === one.id ? '取消' : '安排' }}
+              <button v-if="isMovable(one)" type="button" class="as-link" @click="heldEntry = heldEntry?.id === one.id ? undefined : one">
+                {{ heldEntry?.id === one.id ? '取消' : '安排' }}
               </button>
             </p>
           </div>
@@ -97,21 +97,23 @@ async function put(person: Person, day: string) {
             <tbody><tr v-for="person in data.people" :key="person.personId">
               <th>
                 <b>{{ plainText(person.name) }}</b><p class="hint">{{ plainText(person.unit) }}</p>
-                <p class="hint"><span class="bar" aria-hidden="true"><i :style="{ width: `${person.open / most * 100}%` }" /></span>在办 {{ person.open }}</p>
+                <p class="hint"><span class="bar" aria-hidden="true"><i
+                  :style="{ width: `${person.open / maxOpenTasks * 100}%` }" /></span>在办 {{ person.open }}</p>
               </th>
-              <td v-for="day in data.days" :key="day" :class="{ off: person.off.includes(day), takes: takes(person, day) }"
-                @dragover="event => { if (takes(person, day)) event.preventDefault() }" @drop.prevent="put(person, day)">
+              <td v-for="day in data.days" :key="day" :class="{ off: person.off.includes(day), takes: canDrop(person, day) }"
+                @dragover="event => { if (canDrop(person, day)) event.preventDefault() }" @drop.prevent="assignTask(person, day)">
                 <span v-if="person.off.includes(day)" class="hint">不能派</span>
-                <div v-for="one in shownOf(person, day)" :key="one.id" class="entry visit" :draggable="movable(one)" @dragstart="lift($event, one)"
-                  @dragend="held = undefined">
+                <div v-for="one in visibleVisits(person, day)" :key="one.id" class="entry visit" :draggable="isMovable(one)" @dragstart="startDrag($event, one)"
+                  @dragend="heldEntry = undefined">
                   <RouterLink :to="`/tasks/${one.id}`" draggable="false" :title="plainText(one.target)">{{ plainText(one.target) }}</RouterLink>
                   <p><StateTag v-bind="taskStates[one.state]" /></p>
                 </div>
                 <button v-if="visitsOf(person, day).length > 2" type="button" class="as-link more"
-                  @click="unfolded = unfolded === person.personId + day ? '' : person.personId + day">
-                  {{ unfolded === person.personId + day ? '收起' : `另 ${visitsOf(person, day).length - 1} 项` }}
+                  @click="expandedCell = expandedCell === person.personId + day ? '' : person.personId + day">
+                  {{ expandedCell === person.personId + day ? '收起' : `另 ${visitsOf(person, day).length - 1} 项` }}
                 </button>
-                <button v-if="takes(person, day)" type="button" class="as-link" :aria-label="`${day} 派给${person.name}`" @click="put(person, day)">派到这里</button>
+                <button v-if="canDrop(person, day)" type="button" class="as-link" :aria-label="`${day} 派给${person.name}`"
+                  @click="assignTask(person, day)">派到这里</button>
               </td>
             </tr></tbody>
           </table>
@@ -120,7 +122,7 @@ async function put(person: Person, day: string) {
       </div>
     </template>
   </LoadState>
-  <TaskActs v-if="task" v-model="acting" :task="task" :chosen="chosen" @done="load.reload()" />
+  <TaskActs v-if="task" v-model="currentAct" :task="task" :chosen="chosenSlot" @done="load.reload()" />
 </template>
 
 <style scoped>

@@ -1,7 +1,7 @@
 interface Device { code: string, name: string, officers?: number }
 
-/** What a task speaks of, and the words in the names of the devices that serve for it. */
-const serves: [RegExp, RegExp][] = [
+/** Pairs of patterns: a topic in the task's text, and the words in the names of the devices suited to that topic. */
+const topicDevices: [RegExp, RegExp][] = [
   [/废水|污水|水质|水环境|水线索|河|氨氮|化学需氧量|总磷/, /水质|水样|流量|管道|暗管|pH|重金属/],
   [/废气|烟|大气|异味|恶臭|喷漆|挥发|二氧化硫|氮氧化物/, /烟气|气体|挥发|离子化|热成像|恶臭|黑度|风速|油烟|油气/],
   [/尘|颗粒物/, /尘|颗粒物|无人机/],
@@ -11,10 +11,10 @@ const serves: [RegExp, RegExp][] = [
   [/尾气|机动车|非道路/, /尾气|烟度|车载/],
 ]
 
-/** First what fits the words of the task, then the other instruments, and last what serves the office or anybody. */
-export function sortDevices(devices: readonly Device[], about: string) {
-  const wanted = serves.filter(([topic]) => topic.test(about)).map(([, names]) => names)
-  const rankOf = ({ name }: Device) => (wanted.some(names => names.test(name)) ? 0 : /仪|计$|采样|检测|无人|试剂/.test(name) && !/扫描|投影/.test(name) ? 1 : 2)
+/** Groups the devices: first those that suit the task's text, then the other instruments, and last office and general equipment. */
+export function sortDevices(devices: readonly Device[], taskText: string) {
+  const wantedNames = topicDevices.filter(([topic]) => topic.test(taskText)).map(([, names]) => names)
+  const rankOf = ({ name }: Device) => (wantedNames.some(names => names.test(name)) ? 0 : /仪|计$|采样|检测|无人|试剂/.test(name) && !/扫描|投影/.test(name) ? 1 : 2)
   return ['适合这项任务', '其他检测、取证仪器', '其他装备']
     .map((label, rank) => ({ label, some: devices.filter(one => rankOf(one) === rank) }))
     .filter(group => group.some.length > 0)

@@ -7,14 +7,14 @@ export const priorities = words.TaskPriority
 
 export type TaskFileView = Schemas['ReadTaskTaskFile']
 
-/** Degrees, and metres of accuracy; null where the device cannot or may not say. */
+/** A position in degrees, with its accuracy in metres. The values are null if the device cannot or may not report them. */
 export interface Whereabouts { longitude: number | null, latitude: number | null, accuracy: number | null }
-const nowhere: Whereabouts = { longitude: null, latitude: null, accuracy: null }
+const unknownPosition: Whereabouts = { longitude: null, latitude: null, accuracy: null }
 
-/** Where the device says it is. Never waits longer than eight seconds. */
+/** Reads the device's position. Never waits longer than eight seconds. */
 export const whereAmI = () => new Promise<Whereabouts>(done => {
-  if (!('geolocation' in navigator)) return done(nowhere)
+  if (!('geolocation' in navigator)) return done(unknownPosition)
   navigator.geolocation.getCurrentPosition(
     ({ coords }) => done({ longitude: coords.longitude, latitude: coords.latitude, accuracy: coords.accuracy }),
-    () => done(nowhere), { enableHighAccuracy: true, timeout: 8000, maximumAge: 60_000 })
+    () => done(unknownPosition), { enableHighAccuracy: true, timeout: 8000, maximumAge: 60_000 })
 })

@@ -16,17 +16,17 @@ const props = defineProps<{ taskId: string, outing: OutingView }>()
 const emit = defineEmits<{ done: [] }>()
 
 const session = useSession()
-const setting = ref(false)
-/** The link that the server handed out last, with an entry in the log; the person follows it himself. */
-const handed = ref<{ href: string, word: string }>()
+const isStreamOpen = ref(false)
+/** The latest link that the server issued and logged. The user follows the link manually. */
+const issuedLink = ref<{ href: string, word: string }>()
 const list = ref<HTMLElement>()
 const text = ref('')
-// The same words sent again after a failure are the same message.
+// The id changes only with the text, so that a retry after a failure counts as the same message.
 let id = newId()
 watch(text, () => { id = newId() })
 watch(() => props.outing.messages.length, () => nextTick(() => list.value?.scrollTo(0, list.value.scrollHeight)), { immediate: true })
 
-async function send() {
+async function sendMessage() {
   if (!text.value.trim()) return
   await perform(async () => {
     await call('POST', `/api/tasks/${props.taskId}/messages`, { id, text: text.value })
@@ -36,11 +36,11 @@ async function send() {
 }
 async function dial(personId: string) {
   const answer = await perform(() => call('POST', `/api/tasks/${props.taskId}/calls`, { id: newId(), personId }))
-  if (answer) handed.value = { href: `tel:${answer.phone}`, word: `拨打 ${answer.phone}` }
+  if (answer) issuedLink.value = { href: `tel:${answer.phone}`, word: `拨打 ${answer.phone}` }
 }
 async function watchStream() {
   const answer = await perform(() => call('POST', `/api/tasks/${props.taskId}/stream/open`))
-  if (answer) handed.value = { href: answer.address, word: '在视频平台打开' }
+  if (answer) issuedLink.value = { href: answer.address, word: '在视频平台打开' }
 }
 </script>
 
@@ -53,13 +53,13 @@ async function watchStream() {
         <el-button size="small" @click="watchStream">查看视频</el-button>
       </template>
       <span v-else class="hint">没有视频</span>
-      <el-button v-if="outing.setsStream" size="small" @click="setting = true">{{ outing.stream ? '更换或撤下' : '登记地址' }}</el-button>
+      <el-button v-if="outing.setsStream" size="small" @click="isStreamOpen = true">{{ outing.stream ? '更换或撤下' : '登记地址' }}</el-button>
     </p>
     <p v-if="outing.open && outing.side === 'headquarters'" class="row">
       <b>电话</b><el-button v-for="one in outing.crew" :key="one.personId" size="small" @click="dial(one.personId)">呼叫{{ plainText(one.name) }}</el-button>
     </p>
-    <p v-if="handed" class="row" role="status">
-      <a :href="handed.href" :target="handed.href.startsWith('http') ? '_blank' : undefined" rel="noopener noreferrer">{{ handed.word }}</a>
+    <p v-if="issuedLink" class="row" role="status">
+      <a :href="issuedLink.href" :target="issuedLink.href.startsWith('http') ? '_blank' : undefined" rel="noopener noreferrer">{{ issuedLink.word }}</a>
       <span class="hint">已记入办理记录</span>
     </p>
     <ol v-if="outing.messages.length" ref="list" tabindex="0" aria-label="消息">
@@ -70,11 +70,11 @@ async function watchStream() {
       </li>
     </ol>
     <p v-else class="hint">暂无消息。</p>
-    <form v-if="outing.open" class="write" @submit.prevent="send">
+    <form v-if="outing.open" class="write" @submit.prevent="sendMessage">
       <el-input v-model="text" maxlength="500" aria-label="消息" placeholder="消息记入任务的办理记录；手机联网时收到" />
       <el-button native-type="submit" :disabled="!text.trim()">发送</el-button>
     </form>
-    <RequestForm v-model:open="setting" :path="`/api/tasks/${taskId}/stream`" title="现场视频" verb="保存" next="每分钟探测一次是否应答。"
+    <RequestForm v-model:open="isStreamOpen" :path="`/api/tasks/${taskId}/stream`" title="现场视频" verb="保存" next="每分钟探测一次是否应答。"
       :along="{ version: outing.stream?.version ?? 0 }" @done="emit('done')" @stale="emit('done')" />
   </div>
 </template>

@@ -20,9 +20,9 @@ import { placeText } from './outing'
 import StayTable from './StayTable.vue'
 import TrackMap from './TrackMap.vue'
 
-const watches = useSession().may('watchCrews')
+const mayWatch = useSession().may('watchCrews')
 
-// Ages are counted by the server's clock, whatever this machine's says.
+// Ages are calculated from the server's clock, regardless of this machine's clock.
 const load = useLoad(async () => {
   const answer = await get('/api/outings')
   return { ...answer, ahead: toMillis(answer.now) - Date.now() }
@@ -33,31 +33,31 @@ const outings = computed(() => load.data.value?.outings ?? [])
 
 const board = useLoad(() => get('/api/command/board'))
 useLive('tasks', () => void board.reload(), 3000)
-const waiting = computed(() => board.data.value?.tasks ?? [])
+const waitingTasks = computed(() => board.data.value?.tasks ?? [])
 const regions = useLoad(() => regionsOf(load.data.value!.region), false)
 watch(() => load.data.value?.region, () => regions.reload())
 
 const chosenId = ref('')
-const chosen = computed(() => outings.value.find(one => one.id === chosenId.value))
-const talk = useLoad(async () => (chosen.value ? (await get(`/api/tasks/${chosenId.value}/outing`)).outing : null), false)
-const track = useLoad(async () => (chosen.value && watches ? await get(`/api/tasks/${chosenId.value}/track`) : null), false)
+const chosenOuting = computed(() => outings.value.find(one => one.id === chosenId.value))
+const talk = useLoad(async () => (chosenOuting.value ? (await get(`/api/tasks/${chosenId.value}/outing`)).outing : null), false)
+const track = useLoad(async () => (chosenOuting.value && mayWatch ? await get(`/api/tasks/${chosenId.value}/track`) : null), false)
 const tracks = computed(() => track.data.value?.tracks ?? [])
 useLive('outings', () => void talk.reload(), 1000)
 // Each viewing of positions is recorded in the audit log.
 useLive(['outings', 'tasks'], () => void Promise.all([load.reload(), track.reload()]), 10_000)
 
-const look = ref('')
-const selected = ref<string>()
-watch(selected, id => { chosenId.value = [...outings.value, ...waiting.value].find(one => id?.startsWith(one.id))?.id ?? chosenId.value })
-watch(chosenId, id => { if (waiting.value.some(one => one.id === id)) selected.value = id })
-watch(() => chosen.value?.id, async () => {
+const mapView = ref('')
+const selectedId = ref<string>()
+watch(selectedId, id => { chosenId.value = [...outings.value, ...waitingTasks.value].find(one => id?.startsWith(one.id))?.id ?? chosenId.value })
+watch(chosenId, id => { if (waitingTasks.value.some(one => one.id === id)) selectedId.value = id })
+watch(() => chosenOuting.value?.id, async () => {
   talk.data.value = track.data.value = undefined
   await Promise.all([talk.reload(), track.reload()])
-  look.value = lookAt(tracks.value, chosen.value?.fence) || look.value
+  mapView.value = lookAt(tracks.value, chosenOuting.value?.fence) || mapView.value
 })
 
 const fences = computed(() => outings.value.flatMap(one => one.fence ?? []))
-const crews = computed(() => outings.value.flatMap((one): MapPoint[] => [
+const crewPoints = computed(() => outings.value.flatMap((one): MapPoint[] => [
   ...one.fence ? [{ id: one.id, lon: one.fence.longitude, lat: one.fence.latitude, label: one.target, ...words.TaskState[one.state] }] : [],
   ...one.crew.flatMap(({ personId, name, last }) => (last
     ? [{
@@ -67,8 +67,8 @@ const crews = computed(() => outings.value.flatMap((one): MapPoint[] => [
     : [])),
 ]))
 const points = computed((): MapPoint[] => [
-  ...crews.value,
-  ...waiting.value.flatMap(({ id, target, site, state }) => (site
+  ...crewPoints.value,
+  ...waitingTasks.value.flatMap(({ id, target, site, state }) => (site
     ? [{ id, lon: site.longitude, lat: site.latitude, label: target, sign: '派', ...words.TaskState[state] }]
     : [])),
   // The program does not know the position of somebody who has no task.
@@ -85,29 +85,30 @@ const points = computed((): MapPoint[] => [
     <template #default="{ data }">
       <div class="duty-map">
         <TaskBoard v-model="chosenId" :load="board" @moved="board.reload(); load.reload()" />
-        <TrackMap v-model:selected="selected" v-model:look="look" class="picture" :region="data.region" :tracks="tracks" :fences="fences" :points="points" />
+        <TrackMap v-model:selected="selectedId" v-model:look="mapView" class="picture" :region="data.region" :tracks="tracks" :fences="fences"
+          :points="points" />
         <aside class="card side" aria-label="在外的执法人员">
           <PageTitle><small class="hint">{{ data.count }} 项任务{{ data.count > outings.length ? `，只列出 ${outings.length} 项` : '' }}</small></PageTitle>
-          <p v-if="watches" class="hint">本人开启轨迹并且手机端在前台运行时才有位置。查看位置和轨迹记入审计。</p>
+          <p v-if="mayWatch" class="hint">本人开启轨迹并且手机端在前台运行时才有位置。查看位置和轨迹记入审计。</p>
           <p v-else class="hint">图上是任务的地点。当班时可以给他们发消息、打电话；人员位置只对负责派发的人员和局领导开放。</p>
           <p v-if="!outings.length" class="hint">现在没有人在现场，也没有安排在今天的检查。</p>
-          <section v-for="one in outings" :key="one.id" :class="{ chosen: one === chosen }">
-            <button type="button" :aria-expanded="one === chosen" @click="chosenId = one === chosen ? '' : one.id">
+          <section v-for="one in outings" :key="one.id" :class="{ chosen: one === chosenOuting }">
+            <button type="button" :aria-expanded="one === chosenOuting" @click="chosenId = one === chosenOuting ? '' : one.id">
               <span class="head"><b>{{ plainText(one.target) }}</b><StateTag v-bind="words.TaskState[one.state]" /></span>
               <span v-for="member in one.crew" :key="member.personId">
-                {{ plainText(member.name) }} <span v-if="watches" class="hint">{{ placeText(member.last, now) }}</span>
+                {{ plainText(member.name) }} <span v-if="mayWatch" class="hint">{{ placeText(member.last, now) }}</span>
               </span>
-              <template v-if="one !== chosen">
+              <template v-if="one !== chosenOuting">
                 <span v-if="one.stream">视频 <StateTag v-bind="words.StreamState[one.stream.state]" /></span>
                 <span v-if="one.lastMessage" class="hint last">{{ plainText(`${one.lastMessage.personName}：${one.lastMessage.text}`) }}</span>
               </template>
             </button>
-            <div v-if="one === chosen" class="more">
+            <div v-if="one === chosenOuting" class="more">
               <p v-if="one.withheld" class="hint">{{ one.number }}：执法人员到达现场以后才能打开任务。</p>
               <RouterLink v-else :to="`/tasks/${one.id}`">{{ one.number }} ›</RouterLink>
               <p v-if="talk.problem.value ?? track.problem.value" role="alert">{{ (talk.problem.value ?? track.problem.value)?.title }}</p>
               <template v-if="talk.data.value">
-                <StayTable v-if="watches" :times="talk.data.value.times" :tracks="tracks" :fence="one.fence" />
+                <StayTable v-if="mayWatch" :times="talk.data.value.times" :tracks="tracks" :fence="one.fence" />
                 <CrewTalk class="talk" :task-id="one.id" :outing="talk.data.value" @done="talk.reload()" />
               </template>
               <PlaceCard v-if="!one.withheld" class="talk" :task-id="one.id" />

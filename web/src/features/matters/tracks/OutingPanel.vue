@@ -11,7 +11,7 @@ import { lookAt } from './drawn'
 import StayTable from './StayTable.vue'
 import TrackMap from './TrackMap.vue'
 
-/** 现场动态 on the page of a task. Each look at a track is logged, so it is fetched only when somebody asks for it. */
+/** 现场动态 on a task's page. Each viewing of a track is logged, so the track is fetched only on request. */
 const props = defineProps<{ taskId: string, division: string, target: string }>()
 
 const session = useSession()
@@ -20,14 +20,14 @@ const track = useLoad(() => get(`/api/tasks/${props.taskId}/track`), false)
 useLive('outings', () => void load.reload(), 2000)
 useLive('tasks', () => void load.reload(), 2000)
 
-const look = ref('')
-const selected = ref<string>()
+const mapView = ref('')
+const selectedId = ref<string>()
 const fence = computed(() => track.data.value?.fence)
 const fences = computed(() => (fence.value ? [fence.value] : []))
-const site = computed(() => fences.value.map(one => ({ id: 'site', lon: one.longitude, lat: one.latitude, label: props.target })))
-async function show() {
+const sitePoints = computed(() => fences.value.map(one => ({ id: 'site', lon: one.longitude, lat: one.latitude, label: props.target })))
+async function showTrack() {
   await track.reload()
-  look.value = lookAt(track.data.value?.tracks ?? [], fence.value)
+  mapView.value = lookAt(track.data.value?.tracks ?? [], fence.value)
 }
 </script>
 
@@ -37,13 +37,13 @@ async function show() {
       <p v-if="!outing" class="hint">轨迹、视频和消息只对承办人、当地负责派发的人员和局领导开放；值班人员当班时可以联络。</p>
       <template v-else>
         <p v-if="outing.points" class="ask">
-          <el-button size="small" :loading="track.loading.value" @click="show">{{ track.data.value ? '更新轨迹' : '查看轨迹' }}</el-button>
+          <el-button size="small" :loading="track.loading.value" @click="showTrack">{{ track.data.value ? '更新轨迹' : '查看轨迹' }}</el-button>
           <span class="hint">{{ track.problem.value?.title ?? `${outing.points} 个位置，保存 ${outing.trackDays} 天；每次查看都记入审计。` }}</span>
         </p>
         <p v-else-if="outing.side !== 'crew' && !session.may('watchCrews')" class="hint">轨迹只对本人、负责派发的人员和局领导开放。</p>
         <p v-else class="hint">没有轨迹。轨迹由执法人员本人在手机上开启，保存 {{ outing.trackDays }} 天。</p>
-        <TrackMap v-if="track.data.value" v-model:look="look" v-model:selected="selected" class="map" :region="division.slice(0, 6)"
-          :tracks="track.data.value.tracks" :fences="fences" :points="site" />
+        <TrackMap v-if="track.data.value" v-model:look="mapView" v-model:selected="selectedId" class="map" :region="division.slice(0, 6)"
+          :tracks="track.data.value.tracks" :fences="fences" :points="sitePoints" />
         <StayTable :times="outing.times" :tracks="track.data.value?.tracks ?? []" :fence="fence" />
         <CrewTalk class="talk" :task-id="taskId" :outing="outing" @done="load.reload()" />
       </template>

@@ -3,18 +3,18 @@ import DateTimeText from '@/ui/DateTimeText.vue'
 import { plainText, stretchText, toMillis } from '@/ui/format'
 import { fenceText, metresText, type Fence, type OutingView, type PersonTrack } from './outing'
 
-/** Arrival, leaving and stay: what people wrote down, beside what the tracks say. */
+/** Arrival, departure and length of stay as people recorded them, beside the values derived from the tracks. */
 defineProps<{ times: OutingView['times'], tracks: readonly PersonTrack[], fence?: Fence | null }>()
 
-function minutes(from: string, to: string | null) {
+function describeStay(from: string, to: string | null) {
   if (!to) return '未结束'
   return toMillis(to) < toMillis(from) ? '离开早于到达' : `${Math.round((toMillis(to) - toMillis(from)) / 60_000)} 分钟`
 }
 
-function summary({ name, metres, track: { gaps, doubted } }: PersonTrack) {
+function summariseTrack({ name, metres, track: { gaps, doubted } }: PersonTrack) {
   const jumps = doubted.filter(each => each.why === 'jump').length
-  const when = gaps.length ? `（${gaps.length > 3 ? '最近：' : ''}${gaps.slice(-3).map(gap => stretchText(gap.from, gap.to)).join('；')}）` : ''
-  return `${plainText(name)}：记录到 ${metresText(metres)}，定位不准 ${doubted.length - jumps} 处，跳变 ${jumps} 处，中断 ${gaps.length} 次${when}`
+  const gapTimes = gaps.length ? `（${gaps.length > 3 ? '最近：' : ''}${gaps.slice(-3).map(gap => stretchText(gap.from, gap.to)).join('；')}）` : ''
+  return `${plainText(name)}：记录到 ${metresText(metres)}，定位不准 ${doubted.length - jumps} 处，跳变 ${jumps} 处，中断 ${gaps.length} 次${gapTimes}`
 }
 </script>
 
@@ -25,12 +25,12 @@ function summary({ name, metres, track: { gaps, doubted } }: PersonTrack) {
       <tr>
         <th scope="row">登记</th>
         <td><DateTimeText :value="times.arrivedAt" none="未登记" /></td><td><DateTimeText :value="times.leftAt" none="未登记" /></td>
-        <td>{{ times.arrivedAt ? minutes(times.arrivedAt, times.leftAt) : '未到达' }}</td>
+        <td>{{ times.arrivedAt ? describeStay(times.arrivedAt, times.leftAt) : '未到达' }}</td>
       </tr>
       <tr v-if="times.recordFrom">
         <th scope="row">笔录</th>
         <td><DateTimeText :value="times.recordFrom" /></td><td><DateTimeText :value="times.recordTo" none="未填写" /></td>
-        <td>{{ minutes(times.recordFrom, times.recordTo) }}</td>
+        <td>{{ describeStay(times.recordFrom, times.recordTo) }}</td>
       </tr>
       <tr v-for="his in tracks" :key="his.personId">
         <th scope="row">{{ plainText(his.name) }}的轨迹</th>
@@ -43,7 +43,7 @@ function summary({ name, metres, track: { gaps, doubted } }: PersonTrack) {
       </tr>
     </tbody>
   </table>
-  <p v-for="his in tracks" :key="his.personId" class="hint">{{ summary(his) }}</p>
+  <p v-for="his in tracks" :key="his.personId" class="hint">{{ summariseTrack(his) }}</p>
   <p v-if="fence" class="hint">{{ fenceText(fence) }}</p>
 </template>
 

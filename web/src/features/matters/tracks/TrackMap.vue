@@ -13,9 +13,9 @@ const props = defineProps<{ region: string, tracks: readonly PersonTrack[], fenc
 const selected = defineModel<string>('selected')
 const look = defineModel<string>('look', { default: '' })
 
-const bases = useLoad(() => get('/api/base-maps'))
-// Tiles may come from an outside server and would tell it where the user looks: they are loaded only after a click.
-const tiled = ref(false)
+const baseMaps = useLoad(() => get('/api/base-maps'))
+// Map tiles may come from an external server, which would learn where the user is looking, so they are loaded only after a click.
+const showsTiles = ref(false)
 const lines = computed(() => linesOf(props.tracks))
 const marks = computed(() => marksOf(props.tracks))
 const rings = computed(() => props.fences.map(fence => borderOf({ middle: [fence.longitude, fence.latitude], km: fence.metres / 1000 })))
@@ -23,9 +23,9 @@ const rings = computed(() => props.fences.map(fence => borderOf({ middle: [fence
 
 <template>
   <RegionMap v-model:selected="selected" v-model:look="look" :region="region" :points="points" :marks="marks" :lines="lines" :reach="rings"
-    :base="tiled ? bases.data.value?.[0] : undefined" label="执法轨迹">
-    <p v-if="tracks.length || bases.data.value?.length" class="legend">
-      <el-checkbox v-if="bases.data.value?.length" v-model="tiled" size="small">底图</el-checkbox>
+    :base="showsTiles ? baseMaps.data.value?.[0] : undefined" label="执法轨迹">
+    <p v-if="tracks.length || baseMaps.data.value?.length" class="legend">
+      <el-checkbox v-if="baseMaps.data.value?.length" v-model="showsTiles" size="small">底图</el-checkbox>
       <template v-if="tracks.length">“断”到“续”之间没有位置，不连线；“疑”是定位不准，“跳”是位置跳变。</template>
     </p>
   </RegionMap>

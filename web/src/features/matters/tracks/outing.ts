@@ -14,8 +14,8 @@ export const ageText = (at: Instant, now: number) => (now - toMillis(at) < 60_00
 /** Where an officer last was, and how long ago. */
 export function placeText(last: Outing['crew'][number]['last'], now: number): string {
   if (!last) return '没有轨迹'
-  const where = last.beyondFence === null ? '有位置' : last.beyondFence === 0 ? '在围栏内' : `距围栏 ${metresText(last.beyondFence)}`
-  return `${ageText(last.point.at, now)}${where}${last.doubt ? `（${words.PointDoubt[last.doubt].word}）` : ''}`
+  const positionText = last.beyondFence === null ? '有位置' : last.beyondFence === 0 ? '在围栏内' : `距围栏 ${metresText(last.beyondFence)}`
+  return `${ageText(last.point.at, now)}${positionText}${last.doubt ? `（${words.PointDoubt[last.doubt].word}）` : ''}`
 }
 
 export const streamText = (stream: NonNullable<Outing['stream']>) => (stream.state === 'unprobed'
@@ -24,6 +24,6 @@ export const streamText = (stream: NonNullable<Outing['stream']>) => (stream.sta
 
 export const fenceText = (fence: Fence) => `围栏半径 ${fence.metres} 米（${fence.fromArea ? '按档案里的占地面积' : '档案没有占地面积，按统一半径'}）`
 
-/** A message that waited for the network says so. */
+/** The delivery time of a message that was delayed by the network; empty for other messages. */
 export const lateText = (message: OutingView['messages'][number]) =>
   (toMillis(message.receivedAt) - toMillis(message.writtenAt) < 120_000 ? '' : `${shortText(message.receivedAt)} 送达`)

@@ -16,7 +16,7 @@ import {
   type TrialView,
 } from './condition'
 
-/** Makes or changes an alarm condition; it can be tried on past data before it is saved. */
+/** Creates or edits an alarm condition, which can be tested on past data before it is saved. */
 const router = useRouter()
 const page = usePage(() => (id ? `修改：${model.value.name}` : undefined))
 const id = page.route.params['id'] as string | undefined
@@ -33,13 +33,14 @@ if (id) void get(`/api/alarm-conditions/${id}`).then((file) => {
   }
 })
 
-const ladder: [string, Level['colour']][] = [['提示', 'blue'], ['预警', 'yellow'], ['报警', 'orange']]
+const defaultLevels: [string, Level['colour']][] = [['提示', 'blue'], ['预警', 'yellow'], ['报警', 'orange']]
 function addLevel() {
-  const [name, colour] = ladder.find(([name]) => !model.value.rule.levels.some(level => level.name === name)) ?? ['报警', 'red']
+  const [name, colour] = defaultLevels.find(([name]) => !model.value.rule.levels.some(level => level.name === name)) ?? ['报警', 'red']
   model.value.rule.levels.push(newLevel(name, colour))
 }
-const repeats = computed({ get: () => model.value.rule.repeat !== null, set: (on) => { model.value.rule.repeat = on ? { everyMinutes: 120, most: 3 } : null } })
-const scheduled = computed({
+const isRepeating = computed({ get: () => model.value.rule.repeat !== null,
+  set: (on) => { model.value.rule.repeat = on ? { everyMinutes: 120, most: 3 } : null } })
+const isScheduled = computed({
   get: () => model.value.rule.schedule !== null,
   set: on => {
     model.value.rule.schedule = on ? { weekdays: [], from: '20:00:00', to: '08:00:00', days: 'every' } : null
@@ -48,23 +49,23 @@ const scheduled = computed({
 const outlets = computed(() => (choices.data.value?.outlets ?? []).filter(one => !model.value.scope.medium || one.medium === model.value.scope.medium))
 
 const trialFrom = ref('')
-const shortest = computed(() => (choices.data.value ? shortestPeriod(model.value.rule, choices.data.value.daysKept) : 'hour'))
-const daysKept = computed(() => choices.data.value?.daysKept[shortest.value] ?? 7)
-const earliest = computed(() => paperDate(today(-daysKept.value)))
-const outside = (day: Date) => dayOfCell(day) > today() || dayOfCell(day) < today(-daysKept.value)
+const trialPeriod = computed(() => (choices.data.value ? shortestPeriod(model.value.rule, choices.data.value.daysKept) : 'hour'))
+const daysKept = computed(() => choices.data.value?.daysKept[trialPeriod.value] ?? 7)
+const earliestDate = computed(() => paperDate(today(-daysKept.value)))
+const isOutOfRange = (day: Date) => dayOfCell(day) > today() || dayOfCell(day) < today(-daysKept.value)
 
-const trying = ref(false)
+const isTrialRunning = ref(false)
 const progress = ref<TrialView>()
 const trial = ref<Trial>()
 const trialFault = ref('')
-let asked = ''
-async function tryIt() {
-  [trying.value, trialFault.value, progress.value, trial.value] = [true, '', undefined, undefined]
+let activeTrialId = ''
+async function runTrial() {
+  [isTrialRunning.value, trialFault.value, progress.value, trial.value] = [true, '', undefined, undefined]
   try {
-    const mine = (await call('POST', '/api/alarm-conditions/try', { scope: model.value.scope, rule: model.value.rule, from: trialFrom.value || null })).id
-    asked = mine
-    while (asked === mine) {
-      const view = await get(`/api/alarm-conditions/try/${mine}`)
+    const trialId = (await call('POST', '/api/alarm-conditions/try', { scope: model.value.scope, rule: model.value.rule, from: trialFrom.value || null })).id
+    activeTrialId = trialId
+    while (activeTrialId === trialId) {
+      const view = await get(`/api/alarm-conditions/try/${trialId}`)
       progress.value = view
       if (view.fault) { trialFault.value = view.fault; break }
       if (view.result) { trial.value = view.result; break }
@@ -72,12 +73,12 @@ async function tryIt() {
     }
   }
   catch (thrown) { trialFault.value = asProblem(thrown).title }
-  finally { trying.value = false }
+  finally { isTrialRunning.value = false }
 }
-onBeforeUnmount(() => { asked = '' })
-let kept = id ?? ''
+onBeforeUnmount(() => { activeTrialId = '' })
+let savedId = id ?? ''
 const save = async () => {
-  kept = (await (id ? call('PUT', `/api/alarm-conditions/${id}`, model.value) : call('POST', '/api/alarm-conditions', model.value))).id
+  savedId = (await (id ? call('PUT', `/api/alarm-conditions/${id}`, model.value) : call('POST', '/api/alarm-conditions', model.value))).id
 }
 </script>
 
@@ -85,7 +86,7 @@ const save = async () => {
   <div class="card page">
     <h1>{{ id ? '修改报警条件' : '设置报警条件' }}</h1>
     <FormPage v-model="model" :name="id ? `alarm-condition-${id}` : 'alarm-condition'" verb="保存" next="保存后从现在起的数据按此监视；触发的进入值守警情，按订阅发消息，不作为超标判定。" :save="save"
-      @saved="router.replace(`/alarm-conditions/${kept}`)" @cancel="router.back()">
+      @saved="router.replace(`/alarm-conditions/${savedId}`)" @cancel="router.back()">
       <FormField v-slot="{ id: field }" field="name" label="名称" required>
         <el-input :id="field" v-model="model.name" maxlength="60" placeholder="例如：锅炉二氧化硫逼近限值" />
       </FormField>
@@ -124,7 +125,7 @@ const save = async () => {
       </FormField>
       <FormField v-slot="{ id: field }" field="repeat" label="重复报警">
         <div class="line">
-          <el-switch :id="field" v-model="repeats" />
+          <el-switch :id="field" v-model="isRepeating" />
           <template v-if="model.rule.repeat">
             <span>没有解除的，每</span>
             <el-input-number v-model="model.rule.repeat.everyMinutes" :min="5" :max="10080" :controls="false" class="minutes" aria-label="重复间隔分钟" />
@@ -137,7 +138,7 @@ const save = async () => {
       </FormField>
       <FormField v-slot="{ id: field }" field="schedule" label="监视时段">
         <div class="line">
-          <el-switch :id="field" v-model="scheduled" />
+          <el-switch :id="field" v-model="isScheduled" />
           <template v-if="model.rule.schedule">
             <el-select v-model="model.rule.schedule.weekdays" multiple collapse-tags placeholder="每个星期几" class="week" aria-label="星期">
               <el-option v-for="(word, at) in weekdays" :key="at" :value="at + 1" :label="word" />
@@ -159,12 +160,12 @@ const save = async () => {
       <section class="try">
         <div class="line">
           <span>用</span>
-          <el-date-picker v-model="trialFrom" value-format="YYYY-MM-DD" :disabled-date="outside" placeholder="最近7天" class="from" aria-label="试算起始日" />
+          <el-date-picker v-model="trialFrom" value-format="YYYY-MM-DD" :disabled-date="isOutOfRange" placeholder="最近7天" class="from" aria-label="试算起始日" />
           <span>起的数据</span>
-          <el-button :loading="trying" @click="tryIt">试算</el-button>
-          <span class="hint">条件用到的{{ periods[shortest] }}，最早可以从{{ earliest }}试起；不保存结果，也不通知任何人</span>
+          <el-button :loading="isTrialRunning" @click="runTrial">试算</el-button>
+          <span class="hint">条件用到的{{ periods[trialPeriod] }}，最早可以从{{ earliestDate }}试起；不保存结果，也不通知任何人</span>
         </div>
-        <div v-if="trying" class="line" role="status">
+        <div v-if="isTrialRunning" class="line" role="status">
           <el-progress v-if="progress?.total" :percentage="Math.floor(100 * progress.done / progress.total)" class="progress" />
           <span v-else class="hint">正在等待前面的试算</span>
         </div>

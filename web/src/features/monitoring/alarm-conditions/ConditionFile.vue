@@ -20,15 +20,16 @@ const id = page.param('id')
 const load = useLoad(() => get(`/api/alarm-conditions/${id}`))
 useLive('alarm-conditions', () => void load.reload())
 
-const switching = ref(false)
+const isToggleOpen = ref(false)
 const model = ref({ reason: '' })
-const on = computed(() => load.data.value?.condition.enabled ?? false)
-const verb = computed(() => (on.value ? '停用' : '启用'))
+const isEnabled = computed(() => load.data.value?.condition.enabled ?? false)
+const verb = computed(() => (isEnabled.value ? '停用' : '启用'))
 const save = () =>
-  call('POST', `/api/alarm-conditions/${id}/${on.value ? 'disable' : 'enable'}`, { version: load.data.value!.condition.version, reason: model.value.reason })
-function begin() {
+  call('POST', `/api/alarm-conditions/${id}/${isEnabled.value ? 'disable' : 'enable'}`,
+    { version: load.data.value!.condition.version, reason: model.value.reason })
+function openToggle() {
   model.value = { reason: '' }
-  switching.value = true
+  isToggleOpen.value = true
 }
 
 const view = ref<'standings' | 'steps' | 'changes'>('standings')
@@ -40,14 +41,14 @@ const view = ref<'standings' | 'steps' | 'changes'>('standings')
       <div class="file">
         <header class="card head">
           <div>
-            <h1>{{ plainText(data.condition.name) }} <StateTag v-bind="enabledWords[on ? 'on' : 'off']!" /></h1>
+            <h1>{{ plainText(data.condition.name) }} <StateTag v-bind="enabledWords[isEnabled ? 'on' : 'off']!" /></h1>
             <p class="hint">
               编号 {{ data.condition.number }} · {{ data.condition.scopeSay }} · 监视 {{ data.condition.watched }} 个排放口，<b>{{ data.condition.raised }} 个正在报警</b>
             </p>
           </div>
           <div v-if="session.may('manageMonitors')" class="acts">
             <el-button type="primary" @click="$router.push(`/alarm-conditions/${id}/edit`)">修改</el-button>
-            <el-button @click="begin">{{ verb }}</el-button>
+            <el-button @click="openToggle">{{ verb }}</el-button>
           </div>
         </header>
         <section class="card">
@@ -89,8 +90,8 @@ const view = ref<'standings' | 'steps' | 'changes'>('standings')
           </article>
         </section>
       </div>
-      <ActionDialog v-model="model" v-model:open="switching" :title="`${verb}：${data.condition.name}`" :verb="verb"
-        :next="on ? '停用后不再监视；已经进入值守的警情照常处置。' : '从现在起的数据重新监视。'" :save="save" @done="load.reload()">
+      <ActionDialog v-model="model" v-model:open="isToggleOpen" :title="`${verb}：${data.condition.name}`" :verb="verb"
+        :next="isEnabled ? '停用后不再监视；已经进入值守的警情照常处置。' : '从现在起的数据重新监视。'" :save="save" @done="load.reload()">
         <FormField v-slot="{ id: field }" field="reason" label="原因" required>
           <el-input :id="field" v-model="model.reason" type="textarea" :rows="2" />
         </FormField>

@@ -10,7 +10,7 @@ const depth = computed(() => props.depth ?? 0)
 const terms = computed(() => group.value.terms ?? [])
 const unitOf = (term: Term) => (term.measure === 'number' ? props.choices?.factors.find(factor => factor.code === term.factor)?.unit ?? '' : '%')
 
-function drop(at: number) { terms.value.splice(at, 1) }
+function removeTerm(at: number) { terms.value.splice(at, 1) }
 </script>
 
 <template>
@@ -25,7 +25,7 @@ function drop(at: number) { terms.value.splice(at, 1) }
     </div>
     <template v-for="(term, at) in terms" :key="at">
       <TermEditor v-if="term.kind === 'all' || term.kind === 'any'" v-model="terms[at]!" :choices="choices" :depth="depth + 1" :label="`${label}第${at + 1}组`"
-        @drop="drop(at)" />
+        @drop="removeTerm(at)" />
       <div v-else-if="term.kind === 'noData'" class="line">
         <el-select v-model="term.factor" filterable clearable class="factor" placeholder="任何因子" :aria-label="`${label}第${at + 1}项的因子`"
           @clear="term.factor = ''">
@@ -37,7 +37,7 @@ function drop(at: number) { terms.value.splice(at, 1) }
         </el-select>
         <el-input-number v-model="term.minutes" :min="1" :max="10080" :controls="false" class="number" :aria-label="`${label}第${at + 1}项的分钟数`" />
         <span>分钟没有收到</span>
-        <el-button link type="danger" @click="drop(at)">删去</el-button>
+        <el-button link type="danger" @click="removeTerm(at)">删去</el-button>
       </div>
       <div v-else class="line">
         <el-select v-model="term.factor" filterable class="factor" placeholder="监测因子" :aria-label="`${label}第${at + 1}项的因子`">
@@ -63,7 +63,7 @@ function drop(at: number) { terms.value.splice(at, 1) }
         <el-input-number v-model="term.clear" :controls="false" :value-on-clear="null" class="number" placeholder="相同"
           :aria-label="`${label}第${at + 1}项的解除值`" />
         <span class="unit">{{ unitOf(term) }}</span>
-        <el-button link type="danger" @click="drop(at)">删去</el-button>
+        <el-button link type="danger" @click="removeTerm(at)">删去</el-button>
       </div>
     </template>
     <div class="line">

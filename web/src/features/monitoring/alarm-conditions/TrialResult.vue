@@ -5,7 +5,7 @@ import TableColumn from '@/ui/TableColumn.vue'
 import { plainText } from '@/ui/format'
 import { levelWord, stepKinds, type Trial } from './condition'
 
-/** When a condition would have been raised. */
+/** The result of a trial: the times at which the condition would have raised an alarm. */
 defineProps<{ trial: Trial }>()
 </script>
 

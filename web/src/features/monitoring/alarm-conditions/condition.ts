@@ -39,10 +39,10 @@ export const newLevel = (name: string, colour: Level['colour']): Level => ({
   name, colour, when: { kind: 'all', terms: [newComparison()] }, holdMinutes: 0, clearMinutes: 60,
 })
 
-/** A single comparison stands in a group of its own, so that another can be put beside it. */
+/** Wraps a single comparison in a group, so that another comparison can be added beside it. */
 export const grouped = (term: Term): Term => (term.kind === 'all' || term.kind === 'any' ? term : { kind: 'all', terms: [term] })
 
-const leaves = (term: Term): Term[] => (term.terms?.length ? term.terms.flatMap(leaves) : [term])
-/** Which of the periods that a rule looks at is stored for the shortest time. */
-export const shortestPeriod = (rule: Rule, kept: Choices['daysKept']) =>
-  rule.levels.flatMap(level => leaves(level.when)).map(leaf => leaf.period ?? 'hour').sort((one, other) => kept[one] - kept[other])[0] ?? 'hour'
+const leafTerms = (term: Term): Term[] => (term.terms?.length ? term.terms.flatMap(leafTerms) : [term])
+/** Of the data periods that a rule uses, the one with the shortest retention. */
+export const shortestPeriod = (rule: Rule, daysKept: Choices['daysKept']) =>
+  rule.levels.flatMap(level => leafTerms(level.when)).map(leaf => leaf.period ?? 'hour').sort((one, other) => daysKept[one] - daysKept[other])[0] ?? 'hour'

@@ -10,17 +10,17 @@ import type { Bar } from './amount'
 
 use([BarChart, GridComponent, LegendComponent, TooltipComponent, CanvasRenderer])
 
-/** Amounts by day or month: measured filled, substituted hollow upon it. */
+/** Bar chart of amounts by day or month. Measured amounts are filled bars, with substituted amounts stacked on top as hollow bars. */
 const props = defineProps<{ bars: readonly Bar[], byMonth: boolean }>()
 const emit = defineEmits<{ select: [day: string] }>()
 const box = ref<HTMLElement>()
-const chart = useChart(box, made => {
-  made.on('click', event => { if (typeof event.dataIndex === 'number') emit('select', props.bars[event.dataIndex]!.from) })
+const chart = useChart(box, instance => {
+  instance.on('click', event => { if (typeof event.dataIndex === 'number') emit('select', props.bars[event.dataIndex]!.from) })
   draw()
 })
 
-const label = (day: string) => (props.byMonth ? `${Number(day.slice(5, 7))}月` : `${Number(day.slice(5, 7))}-${day.slice(8)}`)
-const spoken = () => `柱状图：${props.bars.map(bar => `${label(bar.from)} ${numberText(bar.measured + bar.substituted, 2)} kg`).slice(-7).join('，')}`
+const dayLabel = (day: string) => (props.byMonth ? `${Number(day.slice(5, 7))}月` : `${Number(day.slice(5, 7))}-${day.slice(8)}`)
+const describeChart = () => `柱状图：${props.bars.map(bar => `${dayLabel(bar.from)} ${numberText(bar.measured + bar.substituted, 2)} kg`).slice(-7).join('，')}`
 
 function draw() {
   chart.value?.setOption(
@@ -33,7 +33,7 @@ function draw() {
         data: ['实测', { name: '替代', itemStyle: { color: '#ffffff', borderColor: '#b5651d', borderWidth: 1 } }],
       },
       tooltip: { trigger: 'axis', renderMode: 'richText', confine: true, valueFormatter: (value: number) => `${numberText(value, 3)} kg` },
-      xAxis: { type: 'category', data: props.bars.map(bar => label(bar.from)), axisLabel: { color: '#55605b', hideOverlap: true } },
+      xAxis: { type: 'category', data: props.bars.map(bar => dayLabel(bar.from)), axisLabel: { color: '#55605b', hideOverlap: true } },
       yAxis: { type: 'value', name: 'kg', axisLabel: { color: '#55605b' }, splitLine: { lineStyle: { color: '#e9edeb' } } },
       series: [
         { type: 'bar', name: '实测', stack: 'amount', data: props.bars.map(bar => bar.measured), itemStyle: { color: '#1f6f5c' }, barMaxWidth: 26 },
@@ -51,7 +51,7 @@ watch(() => [props.bars, props.byMonth], draw)
 </script>
 
 <template>
-  <div ref="box" class="bars" role="img" :aria-label="spoken()" />
+  <div ref="box" class="bars" role="img" :aria-label="describeChart()" />
 </template>
 
 <style scoped>

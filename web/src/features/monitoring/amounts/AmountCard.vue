@@ -12,19 +12,19 @@ import AmountHours from './AmountHours.vue'
 import FlowBasis from './FlowBasis.vue'
 import { isUnknown, weight, type AmountRow } from './amount'
 
-/** One row: how the year's figure came about, bars by day or month, and the hours of a day with what stands for the missing ones. */
+/** Details of one row: how the year's figure was calculated, bars by day or month, and a day's hours with the substitutes for missing values. */
 const props = defineProps<{ row: AmountRow, year: number }>()
 const byMonth = ref(false)
-const chosen = ref<string>()
-const narrowed = computed(() => ({
+const chosenDay = ref<string>()
+const seriesQuery = computed(() => ({
   factor: props.row.factor, outletId: props.row.outletId ?? undefined, enterpriseId: props.row.outletId ? undefined : props.row.enterpriseId ?? undefined,
   division: props.row.enterpriseId ? undefined : props.row.division, byMonth: byMonth.value,
   from: byMonth.value ? `${props.year}-01-01` : undefined, to: byMonth.value || props.year < thisYear() ? `${props.year}-12-31` : undefined,
 }))
-const load = useLoad(() => get('/api/amounts/series', narrowed.value))
+const load = useLoad(() => get('/api/amounts/series', seriesQuery.value))
 watch(byMonth, () => void load.reload())
-const save = () => perform(() => download('/api/amounts/series/export', { ...narrowed.value, format: 'xlsx' }))
-const open = (day: string) => { if (!byMonth.value && props.row.outletId) chosen.value = day }
+const exportSeries = () => perform(() => download('/api/amounts/series/export', { ...seriesQuery.value, format: 'xlsx' }))
+const showDay = (day: string) => { if (!byMonth.value && props.row.outletId) chosenDay.value = day }
 </script>
 
 <template>
@@ -55,18 +55,18 @@ const open = (day: string) => { if (!byMonth.value && props.row.outletId) chosen
         <el-radio-button :value="true">按月</el-radio-button>
       </el-radio-group>
       <span class="grow" />
-      <el-button size="small" @click="save">导出</el-button>
+      <el-button size="small" @click="exportSeries">导出</el-button>
       <RouterLink v-if="row.enterpriseId" :to="`/sources/${row.enterpriseId}`">企业档案</RouterLink>
     </div>
     <LoadState :load="load" :rows="5">
       <template #default="{ data }">
-        <AmountBars v-if="data.length" :bars="data" :by-month="byMonth" @select="open" />
+        <AmountBars v-if="data.length" :bars="data" :by-month="byMonth" @select="showDay" />
         <p v-else class="hint">这段时间没有结果。</p>
       </template>
     </LoadState>
     <p v-if="row.outletId && !byMonth" class="hint">点击某一日的柱，查看各小时的实测和替代。</p>
     <FlowBasis v-if="row.outletId && row.factor.startsWith('a')" :key="row.outletId" :outlet="row.outletId" />
-    <AmountHours v-if="chosen && row.outletId" :key="chosen" :outlet="row.outletId" :factor="row.factor" :day="chosen" />
+    <AmountHours v-if="chosenDay && row.outletId" :key="chosenDay" :outlet="row.outletId" :factor="row.factor" :day="chosenDay" />
   </div>
 </template>
 

@@ -6,7 +6,7 @@ import { useLoad } from '@/ui/useLoad'
 import { fullText, numberText } from '@/ui/format'
 import { stateWords } from './amount'
 
-/** The hours of one day of an outlet: measured, or what stands for it and why. */
+/** One outlet's hourly amounts for a day: the measured value, or the substitute value and the reason for it. */
 const props = defineProps<{ outlet: string, factor: string, day: string }>()
 const load = useLoad(() => get('/api/amounts/hours', { outletId: props.outlet, factor: props.factor, day: props.day }))
 </script>

@@ -9,20 +9,20 @@ import { plainText, thisYear } from '@/ui/format'
 import AmountCard from './AmountCard.vue'
 import { isUnknown, leftText, usedUpText, weight, type AmountRow } from './amount'
 
-const known = (row: AmountRow, text: string) => (isUnknown(row) ? '无法核算' : text)
+const textIfKnown = (row: AmountRow, text: string) => (isUnknown(row) ? '无法核算' : text)
 
-/** The year's amounts against the permit, with the expected end of the year. */
+/** The year's amounts compared with the permit, with the forecast for the end of the year. */
 const looks = {
   name: { includes: ['owner'] },
-  total: { label: '本年累计', minWidth: 150, text: row => known(row, `${weight(row.total)}${row.unreplaced ? '（不全）' : ''}`) },
+  total: { label: '本年累计', minWidth: 150, text: row => textIfKnown(row, `${weight(row.total)}${row.unreplaced ? '（不全）' : ''}`) },
   substituted: { label: '其中替代', text: row => weight(row.substituted) },
-  share: { label: '已占许可量', text: row => known(row, percent(row.share, '未登记')) },
-  expected: { label: '预计年末', text: row => known(row, weight(row.expected)) },
+  share: { label: '已占许可量', text: row => textIfKnown(row, percent(row.share, '未登记')) },
+  expected: { label: '预计年末', text: row => textIfKnown(row, weight(row.expected)) },
   expectedShare: { label: '预计占许可量' },
   left: { label: '剩余许可量', text: leftText },
   usedUpOn: { label: '照此速度', kind: 'text', minWidth: 130, text: usedUpText },
-  month: { label: '本月', text: row => known(row, weight(row.month)) },
-  day: { label: '最近一日', text: row => known(row, weight(row.day)) },
+  month: { label: '本月', text: row => textIfKnown(row, weight(row.month)) },
+  day: { label: '最近一日', text: row => textIfKnown(row, weight(row.day)) },
 } satisfies Record<string, Look<AmountRow>>
 const shows = [
   'name', 'factorName', 'total', 'substituted', 'permitTonnes', 'share', 'expected', 'expectedShare', 'left', 'usedUpOn', 'month', 'day', 'differing',

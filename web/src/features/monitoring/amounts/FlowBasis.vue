@@ -6,12 +6,12 @@ import { useLoad } from '@/ui/useLoad'
 import { fullText } from '@/ui/format'
 import FlowBasisDialog from './FlowBasisDialog.vue'
 
-/** 流量基准 of a gas outlet: in what state its flow is sent, from a day on. */
+/** 流量基准 of a gas outlet: the state (standard or actual, dry or wet) in which its flow is reported, from a given day. */
 const props = defineProps<{ outlet: string }>()
 const session = useSession()
 const load = useLoad(() => get('/api/amounts/flow-basis', { outletId: props.outlet }))
 const lines = computed(() => (load.data.value ?? []).filter(line => !line.supersededAt))
-/** The first day of a basis that has always held. */
+/** The start date of a basis that has always applied. */
 const EARLIEST = '2017-01-01'
 const dialog = ref<InstanceType<typeof FlowBasisDialog>>()
 </script>

@@ -5,19 +5,19 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { flowStates, type FlowState } from './flowState'
 
-/** Records one basis of the gas flow for one outlet or many. No state is chosen beforehand. */
-const blank = () => ({ state: undefined as FlowState | undefined, fromOn: '', atmosphericPa: undefined as number | undefined, note: '' })
-const model = ref(blank())
+/** Records one gas flow basis for one or more outlets. No state is preselected. */
+const blankModel = () => ({ state: undefined as FlowState | undefined, fromOn: '', atmosphericPa: undefined as number | undefined, note: '' })
+const model = ref(blankModel())
 const outlets = shallowRef<string[]>([])
 const open = ref(false)
-let again = () => Promise.resolve()
+let reloadCaller = () => Promise.resolve()
 
 function begin(ids: string[], reload: () => Promise<void>) {
-  [outlets.value, model.value, again, open.value] = [ids, blank(), reload, true]
+  [outlets.value, model.value, reloadCaller, open.value] = [ids, blankModel(), reload, true]
 }
 defineExpose({ begin })
 
-/** One after the other; those that are recorded stay so when a later one is refused. */
+/** Saves the outlets one after another. Those already saved remain saved if a later one is rejected. */
 async function save() {
   const { state, fromOn, atmosphericPa, note } = model.value
   if (!state) return
@@ -30,7 +30,7 @@ async function save() {
 
 <template>
   <ActionDialog v-model="model" v-model:open="open" :title="outlets.length > 1 ? `登记流量基准（${outlets.length} 个排放口）` : '登记流量基准'" verb="登记"
-    next="系统随后重新统计排放量，原结果留存。" :save="save" :check="now => ({ state: now.state ? undefined : ['请选择流量的状态。'] })" @done="again()">
+    next="系统随后重新统计排放量，原结果留存。" :save="save" :check="now => ({ state: now.state ? undefined : ['请选择流量的状态。'] })" @done="reloadCaller()">
     <FormField field="state" label="数采仪上报的流量" required hint="见验收报告或数采仪的设置。">
       <el-radio-group v-model="model.state" aria-label="数采仪上报的流量">
         <el-radio-button v-for="(word, key) in flowStates" :key="key" :value="key">{{ word }}</el-radio-button>

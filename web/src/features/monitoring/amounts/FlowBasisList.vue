@@ -5,7 +5,7 @@ import ListPage from '@/ui/ListPage.vue'
 import FlowBasis from './FlowBasis.vue'
 import FlowBasisDialog from './FlowBasisDialog.vue'
 
-/** The gas outlets with the basis of their flow, which is recorded for many at once. */
+/** List of gas outlets with their flow basis, which can be recorded for many outlets at once. */
 const session = useSession()
 const dialog = ref<InstanceType<typeof FlowBasisDialog>>()
 </script>

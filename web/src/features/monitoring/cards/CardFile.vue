@@ -21,7 +21,7 @@ const load = useLoad(() => get(`/api/cards/${id}`))
 useLive('cards', () => void load.reload())
 
 /** Address of each action, and its effect, for its dialog. */
-const kinds: Record<string, { path: 'approve' | 'drop' | 'order-correction' | 'publish' | 'verify', brings: string }> = {
+const actDetails: Record<string, { path: 'approve' | 'drop' | 'order-correction' | 'publish' | 'verify', brings: string }> = {
   approve: { path: 'approve', brings: '审定后可以公布和责令整改。' },
   drop: { path: 'drop', brings: '写明不列入的理由，记入办理记录。' },
   orderCorrection: { path: 'order-correction', brings: '逾期未改正的，下一季度列为红牌。' },
@@ -33,22 +33,23 @@ const act = ref('')
 const verb = computed(() => acts.value.find(one => one.key === act.value)?.word ?? '')
 const open = ref(false)
 const onlyExceeding = ref(false)
-const blank = () => ({ reason: '', due: null as string | null, restrict: '' as '' | 'limit' | 'stop', limitPercent: 50 })
-const model = ref(blank())
+const blankModel = () => ({ reason: '', due: null as string | null, restrict: '' as '' | 'limit' | 'stop', limitPercent: 50 })
+const model = ref(blankModel())
 const days = computed(() => (load.data.value?.days ?? []).filter(day => !onlyExceeding.value || day.exceeding))
-const lines = computed(() =>
+const timelineEntries = computed(() =>
   (load.data.value?.steps ?? []).map((step, at) => ({ id: String(at), at: step.at, title: step.act, who: step.by, reason: step.reason })),
 )
 
-function begin(which: string) {
+function openAction(which: string) {
   act.value = which
-  model.value = blank()
+  model.value = blankModel()
   open.value = true
 }
 function save() {
   const { restrict, limitPercent, ...rest } = model.value
   const limitShare = restrict === 'limit' ? limitPercent / 100 : null
-  return call('POST', `/api/cards/${id}/${kinds[act.value]!.path}`, { version: load.data.value!.card.version, ...rest, restrict: restrict || null, limitShare })
+  return call('POST', `/api/cards/${id}/${actDetails[act.value]!.path}`,
+    { version: load.data.value!.card.version, ...rest, restrict: restrict || null, limitShare })
 }
 </script>
 
@@ -56,7 +57,7 @@ function save() {
   <LoadState :load="load">
     <template #default="{ data }">
       <DetailPage
-        :title="data.card.enterpriseName" :state="cardStates[data.card.state]" :acts="acts" :time-line="lines" @act="begin"
+        :title="data.card.enterpriseName" :state="cardStates[data.card.state]" :acts="acts" :time-line="timelineEntries" @act="openAction"
         :subtitle="`${data.card.period}${data.card.preview ? '（季度未结束，预测算）' : ''} · 超标比例 ${percent(data.card.share)}`"
         :sections="[{ key: 'working', title: '计算过程' }, { key: 'correction', title: '整改' }, { key: 'days', title: '每一个日均值', count: data.days.length }]"
       >
@@ -91,7 +92,7 @@ function save() {
           </el-table>
         </template>
       </DetailPage>
-      <ActionDialog v-model="model" v-model:open="open" :title="`${verb}：${data.card.enterpriseName}`" :verb="verb" :next="kinds[act]?.brings" :save="save"
+      <ActionDialog v-model="model" v-model:open="open" :title="`${verb}：${data.card.enterpriseName}`" :verb="verb" :next="actDetails[act]?.brings" :save="save"
         @done="load.reload()">
         <FormField v-slot="{ id: field }" field="reason" :label="act === 'orderCorrection' ? '责令内容' : '理由或依据'" required>
           <el-input :id="field" v-model="model.reason" type="textarea" :rows="3"

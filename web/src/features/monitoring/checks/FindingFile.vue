@@ -23,48 +23,48 @@ const id = page.param('id')
 const load = useLoad(() => get(`/api/findings/${id}`))
 useLive('findings', () => void load.reload())
 
-/** The window with some time before and after it. */
-const around = computed(() => {
+/** The finding's period, extended by a margin before and after it. */
+const chartRange = computed(() => {
   const file = load.data.value
   if (!file || file.code.startsWith('L')) return undefined
   const [from, to] = [toMillis(file.fromAt), toMillis(file.toAt)]
-  const room = Math.min(Math.max(to - from, DAY), 4 * DAY)
-  return { from: isoText(from - room), to: isoText(Math.min(to + room, Math.max(to, Date.now()))) }
+  const margin = Math.min(Math.max(to - from, DAY), 4 * DAY)
+  return { from: isoText(from - margin), to: isoText(Math.min(to + margin, Math.max(to, Date.now()))) }
 })
 const series = useLoad(async () => {
-  const [file, span] = [load.data.value, around.value]
+  const [file, span] = [load.data.value, chartRange.value]
   if (!file || !span) return undefined
   const minutes = toMillis(file.toAt) - toMillis(file.fromAt) < 6 * 3_600_000 && file.say.startsWith('分钟值')
   return get('/api/readings/series', {
     outlet: file.outletId, kind: minutes ? 'minute' : 'hour', ...span, ...(file.factor ? { codes: file.factor } : {}), value: 'judged',
   })
 }, false)
-/** What stands beside the hours: power, door, arrivals, and what a model saw. */
-const beside = useLoad(() => get(`/api/findings/${id}/charts`))
+/** Context charts shown beside the hourly values: power, door events, arrivals, and the data that a model used. */
+const contextLoad = useLoad(() => get(`/api/findings/${id}/charts`))
 void (async () => { await load.reload(); await series.reload() })()
 
-/** The same hours on the page of all data. */
-const inData = computed(() => {
-  const [file, span] = [load.data.value, around.value]
-  const stretch = (from: string, to: string) => [from, to].map(at => minuteText(at).replace(' ', 'T')).join('~')
-  return { path: '/readings', query: { outlets: file?.outletId, factors: file?.factor || undefined, period: span && stretch(span.from, span.to) } }
+/** Link to the same hours on the readings page. */
+const readingsLink = computed(() => {
+  const [file, span] = [load.data.value, chartRange.value]
+  const formatRange = (from: string, to: string) => [from, to].map(at => minuteText(at).replace(' ', 'T')).join('~')
+  return { path: '/readings', query: { outlets: file?.outletId, factors: file?.factor || undefined, period: span && formatRange(span.from, span.to) } }
 })
 
-// From nought, a ceiling or a step in a pH or a steady flow is a flat line.
+// Whether the values lie in a narrow range. On an axis from zero, a ceiling or a step in a pH or a steady flow would look like a flat line.
 function isNarrow(values: (number | null)[]) {
-  const known = values.filter(value => value !== null)
-  return Math.min(...known) > 0.7 * Math.max(...known)
+  const knownValues = values.filter(value => value !== null)
+  return Math.min(...knownValues) > 0.7 * Math.max(...knownValues)
 }
 
-// These two are about the shape of a curve, whatever its level.
-const byShape = computed(() => ['P33', 'P34'].includes(load.data.value?.code ?? ''))
+// Models P33 and P34 concern the shape of a curve, whatever its level.
+const isShapeModel = computed(() => ['P33', 'P34'].includes(load.data.value?.code ?? ''))
 
-const besides = computed(() =>
-  (beside.data.value ?? []).map(one => ({
+const contextCharts = computed(() =>
+  (contextLoad.data.value ?? []).map(one => ({
     ...one,
     series: one.lines.map(line => ({
       key: line.key, name: line.name, unit: one.unit, points: line.points.map(point => [toMillis(point.at), point.value] as const),
-      reckoned: line.reckoned, farFromNought: byShape.value || isNarrow(one.lines.flatMap(each => each.points.map(point => point.value))),
+      reckoned: line.reckoned, farFromNought: isShapeModel.value || isNarrow(one.lines.flatMap(each => each.points.map(point => point.value))),
       spread: line.points.some(point => point.low !== null) ? line.points.map(point => [toMillis(point.at), point.low, point.high] as const) : undefined,
     })) as ChartSeries[],
     shown: [
@@ -91,18 +91,18 @@ const charts = computed(() => (series.data.value?.factors ?? []).filter(one => o
   }
 }))
 
-const asking = ref(false)
+const isDialogOpen = ref(false)
 const model = ref({ reason: '' })
-const aside = computed(() => Boolean(load.data.value?.setAsideAt))
-const acts = computed(() => (load.data.value?.maySetAside ? [{ key: 'reason', word: aside.value ? '恢复' : '搁置', primary: !aside.value }] : []))
+const isSetAside = computed(() => Boolean(load.data.value?.setAsideAt))
+const acts = computed(() => (load.data.value?.maySetAside ? [{ key: 'reason', word: isSetAside.value ? '恢复' : '搁置', primary: !isSetAside.value }] : []))
 const check = (now: { reason: string }) => ({ reason: now.reason.trim() ? undefined : ['请写明核对了什么、为什么'] })
 
 async function save() {
-  await call('POST', `/api/findings/${id}/${aside.value ? 'take-up' : 'set-aside'}`, { version: load.data.value!.version, reason: model.value.reason })
-  showSuccess(aside.value ? '已恢复，重新计入综合得分' : '已搁置，不再计入综合得分；发现本身保留')
+  await call('POST', `/api/findings/${id}/${isSetAside.value ? 'take-up' : 'set-aside'}`, { version: load.data.value!.version, reason: model.value.reason })
+  showSuccess(isSetAside.value ? '已恢复，重新计入综合得分' : '已搁置，不再计入综合得分；发现本身保留')
 }
 
-async function saved() {
+async function onSaved() {
   model.value = { reason: '' }
   await load.reload()
 }
@@ -112,7 +112,7 @@ async function saved() {
   <LoadState :load="load">
     <template #default="{ data }">
       <DetailPage :title="data.name" :subtitle="`${data.code} · ${data.enterpriseName} · ${data.outletName} · ${data.factorName}`" :state="standing(data)"
-        :acts="acts" @act="asking = true"
+        :acts="acts" @act="isDialogOpen = true"
         :sections="[
           { key: 'facts', title: '发现' },
           { key: 'chart', title: '数据' },
@@ -128,10 +128,10 @@ async function saved() {
         </template>
         <template #section-chart>
           <p v-if="data.code.startsWith('L')" class="hint">这项发现针对通讯线路；线路现在的情况见<RouterLink to="/links">联网传输</RouterLink>。</p>
-          <p v-if="charts.length === 0 && besides.length === 0" class="hint">
-            {{ series.loading.value || beside.loading.value ? '正在读取数据。' : '这个时段没有可以画出的数据。' }}
+          <p v-if="charts.length === 0 && contextCharts.length === 0" class="hint">
+            {{ series.loading.value || contextLoad.loading.value ? '正在读取数据。' : '这个时段没有可以画出的数据。' }}
           </p>
-          <template v-for="one in besides" :key="one.key">
+          <template v-for="one in contextCharts" :key="one.key">
             <h3>{{ one.title }} <span class="hint">{{ one.unit }}</span></h3>
             <p class="hint">{{ one.note }}。</p>
             <SeriesChart :series="one.series" :bands="one.shown" :height="one.key === 'model' ? 340 : 220"
@@ -142,7 +142,7 @@ async function saved() {
             <SeriesChart :series="one.line" :limits="one.limits" :bands="one.bands" :height="240"
               :label="`${one.name}在${shortText(data.fromAt)}至${shortText(data.toAt)}前后的曲线，异常时段已标出`" />
           </template>
-          <p v-if="charts.length || besides.length" class="hint">阴影为发现的时段。<RouterLink :to="inData">查看监测数据</RouterLink></p>
+          <p v-if="charts.length || contextCharts.length" class="hint">阴影为发现的时段。<RouterLink :to="readingsLink">查看监测数据</RouterLink></p>
         </template>
         <template #section-particulars>
           <el-descriptions :column="2" border size="small" label-width="84">
@@ -210,8 +210,9 @@ async function saved() {
           </table>
         </template>
       </DetailPage>
-      <ActionDialog v-model="model" v-model:open="asking" :title="aside ? '恢复这项发现' : '搁置这项发现'" :verb="aside ? '恢复' : '搁置'" :check="check" :save="save"
-        :next="aside ? '记入您的姓名、岗位和时间；恢复后重新计入综合得分。' : '记入您的姓名、岗位和时间；搁置后不再计入综合得分，发现本身保留，可以恢复。'" @done="saved">
+      <ActionDialog v-model="model" v-model:open="isDialogOpen" :title="isSetAside ? '恢复这项发现' : '搁置这项发现'" :verb="isSetAside ? '恢复' : '搁置'" :check="check"
+        :save="save"
+        :next="isSetAside ? '记入您的姓名、岗位和时间；恢复后重新计入综合得分。' : '记入您的姓名、岗位和时间；搁置后不再计入综合得分，发现本身保留，可以恢复。'" @done="onSaved">
         <FormField v-slot="{ id: field }" field="reason" label="理由" required>
           <el-input :id="field" v-model="model.reason" type="textarea" :rows="3" maxlength="1000" show-word-limit
             placeholder="例如：核对质控记录和现场照片，分析仪当日检修，数值保持。" />

@@ -6,16 +6,17 @@ import DateTimeText from '@/ui/DateTimeText.vue'
 import { perform } from '@/ui/feedback'
 import { plainText, spanText, toMillis } from '@/ui/format'
 
-/** What an officer weighs before going out: how sure, since when, what else it may be, and whether it comes out the same again. */
+/** The points that an officer considers before a visit: the finding's confidence, its start, possible innocent causes, and whether a replay gives the same
+ * result. */
 const props = defineProps<{ finding: Schemas['ReadFindingFindingFile'] }>()
 
-const sure = computed(() => (props.finding.score >= 0.85 ? '高' : props.finding.score >= 0.6 ? '中' : '低'))
-const replayed = shallowRef<Schemas['ReplayFindingReplayed']>()
+const confidence = computed(() => (props.finding.score >= 0.85 ? '高' : props.finding.score >= 0.6 ? '中' : '低'))
+const replayResult = shallowRef<Schemas['ReplayFindingReplayed']>()
 const busy = ref(false)
 
 async function replay() {
   busy.value = true
-  replayed.value = await perform(() => get(`/api/findings/${props.finding.id}/replay`))
+  replayResult.value = await perform(() => get(`/api/findings/${props.finding.id}/replay`))
   busy.value = false
 }
 </script>
@@ -24,7 +25,7 @@ async function replay() {
   <div class="weighed">
     <div>
       <h3>置信度</h3>
-      <p><b>{{ sure }}</b> {{ finding.score.toFixed(2) }}</p>
+      <p><b>{{ confidence }}</b> {{ finding.score.toFixed(2) }}</p>
       <meter :value="finding.score" aria-label="置信度" />
       <p class="hint">偏离的明显程度，不是违法概率</p>
     </div>
@@ -44,7 +45,8 @@ async function replay() {
       <ul><li v-for="cause in finding.innocent" :key="cause">{{ cause }}</li></ul>
     </div>
   </div>
-  <el-alert v-if="replayed" :type="replayed.same ? 'success' : 'warning'" :title="plainText(replayed.sentence)" :closable="false" show-icon class="replayed" />
+  <el-alert v-if="replayResult" :type="replayResult.same ? 'success' : 'warning'" :title="plainText(replayResult.sentence)" :closable="false" show-icon
+    class="replayed" />
 </template>
 
 <style scoped>

@@ -22,9 +22,9 @@ const families = computed(() => {
   return [...new Set(models.map(model => model.family))].map(name => ({ name, models: models.filter(model => model.family === name) }))
 })
 
-// The open model stands in the address, so that a finding can lead to it.
-const opened = computed(() => load.data.value?.find(model => model.code === page.route.query.model))
-const open = (model?: string) => router.replace({ query: { model } })
+// The open model's code is stored in the URL, so that a finding can link to it.
+const openedModel = computed(() => load.data.value?.find(model => model.code === page.route.query.model))
+const showModel = (model?: string) => router.replace({ query: { model } })
 </script>
 
 <template>
@@ -35,7 +35,7 @@ const open = (model?: string) => router.replace({ query: { model } })
       <section v-for="family in families" :key="family.name">
         <h2>{{ family.name }}</h2>
         <div class="models">
-          <button v-for="model in family.models" :key="model.code" type="button" class="card" @click="open(model.code)">
+          <button v-for="model in family.models" :key="model.code" type="button" class="card" @click="showModel(model.code)">
             <span class="name"><b>{{ model.name }}</b><StateTag v-bind="severities[model.severity]" /></span>
             <ModelSketch v-if="sketches[model.code]" :sketch="sketches[model.code]!" />
             <span>{{ model.means }}</span>
@@ -44,28 +44,29 @@ const open = (model?: string) => router.replace({ query: { model } })
         </div>
       </section>
     </LoadState>
-    <el-drawer :model-value="Boolean(opened)" :title="opened && `${opened.name}（${opened.code}）`" size="560px" @update:model-value="open()">
-      <div v-if="opened" class="model">
+    <el-drawer :model-value="Boolean(openedModel)" :title="openedModel && `${openedModel.name}（${openedModel.code}）`" size="560px"
+      @update:model-value="showModel()">
+      <div v-if="openedModel" class="model">
         <p class="tags">
-          <StateTag v-bind="severities[opened.severity]" />
-          <span class="hint">{{ opened.medium ? media[opened.medium] : '废气、废水' }} · 权重 {{ short(opened.weight) }}</span>
-          <RouterLink :to="`/findings?q=${opened.code}`">查看该模型的发现</RouterLink>
-          <RouterLink v-if="session.may('readReports')" :to="`/model-tuning?along=${opened.code}`">试算</RouterLink>
+          <StateTag v-bind="severities[openedModel.severity]" />
+          <span class="hint">{{ openedModel.medium ? media[openedModel.medium] : '废气、废水' }} · 权重 {{ short(openedModel.weight) }}</span>
+          <RouterLink :to="`/findings?q=${openedModel.code}`">查看该模型的发现</RouterLink>
+          <RouterLink v-if="session.may('readReports')" :to="`/model-tuning?along=${openedModel.code}`">试算</RouterLink>
         </p>
-        <ModelSketch v-if="sketches[opened.code]" :sketch="sketches[opened.code]!" />
+        <ModelSketch v-if="sketches[openedModel.code]" :sketch="sketches[openedModel.code]!" />
         <h3>监视内容</h3>
-        <p>{{ opened.means }}</p>
+        <p>{{ openedModel.means }}</p>
         <h3>方法</h3>
-        <p>{{ opened.method }}</p>
+        <p>{{ openedModel.method }}</p>
         <h3>可能的正常原因</h3>
-        <ul><li v-for="cause in opened.innocent" :key="cause">{{ cause }}</li></ul>
+        <ul><li v-for="cause in openedModel.innocent" :key="cause">{{ cause }}</li></ul>
         <h3>核实方法</h3>
-        <p>{{ opened.cure }}</p>
-        <template v-if="opened.needs"><h3>运行条件</h3><p>{{ opened.needs }}</p></template>
+        <p>{{ openedModel.cure }}</p>
+        <template v-if="openedModel.needs"><h3>运行条件</h3><p>{{ openedModel.needs }}</p></template>
         <h3>出处</h3>
-        <p>{{ opened.source }}</p>
+        <p>{{ openedModel.source }}</p>
         <h3>版本</h3>
-        <CheckVersions :versions="opened.versions" />
+        <CheckVersions :versions="openedModel.versions" />
       </div>
     </el-drawer>
   </section>

@@ -14,8 +14,8 @@ type Row = Schemas['ListRemindersRow']
 
 const session = useSession()
 
-// The first look of the enterprise is the receipt.
-async function see(row: Row, reload: () => Promise<void>) {
+// Records the enterprise's first viewing, which serves as the receipt.
+async function markSeen(row: Row, reload: () => Promise<void>) {
   await perform(() => call('POST', `/api/reminders/${row.id}/seen`), '已记入查看时间')
   await reload()
 }
@@ -60,7 +60,7 @@ const mayAnswer = () => session.may('answerOrders')
           <dd>{{ row.exceeded ? '当日仍然发生超标，已下发督办' : '当日没有超标督办' }}</dd>
         </dl>
         <p class="links"><RouterLink :to="`/readings?outlet=${row.outletId}`">查看监测数据</RouterLink></p>
-        <el-button v-if="mayAnswer() && !row.seenAt" type="primary" @click="see(row, reload)">知道了</el-button>
+        <el-button v-if="mayAnswer() && !row.seenAt" type="primary" @click="markSeen(row, reload)">知道了</el-button>
       </div>
     </template>
   </ListPage>

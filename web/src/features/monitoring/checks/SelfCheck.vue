@@ -11,7 +11,7 @@ import type { SourceChoice } from '@/features/monitoring/readings/series'
 import PageTitle from '@/frame/PageTitle.vue'
 import { severities, short, type SelfAnswer } from './check'
 
-/** The same checks over one's own outlet and days, before an order is answered or marks are filed. */
+/** Runs the platform's checks on the enterprise's own outlet for chosen days, before it answers an order or files marks. */
 const page = usePage()
 const choices = ref<SourceChoice[]>([])
 const outlet = ref<string | undefined>(page.route.query.outlet as string | undefined)
@@ -20,13 +20,13 @@ const answer = shallowRef<SelfAnswer>()
 const problem = shallowRef<Problem>()
 const busy = ref(false)
 
-async function look(q: string) {
+async function searchOutlets(q: string) {
   choices.value = (await perform(() => get('/api/readings/sources', { q }))) ?? []
   outlet.value ??= choices.value.find(choice => choice.outletId)?.outletId ?? undefined
 }
-void look('')
+void searchOutlets('')
 
-async function run() {
+async function runChecks() {
   if (!outlet.value) return
   busy.value = true
   problem.value = undefined
@@ -40,13 +40,13 @@ async function run() {
   <section class="page">
     <header class="head">
       <PageTitle />
-      <el-select v-model="outlet" filterable remote :remote-method="look" placeholder="排放口" aria-label="排放口" class="choose">
+      <el-select v-model="outlet" filterable remote :remote-method="searchOutlets" placeholder="排放口" aria-label="排放口" class="choose">
         <el-option v-for="choice in choices" :key="choice.outletId + choice.monitorId" :value="choice.outletId"
           :label="`${choice.enterprise} · ${choice.outlet}`" />
       </el-select>
       <el-date-picker v-model="days" type="daterange" value-format="YYYY-MM-DD" :clearable="false" start-placeholder="开始日期" end-placeholder="结束日期"
         range-separator="至" aria-label="时段" class="range" />
-      <el-button type="primary" :loading="busy" :disabled="!outlet" @click="run()">开始自查</el-button>
+      <el-button type="primary" :loading="busy" :disabled="!outlet" @click="runChecks()">开始自查</el-button>
     </header>
     <p class="hint">反馈督办、提交标记之前，用平台同样的核查先检查一遍自己的数据。结果只显示给您，不保存，也不通知任何人。每项核查的含义见<RouterLink to="/checks">核查目录</RouterLink>。</p>
     <EmptyState v-if="problem" kind="error" :title="problem.title" :detail="problem.detail" :code="problem.code" />

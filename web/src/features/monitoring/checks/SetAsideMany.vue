@@ -4,11 +4,11 @@ import type { Schemas } from '@/api/served'
 import RequestForm from '@/ui/RequestForm.vue'
 import { sayEach } from './sayEach'
 
-/** Sets the ticked findings aside, or takes them up again, with one reason. */
+/** Sets the ticked findings aside, or restores them, with a single reason. */
 const props = defineProps<{ act: 'set-aside' | 'take-up', word: string, rows: readonly { id: string }[] }>()
 const emit = defineEmits<{ done: [] }>()
 const open = ref(false)
-function done(answer: unknown) {
+function onDone(answer: unknown) {
   sayEach(`已${props.word}`, answer as Schemas['DecideEachAnswer'])
   emit('done')
 }
@@ -17,5 +17,5 @@ function done(answer: unknown) {
 <template>
   <el-button v-if="rows.length" @click="open = true">{{ word }} {{ rows.length }} 项</el-button>
   <RequestForm v-model:open="open" :path="`/api/findings/${act}`" :title="`${word} ${rows.length} 项异常发现`" :verb="word"
-    next="每项都记入您的姓名和理由；搁置的不计入综合得分，可以恢复。" :along="{ ids: rows.map(row => row.id) }" @done="done" />
+    next="每项都记入您的姓名和理由；搁置的不计入综合得分，可以恢复。" :along="{ ids: rows.map(row => row.id) }" @done="onDone" />
 </template>

@@ -14,5 +14,5 @@ export function standing(row: { setAsideAt?: string | null, goneAt?: string | nu
   return row.goneAt ? { word: '不再成立', tone: 'paused' } : { word: '有效', tone: 'accent' }
 }
 
-/** A number as short as it may be. */
+/** Formats a number with at most four decimals and no trailing zeros. */
 export const short = (value: number) => String(Math.round(value * 10000) / 10000)

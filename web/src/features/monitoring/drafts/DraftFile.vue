@@ -23,32 +23,32 @@ const id = page.param('id')
 const load = useLoad(() => get(`/api/rule-drafts/${id}`))
 useLive('rules', () => void load.reload())
 
-const acting = ref('')
-const asking = (...keys: string[]) => computed({ get: () => keys.includes(acting.value), set: on => { if (!on) acting.value = '' } })
-const [trying, ending] = [asking('try'), asking('enact', 'withdraw')]
+const currentAct = ref('')
+const openFlagFor = (...keys: string[]) => computed({ get: () => keys.includes(currentAct.value), set: on => { if (!on) currentAct.value = '' } })
+const [isTrialOpen, isEndOpen] = [openFlagFor('try'), openFlagFor('enact', 'withdraw')]
 const reason = ref({ reason: '' })
 const period = ref<{ from: string, to: string }>({ from: today(-30), to: today(-1) })
-const verb = computed(() => (acting.value === 'enact' ? '施行' : '撤回'))
-const uploaded = computed(() => load.data.value?.uploaded === true)
-const acts = computed(() => actionButtons(load.data.value?.next, { [uploaded.value ? 'enact' : 'try']: { primary: true }, withdraw: { danger: true } }))
-const head = computed(() => JSON.parse(load.data.value?.text ?? '{}') as { issuer?: string, corrects?: string | null, in_force_until?: string | null })
-const checking = computed(() => uploaded.value && acting.value === 'enact')
-const follows = computed(() => {
+const verb = computed(() => (currentAct.value === 'enact' ? '施行' : '撤回'))
+const isUploaded = computed(() => load.data.value?.uploaded === true)
+const acts = computed(() => actionButtons(load.data.value?.next, { [isUploaded.value ? 'enact' : 'try']: { primary: true }, withdraw: { danger: true } }))
+const ruleHeader = computed(() => JSON.parse(load.data.value?.text ?? '{}') as { issuer?: string, corrects?: string | null, in_force_until?: string | null })
+const isVerifying = computed(() => isUploaded.value && currentAct.value === 'enact')
+const consequenceText = computed(() => {
   const draft = load.data.value?.draft
-  if (acting.value !== 'enact') return '草案留在列表中，不再能试算和施行。'
-  if (!uploaded.value) return `自 ${draft?.inForceFrom} 起的数据按此判定；以前的判定不变。`
+  if (currentAct.value !== 'enact') return '草案留在列表中，不再能试算和施行。'
+  if (!isUploaded.value) return `自 ${draft?.inForceFrom} 起的数据按此判定；以前的判定不变。`
   return `记入您的姓名，自 ${draft?.inForceFrom} 起适用。${draft?.kind === 'limits' ? '此后的数据将按新限值重新判定。' : ''}有错时再导入一份更正。`
 })
 
-function press(key: string) {
+function openAction(key: string) {
   reason.value = { reason: '' }
-  acting.value = key
+  currentAct.value = key
 }
-const end = () =>
-  call('POST', `/api/rule-drafts/${id}/${acting.value === 'enact' ? 'enact' : 'withdraw'}`, {
+const enactOrWithdraw = () =>
+  call('POST', `/api/rule-drafts/${id}/${currentAct.value === 'enact' ? 'enact' : 'withdraw'}`, {
     version: load.data.value!.draft.version, reason: reason.value.reason,
   })
-const tryIt = () => call('POST', `/api/rule-drafts/${id}/trials`, period.value)
+const startTrial = () => call('POST', `/api/rule-drafts/${id}/trials`, period.value)
 </script>
 
 <template>
@@ -59,13 +59,13 @@ const tryIt = () => call('POST', `/api/rule-drafts/${id}/trials`, period.value)
           <div>
             <h1>{{ data.draft.title }} <StateTag v-bind="draftStates[data.draft.state]" /></h1>
             <p class="hint">
-              {{ data.draft.kindWord }} · {{ head.issuer }} · {{ data.draft.document }} · 自 {{ data.draft.inForceFrom }} 施行
-              <template v-if="head.in_force_until">，至 {{ head.in_force_until }}</template><template v-if="head.corrects"> · 更正已有的一版</template>
+              {{ data.draft.kindWord }} · {{ ruleHeader.issuer }} · {{ data.draft.document }} · 自 {{ data.draft.inForceFrom }} 施行
+              <template v-if="ruleHeader.in_force_until">，至 {{ ruleHeader.in_force_until }}</template><template v-if="ruleHeader.corrects"> · 更正已有的一版</template>
             </p>
           </div>
-          <ActionButtons :acts="acts" @act="press" />
+          <ActionButtons :acts="acts" @act="openAction" />
         </header>
-        <el-alert v-if="uploaded && data.draft.state === 'draft'" type="warning" :closable="false" show-icon
+        <el-alert v-if="isUploaded && data.draft.state === 'draft'" type="warning" :closable="false" show-icon
           :title="`尚未生效。下面是将要保存的内容，${data.mine ? '已进入法制审核人员和局领导的待办，由您以外的一人' : '请法制审核人员或者局领导'}对照原文逐项核对后施行。`" />
         <section class="card">
           <el-descriptions :column="2" border size="small">
@@ -79,12 +79,12 @@ const tryIt = () => call('POST', `/api/rule-drafts/${id}/trials`, period.value)
             </template>
           </el-descriptions>
         </section>
-        <TrialTable v-if="!uploaded || data.trials.length" :draft-id="id" :trials="data.trials" :of-clues="data.draft.kind === 'patterns'"
+        <TrialTable v-if="!isUploaded || data.trials.length" :draft-id="id" :trials="data.trials" :of-clues="data.draft.kind === 'patterns'"
           @look-again="load.reload()" />
         <section class="card"><RuleContent :text="data.text" /></section>
         <section class="card"><h2>办理记录</h2><HistoryList :entries="historyOf(data.steps)" /></section>
       </div>
-      <ActionDialog v-model="period" v-model:open="trying" title="在历史数据上试算" verb="开始试算" next="按草案和现行规则各判一遍，只列出不同的结果，不写入任何判定。" :save="tryIt"
+      <ActionDialog v-model="period" v-model:open="isTrialOpen" title="在历史数据上试算" verb="开始试算" next="按草案和现行规则各判一遍，只列出不同的结果，不写入任何判定。" :save="startTrial"
         @done="load.reload()">
         <FormField v-slot="{ id: field }" field="from" label="起始日" required>
           <el-date-picker :id="field" v-model="period.from" type="date" value-format="YYYY-MM-DD" />
@@ -93,11 +93,11 @@ const tryIt = () => call('POST', `/api/rule-drafts/${id}/trials`, period.value)
           <el-date-picker :id="field" v-model="period.to" type="date" value-format="YYYY-MM-DD" />
         </FormField>
       </ActionDialog>
-      <ActionDialog v-model="reason" v-model:open="ending" :title="`${verb}：${data.draft.title}`" :verb="verb"
-        :next="follows" :save="end" @done="load.reload()">
-        <FormField v-slot="{ id: field }" field="reason" :label="checking ? '核对的内容和结论' : '依据'" required>
+      <ActionDialog v-model="reason" v-model:open="isEndOpen" :title="`${verb}：${data.draft.title}`" :verb="verb"
+        :next="consequenceText" :save="enactOrWithdraw" @done="load.reload()">
+        <FormField v-slot="{ id: field }" field="reason" :label="isVerifying ? '核对的内容和结论' : '依据'" required>
           <el-input :id="field" v-model="reason.reason" type="textarea" :rows="3"
-            :placeholder="checking ? '例如：对照公布的文本逐项核对，与原文一致' : '例如：2026年第3次局长办公会决定'" />
+            :placeholder="isVerifying ? '例如：对照公布的文本逐项核对，与原文一致' : '例如：2026年第3次局长办公会决定'" />
         </FormField>
       </ActionDialog>
     </template>

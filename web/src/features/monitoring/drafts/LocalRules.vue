@@ -10,7 +10,7 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
-/** 本地规则: what the bureau uploaded of each kind, what waits for its second person, and what holds without it. */
+/** 本地规则: for each kind of rule, the bureau's uploads, the drafts awaiting a second person's check, and what applies without an upload. */
 const kinds = [
   { law: 'limits', key: 'emission-standard', name: '排放标准', without: '地方标准、本系统没有的国家标准和修改单，都从这里导入。' },
   { law: 'plan-indicators', key: 'plan-targets', name: '规划指标', without: '可以不设；不会用其他城市的规划来衡量本单位。' },

@@ -13,22 +13,22 @@ usePage()
 const kinds = ['limits', 'validity', 'rulings', 'factors']
 const rules = useLoad(async () => (await get('/api/rules', { size: 200 })).items.filter(rule => kinds.includes(rule.kind)))
 const model = ref({ base: '', text: '', reason: '' })
-let made = ''
+let draftId = ''
 
-async function copy(digest: string) {
+async function copyRule(digest: string) {
   const file = await get(`/api/rules/${digest}`)
   model.value.text = file.text
 }
-async function save() { made = (await call('POST', '/api/rule-drafts', { text: model.value.text, reason: model.value.reason })).id }
+async function save() { draftId = (await call('POST', '/api/rule-drafts', { text: model.value.text, reason: model.value.reason })).id }
 </script>
 
 <template>
   <div class="card page">
     <h1>起草规则</h1>
     <FormPage v-model="model" name="rule-draft" verb="保存草案" next="草案保存后可以在历史数据上试算；由另一名法制人员施行之前，不影响任何判定。" :save="save"
-      @saved="router.replace(`/rule-drafts/${made}`)" @cancel="router.back()">
+      @saved="router.replace(`/rule-drafts/${draftId}`)" @cancel="router.back()">
       <FormField v-slot="{ id }" field="base" label="以现行规则为底稿">
-        <el-select :id="id" v-model="model.base" filterable placeholder="选一份现行规则，复制它的内容" @change="copy">
+        <el-select :id="id" v-model="model.base" filterable placeholder="选一份现行规则，复制它的内容" @change="copyRule">
           <el-option v-for="rule in rules.data.value ?? []" :key="rule.digest" :value="rule.digest"
             :label="`${rule.document} ${rule.title}（${rule.inForceFrom} 起）`" />
         </el-select>

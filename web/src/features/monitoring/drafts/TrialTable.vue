@@ -8,15 +8,15 @@ import { tabsOf } from '@/ui/list/columns'
 import type { Look } from '@/ui/list/declared'
 import { changesOf, type Difference, type Trial } from './draft'
 
-/** The trials of a draft, how far the present one is, and what the chosen one would change. */
+/** The trials of a draft, the progress of the running trial, and the differences found by the selected trial. */
 const props = defineProps<{ draftId: string, trials: Trial[], ofClues: boolean }>()
 const emit = defineEmits<{ lookAgain: [] }>()
-const chosen = ref<string>()
-const shown = computed(() => props.trials.find(trial => trial.id === chosen.value) ?? props.trials.find(trial => trial.doneAt))
-const running = computed(() => props.trials.some(trial => !trial.doneAt))
+const chosenId = ref<string>()
+const shownTrial = computed(() => props.trials.find(trial => trial.id === chosenId.value) ?? props.trials.find(trial => trial.doneAt))
+const isRunning = computed(() => props.trials.some(trial => !trial.doneAt))
 
 const polling = useIntervalFn(() => emit('lookAgain'), 1500)
-watch(running, now => (now ? polling.resume() : polling.pause()), { immediate: true })
+watch(isRunning, now => (now ? polling.resume() : polling.pause()), { immediate: true })
 
 const changes = changesOf(props.ofClues)
 const looks = {
@@ -30,7 +30,7 @@ const looks = {
   <section class="card">
     <h2>试算</h2>
     <p v-if="!trials.length" class="hint">尚未试算。试算按草案和现行规则各判一遍历史数据，只列出不同的结果。</p>
-    <el-table v-else :data="trials" size="small" highlight-current-row @row-click="(row: Trial) => { if (row.doneAt) chosen = row.id }">
+    <el-table v-else :data="trials" size="small" highlight-current-row @row-click="(row: Trial) => { if (row.doneAt) chosenId = row.id }">
       <TableColumn v-slot="{ row }" :of="trials" label="数据时段" width="210">{{ row.from }} 至 {{ row.to }}</TableColumn>
       <TableColumn v-slot="{ row }" :of="trials" label="进度" min-width="180">
         <span v-if="row.doneAt">已完成 <DateTimeText :value="row.doneAt" /></span><el-progress v-else :percentage="Math.round(row.daysDone / row.days * 100)" />
@@ -42,8 +42,8 @@ const looks = {
       <TableColumn v-slot="{ row }" :of="trials" label="申请人" width="100">{{ row.askedByName }}</TableColumn>
     </el-table>
   </section>
-  <div v-if="shown" class="differences">
-    <ListPage :key="shown.id" name="draft-differences" title="差异清单" :path="`/api/rule-drafts/${draftId}/trials/${shown.id}`"
+  <div v-if="shownTrial" class="differences">
+    <ListPage :key="shownTrial.id" name="draft-differences" title="差异清单" :path="`/api/rule-drafts/${draftId}/trials/${shownTrial.id}`"
       :shows="['startAt', 'change', 'enterpriseName', 'outletName', 'factorName', 'before', 'after', 'afterSentence']" :looks="looks"
       row-key="position" :states="tabsOf(changes)" search-for="企业、排放口、因子" :by-division="false"
       :row-path="row => (ofClues ? `/findings?outletId=${row.outletId}` : `/outlets/${row.outletId}/verdicts`)"

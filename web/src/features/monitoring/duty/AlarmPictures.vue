@@ -4,7 +4,7 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { fullText, plainText } from '@/ui/format'
 
-/** What the cameras at the outlet saw when the alarm arose. */
+/** The pictures that the outlet's cameras took when the alarm was raised. */
 const props = defineProps<{ alarm: string }>()
 const load = useLoad(() => get(`/api/cameras/pictures/${props.alarm}`))
 useLive('pictures', () => void load.reload())

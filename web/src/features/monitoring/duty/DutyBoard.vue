@@ -22,58 +22,58 @@ import DutyDesk from './DutyDesk.vue'
 import type { Alarm } from './duty'
 import { makeBell } from './sound'
 
-/** 值守: what unfolds now, the gravest on top and then the newest; the person on duty answers each with a note. */
+/** 值守: the open alarms, most severe first and then newest first. The person on duty acknowledges each with a note. */
 const session = useSession()
 const divisions = useDivisions()
 const clock = useNow()
-const now = useLoad(() => get('/api/duty/now'))
+const currentDuty = useLoad(() => get('/api/duty/now'))
 const alarms = useLoad(() => get('/api/duty/alarms', { state: 'open', size: 100, division: divisions.chosen || undefined }))
-useLive('duty', () => { void alarms.reload(); void now.reload() })
+useLive('duty', () => { void alarms.reload(); void currentDuty.reload() })
 watch(() => divisions.chosen, () => void alarms.reload())
 
 const levels = ['blue', 'yellow', 'orange', 'red']
-const gravestFirst = (all: readonly Alarm[]) => [...all].sort((one, other) => levels.indexOf(other.colour) - levels.indexOf(one.colour))
+const sortBySeverity = (all: readonly Alarm[]) => [...all].sort((one, other) => levels.indexOf(other.colour) - levels.indexOf(one.colour))
 
 const bell = makeBell()
-const loud = ref(false)
-watch(loud, on => { if (on) bell.on(); else bell.off() })
+const isSoundOn = ref(false)
+watch(isSoundOn, on => { if (on) bell.on(); else bell.off() })
 onBeforeUnmount(() => bell.off())
-const heard = new Map<string, number>()
-let listening = false
+const announcedCounts = new Map<string, number>()
+let hasLoaded = false
 watch(() => alarms.data.value, page => {
-  const fresh = page?.items.find(alarm => (heard.get(alarm.id) ?? 0) < alarm.times)
-  if (listening && fresh) bell.ring(fresh.colour)
-  page?.items.forEach(alarm => heard.set(alarm.id, alarm.times))
-  if (page) listening = true
+  const newAlarm = page?.items.find(alarm => (announcedCounts.get(alarm.id) ?? 0) < alarm.times)
+  if (hasLoaded && newAlarm) bell.ring(newAlarm.colour)
+  page?.items.forEach(alarm => announcedCounts.set(alarm.id, alarm.times))
+  if (page) hasLoaded = true
 })
 
-const opened = ref('')
-const chosen = ref<string[]>([])
-const answered = ref<Alarm[]>([])
+const expandedId = ref('')
+const chosenIds = ref<string[]>([])
+const formAlarms = ref<Alarm[]>([])
 const open = ref(false)
 const model = ref({ note: '' })
-const usual = ['已电话通知企业核实', '已转属地分局现场核查', '设备检修，已核实', '数据已恢复正常']
+const commonNotes = ['已电话通知企业核实', '已转属地分局现场核查', '设备检修，已核实', '数据已恢复正常']
 
-function answer(these: Alarm[]) {
-  answered.value = these
+function openForm(selectedAlarms: Alarm[]) {
+  formAlarms.value = selectedAlarms
   model.value = { note: '' }
   open.value = true
 }
 async function save() {
-  const [only, ...more] = answered.value
+  const [only, ...more] = formAlarms.value
   if (more.length === 0) {
     await call('POST', `/api/duty/alarms/${only!.id}/acknowledge`, { note: model.value.note })
     showSuccess('已记录处置')
     return
   }
-  const came = await call('POST', '/api/duty/alarms/acknowledge', { ids: answered.value.map(one => one.id), note: model.value.note })
-  if (came.answered) showSuccess(`已处置 ${came.answered} 条警情`)
-  if (came.refused.length) ElMessage({ type: 'warning', message: came.refused.join('；'), duration: 8000, showClose: true })
+  const result = await call('POST', '/api/duty/alarms/acknowledge', { ids: formAlarms.value.map(one => one.id), note: model.value.note })
+  if (result.answered) showSuccess(`已处置 ${result.answered} 条警情`)
+  if (result.refused.length) ElMessage({ type: 'warning', message: result.refused.join('；'), duration: 8000, showClose: true })
 }
-function done() {
-  chosen.value = []
+function onDone() {
+  chosenIds.value = []
   void alarms.reload()
-  void now.reload()
+  void currentDuty.reload()
 }
 </script>
 
@@ -82,48 +82,48 @@ function done() {
     <section class="card board">
       <header class="line">
         <PageTitle><StateTag v-if="alarms.data.value" :word="`未处置 ${alarms.data.value.total} 条`" :tone="alarms.data.value.total ? 'bad' : 'good'" /></PageTitle>
-        <el-button v-if="chosen.length" type="primary" @click="answer(alarms.data.value!.items.filter(one => chosen.includes(one.id)))">
-          处置所选 {{ chosen.length }} 条
+        <el-button v-if="chosenIds.length" type="primary" @click="openForm(alarms.data.value!.items.filter(one => chosenIds.includes(one.id)))">
+          处置所选 {{ chosenIds.length }} 条
         </el-button>
-        <el-switch v-model="loud" active-text="声音提醒" aria-label="声音提醒" />
+        <el-switch v-model="isSoundOn" active-text="声音提醒" aria-label="声音提醒" />
         <RouterLink to="/duty/alarms">警情记录 ›</RouterLink>
       </header>
       <LoadState :load="alarms">
         <template #default="{ data }">
           <EmptyState v-if="data.items.length === 0" kind="empty" title="没有未处置的警情" detail="超标、断线、数据缺失和督办逾期一出现就显示在这里，并可用声音提醒。" />
           <ol v-else class="alarms">
-            <li v-for="alarm in gravestFirst(data.items)" :key="alarm.id" :class="`level-${alarm.colour}`">
-              <input v-if="session.may('standDuty')" v-model="chosen" type="checkbox" :value="alarm.id"
+            <li v-for="alarm in sortBySeverity(data.items)" :key="alarm.id" :class="`level-${alarm.colour}`">
+              <input v-if="session.may('standDuty')" v-model="chosenIds" type="checkbox" :value="alarm.id"
                 :aria-label="`选择 ${alarm.enterpriseName} ${alarm.title}`">
-              <button type="button" class="row" :aria-expanded="opened === alarm.id" @click="opened = opened === alarm.id ? '' : alarm.id">
+              <button type="button" class="row" :aria-expanded="expandedId === alarm.id" @click="expandedId = expandedId === alarm.id ? '' : alarm.id">
                 <StateTag v-bind="colours[alarm.colour] ?? { word: '一般' }" />
                 <b>{{ plainText(alarm.title) }}{{ alarm.times > 1 ? ` ${alarm.times}次` : '' }}</b><span class="who">{{ plainText(alarm.enterpriseName) }}</span>
                 <StateTag v-if="alarm.toldAt" word="已催办" tone="near" />
                 <span class="when">{{ spanText(clock - toMillis(alarm.at)) }}前</span>
-                <span v-if="opened !== alarm.id" class="gist">{{ plainText(alarm.sentence.split('\n')[0]!) }}</span>
+                <span v-if="expandedId !== alarm.id" class="gist">{{ plainText(alarm.sentence.split('\n')[0]!) }}</span>
               </button>
-              <div v-if="opened === alarm.id" class="more">
+              <div v-if="expandedId === alarm.id" class="more">
                 <p v-for="line in alarm.sentence.split('\n')" :key="line">{{ plainText(line) }}</p>
                 <AlarmPictures :alarm="alarm.id" />
                 <OutletVideo :outlet="alarm.outletId" />
                 <p class="hint">{{ fullText(alarm.at) }} · 警情{{ alarm.position }} · <RouterLink :to="alarm.path">查看详情</RouterLink></p>
               </div>
-              <el-button v-if="session.may('standDuty')" size="small" type="primary" class="act" @click="answer([alarm])">处置</el-button>
+              <el-button v-if="session.may('standDuty')" size="small" type="primary" class="act" @click="openForm([alarm])">处置</el-button>
             </li>
           </ol>
           <p v-if="data.total > data.items.length" class="hint">只显示最近 {{ data.items.length }} 条，其余见警情记录。</p>
         </template>
       </LoadState>
     </section>
-    <DutyDesk :load="now" @changed="done" />
+    <DutyDesk :load="currentDuty" @changed="onDone" />
     <ActionDialog v-model="model" v-model:open="open"
-      :title="answered.length > 1 ? `处置 ${answered.length} 条警情` : `处置警情：${plainText(answered[0]?.title ?? '')}`" verb="记录处置" :save="save" @done="done">
-      <p v-for="one in answered.slice(0, 6)" :key="one.id">{{ plainText(one.enterpriseName) }}：{{ plainText(one.sentence.split('\n')[0]!) }}</p>
-      <p v-if="answered.length > 6" class="hint">另有 {{ answered.length - 6 }} 条</p>
+      :title="formAlarms.length > 1 ? `处置 ${formAlarms.length} 条警情` : `处置警情：${plainText(formAlarms[0]?.title ?? '')}`" verb="记录处置" :save="save" @done="onDone">
+      <p v-for="one in formAlarms.slice(0, 6)" :key="one.id">{{ plainText(one.enterpriseName) }}：{{ plainText(one.sentence.split('\n')[0]!) }}</p>
+      <p v-if="formAlarms.length > 6" class="hint">另有 {{ formAlarms.length - 6 }} 条</p>
       <FormField v-slot="{ id }" field="note" label="处置记录" required>
         <el-input :id="id" v-model="model.note" type="textarea" :rows="3" maxlength="1000" />
       </FormField>
-      <p class="usual"><button v-for="words in usual" :key="words" type="button" class="as-link" @click="model.note = words">{{ words }}</button></p>
+      <p class="usual"><button v-for="words in commonNotes" :key="words" type="button" class="as-link" @click="model.note = words">{{ words }}</button></p>
     </ActionDialog>
   </div>
 </template>

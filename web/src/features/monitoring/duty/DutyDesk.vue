@@ -12,20 +12,20 @@ import { peopleOf, type Now } from './duty'
 /** Who is on duty now, and the handover from one shift to the next. */
 const props = defineProps<{ load: Load<Now> }>()
 const emit = defineEmits<{ changed: [] }>()
-const giving = ref(false)
-const taking = ref(false)
-const given = ref({ note: '' })
-const taken = ref({ note: '' })
+const isGiveOpen = ref(false)
+const isTakeOpen = ref(false)
+const giveForm = ref({ note: '' })
+const takeForm = ref({ note: '' })
 
-async function give() {
-  await call('POST', '/api/duty/handovers', { shiftId: props.load.data.value!.mine!.id, note: given.value.note })
-  given.value = { note: '' }
+async function handOver() {
+  await call('POST', '/api/duty/handovers', { shiftId: props.load.data.value!.mine!.id, note: giveForm.value.note })
+  giveForm.value = { note: '' }
   showSuccess('已交班，等待接班人签收')
 }
-async function take() {
+async function takeOver() {
   const waiting = props.load.data.value!.waiting!
-  await call('POST', `/api/duty/handovers/${waiting.id}/take`, { version: waiting.version, note: taken.value.note })
-  taken.value = { note: '' }
+  await call('POST', `/api/duty/handovers/${waiting.id}/take`, { version: waiting.version, note: takeForm.value.note })
+  takeForm.value = { note: '' }
   showSuccess('已接班')
 }
 </script>
@@ -55,20 +55,21 @@ async function take() {
               <RouterLink :to="item.path">{{ item.kind }}：{{ plainText(item.title) }}</RouterLink>
             </li>
           </ul>
-          <el-button type="primary" @click="taking = true">签收接班</el-button>
+          <el-button type="primary" @click="isTakeOpen = true">签收接班</el-button>
         </section>
         <p class="acts">
-          <el-button v-if="data.mine" @click="giving = true">交班</el-button>
+          <el-button v-if="data.mine" @click="isGiveOpen = true">交班</el-button>
           <RouterLink to="/duty/roster">值班表 ›</RouterLink>
           <RouterLink to="/duty/handovers">交接班记录 ›</RouterLink>
         </p>
-        <ActionDialog v-model="given" v-model:open="giving" title="交班" verb="签名交班" next="未处置的警情和逾期督办自动列入移交事项。" :save="give" @done="emit('changed')">
+        <ActionDialog v-model="giveForm" v-model:open="isGiveOpen" title="交班" verb="签名交班" next="未处置的警情和逾期督办自动列入移交事项。" :save="handOver" @done="emit('changed')">
           <FormField v-slot="{ id }" field="note" label="本班情况" required>
-            <el-input :id="id" v-model="given.note" type="textarea" :rows="5" maxlength="4000" placeholder="例如：夜间两家企业超标，均已通知；3号数采仪断线待恢复。没有特别情况请写“无异常”。" />
+            <el-input :id="id" v-model="giveForm.note" type="textarea" :rows="5" maxlength="4000" placeholder="例如：夜间两家企业超标，均已通知；3号数采仪断线待恢复。没有特别情况请写“无异常”。" />
           </FormField>
         </ActionDialog>
-        <ActionDialog v-model="taken" v-model:open="taking" title="签收接班" verb="签名接班" :save="take" @done="emit('changed')">
-          <FormField v-slot="{ id }" field="note" label="接班意见"><el-input :id="id" v-model="taken.note" type="textarea" :rows="3" maxlength="1000" /></FormField>
+        <ActionDialog v-model="takeForm" v-model:open="isTakeOpen" title="签收接班" verb="签名接班" :save="takeOver" @done="emit('changed')">
+          <FormField v-slot="{ id }" field="note" label="接班意见"><el-input :id="id" v-model="takeForm.note" type="textarea" :rows="3"
+            maxlength="1000" /></FormField>
         </ActionDialog>
       </template>
     </LoadState>

@@ -16,19 +16,19 @@ import { readPeople } from './people'
 
 const session = useSession()
 const list = ref<{ reload: () => Promise<void> }>()
-const making = ref(false)
-const changed = ref<Shift>()
+const isRosterOpen = ref(false)
+const editedShift = ref<Shift>()
 const open = ref(false)
 const model = ref({ personIds: [] as string[], reason: '' })
 const people = useLoad(readPeople)
 
-function change(shift: Shift) {
-  changed.value = shift
+function editShift(shift: Shift) {
+  editedShift.value = shift
   model.value = { personIds: shift.people.map(one => one.personId), reason: '' }
   open.value = true
 }
 async function save() {
-  await call('PUT', `/api/duty/shifts/${changed.value!.id}`, { version: changed.value!.version, ...model.value })
+  await call('PUT', `/api/duty/shifts/${editedShift.value!.id}`, { version: editedShift.value!.version, ...model.value })
   showSuccess('已换班')
 }
 </script>
@@ -40,15 +40,16 @@ async function save() {
     :states="[{ key: 'now', word: '在班' }, { key: 'coming', word: '未到' }, { key: 'past', word: '已过' }]" :initial="{ from: today(), to: '' }"
     :row-class="row => row.mine ? 'mine' : ''" :empty="{ title: '尚未排班', detail: '选单位、日期、班次和轮换的人员，一次排出一段时间的24小时值班；之后可以逐班换人。' }">
     <template #filters="{ filter }"><DayRange v-model:from="filter.from" v-model:to="filter.to" /></template>
-    <template #actions><el-button v-if="session.may('keepRoster')" type="primary" @click="making = true">排班</el-button></template>
+    <template #actions><el-button v-if="session.may('keepRoster')" type="primary" @click="isRosterOpen = true">排班</el-button></template>
     <template v-if="session.may('keepRoster')" #row-actions="{ row }">
-      <el-button v-if="row.state !== 'past'" size="small" @click="change(row)">换班</el-button>
+      <el-button v-if="row.state !== 'past'" size="small" @click="editShift(row)">换班</el-button>
     </template>
     <template #above>
-      <FormDrawer v-slot="{ close }" v-model="making" title="排班">
-        <MakeRoster @saved="making = false; list?.reload()" @cancel="close" />
+      <FormDrawer v-slot="{ close }" v-model="isRosterOpen" title="排班">
+        <MakeRoster @saved="isRosterOpen = false; list?.reload()" @cancel="close" />
       </FormDrawer>
-      <ActionDialog v-model="model" v-model:open="open" :title="`换班：${changed ? plainText(changed.organisationName) : ''} ${changed?.name ?? ''}`" verb="换班"
+      <ActionDialog v-model="model" v-model:open="open" :title="`换班：${editedShift ? plainText(editedShift.organisationName) : ''} ${editedShift?.name ?? ''}`"
+        verb="换班"
         :save="save" @done="list?.reload()">
         <FormField v-slot="{ id }" field="personIds" label="值班人员" required>
           <el-select :id="id" v-model="model.personIds" multiple filterable>

@@ -5,23 +5,23 @@ import ListPage from '@/ui/ListPage.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 
-/** 判定变更, and how far the stored flags have been read again. */
+/** 判定变更, with the progress of re-reading the stored flags. */
 const progress = useLoad(() => get('/api/verdict-changes/progress'))
 useLive('verdict-changes', () => void progress.reload())
 
-const said = computed(() => {
+const progressText = computed(() => {
   if (!progress.data.value) return ''
   const { days, done, lost } = progress.data.value
   if (days === null) return '已存数据的标记还没有开始按原始报文重读。'
-  const work = done < days ? `正在按原始报文重读已存数据的标记：共 ${days} 天，已完成 ${done} 天。` : '已存数据的标记已经全部核对。'
-  return lost ? `${work}有 ${lost} 个值的原始报文已经删除或者解不开，按存疑处理；搜索“读不到”可以列出。` : work
+  const statusText = done < days ? `正在按原始报文重读已存数据的标记：共 ${days} 天，已完成 ${done} 天。` : '已存数据的标记已经全部核对。'
+  return lost ? `${statusText}有 ${lost} 个值的原始报文已经删除或者解不开，按存疑处理；搜索“读不到”可以列出。` : statusText
 })
 </script>
 
 <template>
   <ListPage name="verdict-changes" path="/api/verdict-changes" search-for="企业、排放口、变化" :row-path="row => `/verdict-changes/${row.id}`"
     :empty="{ title: '没有判定变更', detail: '数据标记重读以后，或者登记了设备自定标记的含义以后，结果不同的判定按排放口和日期列在这里。' }">
-    <template #above><p v-if="said" class="hint note" role="status">{{ said }}</p></template>
+    <template #above><p v-if="progressText" class="hint note" role="status">{{ progressText }}</p></template>
   </ListPage>
 </template>
 

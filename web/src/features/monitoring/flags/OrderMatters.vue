@@ -3,7 +3,7 @@ import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 
-/** An order and what has come of it, as far as the reader may see that. */
+/** An order and the matters that resulted from it, as far as the user may see them. */
 const props = defineProps<{ id: string, number: string }>()
 const load = useLoad(async () => {
   const { hits, related } = await get('/api/search/matters', { q: props.number })

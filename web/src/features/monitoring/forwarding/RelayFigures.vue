@@ -6,7 +6,7 @@ import SeriesChart from '@/ui/SeriesChart.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { numberText, shortText, toMillis } from '@/ui/format'
 
-/** How the queue of one platform stands, with the curve of its last day. */
+/** The queue status of one platform, with a chart of the last 24 hours. */
 const props = defineProps<{ figures: Schemas['ReadRelaysFigures'], running: boolean }>()
 const series = computed(() => ([['sent', '每5分钟发出'], ['waiting', '待发']] as const).map(([key, name]) =>
   ({ key, name, unit: '条', points: props.figures.curve.map(point => [toMillis(point.at), point[key]] as const) })))

@@ -16,9 +16,9 @@ import RelayForm from './RelayForm.vue'
 const id = usePage().param('id')
 const queue = useLoad(() => get(`/api/relays/${id}/queue`))
 useLive('relays', () => void queue.reload(), 2000)
-const changed = shallowRef<EntityDetails<Schemas['ReadRelaysRow']>>()
-const changing = ref(false)
-const counted = (mns: readonly string[]) => (mns.length > 3 ? `${mns.slice(0, 3).join('、')} 等${mns.length}个` : mns.join('、'))
+const editedRelay = shallowRef<EntityDetails<Schemas['ReadRelaysRow']>>()
+const isFormOpen = ref(false)
+const summariseMns = (mns: readonly string[]) => (mns.length > 3 ? `${mns.slice(0, 3).join('、')} 等${mns.length}个` : mns.join('、'))
 </script>
 
 <template>
@@ -26,8 +26,8 @@ const counted = (mns: readonly string[]) => (mns.length > 3 ? `${mns.slice(0, 3)
     <WorkflowPage :path="`/api/relays/${id}`" topic="relays" :title="relay => relay.name" :state="relay => words.RelayState[relay.state]"
       :facts="relay => [
         ['地址', `${relay.address}:${relay.port}`], ['连接', relay.perMonitor ? '每个 MN 一条' : '共用一条'], ['命令', relay.choice.commands.join('、')],
-        ['应答', `等待${relay.answerSeconds}秒，重发${relay.resends}次`], ['只转发', counted(relay.choice.only)], ['不转发', counted(relay.choice.except)],
-      ]" @act="(_, file) => { changed = file; changing = true }">
+        ['应答', `等待${relay.answerSeconds}秒，重发${relay.resends}次`], ['只转发', summariseMns(relay.choice.only)], ['不转发', summariseMns(relay.choice.except)],
+      ]" @act="(_, file) => { editedRelay = file; isFormOpen = true }">
       <template #default="{ thing }">
         <LoadState :load="queue">
           <template #default="{ data }">
@@ -52,7 +52,7 @@ const counted = (mns: readonly string[]) => (mns.length > 3 ? `${mns.slice(0, 3)
         </LoadState>
       </template>
     </WorkflowPage>
-    <RelayForm v-model:open="changing" :file="changed" />
+    <RelayForm v-model:open="isFormOpen" :file="editedRelay" />
   </div>
 </template>
 

@@ -7,26 +7,26 @@ import CountyPicker from '@/ui/CountyPicker.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
 
-/** Sets a platform up, or changes the one that is given. */
+/** Sets up forwarding to a platform, or edits the platform given in `file`. */
 const props = defineProps<{ file?: { thing: Schemas['ReadRelaysRow'], version: number } }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
-const known = useLoad(() => get('/api/relays'), false)
+const relayOptions = useLoad(() => get('/api/relays'), false)
 
-const filled = (relay = props.file?.thing) => ({
+const buildModel = (relay = props.file?.thing) => ({
   name: relay?.name ?? '', address: relay?.address ?? '', port: relay?.port, perMonitor: relay?.perMonitor ?? false,
   answerSeconds: relay?.answerSeconds ?? 10, resends: relay?.resends ?? 3, commands: [...relay?.choice.commands ?? [2011, 2051, 2061, 2031]],
   area: relay && !relay.choice.area.endsWith('00') ? relay.choice.area : null,
   only: relay?.choice.only.join('\n') ?? '', except: relay?.choice.except.join('\n') ?? '',
 })
-const model = ref(filled())
+const model = ref(buildModel())
 watch(open, now => {
   if (!now) return
-  model.value = filled()
-  void known.reload()
+  model.value = buildModel()
+  void relayOptions.reload()
 })
 
-const mns = (text: string) => text.split(/[\s,，、;；]+/).filter(Boolean)
+const splitMns = (text: string) => text.split(/[\s,，、;；]+/).filter(Boolean)
 const check = (now: typeof model.value) => ({
   name: now.name.trim() ? undefined : ['请填写平台名称'],
   address: now.address.trim() ? undefined : ['请填写 IP 地址'],
@@ -34,7 +34,7 @@ const check = (now: typeof model.value) => ({
 })
 function save() {
   const { port, only, except, ...rest } = model.value
-  const terms = { ...rest, port: port ?? 0, only: mns(only), except: mns(except), version: props.file?.version ?? 0 }
+  const terms = { ...rest, port: port ?? 0, only: splitMns(only), except: splitMns(except), version: props.file?.version ?? 0 }
   return props.file ? call('POST', `/api/relays/${props.file.thing.id}/change`, terms) : call('POST', '/api/relays', terms)
 }
 </script>
@@ -44,7 +44,7 @@ function save() {
     :next="file ? '对尚未发出的报文同样适用' : '从现在收到的报文起转发；以前的可以补发'" @done="emit('done')">
     <FormField v-slot="{ id }" field="name" label="平台名称" required><el-input :id="id" v-model="model.name" maxlength="50" /></FormField>
     <div class="pair">
-      <FormField v-slot="{ id }" field="address" label="IP 地址" required :hint="`允许的网段：${known.data.value?.networks.join('、') || '无'}`">
+      <FormField v-slot="{ id }" field="address" label="IP 地址" required :hint="`允许的网段：${relayOptions.data.value?.networks.join('、') || '无'}`">
         <el-input :id="id" v-model="model.address" />
       </FormField>
       <FormField v-slot="{ id }" field="port" label="端口" required hint="平台接收 HJ 212 报文的端口">
@@ -53,7 +53,7 @@ function save() {
     </div>
     <FormField v-slot="{ id }" field="commands" label="转发的数据" required>
       <el-select :id="id" v-model="model.commands" multiple>
-        <el-option v-for="one in known.data.value?.uploads" :key="one.command" :value="one.command" :label="`${one.name} ${one.command}`" />
+        <el-option v-for="one in relayOptions.data.value?.uploads" :key="one.command" :value="one.command" :label="`${one.name} ${one.command}`" />
       </el-select>
     </FormField>
     <div class="pair">

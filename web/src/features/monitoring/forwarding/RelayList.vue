@@ -16,14 +16,14 @@ import RelayForm from './RelayForm.vue'
 const session = useSession()
 const load = useLoad(() => get('/api/relays'))
 useLive('relays', () => void load.reload(), 2000)
-const adding = ref(false)
+const isFormOpen = ref(false)
 </script>
 
 <template>
   <div class="relays">
     <header>
       <PageTitle />
-      <el-button v-if="session.may('manageMonitors') && load.data.value?.networks.length" type="primary" @click="adding = true">新增上级平台</el-button>
+      <el-button v-if="session.may('manageMonitors') && load.data.value?.networks.length" type="primary" @click="isFormOpen = true">新增上级平台</el-button>
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
@@ -40,7 +40,7 @@ const adding = ref(false)
         </section>
       </template>
     </LoadState>
-    <RelayForm v-model:open="adding" @done="load.reload()" />
+    <RelayForm v-model:open="isFormOpen" @done="load.reload()" />
   </div>
 </template>
 

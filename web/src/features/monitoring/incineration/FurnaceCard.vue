@@ -7,7 +7,7 @@ import { hoursText, levelTone, lowStates, type FurnaceView } from './plant'
 
 /** One furnace: temperature now, pollutants with limits, the day's slots, accounts, marks. */
 defineProps<{ furnace: FurnaceView, mayMark: boolean }>()
-const figure = (value: number | null | undefined) => (value === null || value === undefined ? '缺' : numberText(Number(value), 2))
+const formatValue = (value: number | null | undefined) => (value === null || value === undefined ? '缺' : numberText(Number(value), 2))
 </script>
 
 <template>
@@ -45,11 +45,11 @@ const figure = (value: number | null | undefined) => (value === null || value ==
         <tbody>
           <tr v-for="one in furnace.pollutants" :key="one.code">
             <td>{{ one.name }} <span class="hint">{{ unitText(one.unit) }}</span></td>
-            <td>{{ figure(one.now) }}</td>
-            <td>{{ figure(one.hourMean) }}</td>
+            <td>{{ formatValue(one.now) }}</td>
+            <td>{{ formatValue(one.hourMean) }}</td>
             <td>{{ one.hourLimit ?? '无' }}</td>
             <td :class="{ over: one.over }">
-              {{ figure(one.dayMean) }} <span class="hint">{{ one.hours }} 小时</span><StateTag v-if="one.over" word="超限" tone="bad" />
+              {{ formatValue(one.dayMean) }} <span class="hint">{{ one.hours }} 小时</span><StateTag v-if="one.over" word="超限" tone="bad" />
             </td>
             <td>{{ one.dayLimit ?? '无' }}</td>
           </tr>

@@ -5,7 +5,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText, today } from '@/ui/format'
 
-/** 云端帮扶: what officers advised a plant from afar, by day. */
+/** 云端帮扶: the advice that officers gave a plant remotely, by day. */
 const props = defineProps<{ enterpriseId: string }>()
 const load = useLoad(() => get(`/api/incineration/plants/${props.enterpriseId}/guidance`))
 </script>

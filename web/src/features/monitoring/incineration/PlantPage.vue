@@ -24,21 +24,21 @@ const load = useLoad(() => get(`/api/incineration/plants/${id}`, { day: day.valu
 watch(day, () => void load.reload())
 useLive('readings', () => void load.reload())
 useLive('marks', () => void load.reload())
-const address = computed(() => `${location.origin}/public/embed/incineration/${id}`)
-const frame = computed(() => `<iframe src="${address.value}" title="焚烧厂公开" width="100%" height="420"></iframe>`)
+const publicUrl = computed(() => `${location.origin}/public/embed/incineration/${id}`)
+const embedCode = computed(() => `<iframe src="${publicUrl.value}" title="焚烧厂公开" width="100%" height="420"></iframe>`)
 
-const setting = ref<FurnaceView>()
+const editedFurnace = ref<FurnaceView>()
 const model = ref({ name: '', spareProbes: [] as string[], shown: true })
-const open = computed({ get: () => setting.value !== undefined, set: on => { if (!on) setting.value = undefined } })
+const open = computed({ get: () => editedFurnace.value !== undefined, set: on => { if (!on) editedFurnace.value = undefined } })
 // HJ 212-2017 table B.10.
 const probeWord = (code: string) => `${code[4] === '1' ? '上部' : '中部'}测点${code[5]}（${code}）`
 const probes = ['i33311', 'i33312', 'i33313', 'i33314', 'i33321', 'i33322', 'i33323', 'i33324']
-function set(furnace: FurnaceView) {
+function openSettings(furnace: FurnaceView) {
   model.value = { name: furnace.name, spareProbes: [...furnace.spareProbes], shown: furnace.shown }
-  setting.value = furnace
+  editedFurnace.value = furnace
 }
 async function save() {
-  await call('PUT', `/api/incineration/furnaces/${setting.value!.outletId}`, { ...model.value, version: setting.value!.version })
+  await call('PUT', `/api/incineration/furnaces/${editedFurnace.value!.outletId}`, { ...model.value, version: editedFurnace.value!.version })
   showSuccess('已保存焚烧炉设置')
 }
 </script>
@@ -58,13 +58,13 @@ async function save() {
         </header>
         <p class="hint tree">
           装（自动监测）{{ data.furnaces.length }} 台炉；联（联网）炉温在线 {{ data.furnaces.filter(one => one.celsius !== null).length }}
-          台；树（公开显示）<a :href="address" target="_blank">公开页</a>，嵌入代码：<code>{{ frame }}</code>
+          台；树（公开显示）<a :href="publicUrl" target="_blank">公开页</a>，嵌入代码：<code>{{ embedCode }}</code>
         </p>
         <div class="furnaces">
           <div v-for="furnace in data.furnaces" :key="furnace.outletId">
             <FurnaceCard :furnace="furnace" :may-mark="session.may('markData')" />
             <p v-if="session.may('editSources')" class="settings">
-              <button type="button" class="as-link" @click="set(furnace)">设置（名称、测点、公开）</button> <span class="hint">
+              <button type="button" class="as-link" @click="openSettings(furnace)">设置（名称、测点、公开）</button> <span class="hint">
                 {{ furnace.shown ? '已公开' : '不公开' }}{{ furnace.spareProbes.length ? `，不用测点 ${furnace.spareProbes.join('、')}` : '' }}
               </span>
             </p>

@@ -6,11 +6,11 @@ import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { minuteText, numberText, plainText, shortText, unitText } from '@/ui/format'
 
-/** The public display of one plant; others may show it within their own pages. */
+/** The public display of one plant, which other sites may embed. */
 const route = useRoute()
 const load = useLoad(() => get(`/api/public/incineration/${String(route.params.id)}`))
 useIntervalFn(() => void load.reload(), 60_000)
-const figure = (value: number | null | undefined) => (value === null || value === undefined ? '暂缺' : numberText(Number(value), 2))
+const formatValue = (value: number | null | undefined) => (value === null || value === undefined ? '暂缺' : numberText(Number(value), 2))
 </script>
 
 <template>
@@ -41,10 +41,10 @@ const figure = (value: number | null | undefined) => (value === null || value ==
               <tbody>
                 <tr v-for="one in furnace.factors" :key="one.name">
                   <td>{{ one.name }} <span class="hint">{{ unitText(one.unit) }}</span></td>
-                  <td>{{ figure(one.hourMean) }}</td>
+                  <td>{{ formatValue(one.hourMean) }}</td>
                   <td>{{ one.hourLimit ?? '无' }}</td>
-                  <td>{{ figure(one.dayMean) }}</td>
-                  <td>{{ figure(one.yesterday) }}</td>
+                  <td>{{ formatValue(one.dayMean) }}</td>
+                  <td>{{ formatValue(one.yesterday) }}</td>
                   <td>{{ one.dayLimit ?? '无' }}</td>
                 </tr>
               </tbody>

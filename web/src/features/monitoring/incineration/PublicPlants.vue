@@ -4,7 +4,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
-/** The plants that show their emissions, for anybody. */
+/** Public list of the plants that publish their emissions. */
 const load = useLoad(() => get('/api/public/incineration'))
 </script>
 

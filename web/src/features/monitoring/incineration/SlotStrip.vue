@@ -3,23 +3,23 @@ import { computed } from 'vue'
 import { numberText } from '@/ui/format'
 import { slotTime, slotWords } from './plant'
 
-/** The 288 five-minute means of a day, two hours to a row of 24: shade and shape tell the states apart, the title the value. */
+/** The 288 five-minute means of a day, in six rows of four hours. Shade and shape show each slot's state, and its tooltip shows the value. */
 const props = defineProps<{ slots: string, temperatures: readonly (number | null)[], threshold: number }>()
 const rows = computed(() => Array.from({ length: 6 }, (_, row) => Array.from({ length: 48 }, (_, column) => row * 48 + column)))
-const title = (at: number) => {
+const describeSlot = (at: number) => {
   const celsius = props.temperatures[at] ?? undefined
   return `${slotTime(at)} ${celsius === undefined ? '' : `${numberText(celsius, 1)}℃，`}${slotWords[props.slots[at] ?? 'm']}`
 }
-const spoken = computed(
+const ariaLabel = computed(
   () => `当天288个5分钟均值：低于${props.threshold}℃且计入的${[...props.slots].filter(one => one === 'l').length}个，缺少${[...props.slots].filter(one => one === 'm').length}个`,
 )
 </script>
 
 <template>
-  <div class="strip" role="img" :aria-label="spoken">
+  <div class="strip" role="img" :aria-label="ariaLabel">
     <div v-for="(row, at) in rows" :key="at" class="row">
       <span class="clock">{{ slotTime(at * 48) }}</span>
-      <i v-for="slot in row" :key="slot" :class="`s-${slots[slot] === '-' ? 'n' : slots[slot]}`" :title="title(slot)" />
+      <i v-for="slot in row" :key="slot" :class="`s-${slots[slot] === '-' ? 'n' : slots[slot]}`" :title="describeSlot(slot)" />
     </div>
     <p class="hint legend"><i class="s-o" />达到 {{ threshold }}℃ <i class="s-l" />低于 <i class="s-f" />低于，标记内不计 <i class="s-m" />缺少 <i class="s-n" />未到</p>
   </div>

@@ -4,7 +4,7 @@ import { usualYear } from '@/ui/periods'
 import StateTag from '@/ui/StateTag.vue'
 import { thisYear } from '@/ui/format'
 
-/** 自行监测: what the plan wants against what was sampled, by factor and frequency. */
+/** 自行监测: the samples that the plan requires compared with those taken, by factor and frequency. */
 const years = Array.from({ length: 4 }, (_, back) => String(thisYear() - back))
 </script>
 

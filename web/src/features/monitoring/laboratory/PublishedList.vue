@@ -13,14 +13,14 @@ import { plainText, thisYear, today } from '@/ui/format'
 
 type Row = RowOf<'/api/self-monitoring/units'>
 
-/** 自行监测和公开, by enterprise: plan against results against what it published. */
+/** 自行监测和公开 by enterprise: compares its plan, its results and the results that it published. */
 const session = useSession()
 const years = Array.from({ length: 4 }, (_, back) => String(thisYear() - back))
-const checking = ref(false)
-const asked = shallowRef<{ row: Row, sheet: Schemas['ListPublishedSheet'], lines: string }>()
-async function check(row: Row, from: 'lines' | 'measured') {
+const isCheckOpen = ref(false)
+const checkTarget = shallowRef<{ row: Row, sheet: Schemas['ListPublishedSheet'], lines: string }>()
+async function openCheck(row: Row, from: 'lines' | 'measured') {
   const sheet = await perform(() => get(`/api/self-monitoring/units/${row.id}/published`, { year: row.year }))
-  if (sheet) [asked.value, checking.value] = [{ row, sheet, lines: sheet[from] }, true]
+  if (sheet) [checkTarget.value, isCheckOpen.value] = [{ row, sheet, lines: sheet[from] }, true]
 }
 </script>
 
@@ -32,7 +32,7 @@ async function check(row: Row, from: 'lines' | 'measured') {
       <el-select v-model="filter.year" aria-label="年度"><el-option v-for="year in years" :key="year" :value="year" :label="`${year} 年`" /></el-select>
     </template>
     <template #row-actions="{ row }">
-      <el-button v-if="session.may('checkOrders')" type="primary" plain size="small" @click.stop="check(row, 'lines')">核对公开</el-button>
+      <el-button v-if="session.may('checkOrders')" type="primary" plain size="small" @click.stop="openCheck(row, 'lines')">核对公开</el-button>
     </template>
     <template #drawer="{ row }">
       <p>
@@ -42,8 +42,8 @@ async function check(row: Row, from: 'lines' | 'measured') {
       </p>
       <p class="acts">
         <template v-if="session.may('checkOrders')">
-          <el-button size="small" @click="check(row, 'lines')">{{ row.checkedOn ? '补充或者更正公开的结果' : '录入公开的结果' }}</el-button>
-          <el-button v-if="row.results" size="small" @click="check(row, 'measured')">按监测结果填入后核对</el-button>
+          <el-button size="small" @click="openCheck(row, 'lines')">{{ row.checkedOn ? '补充或者更正公开的结果' : '录入公开的结果' }}</el-button>
+          <el-button v-if="row.results" size="small" @click="openCheck(row, 'measured')">按监测结果填入后核对</el-button>
         </template>
         <el-button size="small" @click="$router.push(`/sources/${row.id}?part=entries`)">企业档案</el-button>
       </p>
@@ -55,9 +55,10 @@ async function check(row: Row, from: 'lines' | 'measured') {
       </ul>
     </template>
     <template #foot>
-      <RequestForm v-if="asked" v-model:open="checking" :path="`/api/self-monitoring/units/${asked.row.id}/published`" verb="保存"
-        :title="`核对公开情况：${asked.row.enterpriseName}`" next="以企业实际公开的为准：不同的改过来，没有公开的删去。"
-        :given="{ address: asked.sheet.address, checkedOn: today(), lines: asked.lines }" :along="{ year: asked.row.year, version: asked.sheet.version }" />
+      <RequestForm v-if="checkTarget" v-model:open="isCheckOpen" :path="`/api/self-monitoring/units/${checkTarget.row.id}/published`" verb="保存"
+        :title="`核对公开情况：${checkTarget.row.enterpriseName}`" next="以企业实际公开的为准：不同的改过来，没有公开的删去。"
+        :given="{ address: checkTarget.sheet.address, checkedOn: today(), lines: checkTarget.lines }"
+        :along="{ year: checkTarget.row.year, version: checkTarget.sheet.version }" />
     </template>
   </ListPage>
 </template>

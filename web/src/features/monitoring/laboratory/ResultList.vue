@@ -6,11 +6,11 @@ import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { dateText, fullText, unitText } from '@/ui/format'
 
-/** 手工监测: what laboratories found in samples that people took. */
+/** 手工监测: laboratory results for manually taken samples. */
 const session = useSession()
 const router = useRouter()
 
-// The limit applies to the converted value, so the two stand together.
+// The limit applies to the converted value, so the measured and converted values are shown together.
 function resultText(row: RowOf<'/api/manual-results'>) {
   if (row.convertedText) return `实测 ${row.valueText}，折算 ${row.convertedText} ${unitText(row.unit)}`.trim()
   return `${row.valueText} ${row.below && !row.value ? '' : unitText(row.unit)}`.trim()

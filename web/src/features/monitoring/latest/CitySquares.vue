@@ -6,22 +6,23 @@ import { shortRegion } from '@/ui/map/regions'
 import StateSquare from './StateSquare.vue'
 import type { LatestRow, Medium } from './latest'
 
-/** Every outlet as one square: by county, waste gas above waste water, the gravest first. The table below says the same in words. */
+/** Shows every outlet as one square, by county, with waste gas above waste water and the most severe first. The table below gives the same information as
+ * text. */
 const props = defineProps<{ rows: readonly LatestRow[], shown: (row: LatestRow) => boolean }>()
 const emit = defineEmits<{ pick: [row: LatestRow] }>()
 const divisions = useDivisions()
 
 const media: { key: Medium, word: string }[] = [{ key: 'air', word: '气' }, { key: 'water', word: '水' }]
 const counties = computed(() => {
-  const found = new Map<string, LatestRow[]>()
-  for (const row of props.rows) found.set(row.division.slice(0, 6), [...found.get(row.division.slice(0, 6)) ?? [], row])
-  return [...found].sort(([one], [other]) => one.localeCompare(other)).map(([code, rows]) => ({
+  const rowsByCounty = new Map<string, LatestRow[]>()
+  for (const row of props.rows) rowsByCounty.set(row.division.slice(0, 6), [...rowsByCounty.get(row.division.slice(0, 6)) ?? [], row])
+  return [...rowsByCounty].sort(([one], [other]) => one.localeCompare(other)).map(([code, rows]) => ({
     code, name: shortRegion(divisions.nameOf(code) ?? ''), rows,
   }))
 })
-const say = (row: LatestRow) => `${row.enterpriseName} ${row.name}：${words.LatestState[row.state].word}`
+const describeRow = (row: LatestRow) => `${row.enterpriseName} ${row.name}：${words.LatestState[row.state].word}`
 
-function pick(event: MouseEvent) {
+function onClick(event: MouseEvent) {
   const id = (event.target as HTMLElement).dataset.id
   const row = props.rows.find(one => one.id === id)
   if (row) emit('pick', row)
@@ -29,13 +30,13 @@ function pick(event: MouseEvent) {
 </script>
 
 <template>
-  <div class="strip" aria-hidden="true" @click="pick">
+  <div class="strip" aria-hidden="true" @click="onClick">
     <div class="media"><i /><span v-for="medium in media" :key="medium.key">{{ medium.word }}</span></div>
     <div v-for="county in counties" :key="county.code" class="county">
       <i>{{ county.name }}</i>
       <div v-for="medium in media" :key="medium.key" class="squares">
         <StateSquare v-for="row in county.rows.filter(one => one.medium === medium.key)" :key="row.id" :state="row.state" :class="{ pale: !shown(row) }"
-          :data-id="row.id" :title="say(row)" />
+          :data-id="row.id" :title="describeRow(row)" />
       </div>
     </div>
   </div>

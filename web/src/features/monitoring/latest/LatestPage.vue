@@ -20,94 +20,94 @@ import StateSquare from './StateSquare.vue'
 import ValueCard from './ValueCard.vue'
 import { kindWords, mediumWords, type LatestKind, type LatestRow, type LatestState, type Medium } from './latest'
 
-/** Which of all outlets needs a look? Everything the view depends on stands in the address. */
+/** The latest values of all outlets, showing which need attention. All view settings are stored in the URL. */
 const page = usePage()
 const router = useRouter()
 const divisions = useDivisions()
 const now = useNow()
-const asked = computed(() => page.route.query)
-const text = (key: string) => (typeof asked.value[key] === 'string' ? String(asked.value[key]) : '')
-const state = computed(() => text('state') as LatestState | 'within' | '')
-const kind = computed(() => (text('kind') in kindWords ? text('kind') as LatestKind : 'hour'))
-// A link to all outlets in a state shows them all. Who comes by the menu begins with waste gas, unless only waste water exceeds its limits.
-const first = ref<Medium>()
+const urlQuery = computed(() => page.route.query)
+const queryParam = (key: string) => (typeof urlQuery.value[key] === 'string' ? String(urlQuery.value[key]) : '')
+const state = computed(() => queryParam('state') as LatestState | 'within' | '')
+const kind = computed(() => (queryParam('kind') in kindWords ? queryParam('kind') as LatestKind : 'hour'))
+// A link that filters by state shows all media. A user who arrives from the menu starts with waste gas, unless only waste water exceeds its limits.
+const defaultMedium = ref<Medium>()
 const medium = computed(() => {
-  if (text('medium') in mediumWords) return text('medium') as Medium
-  return state.value || text('medium') === 'all' ? '' : first.value ?? 'air'
+  if (queryParam('medium') in mediumWords) return queryParam('medium') as Medium
+  return state.value || queryParam('medium') === 'all' ? '' : defaultMedium.value ?? 'air'
 })
-const q = ref(text('q'))
+const q = ref(queryParam('q'))
 
-function go(change: Record<string, string>) {
+function updateQuery(change: Record<string, string>) {
   const query = { medium: medium.value || 'all', kind: kind.value, state: state.value, q: q.value, ...change }
   void router.replace({ path: page.route.path, query: Object.fromEntries(Object.entries(query).filter(([, value]) => value !== '')) })
 }
-watch(() => text('division'), code => { if (code) divisions.choose(code) }, { immediate: true })
-watch(() => text('q'), now => { q.value = now })
+watch(() => queryParam('division'), code => { if (code) divisions.choose(code) }, { immediate: true })
+watch(() => queryParam('q'), now => { q.value = now })
 
 const load = useLoad(() => get('/api/readings/latest', { kind: kind.value, ...divisions.scope }))
 const loadedAt = ref(Date.now())
 watch(() => [kind.value, divisions.scope], () => { order.value = []; void load.reload() })
 useLive('readings', () => void load.reload(), 15_000)
 
-// Lines never move under the pointer: they keep their order until somebody asks for the new one.
+// Rows never move under the pointer: their order stays fixed until the user asks to sort them again.
 const order = shallowRef<string[]>([])
-const fresh = shallowRef<ReadonlySet<string>>(new Set())
-const before = new Map<string, number | null>()
+const changedCells = shallowRef<ReadonlySet<string>>(new Set())
+const lastValues = new Map<string, number | null>()
 watch(() => load.data.value, answer => {
   if (!answer) return
   loadedAt.value = Date.now()
-  const over = (key: Medium) => answer.items.some(row => row.medium === key && row.state === 'over')
-  first.value ??= over('water') && !over('air') ? 'water' : 'air'
+  const hasExceedance = (key: Medium) => answer.items.some(row => row.medium === key && row.state === 'over')
+  defaultMedium.value ??= hasExceedance('water') && !hasExceedance('air') ? 'water' : 'air'
   const changed = new Set<string>()
   for (const row of answer.items) for (const value of row.values) {
     const key = `${row.id}.${value.code}`
-    if (before.has(key) && before.get(key) !== value.value) changed.add(key)
-    before.set(key, value.value)
+    if (lastValues.has(key) && lastValues.get(key) !== value.value) changed.add(key)
+    lastValues.set(key, value.value)
   }
-  fresh.value = changed
-  setTimeout(() => { if (fresh.value === changed) fresh.value = new Set() }, 2_000)
-  const known = new Set(order.value)
-  order.value = [...order.value, ...answer.items.map(row => row.id).filter(id => !known.has(id))]
+  changedCells.value = changed
+  setTimeout(() => { if (changedCells.value === changed) changedCells.value = new Set() }, 2_000)
+  const knownIds = new Set(order.value)
+  order.value = [...order.value, ...answer.items.map(row => row.id).filter(id => !knownIds.has(id))]
 })
 const rows = computed(() => load.data.value?.items ?? [])
-const placed = computed(() => {
+const orderedRows = computed(() => {
   const byId = new Map(rows.value.map(row => [row.id, row]))
   return order.value.flatMap(id => byId.get(id) ?? [])
 })
-const moved = computed(() => placed.value.some((row, at) => rows.value[at]?.id !== row.id))
+const isOrderStale = computed(() => orderedRows.value.some((row, at) => rows.value[at]?.id !== row.id))
 const resort = () => { order.value = rows.value.map(row => row.id) }
 
-const says = (row: LatestRow) => !q.value.trim()
+const matchesSearch = (row: LatestRow) => !q.value.trim()
   || [row.enterpriseName, row.name, row.code, row.industryName].some(word => word.toLowerCase().includes(q.value.trim().toLowerCase()))
 const isWithin = (row: LatestRow) => row.state === 'normal' || row.state === 'near'
-const fits = (row: LatestRow) => (!state.value || (state.value === 'within' ? isWithin(row) : row.state === state.value)) && says(row)
-const shown = computed(() => placed.value.filter(row => (!medium.value || row.medium === medium.value) && fits(row)))
+const matchesFilter = (row: LatestRow) => (!state.value || (state.value === 'within' ? isWithin(row) : row.state === state.value)) && matchesSearch(row)
+const shownRows = computed(() => orderedRows.value.filter(row => (!medium.value || row.medium === medium.value) && matchesFilter(row)))
 const countOf = (key: Medium, inState?: LatestState) => rows.value.filter(row => row.medium === key && (!inState || row.state === inState)).length
 const states = Object.entries(words.LatestState) as [LatestState, { word: string }][]
 const nameOf = (code: string) => load.data.value?.columns.find(column => column.code === code)?.name ?? code
 
 const table = ref<InstanceType<typeof LatestTable>>()
-async function pick(row: LatestRow) {
-  if ((medium.value && medium.value !== row.medium) || !fits(row)) {
+async function revealRow(row: LatestRow) {
+  if ((medium.value && medium.value !== row.medium) || !matchesFilter(row)) {
     q.value = ''
-    go({ medium: row.medium, state: '', q: '' })
+    updateQuery({ medium: row.medium, state: '', q: '' })
     await nextTick()
     await nextTick()
   }
   table.value?.show(row.id)
 }
 
-const looked = shallowRef<{ row: LatestRow, code: string, at: HTMLElement }>()
+const hoveredCell = shallowRef<{ row: LatestRow, code: string, at: HTMLElement }>()
 let timer: ReturnType<typeof setTimeout> | undefined
-function look(row: LatestRow, code: string, at: HTMLElement) {
+function showCard(row: LatestRow, code: string, at: HTMLElement) {
   clearTimeout(timer)
-  timer = setTimeout(() => { looked.value = { row, code, at } }, looked.value ? 60 : 280)
+  timer = setTimeout(() => { hoveredCell.value = { row, code, at } }, hoveredCell.value ? 60 : 280)
 }
-function leave() {
+function hideCard() {
   clearTimeout(timer)
-  timer = setTimeout(() => { looked.value = undefined }, 220)
+  timer = setTimeout(() => { hoveredCell.value = undefined }, 220)
 }
-const save = () => perform(() => download('/api/readings/latest/export', {
+const exportRows = () => perform(() => download('/api/readings/latest/export', {
   kind: kind.value, medium: medium.value || undefined, state: state.value || undefined, q: q.value || undefined, ...divisions.scope,
 }))
 </script>
@@ -117,21 +117,21 @@ const save = () => perform(() => download('/api/readings/latest/export', {
     <header class="head">
       <PageTitle />
       <div class="switch" role="group" aria-label="介质">
-        <button type="button" :aria-pressed="medium === ''" @click="go({ medium: 'all' })">全部</button>
-        <button v-for="(word, key) in mediumWords" :key="key" type="button" :aria-pressed="medium === key" @click="go({ medium: key })">
+        <button type="button" :aria-pressed="medium === ''" @click="updateQuery({ medium: 'all' })">全部</button>
+        <button v-for="(word, key) in mediumWords" :key="key" type="button" :aria-pressed="medium === key" @click="updateQuery({ medium: key })">
           {{ word }} {{ countOf(key) }} <span v-if="countOf(key, 'over')" class="red">超限 {{ countOf(key, 'over') }}</span>
         </button>
       </div>
       <div class="switch" role="group" aria-label="周期">
-        <button v-for="(word, key) in kindWords" :key="key" type="button" :aria-pressed="kind === key" @click="go({ kind: key })">{{ word }}</button>
+        <button v-for="(word, key) in kindWords" :key="key" type="button" :aria-pressed="kind === key" @click="updateQuery({ kind: key })">{{ word }}</button>
       </div>
-      <el-input v-model="q" clearable :prefix-icon="Search" placeholder="企业、排放口、行业" aria-label="搜索企业、排放口、行业" class="search" @change="go({})" />
+      <el-input v-model="q" clearable :prefix-icon="Search" placeholder="企业、排放口、行业" aria-label="搜索企业、排放口、行业" class="search" @change="updateQuery({})" />
       <span class="grow" />
       <span v-if="load.data.value?.until" class="stamp" role="status">
         <i /> 数据至 {{ minuteText(load.data.value.until).slice(11) }} · {{ now - loadedAt < 60_000 ? '刚刚更新' : `${spanText(now - loadedAt)}前更新` }}
       </span>
-      <el-button v-if="moved" @click="resort">按最新情况排序</el-button>
-      <el-button @click="save">导出</el-button>
+      <el-button v-if="isOrderStale" @click="resort">按最新情况排序</el-button>
+      <el-button @click="exportRows">导出</el-button>
     </header>
     <LoadState :load="load" :rows="16">
       <template #default="{ data }">
@@ -141,33 +141,35 @@ const save = () => perform(() => download('/api/readings/latest/export', {
         <template v-else>
           <section class="card city">
             <div class="chips" role="group" aria-label="状态">
-              <button type="button" :aria-pressed="!state" @click="go({ state: '' })">全部 <b>{{ data.items.length }}</b></button>
-              <button v-for="[key, { word }] in states" :key="key" type="button" :aria-pressed="state === key" @click="go({ state: state === key ? '' : key })">
+              <button type="button" :aria-pressed="!state" @click="updateQuery({ state: '' })">全部 <b>{{ data.items.length }}</b></button>
+              <button v-for="[key, { word }] in states" :key="key" type="button" :aria-pressed="state === key"
+                @click="updateQuery({ state: state === key ? '' : key })">
                 <StateSquare :state="key" />{{ word }} <b>{{ data.counts[key] ?? 0 }}</b>
               </button>
-              <button v-if="state === 'within'" type="button" aria-pressed="true" @click="go({ state: '' })">
+              <button v-if="state === 'within'" type="button" aria-pressed="true" @click="updateQuery({ state: '' })">
                 未超限 <b>{{ data.items.filter(isWithin).length }}</b>
               </button>
               <span class="hint">一格一个排放口，点格子到那一行</span>
             </div>
-            <CitySquares :rows="data.items" :shown="fits" @pick="pick" />
+            <CitySquares :rows="data.items" :shown="matchesFilter" @pick="revealRow" />
           </section>
           <section class="card rows">
-            <LatestTable v-if="shown.length" ref="table" :rows="shown" :medium="medium" :curve-of="kind === 'day' ? '30 天' : '24 小时'" :name-of="nameOf"
-              :fresh="fresh"
-              @look="look" @leave="leave" />
+            <LatestTable v-if="shownRows.length" ref="table" :rows="shownRows" :medium="medium" :curve-of="kind === 'day' ? '30 天' : '24 小时'" :name-of="nameOf"
+              :fresh="changedCells"
+              @look="showCard" @leave="hideCard" />
             <EmptyState v-else kind="nothing-found" title="没有符合条件的排放口" detail="可减少条件再看。">
-              <el-button @click="q = ''; go({ state: '', q: '' })">重置条件</el-button>
+              <el-button @click="q = ''; updateQuery({ state: '', q: '' })">重置条件</el-button>
             </EmptyState>
             <footer>
-              <span>{{ shown.length }} 个{{ medium ? mediumWords[medium] : '' }}排放口，按离限值远近排列</span>
+              <span>{{ shownRows.length }} 个{{ medium ? mediumWords[medium] : '' }}排放口，按离限值远近排列</span>
               <span class="legend"><i class="fine" />格内填满即到限值 <i class="amber" />达到 80% <i class="rose" />超过限值</span>
             </footer>
           </section>
         </template>
       </template>
     </LoadState>
-    <ValueCard v-if="looked" v-bind="looked" :name="nameOf(looked.code)" @hold="look(looked.row, looked.code, looked.at)" @close="leave" />
+    <ValueCard v-if="hoveredCell" v-bind="hoveredCell" :name="nameOf(hoveredCell.code)" @hold="showCard(hoveredCell.row, hoveredCell.code, hoveredCell.at)"
+      @close="hideCard" />
   </section>
 </template>
 

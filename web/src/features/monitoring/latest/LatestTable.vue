@@ -7,7 +7,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { plainText, shortNumber } from '@/ui/format'
 import { besideOf, columnsOf, shortName, toneOf, whenText, type LatestRow, type LatestValue, type Medium } from './latest'
 
-/** One line for each outlet: values as glasses that fill up to their limit, and the curve of the fullest. */
+/** One row for each outlet. Each value is a bar that is full at its limit, and the curve shows the value that is highest relative to its limit. */
 const props = defineProps<{
   rows: readonly LatestRow[]
   medium: Medium | ''
@@ -18,25 +18,25 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ look: [row: LatestRow, code: string, at: HTMLElement], leave: [] }>()
 
-const height = 27
+const rowHeight = 27
 const box = ref<HTMLElement>()
-const list = useRows(box, () => props.rows, height)
+const list = useRows(box, () => props.rows, rowHeight)
 const columns = computed(() => columnsOf(props.medium))
-const beside = computed(() => besideOf(props.medium))
-const marked = ref('')
+const extraCols = computed(() => besideOf(props.medium))
+const markedId = ref('')
 watch(() => props.medium, () => { box.value?.scrollTo({ top: 0 }) })
 
 const worstOf = (row: LatestRow) => row.values.find(value => value.code === row.worst)
 const fillOf = (value: LatestValue) => ({ width: `${Math.min(100, (value.share ?? 0) * 100)}%` })
 const limitOf = (value: LatestValue) => (value.limit === null ? '' : value.lower === null ? `/${value.limit}` : `/${value.lower}-${value.limit}`)
-const since = (row: LatestRow) => (row.at ? `${whenText(row.at)} 以后没有数据` : '近期没有数据')
+const describeSilence = (row: LatestRow) => (row.at ? `${whenText(row.at)} 以后没有数据` : '近期没有数据')
 
-function look(event: Event, row: LatestRow, value: LatestValue) { emit('look', row, value.code, event.currentTarget as HTMLElement) }
+function emitLook(event: Event, row: LatestRow, value: LatestValue) { emit('look', row, value.code, event.currentTarget as HTMLElement) }
 
 defineExpose({
-  /** Brings an outlet into sight and marks it. */
+  /** Scrolls an outlet into view and highlights it. */
   show(id: string) {
-    marked.value = id
+    markedId.value = id
     list.show(props.rows.findIndex(row => row.id === id))
   },
 })
@@ -48,26 +48,26 @@ defineExpose({
       <colgroup>
         <col class="firm"><col class="outlet"><col class="state">
         <col v-for="column in columns" :key="column.key" :class="column.named ? (medium ? 'named' : 'wide') : 'value'">
-        <col v-for="column in beside" :key="column.key" class="beside"><col class="curve"><col class="when">
+        <col v-for="column in extraCols" :key="column.key" class="beside"><col class="curve"><col class="when">
       </colgroup>
       <thead>
         <tr>
           <th scope="col">企业</th><th scope="col">排放口</th><th scope="col">状态 ↓</th>
           <th v-for="column in columns" :key="column.key" scope="col" class="number">{{ column.label }} <small>{{ column.unit }}</small></th>
-          <th v-for="column in beside" :key="column.key" scope="col" class="number beside">{{ column.label }} <small>{{ column.unit }}</small></th>
+          <th v-for="column in extraCols" :key="column.key" scope="col" class="number beside">{{ column.label }} <small>{{ column.unit }}</small></th>
           <th scope="col">{{ curveOf }}<small>（加粗的因子）</small></th><th scope="col" class="number">时间</th>
         </tr>
       </thead>
       <tbody>
-        <tr v-if="list.above.value" aria-hidden="true"><td :colspan="columns.length + beside.length + 5" :style="{ height: `${list.above.value}px` }" /></tr>
-        <tr v-for="row in list.seen.value" :key="row.id" :class="{ marked: row.id === marked }">
+        <tr v-if="list.above.value" aria-hidden="true"><td :colspan="columns.length + extraCols.length + 5" :style="{ height: `${list.above.value}px` }" /></tr>
+        <tr v-for="row in list.seen.value" :key="row.id" :class="{ marked: row.id === markedId }">
           <th scope="row" :title="plainText(row.enterpriseName)">
             <RouterLink :to="`/sources/${row.enterpriseId}`">{{ plainText(shortName(row.enterpriseName)) }}</RouterLink>
           </th>
           <td :title="`${row.code} ${plainText(row.name)}`">{{ plainText(row.name) }}</td>
           <td><StateTag v-bind="words.LatestState[row.state]" /></td>
-          <td v-if="row.note" :colspan="columns.length + beside.length" class="why"><b>{{ since(row) }}</b> · {{ row.note }}</td>
-          <td v-else-if="row.values.length === 0" :colspan="columns.length + beside.length" class="why">
+          <td v-if="row.note" :colspan="columns.length + extraCols.length" class="why"><b>{{ describeSilence(row) }}</b> · {{ row.note }}</td>
+          <td v-else-if="row.values.length === 0" :colspan="columns.length + extraCols.length" class="why">
             <b>有数据，没有限值</b> · 请在企业档案中登记这个排放口的因子和排放标准
           </td>
           <template v-else>
@@ -75,8 +75,8 @@ defineExpose({
               <template v-for="value in [column.of(row)]" :key="value?.code">
                 <button v-if="value && value.value !== null" type="button" class="glass"
                   :class="[toneOf(value), { fresh: fresh.has(`${row.id}.${value.code}`) }]"
-                  :tabindex="value.code === row.worst ? 0 : -1" @mouseenter="look($event, row, value)" @mouseleave="emit('leave')"
-                  @click="look($event, row, value)">
+                  :tabindex="value.code === row.worst ? 0 : -1" @mouseenter="emitLook($event, row, value)" @mouseleave="emit('leave')"
+                  @click="emitLook($event, row, value)">
                   <i :style="fillOf(value)" />
                   <span v-if="column.named" class="name">{{ nameOf(value.code) }}</span>
                   <em v-if="value.word" :title="value.word">{{ value.word.replace(/（.*）/, '') }}</em>
@@ -85,14 +85,14 @@ defineExpose({
                 <span v-else-if="value" class="none">缺数</span>
               </template>
             </td>
-            <td v-for="column in beside" :key="column.key" class="number beside">
+            <td v-for="column in extraCols" :key="column.key" class="number beside">
               {{ (column.of(row)?.value ?? null) === null ? '' : shortNumber(column.of(row)!.value!) }}
             </td>
           </template>
           <td class="spark"><SparkLine :values="row.curve" :limit="worstOf(row)?.limit" :lower="worstOf(row)?.lower" /></td>
           <td class="number when" :class="{ old: row.state === 'missing' }">{{ whenText(row.at) }}</td>
         </tr>
-        <tr v-if="list.below.value" aria-hidden="true"><td :colspan="columns.length + beside.length + 5" :style="{ height: `${list.below.value}px` }" /></tr>
+        <tr v-if="list.below.value" aria-hidden="true"><td :colspan="columns.length + extraCols.length + 5" :style="{ height: `${list.below.value}px` }" /></tr>
       </tbody>
     </table>
   </div>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { LatestState } from './latest'
 
-/** How an outlet stands, as a small square; its word stands beside it or in its hint. */
+/** An outlet's state as a small square. The state's name appears beside the square or in its tooltip. */
 defineProps<{ state: LatestState }>()
 </script>
 

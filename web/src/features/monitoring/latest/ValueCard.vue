@@ -8,15 +8,15 @@ import { useLoad } from '@/ui/useLoad'
 import { isoText, minuteText, numberText, plainText, toMillis, unitText } from '@/ui/format'
 import type { LatestRow } from './latest'
 
-/** What stands behind one value: its curve, since when it lies above, by which limit, and the ways on. */
+/** Details of one value: its curve, since when it has exceeded the limit, which limit applies, and links to related pages. */
 const props = defineProps<{ row: LatestRow, code: string, name: string, at: HTMLElement }>()
 const emit = defineEmits<{ close: [], hold: [] }>()
 const session = useSession()
 
 const value = computed(() => props.row.values.find(one => one.code === props.code))
-const until = computed(() => toMillis(props.row.at ?? isoText()) + 3_600_000)
+const curveEnd = computed(() => toMillis(props.row.at ?? isoText()) + 3_600_000)
 const load = useLoad(() => get('/api/readings/series', {
-  outlet: props.row.id, kind: 'hour', codes: props.code, from: isoText(until.value - 24 * 3_600_000), to: isoText(until.value),
+  outlet: props.row.id, kind: 'hour', codes: props.code, from: isoText(curveEnd.value - 24 * 3_600_000), to: isoText(curveEnd.value),
 }))
 watch(() => [props.row.id, props.code], () => load.reload())
 const factor = computed(() => load.data.value?.factors[0])
@@ -24,17 +24,17 @@ const points = computed(() => factor.value?.points ?? [])
 const limit = computed(() => factor.value?.limits.find(one => one.binding && Number(one.upper) === value.value?.limit))
 const isOver = (number: number | null) =>
   number !== null && value.value?.limit !== null && value.value !== undefined && (number > value.value.limit! || number < (value.value.lower ?? -Infinity))
-const stretch = computed(() => {
+const exceedanceRun = computed(() => {
   let hours = 0
   for (let at = points.value.length - 1; at >= 0 && points.value[at]!.valid && isOver(points.value[at]!.value); at--) hours++
   return hours ? { hours, from: minuteText(points.value[points.value.length - hours]!.at).slice(11) } : undefined
 })
-const multiple = computed(() => {
+const excessText = computed(() => {
   const share = value.value?.lower === null ? value.value.share ?? 0 : 0
   return share > 1 ? `超限 ${numberText(share - 1, 2)} 倍` : undefined
 })
 
-const place = computed(() => {
+const cardPosition = computed(() => {
   const cell = props.at.getBoundingClientRect()
   const [width, height] = [340, 270]
   const left = cell.right + 8 + width < window.innerWidth ? cell.right + 8 : cell.left - width - 8
@@ -44,12 +44,12 @@ const place = computed(() => {
 
 <template>
   <Teleport to="body">
-    <aside class="card value-card" :style="place" role="dialog" :aria-label="`${name}的依据`" @mouseenter="emit('hold')" @mouseleave="emit('close')"
+    <aside class="card value-card" :style="cardPosition" role="dialog" :aria-label="`${name}的依据`" @mouseenter="emit('hold')" @mouseleave="emit('close')"
       @keydown.esc="emit('close')">
       <p class="hint">{{ plainText(row.enterpriseName) }} · {{ plainText(row.name) }}</p>
       <p class="value">
         {{ name }} <b>{{ value?.value === null || value === undefined ? '缺数' : numberText(value.value, 3) }}</b> <small>{{ unitText(factor?.unit) }}</small>
-        <StateTag v-if="multiple" :word="multiple" tone="bad" />
+        <StateTag v-if="excessText" :word="excessText" tone="bad" />
       </p>
       <SparkLine v-if="points.length" :values="points.map(point => (point.valid ? point.value : null))" :limit="value?.limit" :lower="value?.lower" :width="306"
         :height="86" />
@@ -58,7 +58,7 @@ const place = computed(() => {
         <span>{{ minuteText(points[0]!.at).slice(5) }}</span><span>{{ minuteText(points[points.length - 1]!.at).slice(11) }}</span>
       </p>
       <p>
-        <template v-if="stretch">{{ stretch.from }} 起连续超过限值 {{ stretch.hours }} 小时<br></template>
+        <template v-if="exceedanceRun">{{ exceedanceRun.from }} 起连续超过限值 {{ exceedanceRun.hours }} 小时<br></template>
         <template v-if="limit">{{ limit.period }} {{ limit.text }} {{ unitText(limit.unit) }}，{{ limit.source }}</template>
       </p>
       <nav>

@@ -6,7 +6,7 @@ import { plainText } from '@/ui/format'
 import DayHistory from './DayHistory.vue'
 import OutletInlet from './OutletInlet.vue'
 
-/** 物料衡算: every balanced day with its arithmetic. */
+/** 物料衡算: every day that has a material balance, with its calculation. */
 const session = useSession()
 </script>
 

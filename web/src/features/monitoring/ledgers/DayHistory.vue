@@ -6,7 +6,7 @@ import { useLoad } from '@/ui/useLoad'
 import { fullText, plainText } from '@/ui/format'
 import { stateOf } from './ledger'
 
-/** What was entered and corrected for an outlet's day, and what each balance came to; newest first. */
+/** The entries and corrections for an outlet's day, and the result of each balance, newest first. */
 const props = defineProps<{ outlet: string, day: string }>()
 const load = useLoad(() => get('/api/ledgers/history', { outletId: props.outlet, day: props.day }))
 </script>

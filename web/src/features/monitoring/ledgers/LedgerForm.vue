@@ -20,24 +20,24 @@ const blank = () => ({
 })
 const model = ref(blank())
 const outlets = ref<Source[]>([])
-// An outlet with two loggers stands there once.
-async function find(text: string) {
+// An outlet with two loggers is listed only once.
+async function searchOutlets(text: string) {
   const found = await get('/api/readings/sources', { q: text })
   outlets.value = [...new Map(found.map(one => [one.outletId, one])).values()].slice(0, 40)
   if (!text && outlets.value.length === 1) model.value.outletId ||= outlets.value[0]!.outletId
 }
-watch(open, now => { if (now) { model.value = blank(); if (!props.row) void find('') } }, { immediate: true })
+watch(open, now => { if (now) { model.value = blank(); if (!props.row) void searchOutlets('') } }, { immediate: true })
 
 const medium = computed(() => props.row?.medium ?? outlets.value.find(one => one.outletId === model.value.outletId)?.medium)
-const water = computed(() => medium.value === 'water')
-const gas = computed(() => medium.value === 'air')
-function figures() {
+const isWater = computed(() => medium.value === 'water')
+const isGas = computed(() => medium.value === 'air')
+function enteredFigures() {
   const { coalTonnes, sulfurPercent, efficiencyPercent, waterIn, demandIn, note } = model.value
-  return water.value ? { waterIn, demandIn, note } : { coalTonnes, sulfurPercent, efficiencyPercent, note }
+  return isWater.value ? { waterIn, demandIn, note } : { coalTonnes, sulfurPercent, efficiencyPercent, note }
 }
 const save = () => (props.row
-  ? call('POST', `/api/ledgers/${props.row.id}/correct`, { ...figures(), version: props.row.version, reason: model.value.reason })
-  : call('POST', '/api/ledgers', { ...figures(), outletId: model.value.outletId, day: model.value.day }))
+  ? call('POST', `/api/ledgers/${props.row.id}/correct`, { ...enteredFigures(), version: props.row.version, reason: model.value.reason })
+  : call('POST', '/api/ledgers', { ...enteredFigures(), outletId: model.value.outletId, day: model.value.day }))
 </script>
 
 <template>
@@ -45,7 +45,7 @@ const save = () => (props.row
     :next="row ? '原数值、更正人、时间和理由留存并记入干预留痕；该日重新衡算。' : '与当日自动监测的排放量衡算，结果在“物料衡算”中查看。'" :save="save" @done="emit('done')">
     <template v-if="!row">
       <FormField v-slot="{ id }" field="outletId" label="排放口" required>
-        <el-select :id="id" v-model="model.outletId" filterable remote :remote-method="find" placeholder="输入企业或排放口名称">
+        <el-select :id="id" v-model="model.outletId" filterable remote :remote-method="searchOutlets" placeholder="输入企业或排放口名称">
           <el-option v-for="one in outlets" :key="one.outletId" :value="one.outletId" :label="`${one.enterprise} ${one.outlet}`" />
         </el-select>
       </FormField>
@@ -53,7 +53,7 @@ const save = () => (props.row
         <el-date-picker :id="id" v-model="model.day" type="date" value-format="YYYY-MM-DD" :disabled-date="(day: Date) => dayOfCell(day) > today(-1)" />
       </FormField>
     </template>
-    <template v-if="gas">
+    <template v-if="isGas">
       <FormField v-slot="{ id }" field="coalTonnes" label="燃煤量（t）" required>
         <el-input-number :id="id" v-model="model.coalTonnes" :min="0" :precision="2" :controls="false" />
       </FormField>
@@ -64,7 +64,7 @@ const save = () => (props.row
         <el-input-number :id="id" v-model="model.efficiencyPercent" :min="0" :max="99.99" :precision="2" :controls="false" />
       </FormField>
     </template>
-    <template v-if="water">
+    <template v-if="isWater">
       <FormField v-slot="{ id }" field="waterIn" label="进水量（m³）">
         <el-input-number :id="id" v-model="model.waterIn" :min="0" :precision="1" :controls="false" />
       </FormField>

@@ -10,7 +10,7 @@ import LedgerForm from './LedgerForm.vue'
 import OutletInlet from './OutletInlet.vue'
 import { mediumTabs, type LedgerRow } from './ledger'
 
-/** 生产台账: what went in, by outlet and day, with what its balance came to. */
+/** 生产台账: the production inputs by outlet and day, with the result of each balance. */
 const session = useSession()
 const router = useRouter()
 const list = ref<{ reload: () => Promise<void> }>()
@@ -18,11 +18,11 @@ const empty = {
   title: '暂无台账。不烧煤、不处理污水的单位不用填报',
   detail: '燃煤单位每日填燃煤量、全硫分和脱硫效率，污水处理单位填进水量和进水化学需氧量。系统据此核对自动监测的排放量，更正会留痕。',
 }
-const entering = ref(false)
+const isFormOpen = ref(false)
 const row = ref<LedgerRow>()
-function enter(of?: LedgerRow) {
-  row.value = of
-  entering.value = true
+function openForm(editedRow?: LedgerRow) {
+  row.value = editedRow
+  isFormOpen.value = true
 }
 </script>
 
@@ -33,18 +33,18 @@ function enter(of?: LedgerRow) {
     <template #filters="{ filter }"><DayRange v-model:from="filter.from" v-model:to="filter.to" /></template>
     <template v-if="session.may('markData')" #actions>
       <el-button @click="router.push('/ledgers/import')">导入</el-button>
-      <el-button type="primary" @click="enter()">填报台账</el-button>
+      <el-button type="primary" @click="openForm()">填报台账</el-button>
     </template>
     <template #drawer="{ row: one, close }">
       <div class="card">
         <p class="hint">{{ plainText(one.enterpriseName) }}</p>
         <DayHistory :key="one.id" :outlet="one.outletId" :day="one.day" />
         <OutletInlet v-if="one.medium === 'water'" :key="one.outletId" :outlet="one.outletId" @done="list?.reload()" />
-        <div v-if="session.may('markData')"><el-button @click="close(); enter(one)">更正</el-button></div>
+        <div v-if="session.may('markData')"><el-button @click="close(); openForm(one)">更正</el-button></div>
       </div>
     </template>
   </ListPage>
-  <LedgerForm v-model:open="entering" :row="row" @done="list?.reload()" />
+  <LedgerForm v-model:open="isFormOpen" :row="row" @done="list?.reload()" />
 </template>
 
 <style scoped>

@@ -7,7 +7,7 @@ import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
 import { fullText, plainText } from '@/ui/format'
 
-/** 进水口 of a water outlet: which logger measures what flows in, from a day on. */
+/** 进水口 of a water outlet: which logger measures the inflow, from a given day. */
 const props = defineProps<{ outlet: string }>()
 const emit = defineEmits<{ done: [] }>()
 const session = useSession()
@@ -17,7 +17,7 @@ const open = ref(false)
 const blank = () => ({ fromOn: '', mn: '', note: '' })
 const model = ref(blank())
 const save = () => call('POST', '/api/ledgers/inlets', { ...model.value, mn: model.value.mn || undefined, outletId: props.outlet })
-async function done() { await load.reload(); emit('done') }
+async function onDone() { await load.reload(); emit('done') }
 </script>
 
 <template>
@@ -30,7 +30,7 @@ async function done() { await load.reload(); emit('done') }
     }}
   </p>
   <p v-if="session.may('editSources')"><el-button size="small" @click="model = blank(); open = true">登记进水口</el-button></p>
-  <ActionDialog v-model="model" v-model:open="open" title="登记进水口" verb="登记" next="自起始日期起重新衡算，原结果留存。" :save="save" @done="done">
+  <ActionDialog v-model="model" v-model:open="open" title="登记进水口" verb="登记" next="自起始日期起重新衡算，原结果留存。" :save="save" @done="onDone">
     <FormField v-slot="{ id }" field="mn" label="监测进水的数采仪" hint="不选择即自起始日期起不再有进水口监测。">
       <el-select :id="id" v-model="model.mn" clearable :placeholder="load.data.value?.loggers.length ? '选择本企业的数采仪' : '本企业没有其他废水数采仪'">
         <el-option v-for="one in load.data.value?.loggers ?? []" :key="one.mn" :value="one.mn" :label="`${one.name} ${one.mn}`" />

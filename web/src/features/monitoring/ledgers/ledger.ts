@@ -9,5 +9,5 @@ export const states = words.BalanceState
 
 export const mediumTabs: StateTab[] = [{ key: 'air', word: '燃煤' }, { key: 'water', word: '进水' }]
 
-/** What a balance came to, or that it was not made yet. */
+/** The label for a balance's result, or 待衡算 if it has not been calculated yet. */
 export const stateOf = (state: LedgerRow['balance']): StateWord => (state ? states[state] : { word: '待衡算', tone: 'plain' })

@@ -3,7 +3,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { plainText, stretchText } from '@/ui/format'
 import { effectWord, lengthText, levelWords, markStates, type MarkView } from './mark'
 
-/** The marks of the day, those that ended too. */
+/** The day's marks, including those that have ended. */
 defineProps<{ marks: readonly MarkView[] }>()
 const emit = defineEmits<{ change: [mark: MarkView], done: [] }>()
 </script>

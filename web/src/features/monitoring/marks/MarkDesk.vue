@@ -18,17 +18,17 @@ import DayMarks from './DayMarks.vue'
 import MarkForm from './MarkForm.vue'
 import type { MarkView, OutletChoice } from './mark'
 
-/** The day of one outlet: values, gaps and marks; a stretch drawn over the chart becomes a mark. */
+/** One outlet's day with its values, gaps and marks. A period dragged out on the chart becomes a mark. */
 const page = usePage()
 const router = useRouter()
 const choices = ref<OutletChoice[]>([])
 const outlet = ref<string | undefined>(page.route.query.outlet as string | undefined)
 const day = ref<string>((page.route.query.day as string | undefined) ?? today())
 const kind = ref<'minute' | 'hour'>('minute')
-const shown = ref<string>()
+const shownFactor = ref<string>()
 const stretch = ref<[number, number]>()
-const coarse = new Set<string>()
-const changing = ref<MarkView>()
+const hourOnlyDays = new Set<string>()
+const editedMark = ref<MarkView>()
 
 const from = computed(() => toMillis(day.value))
 const desk = useLoad(async () => (outlet.value ? get('/api/marks/desk', { outletId: outlet.value, day: day.value }) : undefined), false)
@@ -41,44 +41,44 @@ const series = useLoad(
 )
 
 const session = useSession()
-const unsigned = useLoad(async () => (session.may('answerOrders') ? (await get('/api/submissions', { state: 'waiting', size: 1 })).total : 0))
-useLive('submissions', () => void unsigned.reload())
-/** Each mark that is sent gets an empty form, also one whose times were typed. */
-const sent = ref(0)
+const unsignedCount = useLoad(async () => (session.may('answerOrders') ? (await get('/api/submissions', { state: 'waiting', size: 1 })).total : 0))
+useLive('submissions', () => void unsignedCount.reload())
+/** Resets the form after each submitted mark, including a mark whose times were typed. */
+const sentCount = ref(0)
 
-async function look(q: string) {
+async function searchOutlets(q: string) {
   choices.value = (await perform(() => get('/api/marks/outlets', { q }))) ?? []
   outlet.value ??= choices.value[0]?.outletId
 }
 async function reload() {
   await Promise.all([desk.reload(), series.reload()])
-  const wanted = desk.data.value?.marks.find(mark => mark.id === page.route.query.change)
-  if (wanted && wanted.acts.includes('change')) change(wanted)
+  const requestedMark = desk.data.value?.marks.find(mark => mark.id === page.route.query.change)
+  if (requestedMark && requestedMark.acts.includes('change')) editMark(requestedMark)
 }
-watch([outlet, day], () => { clear(); void reload() })
+watch([outlet, day], () => { clearSelection(); void reload() })
 watch(kind, () => void series.reload())
-// A logger that sends hours only, or whose minutes are not kept that long, shows its hours.
+// Switches to hourly values if the logger sends only those, or if its minute values are no longer stored.
 watch(series.data, now => {
-  const seen = `${outlet.value} ${day.value}`
-  if (!now || kind.value !== 'minute' || coarse.has(seen) || now.factors.some(one => one.points.some(point => point.value !== null))) return
-  coarse.add(seen)
+  const dayKey = `${outlet.value} ${day.value}`
+  if (!now || kind.value !== 'minute' || hourOnlyDays.has(dayKey) || now.factors.some(one => one.points.some(point => point.value !== null))) return
+  hourOnlyDays.add(dayKey)
   kind.value = 'hour'
 })
-void look('').then(reload)
+void searchOutlets('').then(reload)
 useLive('marks', () => void desk.reload())
 useLive('readings', () => { if (day.value === today()) void series.reload() })
 
 const factors = computed(() => series.data.value?.factors ?? [])
 watch(factors, all => {
-  if (!all.some(one => one.code === shown.value)) shown.value = (all.find(one => one.limits.length > 0) ?? all[0])?.code
+  if (!all.some(one => one.code === shownFactor.value)) shownFactor.value = (all.find(one => one.limits.length > 0) ?? all[0])?.code
 })
-const charts = computed(() => [shown.value, ...beside.value].flatMap(code => factors.value.find(one => one.code === code) ?? []))
-// What tells a stop from a run stands below: oxygen, furnace, flow.
-const beside = computed(() =>
-  ['a01901', 'a19001', 'a00000', 'w00000'].filter(code => code !== shown.value && factors.value.some(one => one.code === code)).slice(0, 2),
+const charts = computed(() => [shownFactor.value, ...contextFactors.value].flatMap(code => factors.value.find(one => one.code === code) ?? []))
+// The factors that distinguish a stop from operation are charted below: oxygen, furnace, flow.
+const contextFactors = computed(() =>
+  ['a01901', 'a19001', 'a00000', 'w00000'].filter(code => code !== shownFactor.value && factors.value.some(one => one.code === code)).slice(0, 2),
 )
 
-// No line is drawn over what never came.
+// The line is broken where data is missing.
 const lineOf = (one: FactorSeries): ChartSeries[] => [
   {
     key: one.code,
@@ -93,40 +93,40 @@ const lineOf = (one: FactorSeries): ChartSeries[] => [
   },
 ]
 const limitsOf = (one: FactorSeries): LimitLine[] => one.limits.flatMap(limit => (limit.upper !== null ? [{ value: limit.upper, label: limit.period }] : []))
-const standing = computed(() => (desk.data.value?.marks ?? []).filter(mark => mark.state === 'standing' || mark.state === 'waiting'))
+const activeMarks = computed(() => (desk.data.value?.marks ?? []).filter(mark => mark.state === 'standing' || mark.state === 'waiting'))
 const bandsOf = (one: FactorSeries): ChartBand[] => [
   ...one.gaps
     .slice(0, 200)
     .map(gap => ({ from: toMillis(gap.from), to: toMillis(gap.until), kind: gap.kind, label: gap.kind === 'invalid' ? `无效·${gap.word}` : gap.word })),
-  ...standing.value
+  ...activeMarks.value
     .filter(mark => mark.factors.length === 0 || mark.factors.includes(one.code))
     .map(mark => ({
       from: Math.max(from.value, toMillis(mark.fromAt)), to: Math.min(from.value + DAY, toMillis(mark.toAt)), kind: 'mark' as const,
       label: mark.state === 'waiting' ? `${mark.name}（待审核）` : mark.name,
     })),
-  ...(stretch.value && !changing.value ? [{ from: stretch.value[0], to: stretch.value[1], kind: 'mark' as const, label: '新标记' }] : []),
+  ...(stretch.value && !editedMark.value ? [{ from: stretch.value[0], to: stretch.value[1], kind: 'mark' as const, label: '新标记' }] : []),
 ]
 
-// A hand does not hit the minute: five minutes are the step of the data, over hours the half hour.
+// Dragging is imprecise, so times snap to five minutes, the step of the data, or to half an hour for hourly data.
 const snap = (at: number) => { const step = kind.value === 'minute' ? 300_000 : 1_800_000; return Math.round(at / step) * step }
 const wholeDay = computed(() => [from.value, from.value + DAY] as const)
-function draw(begin: number, end: number) {
-  changing.value = undefined
+function selectStretch(begin: number, end: number) {
+  editedMark.value = undefined
   const latest = toMillis(desk.data.value?.latestAt ?? Date.now())
   stretch.value = [Math.max(from.value, snap(begin)), Math.min(from.value + DAY, latest, snap(end))]
 }
-function change(mark: MarkView) {
-  changing.value = mark
+function editMark(mark: MarkView) {
+  editedMark.value = mark
   stretch.value = [toMillis(mark.fromAt), toMillis(mark.toAt)]
 }
-function clear() {
+function clearSelection() {
   stretch.value = undefined
-  changing.value = undefined
+  editedMark.value = undefined
 }
 function step(days: number) { day.value = dateText(from.value + days * DAY) }
-async function done() {
-  sent.value++
-  clear()
+async function onDone() {
+  sentCount.value++
+  clearSelection()
   if (page.route.query.change) await router.replace(`/marks/desk?outlet=${outlet.value}&day=${day.value}`)
   await reload()
 }
@@ -136,7 +136,7 @@ async function done() {
   <section class="page">
     <header class="head">
       <PageTitle />
-      <el-select v-model="outlet" filterable remote :remote-method="look" placeholder="企业、排放口或 MN" aria-label="排放口" class="choose">
+      <el-select v-model="outlet" filterable remote :remote-method="searchOutlets" placeholder="企业、排放口或 MN" aria-label="排放口" class="choose">
         <el-option v-for="one in choices" :key="one.outletId" :value="one.outletId" :label="`${one.enterprise} · ${one.outlet}`" />
       </el-select>
       <el-button aria-label="前一天" @click="step(-1)">前一天</el-button>
@@ -159,7 +159,8 @@ async function done() {
           <div class="work" :class="{ wide: !data.mayMark }">
             <div class="left">
               <div class="chips" role="group" aria-label="因子">
-                <el-check-tag v-for="one in factors" :key="one.code" :checked="shown === one.code" @change="shown = one.code">{{ one.name }}</el-check-tag>
+                <el-check-tag v-for="one in factors" :key="one.code" :checked="shownFactor === one.code"
+                  @change="shownFactor = one.code">{{ one.name }}</el-check-tag>
               </div>
               <p v-if="series.data.value && factors.length === 0" class="quiet">这一天还没有{{ kind === 'minute' ? '分钟' : '小时' }}数据；可直接在右侧填写起止时间。</p>
               <article v-for="(one, at) in charts" :key="one.code" class="chart">
@@ -167,13 +168,13 @@ async function done() {
                   {{ one.name }} <span class="quiet">{{ unitText(one.unit) }}</span><span v-if="at === 0 && data.mayMark" class="quiet tip">在曲线上按住左键拖出时段</span>
                 </h2>
                 <SeriesChart :series="lineOf(one)" :limits="limitsOf(one)" :bands="bandsOf(one)" :height="at === 0 ? 250 : 150"
-                  :selectable="data.mayMark" :range="wholeDay" @select="draw" />
+                  :selectable="data.mayMark" :range="wholeDay" @select="selectStretch" />
               </article>
             </div>
-            <MarkForm v-if="data.mayMark" :key="sent" :desk="data" :stretch="stretch" :changing="changing" @done="done" @clear="clear" />
+            <MarkForm v-if="data.mayMark" :key="sentCount" :desk="data" :stretch="stretch" :changing="editedMark" @done="onDone" @clear="clearSelection" />
           </div>
-          <RouterLink v-if="unsigned.data.value" to="/submissions">{{ unsigned.data.value }} 件填报等企业负责人签署；其中的标记签署后才列在下面 ›</RouterLink>
-          <DayMarks :marks="data.marks" @change="change" @done="done" />
+          <RouterLink v-if="unsignedCount.data.value" to="/submissions">{{ unsignedCount.data.value }} 件填报等企业负责人签署；其中的标记签署后才列在下面 ›</RouterLink>
+          <DayMarks :marks="data.marks" @change="editMark" @done="onDone" />
         </template>
       </template>
     </LoadState>

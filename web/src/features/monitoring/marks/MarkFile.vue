@@ -18,34 +18,34 @@ import { useLoad } from '@/ui/useLoad'
 import { dateText, minuteText, plainText, sizeText } from '@/ui/format'
 import { effectWord, lengthText, levelWords, markStates } from './mark'
 
-/** One mark: what it says, what speaks against it, what became of it. */
+/** One mark: its content, the doubts about it, and its outcome. */
 const router = useRouter()
 const page = usePage(() => (load.data.value ? `标记 ${load.data.value.mark.name}` : undefined))
 const id = page.param('id')
 const load = useLoad(() => get(`/api/marks/${id}`))
 useLive('marks', () => void load.reload())
 
-const acting = ref<keyof typeof kinds>()
+const currentAct = ref<keyof typeof dialogTexts>()
 const model = ref({ reason: '' })
 const mark = computed(() => load.data.value?.mark)
 const acts = computed(() => actionButtons(mark.value?.next, { accept: { primary: true }, refuse: { danger: true } }))
-const kinds = {
+const dialogTexts = {
   accept: { title: '采纳标记', verb: '采纳', next: '标记生效，所涉小时和当日重新判定，原判定保留备查。', hint: '例如：校准记录与时段一致。' },
   refuse: { title: '不予采纳', verb: '不予采纳', next: '标记不生效或者失效，所涉小时和当日照常判定；企业在退回箱看到理由。', hint: '例如：标记期间烟气流量和炉温表明设施在运行。' },
   withdraw: { title: '撤回标记', verb: '撤回', next: '撤回后所涉时段照常判定，办理记录保留。', hint: '例如：标错了焚烧炉。' },
 }
-const kind = computed(() => acting.value && kinds[acting.value])
-const open = computed({ get: () => kind.value !== undefined, set: on => { if (!on) acting.value = undefined } })
+const dialogText = computed(() => currentAct.value && dialogTexts[currentAct.value])
+const open = computed({ get: () => dialogText.value !== undefined, set: on => { if (!on) currentAct.value = undefined } })
 
-function press(key: string) {
+function runAction(key: string) {
   if (key === 'change') return void router.push(`/marks/desk?outlet=${mark.value!.outletId}&day=${dateText(mark.value!.fromAt)}&change=${id}`)
   model.value = { reason: '' }
-  acting.value = key as keyof typeof kinds
+  currentAct.value = key as keyof typeof dialogTexts
 }
 
 async function save() {
-  await call('POST', `/api/marks/${id}/${acting.value!}`, { version: mark.value!.version, reason: model.value.reason })
-  showSuccess(`已${kind.value!.verb}`)
+  await call('POST', `/api/marks/${id}/${currentAct.value!}`, { version: mark.value!.version, reason: model.value.reason })
+  showSuccess(`已${dialogText.value!.verb}`)
 }
 </script>
 
@@ -60,7 +60,7 @@ async function save() {
           { key: 'doubts', title: '疑点', count: data.mark.doubts.length },
           { key: 'files', title: '证明材料', count: data.files.length }
         ]"
-        @act="press">
+        @act="runAction">
         <template #head>
           <StateTag v-if="data.mark.late" word="逾期标记" tone="near" />
           <StateTag v-if="data.mark.wantsReview && data.mark.state === 'standing'" word="与数据不符，待审核" tone="bad" />
@@ -111,9 +111,10 @@ async function save() {
           </ul>
         </template>
       </DetailPage>
-      <ActionDialog v-if="kind" v-model="model" v-model:open="open" :title="kind.title" :verb="kind.verb" :next="kind.next" :save="save" @done="load.reload()">
+      <ActionDialog v-if="dialogText" v-model="model" v-model:open="open" :title="dialogText.title" :verb="dialogText.verb" :next="dialogText.next" :save="save"
+        @done="load.reload()">
         <FormField v-slot="{ id: control }" field="reason" label="理由" required>
-          <el-input :id="control" v-model="model.reason" type="textarea" :rows="3" :placeholder="kind.hint" />
+          <el-input :id="control" v-model="model.reason" type="textarea" :rows="3" :placeholder="dialogText.hint" />
         </FormField>
       </ActionDialog>
     </template>

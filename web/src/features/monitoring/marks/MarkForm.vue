@@ -10,16 +10,16 @@ import { useClosing } from '@/ui/uploads'
 import { minuteText, toMillis } from '@/ui/format'
 import { effectWord, lengthText, levelWords, type Desk, type MarkView } from './mark'
 
-/** The mark of the drawn stretch, or the change of one that is there. */
+/** The form for marking the selected period, or for changing an existing mark. */
 const props = defineProps<{ desk: Desk, stretch?: [number, number], changing?: MarkView }>()
 const emit = defineEmits<{ done: [], clear: [] }>()
 
 const blank = () => ({ kind: '', from: '', to: '', factors: [] as string[], reason: '', files: [] as StoredFile[] })
 const model = ref(blank())
-// A file still on its way belongs to the mark given up, not to the next one.
-const round = ref(0)
-const close = useClosing(() => { round.value++; emit('clear') })
-// The pickers show and take Beijing time, wherever the computer stands.
+// Resets the upload field: a file that is still uploading belongs to the abandoned mark, not to the next mark.
+const uploadKey = ref(0)
+const close = useClosing(() => { uploadKey.value++; emit('clear') })
+// The pickers show and accept Beijing time, whatever the computer's time zone.
 const clockOf = (at: number) => `${minuteText(at)}:00`
 const instantOf = (clock: string) => `${clock.replace(' ', 'T')}+08:00`
 watch(() => [props.stretch, props.changing] as const, ([stretch, changing]) => {
@@ -31,15 +31,15 @@ watch(() => [props.stretch, props.changing] as const, ([stretch, changing]) => {
   else model.value = blank()
 }, { immediate: true })
 
-const chosen = computed(() => props.desk.kinds.find(one => one.code === model.value.kind))
+const chosenKind = computed(() => props.desk.kinds.find(one => one.code === model.value.kind))
 const minutes = computed(() => (model.value.from && model.value.to ? Math.round((toMillis(model.value.to) - toMillis(model.value.from)) / 60_000) : 0))
 const groups = computed(() =>
   (['source', 'device'] as const)
     .map(level => ({ level, word: `${levelWords[level]}标记`, kinds: props.desk.kinds.filter(one => one.level === level) }))
     .filter(one => one.kinds.length),
 )
-const rule = computed(() => {
-  const one = chosen.value
+const ruleText = computed(() => {
+  const one = chosenKind.value
   if (!one) return ''
   return [
     one.meaning, `作用：${effectWord(one.effect)}${one.factors.length ? `（仅${one.factors.map(nameOf).join('、')}）` : ''}`,
@@ -62,13 +62,13 @@ const check = (now: ReturnType<typeof blank>) => ({
 async function save() {
   const { files, from, to, factors, kind, reason } = model.value
   const body = {
-    kind, reason, from: instantOf(from), to: instantOf(to), factors: chosen.value?.level === 'device' ? factors : [],
+    kind, reason, from: instantOf(from), to: instantOf(to), factors: chosenKind.value?.level === 'device' ? factors : [],
     fileIds: files.map(file => file.id),
   }
-  const made = props.changing
+  const savedMark = props.changing
     ? await call('POST', `/api/marks/${props.changing.id}/change`, { ...body, version: props.changing.version })
     : await call('POST', '/api/marks', { ...body, outletId: props.desk.outletId, mn: null, key: null })
-  showSuccess(made.sentence)
+  showSuccess(savedMark.sentence)
 }
 </script>
 
@@ -84,14 +84,14 @@ async function save() {
           </el-option-group>
         </el-select>
       </FormField>
-      <p v-if="rule" class="hint rule">{{ rule }}。</p>
+      <p v-if="ruleText" class="hint rule">{{ ruleText }}。</p>
       <FormField v-slot="{ id }" field="from" label="开始" required>
         <el-date-picker :id="id" v-model="model.from" type="datetime" format="YYYY-MM-DD HH:mm" value-format="YYYY-MM-DD HH:mm:ss" placeholder="开始" />
       </FormField>
       <FormField v-slot="{ id }" field="to" label="结束" required :hint="minutes > 0 ? `共 ${lengthText(minutes)}` : ''">
         <el-date-picker :id="id" v-model="model.to" type="datetime" format="YYYY-MM-DD HH:mm" value-format="YYYY-MM-DD HH:mm:ss" placeholder="结束" />
       </FormField>
-      <FormField v-if="chosen?.level === 'device'" v-slot="{ id }" field="factors" label="因子" hint="不选为全部因子。">
+      <FormField v-if="chosenKind?.level === 'device'" v-slot="{ id }" field="factors" label="因子" hint="不选为全部因子。">
         <el-select :id="id" v-model="model.factors" multiple collapse-tags placeholder="全部因子">
           <el-option v-for="one in desk.factors" :key="one.code" :value="one.code" :label="one.name" />
         </el-select>
@@ -99,8 +99,8 @@ async function save() {
       <FormField v-slot="{ id }" field="reason" label="原因" required>
         <el-input :id="id" v-model="model.reason" type="textarea" :rows="3" maxlength="1000" placeholder="例如：零点、量程校准，记录编号 20261118-1" />
       </FormField>
-      <FormField v-slot="{ id }" field="fileIds" label="证明材料" :required="chosen?.proofNeeded">
-        <FileUpload :id="id" :key="round" v-model="model.files" />
+      <FormField v-slot="{ id }" field="fileIds" label="证明材料" :required="chosenKind?.proofNeeded">
+        <FileUpload :id="id" :key="uploadKey" v-model="model.files" />
       </FormField>
     </FormPage>
   </aside>

@@ -11,7 +11,7 @@ export const markStates = words.MarkState
 
 export const levelWords: Record<MarkRow['level'], string> = { source: '工况', device: '设备' }
 
-/** What a kind does to the data, in a word. */
+/** A short label for the effect that a kind of mark has on the data. */
 export const effectWord = (effect: string | null | undefined) => ({ exempt: '豁免', invalid: '数据无效', stopped: '停运，不作判定' })[effect ?? ''] ?? '仅作说明'
 
 /** Hours and minutes: 2 小时 30 分. */

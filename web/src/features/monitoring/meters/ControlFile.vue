@@ -23,17 +23,17 @@ const id = page.param('id')
 const load = useLoad(() => get(`/api/control-orders/${id}`))
 useLive('controls', () => void load.reload())
 
-const chosen = ref('')
+const chosenId = ref('')
 watch(
   () => load.data.value,
   data => {
-    if (data && !chosen.value) chosen.value = (data.targets.find(one => one.result === 'notExecuted') ?? data.targets[0])?.enterpriseId ?? ''
+    if (data && !chosenId.value) chosenId.value = (data.targets.find(one => one.result === 'notExecuted') ?? data.targets[0])?.enterpriseId ?? ''
   },
   { immediate: true },
 )
-const curve = useLoad(async () => (chosen.value ? await get(`/api/control-orders/${id}/curve`, { enterpriseId: chosen.value }) : null))
-watch(chosen, () => void curve.reload())
-const target = computed(() => load.data.value?.targets.find(one => one.enterpriseId === chosen.value))
+const curve = useLoad(async () => (chosenId.value ? await get(`/api/control-orders/${id}/curve`, { enterpriseId: chosenId.value }) : null))
+watch(chosenId, () => void curve.reload())
+const target = computed(() => load.data.value?.targets.find(one => one.enterpriseId === chosenId.value))
 const line = computed<ChartSeries[]>(() => [
   { key: 'kw', name: '生产设施功率', unit: '千瓦', points: (curve.data.value?.points ?? []).map(point => [toMillis(point.at), point.kw ?? null] as const) },
 ])
@@ -52,9 +52,9 @@ const bands = computed<ChartBand[]>(() =>
     : [],
 )
 
-const lifting = ref(false)
+const isLiftOpen = ref(false)
 const model = ref({ reason: '' })
-async function receive() {
+async function confirmReceipt() {
   await call('POST', `/api/control-orders/${id}/receive`)
   await load.reload()
 }
@@ -77,16 +77,16 @@ async function receive() {
             </p>
           </div>
           <div>
-            <el-button v-if="data.order.awaitsReceipt && session.may('answerOrders')" type="primary" @click="receive">签收</el-button>
-            <el-button v-if="data.order.own && data.order.phase !== 'over' && session.may('checkOrders')" @click="lifting = true">提前解除</el-button>
+            <el-button v-if="data.order.awaitsReceipt && session.may('answerOrders')" type="primary" @click="confirmReceipt">签收</el-button>
+            <el-button v-if="data.order.own && data.order.phase !== 'over' && session.may('checkOrders')" @click="isLiftOpen = true">提前解除</el-button>
             <el-button @click="perform(() => download(`/api/control-orders/${id}/export`))">导出逐日核查</el-button>
           </div>
         </header>
         <section class="card">
           <h2>企业执行情况</h2>
-          <el-table :data="data.targets" size="small" highlight-current-row empty-text="没有企业" @row-click="row => { chosen = row.enterpriseId }">
+          <el-table :data="data.targets" size="small" highlight-current-row empty-text="没有企业" @row-click="row => { chosenId = row.enterpriseId }">
             <TableColumn v-slot="{ row }" :of="data.targets" label="企业" min-width="240">
-              <button type="button" class="as-link" @click="chosen = row.enterpriseId">{{ plainText(row.enterpriseName) }}</button>
+              <button type="button" class="as-link" @click="chosenId = row.enterpriseId">{{ plainText(row.enterpriseName) }}</button>
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="data.targets" label="总体" width="110">
               <StateTag v-bind="row.result ? results[row.result] : { word: row.metered ? '尚未核查' : '无用电监控', tone: 'plain' }" />
@@ -110,7 +110,7 @@ async function receive() {
           <ol class="says"><li v-for="one in target.days" :key="one.day"><b>{{ one.day }}</b> <StateTag v-bind="results[one.result]" /> {{ one.say }}</li></ol>
         </section>
       </div>
-      <ActionDialog v-model="model" v-model:open="lifting" title="提前解除指令" verb="解除" next="从现在起不再核查，此前的核查结果保留。"
+      <ActionDialog v-model="model" v-model:open="isLiftOpen" title="提前解除指令" verb="解除" next="从现在起不再核查，此前的核查结果保留。"
         :save="() => call('POST', `/api/control-orders/${id}/lift`, { version: data.order.version, reason: model.reason })" @done="load.reload()">
         <FormField v-slot="{ id: field }" field="reason" label="依据" required>
           <el-input :id="field" v-model="model.reason" type="textarea" :rows="2" placeholder="例如：预警解除通知及文号" />

@@ -12,8 +12,8 @@ import { controlKinds, controlLevels, phases, phaseTabs, type ControlRow } from 
 const session = useSession()
 const kindText = (row: ControlRow) => `${controlKinds[row.kind]}${row.level ? `（${controlLevels[row.level]}）` : ''}`
 
-// What comes with a card is ordered on the page of the card.
-const ordered = ['peakShift', 'heavyPollution', 'majorEvent'] as const
+// The kinds that can be ordered here. An order that accompanies a card is issued on the card's page.
+const issuableKinds = ['peakShift', 'heavyPollution', 'majorEvent'] as const
 const list = ref<{ reload: () => Promise<void> }>()
 const open = ref(false)
 type Order = Omit<Schemas['IssueControlRequest'], 'fromAt' | 'toAt' | 'limitShare'>
@@ -26,7 +26,7 @@ const areas = ref<{ code: string, name: string }[]>([])
 async function findFirms(text: string) {
   if (text.trim()) firms.value = (await get('/api/sources', { q: text, size: 20 })).items
 }
-async function begin() {
+async function openForm() {
   model.value = blank()
   const tree = await get('/api/divisions/tree', { own: true })
   areas.value = tree.flatMap(one => [{ code: one.code, name: one.name }, ...(one.children ?? [])])
@@ -35,7 +35,7 @@ async function begin() {
 function save() {
   const { time, limitPercent, ...rest } = model.value
   const now = isoText()
-  // Without a stretch the server says what is missing.
+  // Without a period an empty one is sent, and the server reports what is missing.
   const [fromAt, toAt] = time ?? [now, now]
   return call('POST', '/api/control-orders', {
     ...rest, fromAt, toAt, level: rest.kind === 'heavyPollution' ? rest.level : null, limitShare: rest.measure === 'limit' ? limitPercent / 100 : null,
@@ -49,11 +49,11 @@ function save() {
     :adds="{ after: 'number', column: { key: 'phase', label: '状态', kind: 'state', width: 92, words: phases } }"
     :by-division="false" :row-path="row => `/control-orders/${row.id}`"
     :empty="{ title: '没有停限产指令', detail: '重污染天气应急、错峰生产、重大活动保障的停产、限产要求在这里下达，黄红牌整改的随牌下达；每天用生产设施用电量与平时的基准比较，核查是否执行。' }">
-    <template #actions><el-button v-if="session.may('checkOrders')" type="primary" @click="begin">下达指令</el-button></template>
+    <template #actions><el-button v-if="session.may('checkOrders')" type="primary" @click="openForm">下达指令</el-button></template>
   </ListPage>
   <ActionDialog v-model="model" v-model:open="open" title="下达停限产指令" verb="下达" next="企业在待办中签收；每天零点半后核查前一日是否执行，未执行的转为线索。" :save="save" @done="list?.reload()">
     <FormField v-slot="{ id }" field="kind" label="类别" required>
-      <el-select :id="id" v-model="model.kind"><el-option v-for="key in ordered" :key="key" :value="key" :label="controlKinds[key]" /></el-select>
+      <el-select :id="id" v-model="model.kind"><el-option v-for="key in issuableKinds" :key="key" :value="key" :label="controlKinds[key]" /></el-select>
     </FormField>
     <FormField v-if="model.kind === 'heavyPollution'" v-slot="{ id }" field="level" label="预警级别" required>
       <el-select :id="id" v-model="model.level"><el-option v-for="(word, key) in controlLevels" :key="key" :value="key" :label="word" /></el-select>

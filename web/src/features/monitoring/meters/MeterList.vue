@@ -15,17 +15,17 @@ import { kwText, meterKinds, type MeterRow } from './meter'
 
 const session = useSession()
 const divisions = useDivisions()
-const goingOn = useLoad(() => get('/api/meters/violations', { ...divisions.scope, state: 'goingOn', size: 1 }))
-watch(() => divisions.scope, () => void goingOn.reload())
-useLive('meters', () => void goingOn.reload())
+const ongoingViolations = useLoad(() => get('/api/meters/violations', { ...divisions.scope, state: 'goingOn', size: 1 }))
+watch(() => divisions.scope, () => void ongoingViolations.reload())
+useLive('meters', () => void ongoingViolations.reload())
 
 const list = ref<{ reload: () => Promise<void> }>()
 const open = ref(false)
-const editing = ref<MeterRow>()
+const editedMeter = ref<MeterRow>()
 const blank = (): Schemas['MeterForm'] => ({ enterpriseId: '', name: '', kind: 'production', ratedKw: 100, ctRatio: 1, mn: '', code: 'd', version: 0 })
 const model = ref(blank())
-function begin(row?: MeterRow) {
-  editing.value = row
+function openForm(row?: MeterRow) {
+  editedMeter.value = row
   model.value = row
     ? {
         enterpriseId: row.enterpriseId,
@@ -40,34 +40,34 @@ function begin(row?: MeterRow) {
     : blank()
   open.value = true
 }
-const save = () => (editing.value ? call('PUT', `/api/meters/${editing.value.id}`, model.value) : call('POST', '/api/meters', model.value))
+const save = () => (editedMeter.value ? call('PUT', `/api/meters/${editedMeter.value.id}`, model.value) : call('POST', '/api/meters', model.value))
 </script>
 
 <template>
   <ListPage ref="list" name="meters" path="/api/meters" search-for="企业、设备、MN" :row-path="row => `/meters/plants/${row.enterpriseId}`"
     :shows="['enterpriseName', 'name', 'kind', 'meterState', 'kw', 'ratedKw', 'at', 'code']" :looks="{ kw: { text: row => kwText(row.kw) } }"
     :empty="{ title: '暂无用电监控点', detail: '先登记企业的用电数采仪，再把每台生产、治理设施的设施编码登记成监控点，并设置联动关系。' }">
-    <template #actions><el-button v-if="session.may('editSources')" type="primary" @click="begin()">登记监控点</el-button></template>
+    <template #actions><el-button v-if="session.may('editSources')" type="primary" @click="openForm()">登记监控点</el-button></template>
     <template #above>
-      <p v-for="one in goingOn.data.value?.items" :key="one.id" class="going-on" role="status">
-        <b>现在有 {{ goingOn.data.value?.total }} 处治污设施未同步运行。</b>
+      <p v-for="one in ongoingViolations.data.value?.items" :key="one.id" class="going-on" role="status">
+        <b>现在有 {{ ongoingViolations.data.value?.total }} 处治污设施未同步运行。</b>
         最近的是{{ plainText(one.enterpriseName) }}，已持续 {{ one.minutes }} 分钟。
         <RouterLink to="/meters/violations?state=goingOn">查看全部</RouterLink>
       </p>
     </template>
     <template #row-actions="{ row }">
-      <button v-if="session.may('editSources')" type="button" class="as-link" @click.stop="begin(row)">修改</button>
+      <button v-if="session.may('editSources')" type="button" class="as-link" @click.stop="openForm(row)">修改</button>
       <RouterLink v-else :to="`/meters/plants/${row.enterpriseId}`">曲线</RouterLink>
     </template>
   </ListPage>
-  <ActionDialog v-model="model" v-model:open="open" :title="editing ? `修改监控点：${editing.name}` : '登记用电监控点'" :verb="editing ? '保存' : '登记'"
+  <ActionDialog v-model="model" v-model:open="open" :title="editedMeter ? `修改监控点：${editedMeter.name}` : '登记用电监控点'" :verb="editedMeter ? '保存' : '登记'"
     next="登记后每两分钟按新读数判断设备状态。"
     :save="save" @done="list?.reload()">
-    <FormField v-if="!editing" v-slot="{ id }" field="enterpriseId" label="企业" required>
+    <FormField v-if="!editedMeter" v-slot="{ id }" field="enterpriseId" label="企业" required>
       <FirmPicker :id="id" :model-value="model.enterpriseId" @update:model-value="firm => { model.enterpriseId = firm ?? '' }" />
     </FormField>
     <FormField v-slot="{ id }" field="name" label="设备名称" required><el-input :id="id" v-model="model.name" placeholder="例如：窑尾除尘风机" /></FormField>
-    <FormField v-if="!editing" v-slot="{ id }" field="kind" label="类别" required>
+    <FormField v-if="!editedMeter" v-slot="{ id }" field="kind" label="类别" required>
       <el-select :id="id" v-model="model.kind"><el-option v-for="(word, key) in meterKinds" :key="key" :value="key" :label="word.word" /></el-select>
     </FormField>
     <FormField v-slot="{ id }" field="ratedKw" label="额定功率（千瓦）" required>

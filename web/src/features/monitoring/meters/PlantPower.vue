@@ -29,7 +29,7 @@ const groups = computed(() =>
     .map(kind => ({ kind, meters: (load.data.value?.meters ?? []).filter(one => one.meter.kind === kind) }))
     .filter(group => group.meters.length),
 )
-const lines = (kind: MeterRow['kind']): ChartSeries[] =>
+const seriesOf = (kind: MeterRow['kind']): ChartSeries[] =>
   groups.value
     .find(group => group.kind === kind)!
     .meters.map(one => ({ key: one.meter.id, name: one.meter.name, unit: '千瓦', points: one.points.map(point => [toMillis(point.at), point.kw] as const) }))
@@ -39,15 +39,15 @@ const bands = computed<ChartBand[]>(() =>
     .map(one => ({ from: toMillis(one.fromAt), to: toMillis(one.toAt), kind: 'invalid' as const, label: '治理未运行' })),
 )
 const nameOf = (id: string) => load.data.value?.meters.find(one => one.meter.id === id)?.meter.name ?? '已停用设备'
-const most = computed(() => Math.max(1, ...(load.data.value?.days ?? []).map(one => one.productionKwh)))
+const maxKwh = computed(() => Math.max(1, ...(load.data.value?.days ?? []).map(one => one.productionKwh)))
 
-const linking = ref(false)
+const isLinkOpen = ref(false)
 const blank = (): Schemas['LinkageForm'] => ({
   enterpriseId: enterprise, name: '', production: [], treatment: [], relation: 'all', leadMinutes: 0, lagMinutes: 0, version: 0,
 })
 const model = ref(blank())
-function link() { model.value = blank(); linking.value = true }
-const ofKind = (kind: string) => (load.data.value?.meters ?? []).filter(one => one.meter.kind === kind).map(one => one.meter)
+function openLinkForm() { model.value = blank(); isLinkOpen.value = true }
+const metersOfKind = (kind: string) => (load.data.value?.meters ?? []).filter(one => one.meter.kind === kind).map(one => one.meter)
 </script>
 
 <template>
@@ -61,7 +61,7 @@ const ofKind = (kind: string) => (load.data.value?.meters ?? []).filter(one => o
           </div>
           <div class="tools">
             <el-date-picker v-model="day" type="date" value-format="YYYY-MM-DD" placeholder="最近24小时" aria-label="选择日期" />
-            <el-button v-if="session.may('editSources')" @click="link">设置联动关系</el-button>
+            <el-button v-if="session.may('editSources')" @click="openLinkForm">设置联动关系</el-button>
           </div>
         </header>
         <section v-for="group in groups" :key="group.kind" class="card">
@@ -74,7 +74,7 @@ const ofKind = (kind: string) => (load.data.value?.meters ?? []).filter(one => o
               <p v-else class="hint">本时段没有用电数据</p>
             </div>
           </div>
-          <SeriesChart v-if="group.meters.some(one => one.points.length)" :series="lines(group.kind)" :bands="bands" :height="220"
+          <SeriesChart v-if="group.meters.some(one => one.points.length)" :series="seriesOf(group.kind)" :bands="bands" :height="220"
             :label="`${meterKinds[group.kind].word}功率曲线，治理设施未运行的时段已标出`" />
           <p v-else class="hint">这段时间没有收到读数。</p>
         </section>
@@ -102,25 +102,25 @@ const ofKind = (kind: string) => (load.data.value?.meters ?? []).filter(one => o
         <section class="card">
           <h2>近30日生产用电</h2>
           <p v-if="!data.days.length" class="hint">满一日后开始统计。</p>
-          <div v-else class="bars" role="img" :aria-label="`近30日生产用电，最多${most.toFixed(0)}千瓦时`">
+          <div v-else class="bars" role="img" :aria-label="`近30日生产用电，最多${maxKwh.toFixed(0)}千瓦时`">
             <div v-for="one in data.days" :key="one.day" class="bar" :title="`${one.day} 生产 ${one.productionKwh} 千瓦时，治理 ${one.treatmentKwh} 千瓦时`">
-              <i :style="{ height: `${Math.max(1, one.productionKwh / most * 90)}px` }" />
+              <i :style="{ height: `${Math.max(1, one.productionKwh / maxKwh * 90)}px` }" />
               <span>{{ one.day.slice(8) }}</span>
             </div>
           </div>
         </section>
       </div>
-      <ActionDialog v-model="model" v-model:open="linking" title="设置联动关系" verb="保存" next="生产设施运行而治理设施没有同步运行达到规则的分钟数，即列为问题并转线索。"
+      <ActionDialog v-model="model" v-model:open="isLinkOpen" title="设置联动关系" verb="保存" next="生产设施运行而治理设施没有同步运行达到规则的分钟数，即列为问题并转线索。"
         :save="() => call('POST', '/api/meters/linkages', model)" @done="load.reload()">
         <FormField v-slot="{ id }" field="name" label="名称" required><el-input :id="id" v-model="model.name" placeholder="例如：窑磨与除尘、脱硝" /></FormField>
         <FormField v-slot="{ id }" field="production" label="生产设施" required>
           <el-select :id="id" v-model="model.production" multiple>
-            <el-option v-for="one in ofKind('production')" :key="one.id" :value="one.id" :label="one.name" />
+            <el-option v-for="one in metersOfKind('production')" :key="one.id" :value="one.id" :label="one.name" />
           </el-select>
         </FormField>
         <FormField v-slot="{ id }" field="treatment" label="治理设施" required>
           <el-select :id="id" v-model="model.treatment" multiple>
-            <el-option v-for="one in ofKind('treatment')" :key="one.id" :value="one.id" :label="one.name" />
+            <el-option v-for="one in metersOfKind('treatment')" :key="one.id" :value="one.id" :label="one.name" />
           </el-select>
         </FormField>
         <FormField v-slot="{ id }" field="relation" label="要求" required>

@@ -15,28 +15,28 @@ type Input = Schemas['SendCommandCommandInput']
 type Form = Schemas['SendCommandCommandForm']
 
 const forms = useLoad(() => get('/api/commands'))
-const chosen = ref<number>()
+const chosenCommand = ref<number>()
 const values = reactive<Record<string, string>>({})
 const codes = reactive<Record<string, string>>({})
 const faults = ref<Record<string, readonly string[]>>({})
-const sending = ref(false)
+const isSending = ref(false)
 const conversation = ref<string>()
-const talk = useLoad(() => (conversation.value ? get(`/api/conversations/${conversation.value}`) : Promise.resolve(undefined)))
-useLive('conversations', () => void talk.reload())
+const conversationLoad = useLoad(() => (conversation.value ? get(`/api/conversations/${conversation.value}`) : Promise.resolve(undefined)))
+useLive('conversations', () => void conversationLoad.reload())
 
-const form = computed(() => forms.data.value?.find(one => one.command === chosen.value))
+const form = computed(() => forms.data.value?.find(one => one.command === chosenCommand.value))
 const groups = computed(() => {
-  const found = new Map<string, Form[]>()
-  for (const one of forms.data.value ?? []) found.set(one.group, [...(found.get(one.group) ?? []), one])
-  return [...found]
+  const formsByGroup = new Map<string, Form[]>()
+  for (const one of forms.data.value ?? []) formsByGroup.set(one.group, [...(formsByGroup.get(one.group) ?? []), one])
+  return [...formsByGroup]
 })
-watch(chosen, () => {
+watch(chosenCommand, () => {
   for (const key of Object.keys(values)) delete values[key]
   faults.value = {}
 })
 
 const nameOf = (input: Input) => (input.name.startsWith('*') ? `${codes[input.name] ?? ''}${input.name.slice(1)}` : input.name)
-const hint = (input: Input) =>
+const placeholderOf = (input: Input) =>
   input.type === 'time'
     ? '例如 20261121080000'
     : input.type === 'clock'
@@ -48,15 +48,15 @@ const hint = (input: Input) =>
           : ''
 const faultOf = (input: Input) => (faults.value[nameOf(input)] ?? faults.value[input.name] ?? []).join('；')
 
-async function send() {
+async function sendCommand() {
   if (!form.value) return
-  sending.value = true
+  isSending.value = true
   faults.value = {}
   try {
     const fields: Record<string, string> = {}
     for (const input of form.value.inputs) if (values[input.name]?.trim()) fields[nameOf(input)] = values[input.name]!.trim()
     conversation.value = await call('POST', `/api/links/${props.monitor}/commands`, { command: form.value.command, fields })
-    await talk.reload()
+    await conversationLoad.reload()
   }
   catch (thrown) {
     const problem = asProblem(thrown)
@@ -64,7 +64,7 @@ async function send() {
     showProblem(thrown)
   }
   finally {
-    sending.value = false
+    isSending.value = false
   }
 }
 </script>
@@ -74,7 +74,7 @@ async function send() {
     <h2>下发命令</h2>
     <p v-if="!connected" class="quiet">该数采仪当前没有连接，命令无法送达；上线后即可发送。</p>
     <div class="row">
-      <el-select v-model="chosen" filterable placeholder="选择命令" aria-label="选择命令" class="choose">
+      <el-select v-model="chosenCommand" filterable placeholder="选择命令" aria-label="选择命令" class="choose">
         <el-option-group v-for="[group, all] in groups" :key="group" :label="group">
           <el-option v-for="one in all" :key="one.command" :value="one.command" :label="`${one.name}（${one.command}）`" />
         </el-option-group>
@@ -84,15 +84,15 @@ async function send() {
           <span>{{ input.label }}{{ input.optional ? '' : ' *' }}{{ input.unit ? `（${input.unit}）` : '' }}</span>
           <span class="pair">
             <el-input v-if="input.name.startsWith('*')" v-model="codes[input.name]" placeholder="因子编码" class="small" aria-label="因子编码" />
-            <el-input v-model="values[input.name]" :placeholder="hint(input)" />
+            <el-input v-model="values[input.name]" :placeholder="placeholderOf(input)" />
           </span>
           <em v-if="faultOf(input)" role="alert">{{ faultOf(input) }}</em>
         </label>
       </template>
-      <el-button type="primary" :disabled="!form || !connected" :loading="sending" @click="send">发送</el-button>
+      <el-button type="primary" :disabled="!form || !connected" :loading="isSending" @click="sendCommand">发送</el-button>
     </div>
-    <p v-if="chosen === 1014" class="quiet">只在必须指定密钥时使用：填 16 位字母或数字，加密下发，数采仪确认后自动登记。平时请用上方的“更换密钥”。</p>
-    <ConversationView v-if="talk.data.value" :row="talk.data.value" />
+    <p v-if="chosenCommand === 1014" class="quiet">只在必须指定密钥时使用：填 16 位字母或数字，加密下发，数采仪确认后自动登记。平时请用上方的“更换密钥”。</p>
+    <ConversationView v-if="conversationLoad.data.value" :row="conversationLoad.data.value" />
   </section>
 </template>
 

@@ -3,7 +3,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { fullText, plainText } from '@/ui/format'
 import { conversationWords, type ConversationRow } from './conversation'
 
-/** What was said between us and a logger, step by step. */
+/** The messages exchanged between the platform and a logger, step by step. */
 defineProps<{ row: ConversationRow }>()
 </script>
 

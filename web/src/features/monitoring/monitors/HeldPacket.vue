@@ -5,7 +5,7 @@ import { useLoad } from '@/ui/useLoad'
 import { fullText } from '@/ui/format'
 import PacketAnatomy from '../packets/PacketAnatomy.vue'
 
-/** One held packet: why, what to do, and its bytes taken apart. */
+/** One quarantined packet: the reason, the remedy, and a breakdown of its bytes. */
 const props = defineProps<{ id: string }>()
 defineEmits<{ release: [], dismiss: [], allow: [suffix: string] }>()
 

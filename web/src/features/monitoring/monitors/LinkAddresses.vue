@@ -8,22 +8,23 @@ import { perform } from '@/ui/feedback'
 import { fullText, plainText } from '@/ui/format'
 import type { LinkFileView } from './link'
 
-/** Where the packets come from: MN and password travel in clear, so an engineer says which addresses are the logger's own. */
+/** The addresses that a logger's packets come from. MN and password are sent unencrypted, so an engineer confirms which addresses belong to the logger. */
 const props = defineProps<{ monitor: string, peers: LinkFileView['peers'] }>()
 const emit = defineEmits<{ changed: [] }>()
 const session = useSession()
 
-async function say(address: string, withdraw: boolean) {
+async function reviewAddress(address: string, withdraw: boolean) {
   const title = withdraw ? `撤销地址 ${address}` : `核实地址 ${address}`
   const text = withdraw ? '撤销后，来自该地址的报文照常应答和入库，并标注“来源未核实”。请填写原因。' : '核实后，来自该地址的报文不再标注“来源未核实”。请写明如何核实。'
-  const asked = await ElMessageBox.prompt(text, title, {
+  const enteredNote = await ElMessageBox.prompt(text, title, {
     confirmButtonText: withdraw ? '撤销' : '核实', cancelButtonText: '取消', inputPattern: /\S/, inputErrorMessage: '请填写说明',
   }).then(
     answer => String((answer as { value: string }).value),
     () => undefined,
   )
-  if (asked === undefined) return
-  await perform(() => call('POST', `/api/links/${props.monitor}/addresses${withdraw ? '/withdraw' : ''}`, { address, note: asked }), withdraw ? '已撤销' : '已核实')
+  if (enteredNote === undefined) return
+  await perform(() => call('POST', `/api/links/${props.monitor}/addresses${withdraw ? '/withdraw' : ''}`, { address, note: enteredNote }), withdraw ? '已撤销'
+    : '已核实')
   emit('changed')
 }
 </script>
@@ -48,8 +49,8 @@ async function say(address: string, withdraw: boolean) {
         }}
       </TableColumn>
       <TableColumn v-if="session.may('manageMonitors')" v-slot="{ row }" :of="peers" label="操作" width="90">
-        <el-button v-if="!row.known" link type="primary" @click="say(row.address, false)">核实</el-button>
-        <el-button v-else-if="row.confirmedBy" link type="primary" @click="say(row.address, true)">撤销</el-button>
+        <el-button v-if="!row.known" link type="primary" @click="reviewAddress(row.address, false)">核实</el-button>
+        <el-button v-else-if="row.confirmedBy" link type="primary" @click="reviewAddress(row.address, true)">撤销</el-button>
       </TableColumn>
     </el-table>
   </section>

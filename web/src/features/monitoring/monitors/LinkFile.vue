@@ -24,7 +24,7 @@ const load = useLoad(() => get(`/api/links/${id}`))
 useLive('packets', () => void load.reload())
 watch(load.data, data => { title.value = data?.link.name })
 const offText = (seconds: number | null) => `当时${clockText(seconds) ?? '偏差未知'}`
-const noticed = computed(() => [
+const issues = computed(() => [
   ...(load.data.value?.refusals ?? []).map(one => ({ ...one, refused: true })),
   ...(load.data.value?.findings ?? []).map(one => ({ ...one, refused: false })),
 ])
@@ -68,15 +68,15 @@ const noticed = computed(() => [
       </dl>
       <section>
         <h2>问题与发现</h2>
-        <p v-if="noticed.length === 0" class="quiet">{{ data.link.warnings.length ? '除上方的提示外，' : '' }}没有发现问题。</p>
-        <el-table v-else :data="noticed" size="small">
-          <TableColumn v-slot="{ row }" :of="noticed" label="级别" width="90">
+        <p v-if="issues.length === 0" class="quiet">{{ data.link.warnings.length ? '除上方的提示外，' : '' }}没有发现问题。</p>
+        <el-table v-else :data="issues" size="small">
+          <TableColumn v-slot="{ row }" :of="issues" label="级别" width="90">
             <StateTag v-bind="row.refused ? { word: '未应答', tone: 'bad' } : { word: '已兼容处理', tone: 'near' }" />
           </TableColumn>
-          <TableColumn v-slot="{ row }" :of="noticed" label="问题" min-width="220"><span :title="row.code">{{ row.text }}</span></TableColumn>
-          <TableColumn v-slot="{ row }" :of="noticed" label="处理办法" min-width="260">{{ row.cure }}</TableColumn>
-          <TableColumn v-slot="{ row }" :of="noticed" label="次数" width="90" align="right">{{ row.times }}</TableColumn>
-          <TableColumn v-slot="{ row }" :of="noticed" label="最近一次" width="140">{{ shortText(row.lastAt) }}</TableColumn>
+          <TableColumn v-slot="{ row }" :of="issues" label="问题" min-width="220"><span :title="row.code">{{ row.text }}</span></TableColumn>
+          <TableColumn v-slot="{ row }" :of="issues" label="处理办法" min-width="260">{{ row.cure }}</TableColumn>
+          <TableColumn v-slot="{ row }" :of="issues" label="次数" width="90" align="right">{{ row.times }}</TableColumn>
+          <TableColumn v-slot="{ row }" :of="issues" label="最近一次" width="140">{{ shortText(row.lastAt) }}</TableColumn>
         </el-table>
       </section>
       <LinkAddresses :monitor="id" :peers="data.peers" @changed="load.reload" />

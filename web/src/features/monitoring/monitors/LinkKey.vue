@@ -9,7 +9,7 @@ import { useLoad } from '@/ui/useLoad'
 import { dateText } from '@/ui/format'
 import { askKeys, stateSharing } from './keys'
 
-/** Where the key of one logger stands, with the buttons that change it. */
+/** The status of one logger's key, with the buttons that change it. */
 const props = defineProps<{ monitor: string }>()
 const session = useSession()
 const load = useLoad(() => get('/api/logger-keys', { monitor: props.monitor }))
@@ -17,12 +17,12 @@ useLive(['links', 'sources'], () => void load.reload())
 const row = computed(() => load.data.value?.items[0])
 const refusal = ref<string>()
 
-async function ask(what: 'change' | 'cancel') {
-  refusal.value = (await askKeys(what, [props.monitor]))[0]?.why
+async function requestKey(action: 'change' | 'cancel') {
+  refusal.value = (await askKeys(action, [props.monitor]))[0]?.why
   await load.reload()
 }
 
-async function state(shared: boolean) {
+async function setSharing(shared: boolean) {
   refusal.value = (await stateSharing(shared, [props.monitor]))[0]?.why
   await load.reload()
 }
@@ -34,10 +34,10 @@ async function state(shared: boolean) {
     <span v-if="row.since">{{ dateText(row.since) }} 启用{{ row.dueAt ? `，${dateText(row.dueAt)} 到期` : '' }}</span>
     <span v-if="row.note">{{ row.note }}</span>
     <span v-if="session.may('sendCommands')">
-      <el-button v-if="row.shared !== false" size="small" @click="state(false)">确认仅本平台使用</el-button>
-      <el-button v-if="row.shared !== true" size="small" @click="state(true)">登记为与其他平台共用</el-button>
-      <el-button size="small" @click="ask('change')">更换密钥</el-button>
-      <el-button v-if="row.wantedBy" size="small" @click="ask('cancel')">取消更换</el-button>
+      <el-button v-if="row.shared !== false" size="small" @click="setSharing(false)">确认仅本平台使用</el-button>
+      <el-button v-if="row.shared !== true" size="small" @click="setSharing(true)">登记为与其他平台共用</el-button>
+      <el-button size="small" @click="requestKey('change')">更换密钥</el-button>
+      <el-button v-if="row.wantedBy" size="small" @click="requestKey('cancel')">取消更换</el-button>
     </span>
     <span v-if="refusal" class="refusal" role="alert">{{ refusal }}</span>
   </div>

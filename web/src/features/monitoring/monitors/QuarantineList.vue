@@ -13,9 +13,9 @@ import { dismissHeld, reasonFor, releaseHeld, sayReplayed } from './quarantine'
 
 type HeldRow = Schemas['ListQuarantineHeldRow']
 
-const strangers = useLoad(() => get('/api/quarantine/strangers'))
-const dropped = useLoad(() => get('/api/quarantine/dropped'))
-useLive(['packets', 'quarantine'], () => { void strangers.reload(); void dropped.reload() })
+const unknownLoggers = useLoad(() => get('/api/quarantine/strangers'))
+const droppedPackets = useLoad(() => get('/api/quarantine/dropped'))
+useLive(['packets', 'quarantine'], () => { void unknownLoggers.reload(); void droppedPackets.reload() })
 
 async function release(rows: HeldRow[], reload: () => Promise<void>) {
   await releaseHeld({ ids: rows.map(row => row.id) }, rows.some(row => row.reason === 'time-window'))
@@ -27,7 +27,7 @@ async function dismiss(rows: HeldRow[], reload: () => Promise<void>) {
   await reload()
 }
 
-async function allow(suffix: string, reload: () => Promise<void>) {
+async function allowSuffix(suffix: string, reload: () => Promise<void>) {
   const note = await reasonFor(`放行后缀 ${suffix}`)
   if (!note) return
   const result = await perform(() => call('POST', '/api/quarantine/suffixes', { suffix, note }))
@@ -50,34 +50,34 @@ async function allow(suffix: string, reload: () => Promise<void>) {
       <DayRange v-model:from="filter.from" v-model:to="filter.to" />
     </template>
     <template #above>
-      <section v-if="strangers.data.value?.length" class="strangers">
-        <h2>未登记的数采仪（{{ strangers.data.value.length }}）</h2>
-        <el-table :data="strangers.data.value" size="small" row-key="mn">
-          <TableColumn v-slot="{ row }" :of="strangers.data.value" type="expand"><code class="sample">{{ plainText(row.sample) }}</code></TableColumn>
-          <TableColumn v-slot="{ row }" :of="strangers.data.value" label="MN" min-width="200">{{ row.mn }}</TableColumn>
-          <TableColumn v-slot="{ row }" :of="strangers.data.value" label="首次" width="112">{{ shortText(row.firstSeen) }}</TableColumn>
-          <TableColumn v-slot="{ row }" :of="strangers.data.value" label="最近" width="112">{{ shortText(row.lastSeen) }}</TableColumn>
-          <TableColumn v-slot="{ row }" :of="strangers.data.value" label="报文数" width="116" align="right">
+      <section v-if="unknownLoggers.data.value?.length" class="strangers">
+        <h2>未登记的数采仪（{{ unknownLoggers.data.value.length }}）</h2>
+        <el-table :data="unknownLoggers.data.value" size="small" row-key="mn">
+          <TableColumn v-slot="{ row }" :of="unknownLoggers.data.value" type="expand"><code class="sample">{{ plainText(row.sample) }}</code></TableColumn>
+          <TableColumn v-slot="{ row }" :of="unknownLoggers.data.value" label="MN" min-width="200">{{ row.mn }}</TableColumn>
+          <TableColumn v-slot="{ row }" :of="unknownLoggers.data.value" label="首次" width="112">{{ shortText(row.firstSeen) }}</TableColumn>
+          <TableColumn v-slot="{ row }" :of="unknownLoggers.data.value" label="最近" width="112">{{ shortText(row.lastSeen) }}</TableColumn>
+          <TableColumn v-slot="{ row }" :of="unknownLoggers.data.value" label="报文数" width="116" align="right">
             {{ numberText(row.packets) }}<small v-if="row.dropped" class="dropped">另有 {{ numberText(row.dropped) }} 条未保留</small>
           </TableColumn>
-          <TableColumn v-slot="{ row }" :of="strangers.data.value" label="协议" width="112">{{ row.edition }}</TableColumn>
-          <TableColumn v-slot="{ row }" :of="strangers.data.value" label="因子" min-width="180">
+          <TableColumn v-slot="{ row }" :of="unknownLoggers.data.value" label="协议" width="112">{{ row.edition }}</TableColumn>
+          <TableColumn v-slot="{ row }" :of="unknownLoggers.data.value" label="因子" min-width="180">
             <span class="code">{{ row.codes.join(' ') || '无' }}</span>
           </TableColumn>
-          <TableColumn v-slot="{ row }" :of="strangers.data.value" label="说明" min-width="210">{{ row.needs }}</TableColumn>
-          <TableColumn v-slot="{ row }" :of="strangers.data.value" label="办理" width="70" fixed="right">
+          <TableColumn v-slot="{ row }" :of="unknownLoggers.data.value" label="说明" min-width="210">{{ row.needs }}</TableColumn>
+          <TableColumn v-slot="{ row }" :of="unknownLoggers.data.value" label="办理" width="70" fixed="right">
             <router-link :to="{ path: '/monitors/new', query: { mn: row.mn } }">登记</router-link>
           </TableColumn>
         </el-table>
-        <p v-if="strangers.data.value.some(one => one.dropped)" class="hint">未登记的设备每小时各保留 100 条报文，多出的只计数。登记后新报文全部入库。</p>
+        <p v-if="unknownLoggers.data.value.some(one => one.dropped)" class="hint">未登记的设备每小时各保留 100 条报文，多出的只计数。登记后新报文全部入库。</p>
       </section>
-      <p v-for="one in dropped.data.value" :key="one.peer" class="lost">
+      <p v-for="one in droppedPackets.data.value" :key="one.peer" class="lost">
         来自 {{ one.peer }} 的报文有 {{ numberText(one.packets) }} 条未保留（最近 {{ shortText(one.lastAt) }}）：认不出 MN，或该地址一天内出现的新 MN 太多。
       </p>
     </template>
     <template #drawer="{ row, reload, close }">
       <HeldPacket :id="row.id" @release="release([row], reload).then(close)" @dismiss="dismiss([row], reload).then(close)"
-        @allow="suffix => allow(suffix, reload).then(close)" />
+        @allow="suffix => allowSuffix(suffix, reload).then(close)" />
     </template>
     <template #bulk="{ rows, reload }">
       <el-button @click="release(rows, reload)">重放</el-button>

@@ -2,7 +2,7 @@
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
 
-// The loggers that fell silent, each with how often and how long.
+// The loggers that stopped reporting, each with the number and duration of its silences.
 </script>
 
 <template>

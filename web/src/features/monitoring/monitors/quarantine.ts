@@ -3,8 +3,8 @@ import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { perform, confirmAction, showSuccess } from '@/ui/feedback'
 
-/** Held packets by their ids, and all plain ones of some MNs. */
-interface Held { ids: string[], plainOf?: string[] }
+/** A selection of quarantined packets: by id, plus all unencrypted packets of the MNs in `plainOf`. */
+interface HeldSelection { ids: string[], plainOf?: string[] }
 
 export function sayReplayed(result: Schemas['ReplayResult']) {
   const held = Object.values(result.stillHeld).reduce((sum, one) => sum + one, 0)
@@ -23,20 +23,20 @@ export async function reasonFor(title: string): Promise<string | undefined> {
   }
 }
 
-/** Puts packets through admission again. For plain ones of a logger with a key, the person is asked whether he vouches for them. */
-export async function releaseHeld(held: Held, allowTime: boolean) {
+/** Runs packets through admission again. For unencrypted packets from a logger that has a key, the user is asked to vouch for them. */
+export async function releaseHeld(held: HeldSelection, allowTime: boolean) {
   const reason = await reasonFor('重放')
   if (!reason) return
   const send = (allowPlain: boolean) => perform(() => call('POST', '/api/quarantine/release', { ...held, allowTime, allowPlain, reason }))
-  const first = await send(false)
-  if (!first) return
-  const plain = first.stillHeld['unencrypted']
-  const vouched = plain && await confirmAction(`有 ${plain} 条报文应加密而未加密，可能是他人冒发。请确认已核实其来源；放行后这些数据参与判定。`, '放行')
-  const second = vouched ? await send(true) : undefined
-  sayReplayed(second ? { ...second, released: first.released + second.released } : first)
+  const firstResult = await send(false)
+  if (!firstResult) return
+  const plainCount = firstResult.stillHeld['unencrypted']
+  const vouched = plainCount && await confirmAction(`有 ${plainCount} 条报文应加密而未加密，可能是他人冒发。请确认已核实其来源；放行后这些数据参与判定。`, '放行')
+  const secondResult = vouched ? await send(true) : undefined
+  sayReplayed(secondResult ? { ...secondResult, released: firstResult.released + secondResult.released } : firstResult)
 }
 
-export async function dismissHeld(held: Held) {
+export async function dismissHeld(held: HeldSelection) {
   const reason = await reasonFor('忽略')
   if (reason) await perform(() => call('POST', '/api/quarantine/dismiss', { ...held, reason }), '已忽略')
 }

@@ -6,7 +6,7 @@ import { useLoad } from '@/ui/useLoad'
 import { numberText, toMillis, unitText } from '@/ui/format'
 import { curvesOf, drawnHits, meansOf, type Drawn } from './morning'
 
-/** The factor that hit and the flow, with the stretches of the hits tinted. */
+/** Charts of the flagged factor and of the flow, with the periods of the hits shaded. */
 const props = defineProps<{ matter: Drawn }>()
 const curves = useLoad(() => curvesOf(props.matter))
 const charts = computed(() => [curves.data.value?.own, curves.data.value?.flow].flatMap((one, at) => (one
@@ -18,15 +18,15 @@ const charts = computed(() => [curves.data.value?.own, curves.data.value?.flow].
       limits: one.limits.flatMap(limit => (limit.upper === null ? [] : [{ value: limit.upper, label: limit.period }])),
     }]
   : [])))
-// Several checks hit the same hours; one band for each would darken them.
+// Overlapping hits are merged, because several checks flag the same hours and one band for each would darken them.
 const bands = computed(() => {
-  const joined: ChartBand[] = []
+  const mergedBands: ChartBand[] = []
   for (const hit of drawnHits(props.matter)) {
-    const [from, to, last] = [toMillis(hit.from), toMillis(hit.to), joined[joined.length - 1]]
+    const [from, to, last] = [toMillis(hit.from), toMillis(hit.to), mergedBands[mergedBands.length - 1]]
     if (last && from <= last.to) last.to = Math.max(last.to, to)
-    else joined.push({ from, to, kind: 'mark', label: '异常' })
+    else mergedBands.push({ from, to, kind: 'mark', label: '异常' })
   }
-  return joined
+  return mergedBands
 })
 </script>
 

@@ -12,28 +12,28 @@ const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [refused: string[]] }>()
 const USUAL_DAYS = 30
 const doneWords = { ask: '问题已发给企业', clue: '已转为线索', normal: '已定为正常', reopen: '已撤回，重新列入核实' }
-const only = computed(() => (props.matters.length === 1 ? props.matters[0] : undefined))
+const singleMatter = computed(() => (props.matters.length === 1 ? props.matters[0] : undefined))
 const lastDayOf = (day?: string) => (day && day >= today() ? day : today(USUAL_DAYS))
-const given = computed(() => ({
-  ask: only.value && { text: only.value.draft ?? '' },
-  normal: { reason: only.value?.normal?.reason ?? '', lastDay: lastDayOf(only.value?.normal?.lastDay) },
+const initialValues = computed(() => ({
+  ask: singleMatter.value && { text: singleMatter.value.draft ?? '' },
+  normal: { reason: singleMatter.value?.normal?.reason ?? '', lastDay: lastDayOf(singleMatter.value?.normal?.lastDay) },
   clue: undefined,
   reopen: undefined,
 })[props.decision])
-function done(sent: unknown) {
-  const answer = sent as Schemas['DecideEachAnswer']
+function onDone(response: unknown) {
+  const answer = response as Schemas['DecideEachAnswer']
   sayEach(answer.note ? '问题已登记' : doneWords[props.decision], answer)
   emit('done', answer.refused.map(one => one.key))
 }
 </script>
 
 <template>
-  <RequestForm v-model:open="open" :path="`/api/morning/${decision}`" :title="`${decisionWords[decision]}：${only?.subject ?? `${matters.length} 件`}`"
-    :verb="decisionWords[decision]" :next="followsOf(list)[decision]" :given="given" :fit="only ? undefined : { text: null }"
-    :along="{ keys: matters.map(one => one.key) }" @done="done">
+  <RequestForm v-model:open="open" :path="`/api/morning/${decision}`" :title="`${decisionWords[decision]}：${singleMatter?.subject ?? `${matters.length} 件`}`"
+    :verb="decisionWords[decision]" :next="followsOf(list)[decision]" :given="initialValues" :fit="singleMatter ? undefined : { text: null }"
+    :along="{ keys: matters.map(one => one.key) }" @done="onDone">
     <ul tabindex="0" aria-label="所选事项">
       <li v-for="one in matters" :key="one.key">
-        <b>{{ plainText(one.enterpriseName) }}</b> {{ plainText(decision === 'ask' && !only ? one.draft ?? '' : `${one.outletName} ${one.subject}`) }}
+        <b>{{ plainText(one.enterpriseName) }}</b> {{ plainText(decision === 'ask' && !singleMatter ? one.draft ?? '' : `${one.outletName} ${one.subject}`) }}
       </li>
     </ul>
   </RequestForm>

@@ -18,34 +18,34 @@ import MorningDecision from './MorningDecision.vue'
 import MorningMatter from './MorningMatter.vue'
 import { useMorningSources } from './sources'
 
-/** 今日核实: whom do I ask today, and does the answer hold? */
+/** 今日核实: the matters to raise with enterprises today, and whether their answers agree with the data. */
 const [route, session, now] = [useRoute(), useSession(), useNow()]
-const CURVES = 15
-const [part, search, picked, ticked] = [ref<MorningList['part']>('today'), ref(''), ref(''), ref<string[]>([])]
+const MAX_CURVES = 15
+const [part, search, pickedKey, tickedKeys] = [ref<MorningList['part']>('today'), ref(''), ref(''), ref<string[]>([])]
 const load = useLoad(() => get('/api/morning', { part: part.value, q: search.value }))
 useLive(['findings', 'data-questions', 'orders', 'clues'], () => void load.reload(), 5_000)
 watch(part, () => {
   search.value = ''
-  ticked.value = []
+  tickedKeys.value = []
   void load.reload()
 })
-watch(() => route.query.matter, key => { if (key) [picked.value, part.value] = [String(key), 'today'] }, { immediate: true })
+watch(() => route.query.matter, key => { if (key) [pickedKey.value, part.value] = [String(key), 'today'] }, { immediate: true })
 
 const rows = computed(() => load.data.value?.matters ?? [])
 const isToday = computed(() => load.data.value?.part === 'today')
 const allSources = useMorningSources()
 const sources = computed(() => (isToday.value ? allSources.value : []))
-const others = computed(() => load.data.value?.parts.filter(one => one.part !== part.value && (one.part === 'today' || one.count > 0)) ?? [])
+const otherParts = computed(() => load.data.value?.parts.filter(one => one.part !== part.value && (one.part === 'today' || one.count > 0)) ?? [])
 const lines = computed(() => [
   ...rows.value.map(matter => ({ key: matter.key, open: needsDecision(matter), matter, source: undefined })),
   ...sources.value.flatMap(source => source.items.map(item => ({ key: item.id, open: !item.done, matter: undefined, source }))),
 ])
-const chosen = computed(() => lines.value.find(one => one.key === picked.value) ?? lines.value.find(one => one.open) ?? lines.value[0])
-// A refresh must not put another matter under the reader's eyes.
-watch(chosen, line => { if (line?.matter && !picked.value) picked.value = line.key })
-function goOn() {
-  const at = lines.value.findIndex(one => one.key === picked.value)
-  picked.value = [...lines.value.slice(Math.max(at, 0)), ...lines.value].find(one => one.open)?.key ?? picked.value
+const chosenLine = computed(() => lines.value.find(one => one.key === pickedKey.value) ?? lines.value.find(one => one.open) ?? lines.value[0])
+// Pins the selection, so that a refresh does not replace the matter that the user is reading.
+watch(chosenLine, line => { if (line?.matter && !pickedKey.value) pickedKey.value = line.key })
+function pickNextOpen() {
+  const at = lines.value.findIndex(one => one.key === pickedKey.value)
+  pickedKey.value = [...lines.value.slice(Math.max(at, 0)), ...lines.value].find(one => one.open)?.key ?? pickedKey.value
 }
 
 const heading = computed(() => {
@@ -54,23 +54,24 @@ const heading = computed(() => {
   if (all === 0) return '今天没有要核实的数据异常'
   return left === 0 ? `今天的 ${all} 件已经办完` : `今天核实这 ${all} 件${left < all ? `，还剩 ${left} 件` : ''}`
 })
-const trouble = computed(() => (['contradicted', 'unanswered'] as const)
+const troubleText = computed(() => (['contradicted', 'unanswered'] as const)
   .map(stage => [rows.value.filter(one => one.stage === stage).length, words.MorningStage[stage].word] as const)
   .filter(([count]) => count > 0).map(([count, word]) => `${count} 件${word}`).join('，'))
 
-const tickable = computed(() => (session.may('reviewData') ? rows.value.filter(one => decisionsOf(one).length > 0) : []))
-const many = computed(() => tickable.value.filter(one => ticked.value.includes(one.key)))
+const tickableRows = computed(() => (session.may('reviewData') ? rows.value.filter(one => decisionsOf(one).length > 0) : []))
+const tickedRows = computed(() => tickableRows.value.filter(one => tickedKeys.value.includes(one.key)))
 const offers = computed(() => (['ask', 'clue', 'normal', 'reopen'] as const)
-  .map(decision => ({ decision, matters: many.value.filter(one => decisionsOf(one).includes(decision)) })).filter(offer => offer.matters.length > 0))
-const unasked = computed(() => tickable.value.filter(one => one.stage === 'unasked' && one.draft))
-function tick(key: string) { ticked.value = ticked.value.includes(key) ? ticked.value.filter(other => other !== key) : [...ticked.value, key] }
+  .map(decision => ({ decision, matters: tickedRows.value.filter(one => decisionsOf(one).includes(decision)) })).filter(offer => offer.matters.length > 0))
+const unaskedRows = computed(() => tickableRows.value.filter(one => one.stage === 'unasked' && one.draft))
+function toggleTick(key: string) { tickedKeys.value = tickedKeys.value.includes(key) ? tickedKeys.value.filter(other => other !== key)
+  : [...tickedKeys.value, key] }
 
-const [doing, open] = [ref<{ decision: Decision, matters: Matter[] }>(), ref(false)]
-function begin(decision: Decision, matters: Matter[]) { [doing.value, open.value] = [{ decision, matters }, true] }
-async function decided(refused: string[]) {
-  ticked.value = refused
+const [pendingDecision, open] = [ref<{ decision: Decision, matters: Matter[] }>(), ref(false)]
+function openDecision(decision: Decision, matters: Matter[]) { [pendingDecision.value, open.value] = [{ decision, matters }, true] }
+async function onDecided(refused: string[]) {
+  tickedKeys.value = refused
   await load.reload()
-  goOn()
+  pickNextOpen()
 }
 </script>
 
@@ -79,22 +80,24 @@ async function decided(refused: string[]) {
     <template #default="{ data }">
       <div class="morning">
         <header>
-          <h1>{{ heading }}{{ trouble ? '：' : '' }}<em>{{ trouble }}</em></h1>
+          <h1>{{ heading }}{{ troubleText ? '：' : '' }}<em>{{ troubleText }}</em></h1>
           <span class="hint">{{ dayText(now) }} {{ minuteText(now).slice(11) }} · {{ data.hits }} 条异常归并为 {{ data.total }} 件</span>
         </header>
         <section class="list" aria-label="待核实事项">
           <div class="head">
-            <el-checkbox v-if="tickable.length" :model-value="many.length === tickable.length" :indeterminate="many.length > 0 && many.length < tickable.length"
-              aria-label="全选" @change="ticked = $event ? tickable.map(one => one.key) : []" />
-            <template v-if="many.length">
-              <span class="hint">已选 {{ many.length }} 件</span>
-              <el-button v-for="offer in offers" :key="offer.decision" size="small" @click="begin(offer.decision, offer.matters)">
+            <el-checkbox v-if="tickableRows.length" :model-value="tickedRows.length === tickableRows.length"
+              :indeterminate="tickedRows.length > 0 && tickedRows.length < tickableRows.length"
+              aria-label="全选" @change="tickedKeys = $event ? tickableRows.map(one => one.key) : []" />
+            <template v-if="tickedRows.length">
+              <span class="hint">已选 {{ tickedRows.length }} 件</span>
+              <el-button v-for="offer in offers" :key="offer.decision" size="small" @click="openDecision(offer.decision, offer.matters)">
                 {{ decisionWords[offer.decision] }} {{ offer.matters.length }}
               </el-button>
             </template>
             <template v-else-if="isToday">
               <h2>排放口 {{ rows.length }} 件</h2><span class="hint">同一原因只算一件</span>
-              <el-button v-if="unasked.length" plain type="primary" @click="begin('ask', unasked)">问询企业（未问的 {{ unasked.length }} 件）</el-button>
+              <el-button v-if="unaskedRows.length" plain type="primary"
+                @click="openDecision('ask', unaskedRows)">问询企业（未问的 {{ unaskedRows.length }} 件）</el-button>
             </template>
             <template v-else>
               <h2>{{ words.MorningPart[data.part].word }} {{ data.found }} 件</h2>
@@ -102,15 +105,15 @@ async function decided(refused: string[]) {
             </template>
           </div>
           <ol>
-            <li v-for="(one, at) in rows" :key="one.key" :class="{ chosen: one.key === chosen?.key, done: isToday && !needsDecision(one) }">
-              <el-checkbox v-if="tickable.length" :model-value="ticked.includes(one.key)" :disabled="!tickable.includes(one)"
-                :aria-label="`选择${one.enterpriseName}${one.subject}`" @change="tick(one.key)" />
-              <button type="button" :aria-current="one.key === chosen?.key" @click="picked = one.key">
+            <li v-for="(one, at) in rows" :key="one.key" :class="{ chosen: one.key === chosenLine?.key, done: isToday && !needsDecision(one) }">
+              <el-checkbox v-if="tickableRows.length" :model-value="tickedKeys.includes(one.key)" :disabled="!tickableRows.includes(one)"
+                :aria-label="`选择${one.enterpriseName}${one.subject}`" @change="toggleTick(one.key)" />
+              <button type="button" :aria-current="one.key === chosenLine?.key" @click="pickedKey = one.key">
                 <span class="what">
                   <b>{{ one.subject }} <small>{{ one.reasons[0] }}</small></b>
                   <small>{{ shortName(plainText(one.enterpriseName)) }} · {{ plainText(one.outletName) }}</small>
                 </span>
-                <MorningCurve v-if="at < CURVES" :matter="one" />
+                <MorningCurve v-if="at < MAX_CURVES" :matter="one" />
                 <span class="stands"><StateTag v-bind="words.MorningStage[one.stage]" /><small>{{ noteOf(one, now) }}</small></span>
               </button>
             </li>
@@ -120,27 +123,28 @@ async function decided(refused: string[]) {
                 <h2>{{ source.name }} {{ source.problem ? '' : `${source.items.length} 件` }}</h2><span class="hint">{{ source.problem?.title }}</span>
                 <RouterLink :to="source.path">{{ source.more ? `其余 ${source.more} 件` : '全部' }} ›</RouterLink>
               </li>
-              <li v-for="item in source.items" :key="item.id" :class="{ chosen: item.id === chosen?.key, done: item.done }">
-                <button type="button" :aria-current="item.id === chosen?.key" @click="picked = item.id">
+              <li v-for="item in source.items" :key="item.id" :class="{ chosen: item.id === chosenLine?.key, done: item.done }">
+                <button type="button" :aria-current="item.id === chosenLine?.key" @click="pickedKey = item.id">
                   <span class="what"><b>{{ plainText(item.title) }}</b><small>{{ plainText(item.place) }}</small></span>
                   <span class="stands"><StateTag v-bind="item.state" /><small>{{ item.note }}</small></span>
                 </button>
               </li>
             </template>
           </ol>
-          <footer v-if="others.length">
-            <button v-for="one in others" :key="one.part" type="button" class="as-link" @click="part = one.part">
+          <footer v-if="otherParts.length">
+            <button v-for="one in otherParts" :key="one.part" type="button" class="as-link" @click="part = one.part">
               {{ words.MorningPart[one.part].word }} {{ one.count }} 件 ›
             </button>
           </footer>
         </section>
-        <MorningMatter v-if="chosen?.matter" :key="chosen.key" :matter="chosen.matter" :list="data" @decide="begin($event, [chosen!.matter!])" />
-        <div v-else-if="chosen?.source" class="list">
-          <component :is="chosen.source.detail" :id="chosen.key" :key="chosen.key" @done="chosen?.source?.reload().then(goOn)" />
+        <MorningMatter v-if="chosenLine?.matter" :key="chosenLine.key" :matter="chosenLine.matter" :list="data"
+          @decide="openDecision($event, [chosenLine!.matter!])" />
+        <div v-else-if="chosenLine?.source" class="list">
+          <component :is="chosenLine.source.detail" :id="chosenLine.key" :key="chosenLine.key" @done="chosenLine?.source?.reload().then(pickNextOpen)" />
         </div>
         <EmptyState v-else class="list" kind="empty" title="本栏暂无内容" detail="数据核查发现异常后，按排放口和原因归并，列在左边。" />
       </div>
-      <MorningDecision v-if="doing" :key="doing.decision" v-model:open="open" v-bind="doing" :list="data" @done="decided" />
+      <MorningDecision v-if="pendingDecision" :key="pendingDecision.decision" v-model:open="open" v-bind="pendingDecision" :list="data" @done="onDecided" />
     </template>
   </LoadState>
 </template>

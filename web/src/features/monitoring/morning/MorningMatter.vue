@@ -8,7 +8,7 @@ import { dateText, dayText, plainText, shortText, today, toMillis } from '@/ui/f
 import MatterCharts from './MatterCharts.vue'
 import { decisionsOf, decisionWords, followsOf, needsDecision, type Decision, type Matter, type MorningList } from './morning'
 
-/** One matter: why it is listed, its curves, whether it keeps coming back, the answer beside the data, and what may be done. */
+/** One matter: why it is listed, its curves, whether it recurs, the enterprise's answer compared with the data, and the available decisions. */
 const props = defineProps<{ matter: Matter, list: MorningList }>()
 const emit = defineEmits<{ decide: [decision: Decision] }>()
 const session = useSession()
@@ -18,15 +18,15 @@ const days = computed(() => Array.from({ length: history.value?.days ?? 0 }, (_,
 const daysOf = (hits: Matter['hits']) => days.value.filter(day => hits.some(hit => dateText(hit.from) <= day && day <= dateText(toMillis(hit.to) - 1)))
 const hitDays = computed(() => daysOf(history.value?.hits ?? []))
 const ownDays = computed(() => daysOf(props.matter.hits))
-const earlier = computed(() => [
+const earlierNotes = computed(() => [
   ...(history.value?.questions ?? []).filter(one => one.answeredAt && one.path !== props.matter.question?.path).slice(0, 2)
     .map(one => `${dayText(one.answeredAt!)}企业称${one.cause}：${one.answer}`),
   ...(history.value?.decisions ?? []).filter(one => one.endedAt || one.lastDay < today()).slice(0, 2)
     .map(one => `${dayText(one.at)}${one.by}定为正常（${one.endedAt ? '已撤回或者更改' : '已到期'}）：${one.reason}`),
 ])
 
-const offered = computed(() => (session.may('reviewData') ? decisionsOf(props.matter) : []))
-function wordOf(decision: Decision) {
+const offeredDecisions = computed(() => (session.may('reviewData') ? decisionsOf(props.matter) : []))
+function decisionLabel(decision: Decision) {
   if (decision === 'ask' && props.matter.question) return '再次问询'
   return decision === 'normal' && props.matter.stage === 'normal' ? '更改日期或者理由' : decisionWords[decision]
 }
@@ -59,7 +59,7 @@ function wordOf(decision: Decision) {
           <i v-for="day in days" :key="day" :class="{ hit: hitDays.includes(day), own: ownDays.includes(day) }" :title="dayText(day)" />
         </div>
         <p class="ends hint"><span>{{ dayText(days[0]!) }}</span><span>深色为本次，浅色为以往</span><span>今天</span></p>
-        <p v-for="line in earlier" :key="line" class="hint">{{ plainText(line) }}</p>
+        <p v-for="line in earlierNotes" :key="line" class="hint">{{ plainText(line) }}</p>
       </div>
       <div class="part two">
         <div>
@@ -84,9 +84,9 @@ function wordOf(decision: Decision) {
         </div>
       </div>
     </div>
-    <footer v-if="offered.length">
-      <div v-for="(key, at) in offered" :key="key">
-        <el-button :type="at === 0 && needsDecision(matter) ? 'primary' : 'default'" @click="emit('decide', key)">{{ wordOf(key) }}</el-button>
+    <footer v-if="offeredDecisions.length">
+      <div v-for="(key, at) in offeredDecisions" :key="key">
+        <el-button :type="at === 0 && needsDecision(matter) ? 'primary' : 'default'" @click="emit('decide', key)">{{ decisionLabel(key) }}</el-button>
         <p class="hint">{{ followsOf(list)[key] }}</p>
       </div>
     </footer>

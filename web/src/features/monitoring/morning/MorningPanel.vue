@@ -15,24 +15,24 @@ import { useMorningSources } from './sources'
 const load = useLoad(() => get('/api/morning'))
 useLive(['findings', 'data-questions'], () => void load.reload(), 5_000)
 const sources = useMorningSources()
-const todays = computed(() => [
+const todayItems = computed(() => [
   ...(load.data.value?.matters ?? []).map(one => ({
     id: one.key, title: one.subject, place: `${shortName(one.enterpriseName)} · ${one.outletName}`,
     state: words.MorningStage[one.stage], done: !needsDecision(one),
   })),
   ...sources.value.flatMap(source => source.items),
 ])
-const left = computed(() => todays.value.filter(one => !one.done))
+const openItems = computed(() => todayItems.value.filter(one => !one.done))
 </script>
 
 <template>
-  <OverviewPanel title="今日核实" hint="同一排放口、同一原因只算一件" :load="load" to="/morning" :more="left.length ? `还剩 ${left.length} 件` : '打开'">
+  <OverviewPanel title="今日核实" hint="同一排放口、同一原因只算一件" :load="load" to="/morning" :more="openItems.length ? `还剩 ${openItems.length} 件` : '打开'">
     <div class="lines">
-      <RouterLink v-for="one in left.slice(0, 6)" :key="one.id" :to="{ path: '/morning', query: { matter: one.id } }">
+      <RouterLink v-for="one in openItems.slice(0, 6)" :key="one.id" :to="{ path: '/morning', query: { matter: one.id } }">
         <span><b>{{ plainText(one.title) }}</b><small>{{ plainText(one.place) }}</small></span>
         <StateTag v-bind="one.state" />
       </RouterLink>
-      <p v-if="!left.length" class="hint">{{ todays.length ? `今天的 ${todays.length} 件已经办完。` : '今天没有要核实的数据异常。' }}</p>
+      <p v-if="!openItems.length" class="hint">{{ todayItems.length ? `今天的 ${todayItems.length} 件已经办完。` : '今天没有要核实的数据异常。' }}</p>
     </div>
   </OverviewPanel>
 </template>

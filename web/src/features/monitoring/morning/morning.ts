@@ -5,7 +5,7 @@ import { DAY, isoText, spanText, toMillis } from '@/ui/format'
 export type Matter = Schemas['MorningMatter']
 export type MorningList = Schemas['ShowMorningAnswer']
 export type Decision = 'ask' | 'clue' | 'normal' | 'reopen'
-/** What the curves of a matter are drawn from. */
+/** The fields of a matter that are needed to draw its curves. */
 export type Drawn = Pick<Matter, 'outletId' | 'factor' | 'hits'>
 
 export const needsDecision = (matter: Matter) => ['contradicted', 'unanswered', 'answered', 'unasked'].includes(matter.stage)
@@ -18,7 +18,7 @@ export const followsOf = (list: MorningList): Record<Decision, string> => ({
   reopen: '定错了的，撤回以后重新列出。',
 })
 
-/** What may be done with a matter, the usual next step first. */
+/** The decisions available for a matter, with the usual next step first. */
 export function decisionsOf({ stage, draft, question, normal }: Matter): Decision[] {
   if (stage === 'clue') return []
   if (stage === 'normal') return ['reopen', 'normal']
@@ -27,7 +27,7 @@ export function decisionsOf({ stage, draft, question, normal }: Matter): Decisio
   return normal ? [...next, 'reopen'] : next
 }
 
-/** The few words below a matter's stage. */
+/** The short note shown below a matter's stage. */
 export function noteOf({ stage, question, normal, mayBeClue, score }: Matter, now: number) {
   if (stage === 'clue' || stage === 'settled') return ''
   if (normal && (normal.worse || stage === 'normal')) return normal.worse ? '变重，提前恢复' : `至 ${normal.lastDay.slice(5)}`
@@ -37,28 +37,28 @@ export function noteOf({ stage, question, normal, mayBeClue, score }: Matter, no
   return `${left < 0 ? '已过' : '剩'} ${spanText(Math.abs(left))}`
 }
 
-const FLOWS = ['w00000', 'a00000', 'a01011']
+const FLOW_CODES = ['w00000', 'a00000', 'a01011']
 
-/** Hourly values from some days before the first hit until some after the last: those of the factor that hit, and of the flow. */
+/** Loads the hourly values of the flagged factor and of the flow, from some days before the first hit until some days after the last. */
 export async function curvesOf(matter: Drawn) {
   const to = Math.min(Date.now(), Math.max(...matter.hits.map(hit => toMillis(hit.to))) + 7 * DAY)
   const from = Math.max(to - 21 * DAY, toMillis(matter.hits[0]!.from) - 3 * DAY)
   const { factors } = await get('/api/readings/series', { outlet: matter.outletId, kind: 'hour', from: isoText(from), to: isoText(to), value: 'judged' })
-  const known = factors.filter(one => one.points.length > 0)
-  const own = known.find(one => one.code === matter.factor) ?? known.find(one => one.limits.length > 0) ?? known[0]
-  return { own, flow: known.find(one => one !== own && FLOWS.includes(one.code)) }
+  const factorsWithData = factors.filter(one => one.points.length > 0)
+  const own = factorsWithData.find(one => one.code === matter.factor) ?? factorsWithData.find(one => one.limits.length > 0) ?? factorsWithData[0]
+  return { own, flow: factorsWithData.find(one => one !== own && FLOW_CODES.includes(one.code)) }
 }
 export type Curves = Awaited<ReturnType<typeof curvesOf>>
 
 /** The hits of the factor that is drawn. */
 export const drawnHits = ({ hits, factor }: Drawn) => hits.filter(hit => hit.factor === factor || !hit.factor)
 
-/** The mean within the hits beside that of the other hours; undefined where either has no value. */
+/** The mean during the hits (`then`) and the mean of the other hours (`otherwise`); undefined if either has no values. */
 export function meansOf(factor: Curves['own'], matter: Drawn) {
   const hits = drawnHits(matter)
-  const within = (at: string) => hits.some(hit => toMillis(at) >= toMillis(hit.from) && toMillis(at) < toMillis(hit.to))
+  const isWithinHit = (at: string) => hits.some(hit => toMillis(at) >= toMillis(hit.from) && toMillis(at) < toMillis(hit.to))
   const [then, otherwise] = [true, false].map(wanted => {
-    const values = factor?.points.flatMap(point => (point.value !== null && within(point.at) === wanted ? [point.value] : [])) ?? []
+    const values = factor?.points.flatMap(point => (point.value !== null && isWithinHit(point.at) === wanted ? [point.value] : [])) ?? []
     return values.length ? values.reduce((sum, value) => sum + value, 0) / values.length : undefined
   })
   return then === undefined || otherwise === undefined ? undefined : { then, otherwise }

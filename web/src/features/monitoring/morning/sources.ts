@@ -20,27 +20,27 @@ export interface MorningSource {
   detail: Component
 }
 
-const A_DAY = 5
+const ITEMS_PER_DAY = 5
 const sources = Object.values(import.meta.glob<MorningSource>('../../**/morning-source.ts', { eager: true, import: 'default' }))
 
-/** Today's few. What was decided today keeps its place, so no further matter moves up and the list can be finished. */
-function todaysOf(items: readonly MorningItem[]) {
-  const done = items.filter(one => one.done).slice(0, A_DAY)
-  const open = items.filter(one => !one.done).slice(0, A_DAY - done.length)
+/** Selects today's few items. Items decided today keep their places, so no further matter moves up and the list can be finished. */
+function pickTodayItems(items: readonly MorningItem[]) {
+  const done = items.filter(one => one.done).slice(0, ITEMS_PER_DAY)
+  const open = items.filter(one => !one.done).slice(0, ITEMS_PER_DAY - done.length)
   return items.filter(one => done.includes(one) || open.includes(one))
 }
 
-/** The sources that the reader may see, each with today's matters and the number of its other open ones. */
+/** The sources that the user may see, each with today's matters and the number of its other open matters. */
 export function useMorningSources() {
   const session = useSession()
-  const loaded = sources.filter(source => session.may(source.permission)).map(source => {
+  const sourceLoads = sources.filter(source => session.may(source.permission)).map(source => {
     const load = useLoad(source.load)
     useLive([...source.topics], () => void load.reload(), 5_000)
     return { source, load }
   })
-  return computed(() => loaded.map(({ source, load }) => {
+  return computed(() => sourceLoads.map(({ source, load }) => {
     const all = load.data.value ?? []
-    const items = todaysOf(all)
+    const items = pickTodayItems(all)
     return { ...source, items, more: all.filter(one => !one.done && !items.includes(one)).length, problem: load.problem.value, reload: load.reload }
   }).filter(source => source.items.length > 0 || source.problem))
 }

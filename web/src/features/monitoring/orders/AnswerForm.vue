@@ -23,18 +23,19 @@ const id = page.param('id')
 const load = useLoad(() => get(`/api/orders/${id}`))
 const words = useLoad(() => get('/api/orders/words'))
 const model = ref({ cause: '', text: '', measures: '', marks: [] as MarkDraft[], files: [] as StoredFile[], also: [] as string[] })
-/** Further orders on this outlet that wait: what explains one often explains them all. */
-const others = useLoad(async () => {
+/** Other orders on this outlet that await an answer. One explanation often covers them all. */
+const otherOrders = useLoad(async () => {
   const order = await get(`/api/orders/${id}`)
   const { items } = await get('/api/orders', { q: order.enterpriseName, size: 100 })
   return items.filter(one => one.id !== id && isWaiting(one.state) && one.outletName === order.outletName)
 })
 
-/** A receipt or a reminder that came while he wrote changes nothing of what he answers; further hours or another answer do. */
-async function versionAnswered() {
+/** The order version to submit with. A receipt or a reminder that arrived while the user was writing does not affect the answer; additional hours or another
+ * answer do. */
+async function versionToAnswer() {
   const [shown, now] = [load.data.value!, await get(`/api/orders/${id}`)]
-  const same = now.fromAt === shown.fromAt && now.toAt === shown.toAt && now.answers.length === shown.answers.length
-  return (same ? now : shown).version
+  const isUnchanged = now.fromAt === shown.fromAt && now.toAt === shown.toAt && now.answers.length === shown.answers.length
+  return (isUnchanged ? now : shown).version
 }
 
 function check(now: typeof model.value) {
@@ -46,7 +47,7 @@ function check(now: typeof model.value) {
   }
 }
 
-// The picker shows and takes Beijing time, wherever the computer stands.
+// The picker shows and accepts Beijing time, whatever the computer's time zone.
 const clockOf = (instant: string) => `${minuteText(instant).replace(' ', 'T')}:00`
 const instantOf = (clock: string) => `${clock}+08:00`
 
@@ -59,14 +60,14 @@ async function save() {
   const { files, marks, also, ...rest } = model.value
   const fileIds = files.map(file => file.id)
   await call('POST', `/api/orders/${id}/answer`, {
-    version: await versionAnswered(), ...rest, fileIds,
+    version: await versionToAnswer(), ...rest, fileIds,
     marks: marks.map(mark => ({ kind: mark.kind, from: instantOf(mark.range![0]), to: instantOf(mark.range![1]), note: mark.note })),
   }).catch(async thrown => {
-    // He is shown what changed: sent once more, the answer holds.
+    // Reloads to show the user what changed. Submitting again then succeeds.
     if (asProblem(thrown).status === 409) await load.reload()
     throw thrown
   })
-  // The marks belong to the hours of this order; the others get cause, words and files.
+  // The marks apply only to this order's hours; the other orders get the cause, texts and files.
   for (const other of also) {
     const { version } = await get(`/api/orders/${other}`)
     await call('POST', `/api/orders/${other}/answer`, { version, ...rest, fileIds, marks: [] })
@@ -115,9 +116,9 @@ async function save() {
             <FormField v-slot="{ id: control }" field="fileIds" label="附件" hint="运行记录、校准记录、维修单、照片等证明材料。">
               <FileUpload :id="control" v-model="model.files" />
             </FormField>
-            <FormField v-if="others.data.value?.length" field="also" label="同时反馈" hint="同一排放口还有这些督办单等待反馈；原因相同的可以一起提交，时段标记只用于本单。">
+            <FormField v-if="otherOrders.data.value?.length" field="also" label="同时反馈" hint="同一排放口还有这些督办单等待反馈；原因相同的可以一起提交，时段标记只用于本单。">
               <el-checkbox-group v-model="model.also" aria-label="同时反馈的督办单">
-                <div v-for="one in others.data.value" :key="one.id"><el-checkbox :value="one.id">{{ one.title }}　{{ one.number }}</el-checkbox></div>
+                <div v-for="one in otherOrders.data.value" :key="one.id"><el-checkbox :value="one.id">{{ one.title }}　{{ one.number }}</el-checkbox></div>
               </el-checkbox-group>
             </FormField>
           </FormPage>

@@ -5,7 +5,7 @@ import type { StateWord } from '@/ui/tone'
 import { plainText, shortText, sizeText } from '@/ui/format'
 import type { OrderAnswerView } from './order'
 
-/** What the enterprise answered, newest first, with what became of it. */
+/** The enterprise's answers, newest first, each with its outcome. */
 defineProps<{ answers: readonly OrderAnswerView[], waiting: boolean, dueAt: string }>()
 const outcomes: Record<string, StateWord> = {
   accepted: { word: '已采纳', tone: 'good' }, sentBack: { word: '已退回', tone: 'orange' }, upheld: { word: '核实为超标', tone: 'bad' },

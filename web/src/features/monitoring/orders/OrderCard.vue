@@ -18,7 +18,7 @@ const emit = defineEmits<{ leave: [] }>()
 const router = useRouter()
 const load = useLoad(() => get(`/api/orders/${props.id}`))
 
-function open() {
+function openOrder() {
   emit('leave')
   void router.push(`/orders/${props.id}`)
 }
@@ -37,7 +37,7 @@ function open() {
         <p class="hint">{{ plainText(data.enterpriseName) }} · {{ plainText(data.outletName) }} · {{ data.divisionName }}</p>
         <p v-if="isWaiting(data.state)">反馈期限：<DeadlineTag :due="data.dueAt" :since="data.issuedAt" /></p>
         <p v-else-if="data.answeredAt">反馈时间：<DateTimeText :value="data.answeredAt" /></p>
-        <el-button type="primary" @click="open">打开督办单</el-button>
+        <el-button type="primary" @click="openOrder">打开督办单</el-button>
         <h3>办理记录</h3>
         <HistoryList :entries="historyOf(data.steps)" />
       </div>

@@ -26,11 +26,11 @@ const page = usePage(() => load.data.value?.number)
 const id = page.param('id')
 const load = useLoad(() => get(`/api/orders/${id}`))
 useLiveFor(load, 'orders', () => void load.reload())
-// The first opening counts as receipt; doing it again changes nothing.
+// Opening the order for the first time counts as receipt; later calls change nothing.
 watch(() => load.data.value?.id, now => { if (now) void call('POST', `/api/orders/${id}/receive`).catch(() => undefined) })
 
 const session = useSession()
-/** The clue that an upheld order became: there it goes on. */
+/** The clue created from an upheld order, where the work continues. */
 const clue = useLoad(async () => {
   const order = load.data.value
   return order && ['upheld', 'closed'].includes(order.state) && session.may('readClues')
@@ -39,20 +39,20 @@ const clue = useLoad(async () => {
 }, false)
 watch(() => load.data.value?.state, () => void clue.reload())
 
-/** What was filled in for the enterprise and is not signed yet. */
-const unsigned = useLoad(async () => session.may('answerOrders')
+/** Submissions filled in for the enterprise that are not signed yet. */
+const unsignedAnswers = useLoad(async () => session.may('answerOrders')
   ? (await get('/api/submissions', { state: 'waiting', size: 200 })).items.filter(one => one.aboutId === id)
   : [])
-useLive('submissions', () => void unsigned.reload())
+useLive('submissions', () => void unsignedAnswers.reload())
 
-const acting = ref('')
+const currentAct = ref('')
 const acts = computed(() => actionButtons(load.data.value?.next, { answer: { primary: true }, accept: { primary: true }, uphold: { danger: true } })
   .filter(one => one.key !== 'uphold' || load.data.value?.ofVerdicts))
-const places: Record<string, string> = { enterprise: '企业', county: '县（区）', city: '市', province: '省', ministry: '部' }
+const recipientWords: Record<string, string> = { enterprise: '企业', county: '县（区）', city: '市', province: '省', ministry: '部' }
 
-function press(key: string) {
+function runAction(key: string) {
   if (key === 'answer') void router.push(`/orders/${id}/answer`)
-  else acting.value = key
+  else currentAct.value = key
 }
 </script>
 
@@ -61,7 +61,7 @@ function press(key: string) {
     <template #default="{ data }">
       <DetailPage :title="data.title" :subtitle="`${data.number} · ${data.enterpriseName} · ${data.divisionName}`" :state="orderStates[data.state]"
         :due="isWaiting(data.state) ? data.dueAt : data.state === 'answered' ? data.checkDueAt ?? undefined : undefined" :since="data.issuedAt"
-        :provisional="data.state === 'answered' && data.dueProvisional" :acts="acts" :time-line="historyOf(data.steps)" @act="press"
+        :provisional="data.state === 'answered' && data.dueProvisional" :acts="acts" :time-line="historyOf(data.steps)" @act="runAction"
         :sections="[
           { key: 'facts', title: '督办事项' },
           { key: 'events', title: '判定', count: data.occurrences.length },
@@ -122,7 +122,7 @@ function press(key: string) {
           </ul>
         </template>
         <template #section-answers>
-          <p v-for="one in unsigned.data.value" :key="one.id">
+          <p v-for="one in unsignedAnswers.data.value" :key="one.id">
             <RouterLink :to="`/submissions/${one.id}`">{{ plainText(one.filledBy) }}已填好，等企业负责人签署；签署后才算反馈 ›</RouterLink>
           </p>
           <OrderAnswers :answers="data.answers" :waiting="isWaiting(data.state)" :due-at="data.dueAt" />
@@ -132,7 +132,7 @@ function press(key: string) {
             <thead><tr><th scope="col">对象</th><th scope="col">单位</th><th scope="col">发出</th><th scope="col">签收</th></tr></thead>
             <tbody>
               <tr v-for="one in data.deliveries" :key="one.to">
-                <td>{{ places[one.to] ?? '单位' }}</td>
+                <td>{{ recipientWords[one.to] ?? '单位' }}</td>
                 <td>{{ plainText(one.name) }}</td>
                 <td v-if="one.inSystem">{{ fullText(one.at) }}</td>
                 <td v-else>未发出：{{ one.to === 'enterprise' ? '企业负责人没有账号，请电话通知' : '该单位没有人使用本系统，需要时请另行报告' }}</td>
@@ -142,7 +142,7 @@ function press(key: string) {
           </table>
         </template>
       </DetailPage>
-      <OrderActs v-model="acting" :order="data" @done="load.reload()" />
+      <OrderActs v-model="currentAct" :order="data" @done="load.reload()" />
     </template>
   </LoadState>
 </template>

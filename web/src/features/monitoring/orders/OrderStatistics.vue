@@ -18,11 +18,11 @@ type Table = Schemas['OrderStatisticsTable']
 
 /** 督办统计: each figure opens exactly the orders it counts. */
 const divisions = useDivisions()
-const by = ref<Table['by']>('class')
+const groupBy = ref<Table['by']>('class')
 const month = today().slice(0, 7)
 const from = ref(`${month}-01`)
 const to = ref(today())
-const query = computed(() => ({ by: by.value, from: from.value || undefined, to: to.value || undefined, ...divisions.scope }))
+const query = computed(() => ({ by: groupBy.value, from: from.value || undefined, to: to.value || undefined, ...divisions.scope }))
 const load = useLoad(() => get('/api/orders/statistics', query.value))
 watch(query, () => void load.reload())
 useLive('orders', () => void load.reload())
@@ -35,7 +35,7 @@ const rates: { key: 'answeredRate' | 'onTimeRate' | 'closedRate', word: string, 
 ]
 
 const rateText = (value?: number | null) => (value === null || value === undefined ? '无' : `${value}%`)
-const save = () => perform(() => download('/api/orders/statistics/export', query.value))
+const exportTable = () => perform(() => download('/api/orders/statistics/export', query.value))
 </script>
 
 <template>
@@ -43,10 +43,10 @@ const save = () => perform(() => download('/api/orders/statistics/export', query
     <header class="card head">
       <PageTitle />
       <DayRange v-model:from="from" v-model:to="to" />
-      <el-radio-group v-model="by" aria-label="分组">
+      <el-radio-group v-model="groupBy" aria-label="分组">
         <el-radio-button v-for="(word, key) in groups" :key="key" :value="key">{{ word }}</el-radio-button>
       </el-radio-group>
-      <el-button class="save no-print" @click="save">导出 Excel</el-button>
+      <el-button class="save no-print" @click="exportTable">导出 Excel</el-button>
     </header>
     <section class="card">
       <LoadState :load="load">

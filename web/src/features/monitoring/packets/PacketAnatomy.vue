@@ -5,10 +5,10 @@ import TableColumn from '@/ui/TableColumn.vue'
 import { plainText } from '@/ui/format'
 import { editionWords, severityWords, type InspectionReport } from './packet'
 
-/** A packet taken apart field by field, faults beside their field. */
+/** A field-by-field breakdown of a packet, with each fault beside its field. */
 const props = defineProps<{ report: InspectionReport, text?: string }>()
-const crcRight = computed(() => props.report.crcSaid?.toUpperCase() === props.report.crcComputed.toUpperCase())
-const crcWord = computed(() => crcRight.value ? `${props.report.crcSaid}，正确`
+const isCrcRight = computed(() => props.report.crcSaid?.toUpperCase() === props.report.crcComputed.toUpperCase())
+const crcWord = computed(() => isCrcRight.value ? `${props.report.crcSaid}，正确`
   : props.report.crcSaid?.toUpperCase() === props.report.crcModbus.toUpperCase() ? `${props.report.crcSaid}，是 Modbus 算法；按附录 A 应为 ${props.report.crcComputed}`
     : `${props.report.crcSaid ?? '无法识别'}，应为 ${props.report.crcComputed}`)
 const lengthWord = computed(() => props.report.lengthSaid === props.report.lengthCounted ? `${props.report.lengthCounted} 字节，正确`
@@ -24,7 +24,7 @@ const lengthWord = computed(() => props.report.lengthSaid === props.report.lengt
       <span>{{ report.commandName ?? '未知命令' }} <span class="code">{{ report.command || '' }}</span></span>
       <span>{{ editionWords[report.version ?? 'auto'] }}</span>
       <span>{{ report.answerDue ? `需应答 ${report.answerDue}` : '不需应答' }}</span>
-      <span :class="{ wrong: !crcRight }">校验 {{ crcWord }}</span>
+      <span :class="{ wrong: !isCrcRight }">校验 {{ crcWord }}</span>
       <span :class="{ wrong: report.lengthSaid !== report.lengthCounted }">长度 {{ lengthWord }}</span>
       <span v-if="report.wasEncrypted">已解密</span>
     </p>

@@ -11,11 +11,11 @@ import type { InspectedPacket } from './packet'
 type Choice = Schemas['QueryReadingsSourceChoice']
 
 const text = ref('')
-const found = ref<InspectedPacket>()
+const inspection = ref<InspectedPacket>()
 const busy = ref(false)
 const choices = ref<Choice[]>([])
 const monitor = ref<string>()
-const way = ref<'paste' | 'stored'>('paste')
+const inputMode = ref<'paste' | 'stored'>('paste')
 const sample = [
   '##0436QN=20260701083000123;ST=31;CN=2011;PW=123456;MN=010000A8900016F000169DC0;Flag=5;CP=&&DataTime=20260701083000;',
   'a21026-Rtd=21.35,a21026-ZsRtd=28.59,a21026-Flag=N;a21002-Rtd=35.1,a21002-ZsRtd=47.0,a21002-Flag=N;a34013-Rtd=4.2,a34013-ZsRtd=5.6,a34013-Flag=N;',
@@ -25,36 +25,36 @@ const sample = [
 
 async function inspect() {
   busy.value = true
-  found.value = await perform(() => call('POST', '/api/packets/inspect', { text: text.value }))
+  inspection.value = await perform(() => call('POST', '/api/packets/inspect', { text: text.value }))
   busy.value = false
 }
-async function look(q: string) {
+async function searchLoggers(q: string) {
   choices.value = (await perform(() => get('/api/readings/sources', { q }))) ?? []
 }
-void look('')
+void searchLoggers('')
 </script>
 
 <template>
   <section class="page">
     <header class="head">
       <PageTitle />
-      <el-radio-group v-model="way" aria-label="检查方式">
+      <el-radio-group v-model="inputMode" aria-label="检查方式">
         <el-radio-button value="paste">粘贴报文</el-radio-button>
         <el-radio-button value="stored">已存报文</el-radio-button>
       </el-radio-group>
     </header>
-    <template v-if="way === 'paste'">
+    <template v-if="inputMode === 'paste'">
       <el-input v-model="text" type="textarea" :rows="5" placeholder="粘贴一条或多条 HJ 212 报文，从 ## 开始；只有数据段也可以" aria-label="报文" />
       <p class="acts">
         <el-button type="primary" :loading="busy" :disabled="!text.trim()" @click="inspect">检查</el-button>
         <el-button @click="text = sample">填入示例</el-button>
       </p>
-      <p v-if="found?.monitorName" class="quiet">属于已登记的数采仪：{{ found.monitorName }}</p>
-      <PacketAnatomy v-for="(report, index) in found?.reports ?? []" :key="index" :report="report" />
-      <p v-if="!found" class="quiet">逐字段说明含义、单位与问题：长度、校验、字段、后缀、时间、数值范围，每个问题给出代码和处理办法。三个版本（2005、2017、2025）自动识别。</p>
+      <p v-if="inspection?.monitorName" class="quiet">属于已登记的数采仪：{{ inspection.monitorName }}</p>
+      <PacketAnatomy v-for="(report, index) in inspection?.reports ?? []" :key="index" :report="report" />
+      <p v-if="!inspection" class="quiet">逐字段说明含义、单位与问题：长度、校验、字段、后缀、时间、数值范围，每个问题给出代码和处理办法。三个版本（2005、2017、2025）自动识别。</p>
     </template>
     <template v-else>
-      <el-select v-model="monitor" filterable remote :remote-method="look" placeholder="选择数采仪：企业、排放口或 MN" aria-label="数采仪" class="choose">
+      <el-select v-model="monitor" filterable remote :remote-method="searchLoggers" placeholder="选择数采仪：企业、排放口或 MN" aria-label="数采仪" class="choose">
         <el-option v-for="choice in choices" :key="`${choice.monitorId}-${choice.outlet}`" :value="choice.monitorId"
           :label="`${choice.enterprise} ${choice.outlet}`" />
       </el-select>

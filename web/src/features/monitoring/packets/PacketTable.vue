@@ -11,31 +11,31 @@ import { fullText, plainText } from '@/ui/format'
 import PacketAnatomy from './PacketAnatomy.vue'
 import type { InspectedPacket, PacketRow } from './packet'
 
-/** Stored packets of one logger, newest first; a row opens taken apart. */
+/** The stored packets of one logger, newest first. Clicking a row opens the packet's breakdown. */
 const props = defineProps<{ monitor: string }>()
 
 const command = ref<number>()
 const opened = ref<InspectedPacket>()
-const drawer = ref(false)
-const older = ref<PacketRow[]>([])
+const isDrawerOpen = ref(false)
+const olderRows = ref<PacketRow[]>([])
 const olderDamaged = ref<Schemas['ListPacketsPacketList']['damaged']>([])
-const before = ref<string | null>(null)
+const pageCursor = ref<string | null>(null)
 const load = useLoad(() => get('/api/packets', { monitor: props.monitor, command: command.value, size: 30 }))
-const damaged = computed(() => [...load.data.value?.damaged ?? [], ...olderDamaged.value])
-const paged = computed(() => older.value.length + olderDamaged.value.length > 0)
-useLive('packets', () => { if (!paged.value) void load.reload() })
-watch(command, () => { older.value = []; olderDamaged.value = []; void load.reload() })
-watch(() => load.data.value, data => { if (!paged.value) before.value = data?.before ?? null })
+const damagedPackets = computed(() => [...load.data.value?.damaged ?? [], ...olderDamaged.value])
+const hasOlderPages = computed(() => olderRows.value.length + olderDamaged.value.length > 0)
+useLive('packets', () => { if (!hasOlderPages.value) void load.reload() })
+watch(command, () => { olderRows.value = []; olderDamaged.value = []; void load.reload() })
+watch(() => load.data.value, data => { if (!hasOlderPages.value) pageCursor.value = data?.before ?? null })
 
-async function more() {
-  const next = await get('/api/packets', { monitor: props.monitor, command: command.value, size: 50, before: before.value ?? undefined })
-  older.value = [...older.value, ...next.items]
+async function loadOlder() {
+  const next = await get('/api/packets', { monitor: props.monitor, command: command.value, size: 50, before: pageCursor.value ?? undefined })
+  olderRows.value = [...olderRows.value, ...next.items]
   olderDamaged.value = [...olderDamaged.value, ...next.damaged]
-  before.value = next.before
+  pageCursor.value = next.before
 }
-async function open(row: PacketRow) {
+async function openPacket(row: PacketRow) {
   opened.value = await perform(() => get(`/api/packets/${row.id}`))
-  drawer.value = !!opened.value
+  isDrawerOpen.value = !!opened.value
 }
 const kinds = [
   { cn: 2011, word: '实时数据' },
@@ -54,29 +54,30 @@ const kinds = [
     </el-select>
     <LoadState :load="load">
       <template #default="{ data }">
-        <details v-if="damaged.length" class="damaged">
-          <summary class="broken">另有 {{ damaged.length }} 条报文已经收到，但原文在磁盘上损坏，不在下表中</summary>
-          <p v-for="one in damaged" :key="one.id">{{ one.qn ? fullText(one.qn) : '无报文时间' }} {{ one.commandName }}（编号 {{ one.id }}）</p>
+        <details v-if="damagedPackets.length" class="damaged">
+          <summary class="broken">另有 {{ damagedPackets.length }} 条报文已经收到，但原文在磁盘上损坏，不在下表中</summary>
+          <p v-for="one in damagedPackets" :key="one.id">{{ one.qn ? fullText(one.qn) : '无报文时间' }} {{ one.commandName }}（编号 {{ one.id }}）</p>
         </details>
-        <p v-if="data.items.length + damaged.length === 0" class="quiet">最近一天没有报文。</p>
-        <el-table v-else :data="[...data.items, ...older]" size="small" row-class-name="clickable" @row-click="open">
-          <TableColumn v-slot="{ row }" :of="[...data.items, ...older]" label="报文时间" width="160">{{ row.qn ? fullText(row.qn) : '无' }}</TableColumn>
-          <TableColumn v-slot="{ row }" :of="[...data.items, ...older]" label="到达时间" width="160">{{ fullText(row.receivedAt) }}</TableColumn>
-          <TableColumn v-slot="{ row }" :of="[...data.items, ...older]" label="类型" width="190">{{ row.commandName || '未知' }}</TableColumn>
-          <TableColumn v-slot="{ row }" :of="[...data.items, ...older]" label="标注" width="140">{{ row.marks.join('、') || '无' }}</TableColumn>
-          <TableColumn v-slot="{ row }" :of="[...data.items, ...older]" label="报文" min-width="360">
+        <p v-if="data.items.length + damagedPackets.length === 0" class="quiet">最近一天没有报文。</p>
+        <el-table v-else :data="[...data.items, ...olderRows]" size="small" row-class-name="clickable" @row-click="openPacket">
+          <TableColumn v-slot="{ row }" :of="[...data.items, ...olderRows]" label="报文时间" width="160">{{ row.qn ? fullText(row.qn) : '无' }}</TableColumn>
+          <TableColumn v-slot="{ row }" :of="[...data.items, ...olderRows]" label="到达时间" width="160">{{ fullText(row.receivedAt) }}</TableColumn>
+          <TableColumn v-slot="{ row }" :of="[...data.items, ...olderRows]" label="类型" width="190">{{ row.commandName || '未知' }}</TableColumn>
+          <TableColumn v-slot="{ row }" :of="[...data.items, ...olderRows]" label="标注" width="140">{{ row.marks.join('、') || '无' }}</TableColumn>
+          <TableColumn v-slot="{ row }" :of="[...data.items, ...olderRows]" label="报文" min-width="360">
             <code class="line">{{ plainText(row.text) }}</code>
           </TableColumn>
         </el-table>
-        <el-button v-if="before" class="more" @click="more">更早的报文</el-button>
+        <el-button v-if="pageCursor" class="more" @click="loadOlder">更早的报文</el-button>
       </template>
     </LoadState>
-    <el-drawer v-model="drawer" :title="opened?.monitorName ?? '报文'" size="62%">
+    <el-drawer v-model="isDrawerOpen" :title="opened?.monitorName ?? '报文'" size="62%">
       <template v-if="opened">
         <p class="quiet">
           到达 {{ opened.receivedAt ? fullText(opened.receivedAt) : '' }}，来自 {{ opened.peer }}{{ opened.marks.length ? `，${opened.marks.join('、')}` : '' }}
         </p>
-        <p v-if="opened.seal?.unreadable" class="broken" role="alert">已于 {{ fullText(opened.seal.at) }} 存证，现在无法核对：{{ opened.seal.unreadable }}。</p>
+        <p v-if="opened.seal?.unreadable" class="broken"
+          role="alert">已于 {{ fullText(opened.seal.at) }} 存证，现在无法核对：{{ opened.seal.unreadable }}。</p>
         <p v-else-if="opened.seal" :class="opened.seal.intact ? 'quiet' : 'broken'" :role="opened.seal.intact ? undefined : 'alert'">
           {{ opened.seal.intact ? '已存证' : '存证校验不符：该批报文与存证日志中的根不一致，请通知审计管理员' }}：{{ fullText(opened.seal.at) }}，本批 {{ opened.seal.packets }} 条中的第
           {{ opened.seal.place }} 条，根 <span class="code">{{ opened.seal.root }}</span>

@@ -26,19 +26,19 @@ const outlets = ref<Source[]>([])
 const rule = ref<OutletQuality>()
 const factors = ref<{ code: string, name: string }[]>([])
 
-async function find(text: string) { outlets.value = (await get('/api/readings/sources', { q: text })).slice(0, 40) }
-watch(open, now => { if (now) { model.value = blank(); void find('') } })
+async function searchOutlets(text: string) { outlets.value = (await get('/api/readings/sources', { q: text })).slice(0, 40) }
+watch(open, now => { if (now) { model.value = blank(); void searchOutlets('') } })
 watch(() => model.value.outletId, async outletId => {
   rule.value = undefined
   if (!outletId) return
   rule.value = await perform(() => get(`/api/quality-checks/outlets/${outletId}`))
   const series = await perform(() => get('/api/readings/series', { outlet: outletId, kind: 'day', from: isoText(Date.now() - DAY), to: isoText() }))
-  const known = new Set(rule.value?.figures.map(one => one.factor))
-  factors.value = (series?.factors ?? []).filter(one => known.has(one.code)).map(one => ({ code: one.code, name: one.name }))
+  const knownFactors = new Set(rule.value?.figures.map(one => one.factor))
+  factors.value = (series?.factors ?? []).filter(one => knownFactors.has(one.code)).map(one => ({ code: one.code, name: one.name }))
 })
-const water = computed(() => rule.value?.medium === 'water')
+const isWater = computed(() => rule.value?.medium === 'water')
 const figures = computed(() => (rule.value?.figures ?? []).filter(one => one.factor === model.value.factor && one.kind === model.value.kind))
-const asks = (measure: string) => figures.value.find(one => one.measure === measure)
+const figureFor = (measure: string) => figures.value.find(one => one.measure === measure)
 function save() {
   const { files, ...entered } = model.value
   return call('POST', props.own ? '/api/quality-checks/own' : '/api/quality-checks', { ...entered, fileIds: files.map(file => file.id) })
@@ -50,7 +50,7 @@ function save() {
     :save="save"
     @done="emit('done')">
     <FormField v-slot="{ id }" field="outletId" label="排放口" required>
-      <el-select :id="id" v-model="model.outletId" filterable remote :remote-method="find" placeholder="输入企业或排放口名称">
+      <el-select :id="id" v-model="model.outletId" filterable remote :remote-method="searchOutlets" placeholder="输入企业或排放口名称">
         <el-option v-for="one in outlets" :key="one.outletId" :value="one.outletId" :label="`${one.enterprise} ${one.outlet}`" />
       </el-select>
     </FormField>
@@ -61,23 +61,23 @@ function save() {
     </FormField>
     <FormField field="kind" label="类型" required>
       <el-radio-group v-model="model.kind">
-        <el-radio-button value="calibration">{{ water ? '标样核查' : '校准' }}</el-radio-button>
-        <el-radio-button value="verification">{{ water ? '实际水样比对' : '校验' }}</el-radio-button>
+        <el-radio-button value="calibration">{{ isWater ? '标样核查' : '校准' }}</el-radio-button>
+        <el-radio-button value="verification">{{ isWater ? '实际水样比对' : '校验' }}</el-radio-button>
       </el-radio-group>
     </FormField>
     <FormField v-slot="{ id }" field="madeOn" label="时间" required>
       <MomentPicker :id="id" v-model="model.madeOn" placeholder="开始校准或者比对的时间" />
     </FormField>
-    <FormField v-if="asks('zeroDrift')" v-slot="{ id }" field="zeroDrift"
-      :label="`${asks('zeroDrift')!.name}（%，合格±${asks('zeroDrift')!.allowed}，失控±${asks('zeroDrift')!.control}）`">
+    <FormField v-if="figureFor('zeroDrift')" v-slot="{ id }" field="zeroDrift"
+      :label="`${figureFor('zeroDrift')!.name}（%，合格±${figureFor('zeroDrift')!.allowed}，失控±${figureFor('zeroDrift')!.control}）`">
       <el-input-number :id="id" v-model="model.zeroDrift" :precision="2" :step="0.1" />
     </FormField>
-    <FormField v-if="asks('spanDrift')" v-slot="{ id }" field="spanDrift"
-      :label="`${asks('spanDrift')!.name}（%，合格±${asks('spanDrift')!.allowed}，失控±${asks('spanDrift')!.control}）`">
+    <FormField v-if="figureFor('spanDrift')" v-slot="{ id }" field="spanDrift"
+      :label="`${figureFor('spanDrift')!.name}（%，合格±${figureFor('spanDrift')!.allowed}，失控±${figureFor('spanDrift')!.control}）`">
       <el-input-number :id="id" v-model="model.spanDrift" :precision="2" :step="0.1" />
     </FormField>
-    <FormField v-if="asks('relativeError')" v-slot="{ id }" field="relativeError"
-      :label="`${asks('relativeError')!.name}（%，合格±${asks('relativeError')!.allowed}）`">
+    <FormField v-if="figureFor('relativeError')" v-slot="{ id }" field="relativeError"
+      :label="`${figureFor('relativeError')!.name}（%，合格±${figureFor('relativeError')!.allowed}）`">
       <el-input-number :id="id" v-model="model.relativeError" :precision="2" :step="0.5" />
     </FormField>
     <FormField v-slot="{ id }" field="worker" label="操作人员" required><el-input :id="id" v-model="model.worker" maxlength="30" /></FormField>

@@ -15,28 +15,28 @@ import { fullText, shortText } from '@/ui/format'
 import QualityForm from './QualityForm.vue'
 import { results, stateTabs, states, type QualityRow } from './quality'
 
-/** 质控记录: calibrations and verifications, and the periods out of control that follow. */
+/** 质控记录: calibrations and verifications, and the out-of-control periods that result from them. */
 const session = useSession()
 const list = ref<{ reload: () => Promise<void> }>()
-const entering = ref(false)
-const reviewing = ref(false)
+const isFormOpen = ref(false)
+const isReviewOpen = ref(false)
 const model = ref({ id: '', accept: true, version: 0, reason: '' })
 const outlet = ref('')
-const control = useLoad(async () => (outlet.value ? get(`/api/quality-checks/outlets/${outlet.value}`) : undefined), false)
+const controlLoad = useLoad(async () => (outlet.value ? get(`/api/quality-checks/outlets/${outlet.value}`) : undefined), false)
 
-function look(row: QualityRow) {
-  if (outlet.value !== row.outletId) { outlet.value = row.outletId; void control.reload() }
+function loadControl(row: QualityRow) {
+  if (outlet.value !== row.outletId) { outlet.value = row.outletId; void controlLoad.reload() }
   return ''
 }
-function review(row: QualityRow, accept: boolean) {
+function openReview(row: QualityRow, accept: boolean) {
   model.value = { id: row.id, accept, version: row.version, reason: '' }
-  reviewing.value = true
+  isReviewOpen.value = true
 }
 const save = () =>
   call('POST', `/api/quality-checks/${model.value.id}/${model.value.accept ? 'accept' : 'refuse'}`, {
     version: model.value.version, reason: model.value.reason,
   })
-async function again() { await Promise.all([list.value?.reload(), control.reload()]) }
+async function reloadAll() { await Promise.all([list.value?.reload(), controlLoad.reload()]) }
 </script>
 
 <template>
@@ -52,13 +52,13 @@ async function again() { await Promise.all([list.value?.reload(), control.reload
       </el-select>
     </template>
     <template #actions>
-      <el-button v-if="session.may('manageMonitors') || session.may('markData')" type="primary" @click="entering = true">登记记录</el-button>
+      <el-button v-if="session.may('manageMonitors') || session.may('markData')" type="primary" @click="isFormOpen = true">登记记录</el-button>
     </template>
     <template #drawer="{ row }">
       <div class="card">
         <p class="tags">
           <StateTag v-bind="results[row.result]" /> <StateTag v-bind="states[row.state]" /> <span class="hint">
-            {{ fullText(row.madeOn) }}，{{ row.worker }}；{{ row.madeBy }}登记{{ look(row) }}
+            {{ fullText(row.madeOn) }}，{{ row.worker }}；{{ row.madeBy }}登记{{ loadControl(row) }}
           </span> <RouterLink :to="`/quality-checks/${row.id}`">办理记录</RouterLink>
         </p>
         <p>{{ row.say }}</p>
@@ -72,9 +72,9 @@ async function again() { await Promise.all([list.value?.reload(), control.reload
           </li>
           <li v-if="row.reviewedBy">{{ row.reviewedBy }}审核：{{ row.reviewReason }}</li>
         </ul>
-        <ActionButtons :acts="actionButtons(row.next, { accept: { primary: true } })" @act="key => review(row, key === 'accept')" />
+        <ActionButtons :acts="actionButtons(row.next, { accept: { primary: true } })" @act="key => openReview(row, key === 'accept')" />
         <h3>该排放口的失控时段</h3>
-        <LoadState :load="control">
+        <LoadState :load="controlLoad">
           <template #default="{ data }">
             <p v-if="!data || data.periods.length === 0" class="hint">按有效的质控记录，没有失控时段。</p>
             <ul v-else>
@@ -88,9 +88,9 @@ async function again() { await Promise.all([list.value?.reload(), control.reload
       </div>
     </template>
   </ListPage>
-  <QualityForm v-model:open="entering" :own="!session.may('manageMonitors')" @done="again" />
-  <ActionDialog v-model="model" v-model:open="reviewing" :title="model.accept ? '采纳质控记录' : '不予采纳质控记录'" :verb="model.accept ? '采纳' : '不予采纳'"
-    next="失控时段随之改变，受影响的小时重新判定。" :save="save" @done="again">
+  <QualityForm v-model:open="isFormOpen" :own="!session.may('manageMonitors')" @done="reloadAll" />
+  <ActionDialog v-model="model" v-model:open="isReviewOpen" :title="model.accept ? '采纳质控记录' : '不予采纳质控记录'" :verb="model.accept ? '采纳' : '不予采纳'"
+    next="失控时段随之改变，受影响的小时重新判定。" :save="save" @done="reloadAll">
     <FormField v-slot="{ id }" field="reason" label="理由" required>
       <el-input :id="id" v-model="model.reason" type="textarea" :rows="3" placeholder="核对了什么材料、依据是什么" />
     </FormField>

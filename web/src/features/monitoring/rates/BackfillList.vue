@@ -2,7 +2,7 @@
 import { RouterLink } from 'vue-router'
 import ListPage from '@/ui/ListPage.vue'
 
-// What the gateway asked the loggers for by itself, and what came.
+// The gateway's automatic requests to loggers for missing data, and the data received.
 </script>
 
 <template>

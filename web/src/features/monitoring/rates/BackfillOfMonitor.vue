@@ -5,7 +5,7 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { shortText } from '@/ui/format'
 
-/** The last requests for missing data to one logger, on its own page. */
+/** The latest requests to one logger for missing data, shown on the logger's page. */
 const props = defineProps<{ monitor: string }>()
 const load = useLoad(() => get('/api/backfill', { monitor: props.monitor, size: 8 }))
 useLive('conversations', () => void load.reload())

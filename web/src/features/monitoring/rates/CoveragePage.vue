@@ -11,7 +11,7 @@ import { numberText, plainText } from '@/ui/format'
 import RatePeriod from './RatePeriod.vue'
 import { percent } from './rate'
 
-/** 重点排污单位联网全覆盖: how many are connected, their rate by county or city, and who is not. */
+/** 重点排污单位联网全覆盖: the number of connected units, their transmission rate by county or city, and the units that are not connected. */
 const divisions = useDivisions()
 const level = ref<'county' | 'city'>('county')
 const from = ref('')
@@ -20,7 +20,7 @@ const load = useLoad(() =>
   get('/api/transmission/coverage', { level: level.value, from: from.value || undefined, to: to.value || undefined, ...divisions.scope }),
 )
 watch([level, from, to, () => divisions.scope], () => void load.reload())
-const below = (share: number | null | undefined, target: number) => share !== null && share !== undefined && share < target
+const isBelow = (share: number | null | undefined, target: number) => share !== null && share !== undefined && share < target
 </script>
 
 <template>
@@ -47,7 +47,7 @@ const below = (share: number | null | undefined, target: number) => share !== nu
             </div>
             <div>
               <small>传输有效率</small>
-              <b :class="{ bad: below(data.total.product, data.target) }">{{ percent(data.total.product) }}</b>
+              <b :class="{ bad: isBelow(data.total.product, data.target) }">{{ percent(data.total.product) }}</b>
               <span class="hint">{{ data.from }} 至 {{ data.to }}</span>
             </div>
           </section>
@@ -72,7 +72,7 @@ const below = (share: number | null | undefined, target: number) => share !== nu
                   <td class="number">{{ numberText(area.connected) }}</td>
                   <td class="number">{{ percent(area.coverage) }}</td>
                   <td class="number">{{ numberText(area.outletsConnected) }} / {{ numberText(area.outlets) }}</td>
-                  <td class="number" :class="{ bad: below(area.product, data.target) }">{{ percent(area.product) }}</td>
+                  <td class="number" :class="{ bad: isBelow(area.product, data.target) }">{{ percent(area.product) }}</td>
                   <td class="number">{{ percent(area.productThen, '未统计') }}</td>
                   <td>
                     <span v-if="!area.missing.length" class="hint">全部联网</span>

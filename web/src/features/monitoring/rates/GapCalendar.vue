@@ -11,7 +11,7 @@ import { plainText, today } from '@/ui/format'
 import GapHour from './GapHour.vue'
 import { dueWords, gravity, monthOf, percent, type Calendar, type DueState } from './rate'
 
-/** A month of one outlet, day by hour: what came, what came late, what is missing, invalid or stopped. */
+/** One outlet's month as a grid of days and hours, showing whether each hour's data arrived, was late, is missing or invalid, or fell in a stoppage. */
 const page = usePage(() => load.data.value && `缺数日历 ${load.data.value.outletName}`)
 const id = page.param('id')
 const month = ref(String(page.route.query.month ?? monthOf(today())))
@@ -20,31 +20,32 @@ const load = useLoad(() => get('/api/transmission/calendar', { outletId: id, mon
 watch(month, () => void load.reload())
 useLive('transmission', () => void load.reload())
 
-const chosen = ref<string>()
-const drawer = ref(false)
+const chosenHour = ref<string>()
+const isDrawerOpen = ref(false)
 const hours = Array.from({ length: 24 }, (_, hour) => hour)
 
-const words = computed(() => new Map((load.data.value?.words ?? []).map(word => [word.letter, word])))
+const wordsByLetter = computed(() => new Map((load.data.value?.words ?? []).map(word => [word.letter, word])))
 type Day = Calendar['days'][number]
 const codes = computed(() => (factor.value ? [factor.value] : (load.data.value?.factors ?? []).map(one => one.code)))
 
 function cellOf(day: Day, hour: number): { state: DueState, text: string } {
-  const found = codes.value.map(code => words.value.get(day.letters[code]?.[hour] ?? 'n')).filter(word => word !== undefined)
-  const gravest = found.sort((one, other) => gravity.indexOf(one.state) - gravity.indexOf(other.state))[0]
-  if (!gravest) return { state: 'pending', text: '未到时' }
-  const same = found.filter(word => word.state === gravest.state).length
-  return { state: gravest.state, text: found.length > 1 && same < found.length ? `${gravest.text}（${same}/${found.length} 个因子）` : gravest.text }
+  const factorStates = codes.value.map(code => wordsByLetter.value.get(day.letters[code]?.[hour] ?? 'n')).filter(word => word !== undefined)
+  const worstState = factorStates.sort((one, other) => gravity.indexOf(one.state) - gravity.indexOf(other.state))[0]
+  if (!worstState) return { state: 'pending', text: '未到时' }
+  const worstCount = factorStates.filter(word => word.state === worstState.state).length
+  return { state: worstState.state, text: factorStates.length > 1 && worstCount < factorStates.length
+    ? `${worstState.text}（${worstCount}/${factorStates.length} 个因子）` : worstState.text }
 }
 const grid = computed(() => (load.data.value?.days ?? []).map(day => ({ day, cells: hours.map(hour => cellOf(day, hour)) })))
-const sums = computed(() => {
+const stateCounts = computed(() => {
   const counts = new Map<DueState, number>()
   for (const line of grid.value) for (const cell of line.cells) counts.set(cell.state, (counts.get(cell.state) ?? 0) + 1)
   return counts
 })
 
-function open(day: string, hour: number) {
-  chosen.value = `${day}T${String(hour).padStart(2, '0')}:00:00+08:00`
-  drawer.value = true
+function openHour(day: string, hour: number) {
+  chosenHour.value = `${day}T${String(hour).padStart(2, '0')}:00:00+08:00`
+  isDrawerOpen.value = true
 }
 </script>
 
@@ -72,7 +73,7 @@ function open(day: string, hour: number) {
         <template v-else>
           <ul class="legend" aria-label="图例">
             <li v-for="(word, state) in dueWords" :key="state">
-              <span class="cell" :class="state">{{ word.sign }}</span>{{ word.word }} <b>{{ sums.get(state) ?? 0 }}</b>
+              <span class="cell" :class="state">{{ word.sign }}</span>{{ word.word }} <b>{{ stateCounts.get(state) ?? 0 }}</b>
             </li>
           </ul>
           <div class="card scroll">
@@ -93,7 +94,7 @@ function open(day: string, hour: number) {
                   </th>
                   <td v-for="(cell, hour) in line.cells" :key="hour">
                     <button type="button" class="cell" :class="cell.state" :title="`${line.day.day} ${hour}时：${cell.text}`"
-                      :aria-label="`${line.day.day} ${hour}时：${cell.text}`" @click="open(line.day.day, hour)">
+                      :aria-label="`${line.day.day} ${hour}时：${cell.text}`" @click="openHour(line.day.day, hour)">
                       {{ dueWords[cell.state].sign }}
                     </button>
                   </td>
@@ -107,7 +108,8 @@ function open(day: string, hour: number) {
         </template>
       </template>
     </LoadState>
-    <el-drawer v-model="drawer" size="460px" title="该小时的数据"><GapHour v-if="drawer && chosen" :key="chosen" :outlet="id" :at="chosen" /></el-drawer>
+    <el-drawer v-model="isDrawerOpen" size="460px" title="该小时的数据"><GapHour v-if="isDrawerOpen && chosenHour" :key="chosenHour" :outlet="id"
+      :at="chosenHour" /></el-drawer>
   </section>
 </template>
 

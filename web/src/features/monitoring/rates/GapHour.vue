@@ -16,7 +16,7 @@ const day = props.at.slice(0, 10)
 const counts = useLoad(() => get('/api/transmission/counts', { outletId: props.outlet, day }))
 const packet = ref<InspectedPacket>()
 
-async function open(id: string) {
+async function openPacket(id: string) {
   packet.value = (await perform(() => get(`/api/packets/${id}`))) ?? undefined
 }
 </script>
@@ -35,7 +35,7 @@ async function open(id: string) {
               <td>{{ cell.state === 'invalid' ? `无效：${cell.text}` : cell.text }}<small v-if="cell.revision" class="hint"> 已更正{{ cell.revision }}次</small></td>
               <td class="number">{{ cell.value === null || cell.value === undefined ? '无' : `${numberText(cell.value)} ${cell.unit ?? ''}` }}</td>
               <td>
-                <button v-if="cell.receivedAt && cell.packetId" type="button" class="as-link" @click="open(cell.packetId)">
+                <button v-if="cell.receivedAt && cell.packetId" type="button" class="as-link" @click="openPacket(cell.packetId)">
                   {{ shortText(cell.receivedAt) }}
                 </button>
                 <span v-else class="hint">未到达</span>

@@ -9,24 +9,25 @@ import { useLoad } from '@/ui/useLoad'
 import { numberText, plainText, shortText, toMillis } from '@/ui/format'
 import { percent, percentThen, type RateRow } from './rate'
 
-/** One row of the rates: how it was worked out, day by day, and what is missing. */
+/** Details of one row of the rates: the calculation, the daily values, and the missing periods. */
 const props = defineProps<{ row: RateRow, from?: string, to?: string }>()
 
-const narrowed = computed(() => ({
+const scopeQuery = computed(() => ({
   from: props.from, to: props.to,
   outletId: props.row.outletId ?? undefined, enterpriseId: props.row.outletId ? undefined : props.row.enterpriseId ?? undefined,
   division: props.row.enterpriseId ? undefined : props.row.division,
 }))
-const days = useLoad(() => get('/api/transmission/days', narrowed.value))
-const gaps = useLoad(() => get('/api/transmission/gaps', { ...narrowed.value, sort: '-hours', size: 10 }))
+const days = useLoad(() => get('/api/transmission/days', scopeQuery.value))
+const gaps = useLoad(() => get('/api/transmission/gaps', { ...scopeQuery.value, sort: '-hours', size: 10 }))
 
-const hundred = (share: number | null | undefined) => (share === null || share === undefined ? null : Math.round(share * 1e4) / 100)
+const toPercent = (share: number | null | undefined) => (share === null || share === undefined ? null : Math.round(share * 1e4) / 100)
 const lines = computed<ChartSeries[]>(() => {
-  const all = days.data.value ?? []
-  const then = all.some(day => day.productThen !== null && day.productThen !== undefined)
+  const dayRates = days.data.value ?? []
+  const hasOnTimeRate = dayRates.some(day => day.productThen !== null && day.productThen !== undefined)
   return [
-    { key: 'product', name: '传输有效率（补全）', unit: '%', points: all.map(day => [toMillis(day.day), hundred(day.product)] as const) },
-    ...(then ? [{ key: 'then', name: '传输有效率（即时）', unit: '%', points: all.map(day => [toMillis(day.day), hundred(day.productThen)] as const) }] : []),
+    { key: 'product', name: '传输有效率（补全）', unit: '%', points: dayRates.map(day => [toMillis(day.day), toPercent(day.product)] as const) },
+    ...(hasOnTimeRate ? [{ key: 'then', name: '传输有效率（即时）', unit: '%', points: dayRates.map(day => [toMillis(day.day), toPercent(day.productThen)] as const) }]
+      : []),
   ]
 })
 </script>

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { monthDays } from '@/ui/format'
 
-/** A day or a month, kept as its first and last day. Empty: the month of the last closed day. */
+/** Picks a day or a month, stored as its first and last day. An empty value means the month of the last closed day. */
 const from = defineModel<string>('from')
 const to = defineModel<string>('to')
 const span = ref<'month' | 'day'>(from.value && from.value === to.value ? 'day' : 'month')

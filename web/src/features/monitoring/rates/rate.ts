@@ -12,14 +12,14 @@ export const levels: { key: Level, word: string }[] = [
   { key: 'outlet', word: '排放口' },
 ]
 
-/** A share of 1 in percent with two decimals; the word for none. */
+/** Formats a fraction of 1 as a percentage with two decimals, or returns `none` if there is no value. */
 export const percent = (share: number | null | undefined, none = '无') =>
   share === null || share === undefined ? none : `${(Math.round(share * 1e6) / 1e4).toFixed(2)}%`
 
-/** The same for a figure of 即时, which has none on days before the program listened. */
+/** Formats a 即时 figure like `percent`. Days before the program began receiving data have no such figure. */
 export const percentThen = (share: number | null | undefined, row: RateRow) => percent(share, typeof row.dueThen === 'number' ? '无' : '未统计')
 
-/** Short sign and words of a cell: never by colour alone. */
+/** The short sign and the label of each cell state, so that colour is never the only cue. */
 export const dueWords: Record<DueState, { sign: string, word: string }> = {
   received: { sign: '√', word: '有效' },
   late: { sign: '补', word: '补传有效' },
@@ -32,7 +32,7 @@ export const dueWords: Record<DueState, { sign: string, word: string }> = {
   pending: { sign: '·', word: '未到时' },
 }
 
-/** The cell that needs a look first stands for all factors of an hour. */
+/** The states in order of severity. An hour's cell shows the most severe state among its factors. */
 export const gravity: DueState[] = ['missing', 'tooLate', 'invalid', 'outage', 'late', 'check', 'stopped', 'pending', 'received']
 
 export const monthOf = (day: string) => `${day.slice(0, 7)}-01`

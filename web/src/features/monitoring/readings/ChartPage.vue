@@ -21,13 +21,13 @@ import { lanesOf, namesOf, plotsOf } from './draw'
 import { kinds, type Kind, type OutletSeries, type SourceChoice } from './series'
 import { periods, readView, spanOf, writeView, type View } from './view'
 
-/** What happened, at whom, since when? Several outlets, factors and any period on one time axis. */
+/** Charts several outlets and factors over any period on one time axis, to show what happened, where and since when. */
 const page = usePage()
 const router = useRouter()
 const view = computed(() => readView(page.route.query))
-const go = (change: Partial<View>) => router.replace({ path: page.route.path, query: writeView({ ...view.value, ...change }) })
+const updateView = (change: Partial<View>) => router.replace({ path: page.route.path, query: writeView({ ...view.value, ...change }) })
 
-const asked = computed(() => JSON.stringify({ ...view.value, factors: [], selection: undefined, percent: false, rows: false }))
+const requestKey = computed(() => JSON.stringify({ ...view.value, factors: [], selection: undefined, percent: false, rows: false }))
 const load = useLoad(async () => {
   const { outlets, monitor, kind, value } = view.value
   const [from, until] = spanOf(view.value, Date.now())
@@ -37,28 +37,28 @@ const load = useLoad(async () => {
   const series = await get('/api/readings/series', { monitor, ...query })
   return { from, until, series: [{ outletId: '', enterpriseId: '', enterprise: series.title, outlet: '', series }] }
 }, false)
-watch(asked, () => void load.reload())
+watch(requestKey, () => void load.reload())
 useLive('readings', () => { if (view.value.hours) void load.reload() }, 5_000)
 
-// Who comes without an outlet begins with the one that needs a look most.
-async function begin() {
+// If the URL names no outlet, the page starts with the outlet that most needs attention.
+async function loadInitialView() {
   if (view.value.outlets.length === 0 && !view.value.monitor) {
     const worst = (await perform(() => get('/api/readings/latest', { size: 1 })))?.items[0]
-    if (worst) { await go({ outlets: [worst.id] }); return }
+    if (worst) { await updateView({ outlets: [worst.id] }); return }
   }
   await load.reload()
 }
-void begin()
+void loadInitialView()
 
 const series = computed(() => load.data.value?.series ?? [])
 const factors = computed(() => {
-  const found = new Map<string, { code: string, name: string, limited: boolean }>()
+  const factorsByCode = new Map<string, { code: string, name: string, limited: boolean }>()
   for (const one of series.value) for (const { code, name, limits, points } of one.series.factors)
-    if (points.length > 0) found.set(code, { code, name, limited: limits.length > 0 || found.get(code)?.limited === true })
-  return [...found.values()].sort((a, b) => Number(b.limited) - Number(a.limited))
+    if (points.length > 0) factorsByCode.set(code, { code, name, limited: limits.length > 0 || factorsByCode.get(code)?.limited === true })
+  return [...factorsByCode.values()].sort((a, b) => Number(b.limited) - Number(a.limited))
 })
-/** Until somebody chooses: the one nearest to its limit first, another, and what tells a stop from a run. */
-const usual = computed(() => {
+/** The default factors until the user chooses: the two nearest to their limits, then those that distinguish a stop from operation. */
+const defaultCodes = computed(() => {
   const shareOf = (code: string) => Math.max(...series.value.flatMap(one => one.series.factors.filter(each => each.code === code).map(factor => {
     const limit = factor.limits.find(each => each.binding && each.upper !== null && each.lower === null)?.upper
     return limit ? Math.max(0, ...factor.points.map(point => point.value ?? 0)) / limit : -1
@@ -66,50 +66,52 @@ const usual = computed(() => {
   const limited = factors.value.filter(one => one.limited).sort((a, b) => shareOf(b.code) - shareOf(a.code)).slice(0, 2)
   return [...limited, ...factors.value.filter(one => one.code === 'a19001' || one.code === 'w00000')].map(one => one.code)
 })
-const shown = computed(() =>
-  [view.value.factors, usual.value, factors.value.slice(0, 3).map(one => one.code)].find(codes => codes.length > 0) ?? [])
-const toggle = (code: string) => go({ factors: shown.value.includes(code) ? shown.value.filter(one => one !== code) : [...shown.value, code] })
+const shownCodes = computed(() =>
+  [view.value.factors, defaultCodes.value, factors.value.slice(0, 3).map(one => one.code)].find(codes => codes.length > 0) ?? [])
+const toggleFactor = (code: string) =>
+  updateView({ factors: shownCodes.value.includes(code) ? shownCodes.value.filter(one => one !== code) : [...shownCodes.value, code] })
 
 const plots = computed(() => {
-  const drawn = plotsOf(series.value, shown.value, view.value.kind, view.value.percent, view.value.value)
-  return drawn.map(plot => ({ ...plot, lines: [...plot.lines, ...madeOf(plot.key)] }))
+  const basePlots = plotsOf(series.value, shownCodes.value, view.value.kind, view.value.percent, view.value.value)
+  return basePlots.map(plot => ({ ...plot, lines: [...plot.lines, ...computedLinesOf(plot.key)] }))
 })
-const lanes = computed(() => lanesOf(series.value, shown.value))
+const lanes = computed(() => lanesOf(series.value, shownCodes.value))
 const names = computed(() => namesOf(series.value))
 
 const means = useLoad(async () => (view.value.means && view.value.outlets.length === 1 && view.value.kind !== 'realtime'
   ? get('/api/means', { outlet: view.value.outlets[0]!, kind: view.value.kind, from: isoText(load.data.value!.from), to: isoText(load.data.value!.until) })
   : undefined), false)
 watch(() => [view.value.means, load.data.value], () => { if (load.data.value) void means.reload() })
-const madeOf = (code: string) => {
+const computedLinesOf = (code: string) => {
   const factor = view.value.percent ? undefined : means.data.value?.factors.find(one => one.code === code)
   const points = factor?.points.map(point => [toMillis(point.at), point.valid ? point.converted ?? point.value : null] as const) ?? []
   return points.length ? [{ key: 'made', name: '计算值', colour: '#7a5ba8', step: 3_600_000, points, made: true }] : []
 }
 
 const choices = ref<SourceChoice[]>([])
-const look = async (q: string) => { choices.value = (await perform(() => get('/api/readings/sources', { q }))) ?? [] }
-function add(id: string) {
-  if (!view.value.outlets.includes(id)) void go({ outlets: [...view.value.outlets, id], monitor: '' })
+const searchOutlets = async (q: string) => { choices.value = (await perform(() => get('/api/readings/sources', { q }))) ?? [] }
+function addOutlet(id: string) {
+  if (!view.value.outlets.includes(id)) void updateView({ outlets: [...view.value.outlets, id], monitor: '' })
 }
 const range = computed({
   get: () => (load.data.value && !view.value.hours ? [fullText(load.data.value.from), fullText(load.data.value.until)] as [string, string] : undefined),
   set: chosen => {
-    void go({ selection: undefined, ...chosen ? { hours: 0, from: toMillis(chosen[0]), until: toMillis(chosen[1]) } : { hours: 168 } })
+    void updateView({ selection: undefined, ...chosen ? { hours: 0, from: toMillis(chosen[0]), until: toMillis(chosen[1]) } : { hours: 168 } })
   },
 })
-const zoom = (from: number, until: number) => go({ hours: 0, from, until, selection: undefined })
-const table = ref(0)
-const question = computed(() => {
-  const one = series.value[Math.min(table.value, series.value.length - 1)]
+const zoom = (from: number, until: number) => updateView({ hours: 0, from, until, selection: undefined })
+const tableIndex = ref(0)
+const rowsQuery = computed(() => {
+  const one = series.value[Math.min(tableIndex.value, series.value.length - 1)]
   if (!one || !load.data.value) return undefined
   return {
     outlet: one.outletId || undefined, monitor: one.outletId ? undefined : view.value.monitor, kind: view.value.kind,
     from: isoText(load.data.value.from), to: isoText(load.data.value.until),
   }
 })
-const save = (format: 'xlsx' | 'csv') => perform(async () => { if (question.value) await download('/api/readings/export', { ...question.value, format }) })
-const copied = () => copyText(location.href, '已复制此视图的网址')
+const exportRows = (format: 'xlsx' | 'csv') =>
+  perform(async () => { if (rowsQuery.value) await download('/api/readings/export', { ...rowsQuery.value, format }) })
+const copyUrl = () => copyText(location.href, '已复制此视图的网址')
 </script>
 
 <template>
@@ -118,29 +120,29 @@ const copied = () => copyText(location.href, '已复制此视图的网址')
       <PageTitle />
       <div class="switch" role="group" aria-label="时段">
         <button v-for="one in periods" :key="one.hours" type="button" :aria-pressed="view.hours === one.hours"
-          @click="go({ hours: one.hours, selection: undefined })">{{
+          @click="updateView({ hours: one.hours, selection: undefined })">{{
           one.word }}</button>
       </div>
       <el-date-picker v-model="range" type="datetimerange" value-format="YYYY-MM-DD HH:mm:ss" format="YYYY-MM-DD HH:mm"
         start-placeholder="开始" end-placeholder="结束"
         range-separator="–" aria-label="起止时间" class="range" />
-      <el-button v-if="!view.hours" @click="go({ hours: 168, selection: undefined })">还原时段</el-button>
+      <el-button v-if="!view.hours" @click="updateView({ hours: 168, selection: undefined })">还原时段</el-button>
       <div class="switch" role="group" aria-label="周期">
         <button v-for="one in kinds" :key="one.key" type="button" :aria-pressed="view.kind === one.key"
-          @click="go({ kind: one.key as Kind })">{{ one.word }}</button>
+          @click="updateView({ kind: one.key as Kind })">{{ one.word }}</button>
       </div>
       <div class="switch" role="group" aria-label="纵轴">
-        <button type="button" :aria-pressed="!view.percent" @click="go({ percent: false })">浓度</button>
-        <button type="button" :aria-pressed="view.percent" @click="go({ percent: true })">占限值 %</button>
+        <button type="button" :aria-pressed="!view.percent" @click="updateView({ percent: false })">浓度</button>
+        <button type="button" :aria-pressed="view.percent" @click="updateView({ percent: true })">占限值 %</button>
       </div>
       <span class="grow" />
       <div class="switch" role="group" aria-label="显示方式">
-        <button type="button" :aria-pressed="!view.rows" @click="go({ rows: false })">曲线</button>
-        <button type="button" :aria-pressed="view.rows" @click="go({ rows: true })">数据</button>
+        <button type="button" :aria-pressed="!view.rows" @click="updateView({ rows: false })">曲线</button>
+        <button type="button" :aria-pressed="view.rows" @click="updateView({ rows: true })">数据</button>
       </div>
-      <el-button @click="copied">复制网址</el-button>
-      <el-dropdown trigger="click" @command="save">
-        <el-button :disabled="!question">导出</el-button>
+      <el-button @click="copyUrl">复制网址</el-button>
+      <el-dropdown trigger="click" @command="exportRows">
+        <el-button :disabled="!rowsQuery">导出</el-button>
         <template #dropdown><el-dropdown-menu><el-dropdown-item command="xlsx">Excel</el-dropdown-item><el-dropdown-item
           command="csv">纯文本表格</el-dropdown-item></el-dropdown-menu></template>
       </el-dropdown>
@@ -149,44 +151,45 @@ const copied = () => copyText(location.href, '已复制此视图的网址')
       <span v-for="(one, at) in series" :key="one.outletId" class="chip" :title="`${one.enterprise} ${one.outlet}`">
         <i :style="{ background: colourOf(at) }" />{{ plainText(one.enterprise.replace(/(股份|集团)?有限(责任)?公司$/, '')) }} <small>{{ plainText(one.outlet) }}</small>
         <button v-if="one.outletId" type="button" :aria-label="`移去${one.enterprise} ${one.outlet}`"
-          @click="go({ outlets: view.outlets.filter(id => id !== one.outletId) })">×</button>
+          @click="updateView({ outlets: view.outlets.filter(id => id !== one.outletId) })">×</button>
       </span>
-      <el-select :model-value="undefined" filterable remote :remote-method="look" placeholder="＋ 加一个排放口" aria-label="加一个排放口" class="add"
-        @visible-change="(open: boolean) => { if (open) look('') }" @change="add">
+      <el-select :model-value="undefined" filterable remote :remote-method="searchOutlets" placeholder="＋ 加一个排放口" aria-label="加一个排放口" class="add"
+        @visible-change="(open: boolean) => { if (open) searchOutlets('') }" @change="addOutlet">
         <el-option v-for="one in choices" :key="one.outletId + one.monitorId" :value="one.outletId" :label="`${one.enterprise} · ${one.outlet}`" />
       </el-select>
       <span class="grow" />
-      <button v-for="one in factors" :key="one.code" type="button" class="factor" :aria-pressed="shown.includes(one.code)"
-        @click="toggle(one.code)">{{ one.name }}</button>
+      <button v-for="one in factors" :key="one.code" type="button" class="factor" :aria-pressed="shownCodes.includes(one.code)"
+        @click="toggleFactor(one.code)">{{ one.name }}</button>
     </div>
     <LoadState :load="load" :rows="14">
       <template #default="{ data }">
         <EmptyState v-if="data.series.length === 0" class="card" kind="empty" title="选择一个排放口" detail="在上面加一个或几个排放口，放在一张图上比较；每个因子一幅，时间轴相同。" />
         <div v-else-if="view.rows" class="card table">
           <div v-if="data.series.length > 1" class="switch tabs" role="group" aria-label="排放口">
-            <button v-for="(one, at) in data.series" :key="one.outletId" type="button" :aria-pressed="table === at" @click="table = at">{{ names[at] }}</button>
+            <button v-for="(one, at) in data.series" :key="one.outletId" type="button" :aria-pressed="tableIndex === at"
+              @click="tableIndex = at">{{ names[at] }}</button>
           </div>
           <el-checkbox v-if="view.outlets.length === 1 && view.kind !== 'realtime'" :model-value="view.means" label="计算值"
-            @change="on => go({ means: Boolean(on) })" />
+            @change="on => updateView({ means: Boolean(on) })" />
           <template v-if="view.means && means.data.value">
-            <div v-for="one in means.data.value.factors.filter(each => shown.includes(each.code))" :key="one.code">
+            <div v-for="one in means.data.value.factors.filter(each => shownCodes.includes(each.code))" :key="one.code">
               <h2>{{ one.name }}</h2><MeanNotes :points="one.points" :count-of="means.data.value.countOf" :unit="one.unit" />
             </div>
           </template>
-          <ReadingRows v-if="question" :question="question" />
+          <ReadingRows v-if="rowsQuery" :question="rowsQuery" />
         </div>
         <div v-else class="both">
           <div class="card plots">
             <EmptyState v-if="plots.length === 0" kind="nothing-found" :title="view.percent ? '所选因子没有限值' : '这段时间没有数据'"
               :detail="view.percent ? '可改看浓度，或者选择有限值的因子。' : '可换一个周期或时段，或到“联网传输”查看它是否在线。'" />
             <PlotStack v-else :plots="plots" :lanes="lanes" :from="data.from" :until="data.until" :selection="view.selection"
-              @select="selection => go({ selection })" />
+              @select="selection => updateView({ selection })" />
             <MonthWindow v-if="view.outlets[0] && plots[0] && view.kind !== 'day'" :outlet="view.outlets[0]" :factor="plots[0].key" :name="names[0] ?? ''"
               :from="data.from"
               :until="data.until" @pick="zoom" />
           </div>
           <StretchPanel :series="data.series" :plot="plots[0]" :names="names" :kind="view.kind" :from="view.selection?.[0] ?? data.from"
-            :until="view.selection?.[1] ?? data.until" :chosen="Boolean(view.selection)" @zoom="zoom" @clear="go({ selection: undefined })" />
+            :until="view.selection?.[1] ?? data.until" :chosen="Boolean(view.selection)" @zoom="zoom" @clear="updateView({ selection: undefined })" />
         </div>
         <p class="only-read">{{ stretchText(data.from, data.until) }}</p>
       </template>

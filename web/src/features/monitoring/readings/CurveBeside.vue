@@ -7,32 +7,33 @@ import { DAY, isoText, minuteText } from '@/ui/format'
 import { lanesOf, plotsOf } from './draw'
 import type { OutletSeries } from './series'
 
-/** The hours around a finding, with its limit, beside the sentence that speaks of them. Nothing is shown where no curve can tell more. */
+/** A chart of the hours around a finding, with its limit, shown beside the sentence that describes them. Nothing is shown where a curve would add no
+ * information. */
 const props = defineProps<{ outlet: string, factor: string, from: number, until: number }>()
 
-const measured = computed(() => /^[aw]\d+$/.test(props.factor))
+const isMeasured = computed(() => /^[aw]\d+$/.test(props.factor))
 const span = computed(() => {
-  const room = Math.min(Math.max(props.until - props.from, DAY / 2), 3 * DAY)
-  return [props.from - room, Math.min(props.until + room / 2, Math.max(props.until, Date.now()))] as const
+  const margin = Math.min(Math.max(props.until - props.from, DAY / 2), 3 * DAY)
+  return [props.from - margin, Math.min(props.until + margin / 2, Math.max(props.until, Date.now()))] as const
 })
 const load = useLoad(async () => {
-  if (!measured.value) return []
+  if (!isMeasured.value) return []
   const query = { kind: 'hour', codes: props.factor, from: isoText(span.value[0]), to: isoText(span.value[1]) } as const
   return await get('/api/readings/together', { outlets: props.outlet, ...query }) as OutletSeries[]
 })
 watch(() => [props.outlet, props.factor, props.from], () => load.reload())
 const plots = computed(() => plotsOf(load.data.value ?? [], [props.factor], 'hour', false, 'judged'))
-const moment = (at: number) => minuteText(at).replace(' ', 'T')
-const stretch = (from: number, until: number) => `${moment(from)}~${moment(until)}`
-const whole = computed(() =>
-  `/readings?outlets=${props.outlet}&factors=${props.factor}&period=${stretch(...span.value)}&selection=${stretch(props.from, props.until)}`)
+const formatMoment = (at: number) => minuteText(at).replace(' ', 'T')
+const formatRange = (from: number, until: number) => `${formatMoment(from)}~${formatMoment(until)}`
+const chartUrl = computed(() =>
+  `/readings?outlets=${props.outlet}&factors=${props.factor}&period=${formatRange(...span.value)}&selection=${formatRange(props.from, props.until)}`)
 </script>
 
 <template>
   <figure v-if="plots.length" class="beside">
     <PlotStack :plots="plots" :lanes="lanesOf(load.data.value ?? [], [factor]).filter(lane => lane.marks.length)" :from="span[0]" :until="span[1]"
       :selection="[from, until]" />
-    <figcaption><RouterLink :to="whole">在图表中打开 ›</RouterLink></figcaption>
+    <figcaption><RouterLink :to="chartUrl">在图表中打开 ›</RouterLink></figcaption>
   </figure>
 </template>
 

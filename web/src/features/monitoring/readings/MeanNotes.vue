@@ -3,11 +3,11 @@ import { computed } from 'vue'
 import { numberText, shortText } from '@/ui/format'
 import type { MeanPoint } from './series'
 
-/** 计算值: what the program calculates from values of shorter periods, where the logger sent nothing or something else. */
+/** 计算值: values that the program calculates from shorter periods, listed where the logger sent no value or a different one. */
 const props = defineProps<{ points: MeanPoint[], countOf: string, unit: string }>()
-const told = computed(() => props.points.filter(point => point.differs || point.sent === null || !point.valid))
-const shown = computed(() => told.value.slice(0, 24))
-const figure = (value: number | null | undefined) => (value === null || value === undefined ? '无' : `${numberText(value)} ${props.unit}`)
+const notablePoints = computed(() => props.points.filter(point => point.differs || point.sent === null || !point.valid))
+const shownPoints = computed(() => notablePoints.value.slice(0, 24))
+const formatValue = (value: number | null | undefined) => (value === null || value === undefined ? '无' : `${numberText(value)} ${props.unit}`)
 </script>
 
 <template>
@@ -19,7 +19,7 @@ const figure = (value: number | null | undefined) => (value === null || value ==
         points.filter(point => point.sent === null).length
       }}个。计算值只作核对，判定以上报值为准。
     </p>
-    <table v-if="shown.length">
+    <table v-if="shownPoints.length">
       <thead>
         <tr>
           <th scope="col">时间</th>
@@ -31,12 +31,12 @@ const figure = (value: number | null | undefined) => (value === null || value ==
         </tr>
       </thead>
       <tbody>
-        <tr v-for="point in shown" :key="point.at">
+        <tr v-for="point in shownPoints" :key="point.at">
           <td>{{ shortText(point.at) }}</td>
-          <td>{{ figure(point.value) }}</td>
-          <td>{{ figure(point.converted) }}</td>
+          <td>{{ formatValue(point.value) }}</td>
+          <td>{{ formatValue(point.converted) }}</td>
           <td>{{ point.count }}（须 {{ point.needed }}）</td>
-          <td>{{ figure(point.sent) }}</td>
+          <td>{{ formatValue(point.sent) }}</td>
           <td>
             {{
               [
@@ -52,7 +52,7 @@ const figure = (value: number | null | undefined) => (value === null || value ==
         </tr>
       </tbody>
     </table>
-    <p v-if="told.length > shown.length" class="quiet">另有 {{ told.length - shown.length }} 个，缩短时段可以看全。</p>
+    <p v-if="notablePoints.length > shownPoints.length" class="quiet">另有 {{ notablePoints.length - shownPoints.length }} 个，缩短时段可以看全。</p>
   </div>
 </template>
 

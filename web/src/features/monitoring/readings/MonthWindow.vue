@@ -5,7 +5,7 @@ import { useWidth } from '@/ui/list/useWidth'
 import { useLoad } from '@/ui/useLoad'
 import { DAY, isoText, toMillis } from '@/ui/format'
 
-/** The last 30 days of the main line; the window on them is what the plots above show, and can be dragged. */
+/** Overview of the main line over the last 30 days. A draggable window marks the period that the plots above show. */
 const props = defineProps<{ outlet: string, factor: string, name: string, from: number, until: number }>()
 const emit = defineEmits<{ pick: [from: number, until: number] }>()
 
@@ -25,36 +25,37 @@ const height = 30
 const span = computed(() => load.data.value ?? { from: props.from, until: props.until, points: [] })
 const x = (at: number) => (at - span.value.from) / (span.value.until - span.value.from) * width.value
 const path = computed(() => {
-  const most = Math.max(1e-9, ...span.value.points.map(point => point.value ?? 0))
-  let open = false
+  const maxValue = Math.max(1e-9, ...span.value.points.map(point => point.value ?? 0))
+  let isPenDown = false
   return span.value.points.map(point => {
-    if (point.value === null || !point.valid) { open = false; return '' }
-    const sign = open ? 'L' : 'M'
-    open = true
-    return `${sign}${x(toMillis(point.at)).toFixed(1)} ${(height - 3 - point.value / most * (height - 6)).toFixed(1)}`
+    if (point.value === null || !point.valid) { isPenDown = false; return '' }
+    const command = isPenDown ? 'L' : 'M'
+    isPenDown = true
+    return `${command}${x(toMillis(point.at)).toFixed(1)} ${(height - 3 - point.value / maxValue * (height - 6)).toFixed(1)}`
   }).join('')
 })
 
-const held = ref<{ px: number, from: number }>()
-const moved = ref<number>()
-const shift = computed(() => moved.value ?? 0)
-const glass = computed(() => {
+const dragStart = ref<{ px: number, from: number }>()
+const dragMs = ref<number>()
+const shift = computed(() => dragMs.value ?? 0)
+const windowRect = computed(() => {
   const [left, right] = [Math.max(0, x(props.from + shift.value)), Math.min(width.value, x(props.until + shift.value))]
   return { left, width: Math.max(4, right - left) }
 })
-function down(event: PointerEvent) {
+function startDrag(event: PointerEvent) {
   ;(event.currentTarget as Element).setPointerCapture(event.pointerId)
-  held.value = { px: event.clientX, from: props.from }
+  dragStart.value = { px: event.clientX, from: props.from }
 }
-function move(event: PointerEvent) {
-  if (!held.value) return
-  const by = (event.clientX - held.value.px) / width.value * (span.value.until - span.value.from)
-  moved.value = Math.round(Math.min(Math.max(by, span.value.from - props.from), span.value.until - props.until) / hour) * hour
+function moveDrag(event: PointerEvent) {
+  if (!dragStart.value) return
+  const deltaMs = (event.clientX - dragStart.value.px) / width.value * (span.value.until - span.value.from)
+  dragMs.value = Math.round(Math.min(Math.max(deltaMs, span.value.from - props.from), span.value.until - props.until) / hour) * hour
 }
-function up() {
-  if (held.value && moved.value) emit('pick', Math.round((props.from + moved.value) / hour) * hour, Math.round((props.until + moved.value) / hour) * hour)
-  held.value = undefined
-  moved.value = undefined
+function endDrag() {
+  if (dragStart.value && dragMs.value) emit('pick', Math.round((props.from + dragMs.value) / hour) * hour,
+    Math.round((props.until + dragMs.value) / hour) * hour)
+  dragStart.value = undefined
+  dragMs.value = undefined
 }
 </script>
 
@@ -64,7 +65,8 @@ function up() {
     <div ref="box" class="strip">
       <svg v-if="width" :width="width" :height="height" aria-hidden="true">
         <path :d="path" />
-        <rect :x="glass.left" :width="glass.width" y="0.5" :height="height - 1" @pointerdown="down" @pointermove="move" @pointerup="up" @pointercancel="up" />
+        <rect :x="windowRect.left" :width="windowRect.width" y="0.5" :height="height - 1" @pointerdown="startDrag" @pointermove="moveDrag" @pointerup="endDrag"
+          @pointercancel="endDrag" />
       </svg>
     </div>
   </div>

@@ -10,22 +10,22 @@ import PacketAnatomy from '../packets/PacketAnatomy.vue'
 import type { InspectedPacket } from '../packets/packet'
 import type { CellView, Question, RowView } from './series'
 
-/** The same readings as the chart, row by row; a value opens the packet it came in. */
+/** The chart's readings as table rows. Clicking a value opens the packet that contained it. */
 const props = defineProps<{ question: Question }>()
 
-const number = ref(1)
+const pageNumber = ref(1)
 const packet = ref<InspectedPacket>()
-const drawer = ref(false)
-const load = useLoad(() => get('/api/readings', { ...props.question, page: number.value, size: 50 }))
-watch(() => props.question, () => { number.value = 1; void load.reload() })
-watch(number, () => void load.reload())
+const isDrawerOpen = ref(false)
+const load = useLoad(() => get('/api/readings', { ...props.question, page: pageNumber.value, size: 50 }))
+watch(() => props.question, () => { pageNumber.value = 1; void load.reload() })
+watch(pageNumber, () => void load.reload())
 
 const cellOf = (row: RowView, code: string): CellView | undefined => row.cells.find(cell => cell.code === code)
-/** A mean; an amount that came alone is no concentration. */
-const figure = (cell: CellView) => cell.value ?? cell.converted
-async function open(cell: CellView) {
+/** The cell's mean, measured or else converted. A total that arrived without a mean is not a concentration. */
+const meanOf = (cell: CellView) => cell.value ?? cell.converted
+async function openPacket(cell: CellView) {
   packet.value = await perform(() => get(`/api/packets/${cell.rawId}`))
-  drawer.value = !!packet.value
+  isDrawerOpen.value = !!packet.value
 }
 </script>
 
@@ -40,8 +40,8 @@ async function open(cell: CellView) {
             <span v-if="!cell" class="missing">缺数</span>
             <span v-else-if="cell.imported" class="figure" title="导入的历史数据，没有原始报文">{{ numberText(cell.value!) }}<em>导入</em></span>
             <button v-else type="button" class="as-link figure" :class="{ invalid: !cell.valid }" :title="`查看原始报文${cell.suspect ? '；数值超出物理范围，存疑' : ''}`"
-              @click="open(cell)">
-              {{ figure(cell) === null ? (cell.total === null ? cell.text ?? '缺数' : '只有累计值') : numberText(figure(cell)!) }}<template
+              @click="openPacket(cell)">
+              {{ meanOf(cell) === null ? (cell.total === null ? cell.text ?? '缺数' : '只有累计值') : numberText(meanOf(cell)!) }}<template
                 v-if="cell.converted !== null && cell.value !== null"> / 折
                 {{ numberText(cell.converted) }}</template>
               <em v-if="!cell.valid || cell.flagText !== 'N'">{{ cell.flagName }}</em><em v-if="cell.suspect">存疑</em>
@@ -53,10 +53,10 @@ async function open(cell: CellView) {
           {{ [row.late ? '补传' : '', row.revision ? `修订 ${row.revision} 次` : ''].filter(Boolean).join('、') || '无' }}
         </TableColumn>
       </el-table>
-      <el-pagination v-model:current-page="number" class="pages" :page-size="50" :total="data.total" layout="total, prev, pager, next" />
+      <el-pagination v-model:current-page="pageNumber" class="pages" :page-size="50" :total="data.total" layout="total, prev, pager, next" />
     </template>
   </LoadState>
-  <el-drawer v-model="drawer" title="原始报文" size="62%">
+  <el-drawer v-model="isDrawerOpen" title="原始报文" size="62%">
     <template v-if="packet"><PacketAnatomy v-for="(report, index) in packet.reports" :key="index" :report="report" :text="packet.text" /></template>
   </el-drawer>
 </template>

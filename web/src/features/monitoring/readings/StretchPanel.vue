@@ -9,7 +9,7 @@ import { dateText, DAY, dayText, numberText, shortText, spanText, stretchText, t
 import { sumOf } from './draw'
 import { kinds, type Kind, type OutletSeries } from './series'
 
-/** What a stretch comes to: figures of each outlet, what was done about it, and the ways on. */
+/** Summary of a time range: each outlet's statistics, the orders and replies of that time, and buttons for further actions. */
 const props = defineProps<{
   series: readonly OutletSeries[]
   plot?: Plot
@@ -17,33 +17,33 @@ const props = defineProps<{
   kind: Kind
   from: number
   until: number
-  /** Somebody drew it; else it is all that is shown. */
+  /** True if the user selected the range by dragging; otherwise the range is the whole period shown. */
   chosen: boolean
 }>()
 const emit = defineEmits<{ zoom: [from: number, until: number], clear: [] }>()
 const session = useSession()
 const router = useRouter()
 
-const word = computed(() => ({ hour: '小时', day: '天', minute: '次', realtime: '次' } as Record<string, string>)[props.kind] ?? '次')
+const countUnit = computed(() => ({ hour: '小时', day: '天', minute: '次', realtime: '次' } as Record<string, string>)[props.kind] ?? '次')
 const lines = computed(() => (props.plot?.lines ?? []).filter(line => !line.made).map(line => ({ line, sum: sumOf(line, props.from, props.until) })))
 const outlets = computed(() => props.series.filter(one => one.outletId).slice(0, 6))
 const load = useLoad(async () => {
   if (!session.may('readOrders')) return []
   const days = { from: dateText(props.from - 7 * DAY), to: dateText(props.until) }
-  const found = await Promise.all(outlets.value.map(one => get('/api/orders', { outletId: one.outletId, ...days, size: 20 })))
-  return found.flatMap((answer, at) => answer.items.flatMap(order => [
+  const orderLists = await Promise.all(outlets.value.map(one => get('/api/orders', { outletId: one.outletId, ...days, size: 20 })))
+  return orderLists.flatMap((answer, at) => answer.items.flatMap(order => [
     { at: order.issuedAt, word: `${dayText(order.day)}${order.title}`, order, outlet: outlets.value[at]! },
     ...order.answeredAt ? [{ at: order.answeredAt, word: `企业反馈：${order.title}`, order, outlet: outlets.value[at]! }] : [],
   ])).sort((a, b) => toMillis(b.at) - toMillis(a.at))
 }, false)
 watch(() => [outlets.value.map(one => one.outletId).join(), dateText(props.from), dateText(props.until)], () => void load.reload(), { immediate: true })
-const happened = computed(() => (load.data.value ?? []).filter(one => toMillis(one.at) >= props.from && toMillis(one.at) < props.until + DAY).slice(0, 6))
+const orderEvents = computed(() => (load.data.value ?? []).filter(one => toMillis(one.at) >= props.from && toMillis(one.at) < props.until + DAY).slice(0, 6))
 const nameOf = (id: string) => props.names[props.series.findIndex(one => one.outletId === id)] ?? ''
-const whole = computed(() => {
+const roundedRange = computed(() => {
   const step = props.kind === 'day' ? 86_400_000 : props.kind === 'hour' ? 3_600_000 : 60_000
   return [Math.floor(props.from / step) * step, Math.ceil(props.until / step) * step] as const
 })
-const mark = () => router.push(`/marks/desk?outlet=${outlets.value[0]!.outletId}&day=${dateText(props.from)}`)
+const openMarkDesk = () => router.push(`/marks/desk?outlet=${outlets.value[0]!.outletId}&day=${dateText(props.from)}`)
 </script>
 
 <template>
@@ -56,15 +56,15 @@ const mark = () => router.push(`/marks/desk?outlet=${outlets.value[0]!.outletId}
         <dl v-if="sum">
           <div><dt>平均</dt><dd>{{ numberText(sum.mean, sum.mean < 10 ? 2 : 1) }}</dd></div>
           <div><dt>最高</dt><dd :class="{ bad: sum.over }">{{ numberText(sum.most, sum.most < 10 ? 2 : 1) }}</dd></div>
-          <div v-if="sum.over !== undefined"><dt>超限</dt><dd :class="{ bad: sum.over }">{{ sum.over }} <small>{{ word }}</small></dd></div>
+          <div v-if="sum.over !== undefined"><dt>超限</dt><dd :class="{ bad: sum.over }">{{ sum.over }} <small>{{ countUnit }}</small></dd></div>
         </dl>
         <p v-else class="hint">没有参与统计的{{ kinds.find(one => one.key === kind)?.word }}值</p>
       </section>
       <section v-if="session.may('readOrders')">
         <h3>这段时间里</h3>
-        <p v-if="happened.length === 0" class="hint">没有督办单</p>
+        <p v-if="orderEvents.length === 0" class="hint">没有督办单</p>
         <ol>
-          <li v-for="one in happened" :key="one.word + one.order.id">
+          <li v-for="one in orderEvents" :key="one.word + one.order.id">
             {{ shortText(one.at) }} <span v-if="names.length > 1">{{ nameOf(one.outlet.outletId) }}</span>
             <RouterLink :to="`/orders/${one.order.id}`">{{ one.word }}</RouterLink>
           </li>
@@ -72,8 +72,8 @@ const mark = () => router.push(`/marks/desk?outlet=${outlets.value[0]!.outletId}
       </section>
     </div>
     <footer>
-      <el-button v-if="chosen" type="primary" @click="emit('zoom', whole[0], whole[1])">放大到这一段</el-button>
-      <el-button v-if="chosen && session.may('markData') && outlets[0]" @click="mark">标记这一段</el-button>
+      <el-button v-if="chosen" type="primary" @click="emit('zoom', roundedRange[0], roundedRange[1])">放大到这一段</el-button>
+      <el-button v-if="chosen && session.may('markData') && outlets[0]" @click="openMarkDesk">标记这一段</el-button>
       <el-button v-if="outlets[0] && session.may('readVerdicts')"
         @click="router.push(`/verdicts?outletId=${outlets[0]!.outletId}&from=${dateText(from)}&to=${dateText(until - 1)}`)">
         查看判定

@@ -1,11 +1,11 @@
 import type { QueryOf, Schemas } from '@/api/served'
 
 export type Kind = Schemas['PeriodKind']
-/** What is asked for: outlet or monitor, kind of period, from and to. */
+/** Query for readings: outlet or monitor, kind of period, start and end. */
 export type Question = QueryOf<'/api/readings'>
 export type SourceChoice = Schemas['QueryReadingsSourceChoice']
 export type FactorSeries = Schemas['QueryReadingsFactorSeries']
-/** One of several outlets on one chart. */
+/** The series of one outlet on a chart of several outlets. */
 export type OutletSeries = Schemas['QueryReadingsOutletSeries']
 export type SeriesValue = 'judged' | 'measured' | 'converted'
 export type CellView = Schemas['QueryReadingsCellView']
@@ -18,6 +18,6 @@ export const kinds: { key: Kind, word: string }[] = [
 
 const flagWords: Record<string, string> = { N: '正常', F: '停运', M: '维护', S: '手工输入', D: '故障', C: '校准', T: '超量程', B: '通讯异常' }
 
-/** What a chart says of the flag of a point; nothing of a normal one. */
+/** The chart's note for a point's flag; undefined for a normal point. */
 export const flagNote = ({ flag, flagName }: { flag: string, flagName?: string | null }) =>
   flagName ?? (flag === 'N' ? undefined : flagWords[flag] ?? `标记 ${flag}`)

@@ -1,21 +1,21 @@
 import { minuteText, toMillis } from '@/ui/format'
 import type { Kind, SeriesValue } from './series'
 
-/** What a chart shows. All of it stands in the address, so that a view can be sent to a colleague. */
+/** The settings of a chart. All of them are stored in the URL, so that a view can be sent to a colleague. */
 export interface View {
   outlets: string[]
   /** A single logger instead of outlets. */
   monitor: string
   factors: string[]
   kind: Kind
-  /** Hours up to now; 0 when a stretch is given. */
+  /** Number of hours shown, ending now; 0 when `from` and `until` give a fixed range. */
   hours: number
   from: number
   until: number
   value: SeriesValue
   percent: boolean
   selection?: [number, number]
-  /** Rows instead of curves. */
+  /** Whether to show a table instead of curves. */
   rows: boolean
   means: boolean
 }
@@ -25,16 +25,16 @@ const HOUR = 3_600_000
 const steps: Partial<Record<Kind, number>> = { hour: HOUR, day: 24 * HOUR }
 
 type Query = Readonly<Record<string, unknown>>
-const stretch = (text: string): [number, number] | undefined => {
+const parseRange = (text: string): [number, number] | undefined => {
   const [from, until] = text.split('~').map(toMillis)
   return from !== undefined && until !== undefined && from < until ? [from, until] : undefined
 }
-const moment = (at: number) => minuteText(at).replace(' ', 'T')
+const formatTime = (at: number) => minuteText(at).replace(' ', 'T')
 
 export function readView(query: Query): View {
   const text = (key: string) => (typeof query[key] === 'string' ? query[key] : '')
   const list = (key: string) => text(key).split(',').filter(Boolean)
-  const period = stretch(text('period'))
+  const period = parseRange(text('period'))
   return {
     outlets: [...new Set([...list('outlets'), ...list('outlet')])],
     monitor: text('monitor'),
@@ -45,24 +45,24 @@ export function readView(query: Query): View {
     until: period?.[1] ?? 0,
     value: text('value') === 'measured' || text('value') === 'converted' ? text('value') as SeriesValue : 'judged',
     percent: text('scale') === 'percent',
-    selection: stretch(text('selection')),
+    selection: parseRange(text('selection')),
     rows: text('rows') === '1',
     means: text('means') === '1',
   }
 }
 
-/** The address of a view; what is as usual is left out. */
+/** Converts a view to URL query parameters, omitting default values. */
 export function writeView(view: View): Record<string, string> {
   const parts: [string, string][] = [
     ['outlets', view.outlets.join(',')], ['monitor', view.monitor], ['factors', view.factors.join(',')], ['kind', view.kind === 'hour' ? '' : view.kind],
-    ['period', view.hours ? (view.hours === 168 ? '' : String(view.hours)) : `${moment(view.from)}~${moment(view.until)}`],
+    ['period', view.hours ? (view.hours === 168 ? '' : String(view.hours)) : `${formatTime(view.from)}~${formatTime(view.until)}`],
     ['value', view.value === 'judged' ? '' : view.value], ['scale', view.percent ? 'percent' : ''],
-    ['selection', view.selection ? view.selection.map(moment).join('~') : ''], ['rows', view.rows ? '1' : ''], ['means', view.means ? '1' : ''],
+    ['selection', view.selection ? view.selection.map(formatTime).join('~') : ''], ['rows', view.rows ? '1' : ''], ['means', view.means ? '1' : ''],
   ]
   return Object.fromEntries(parts.filter(([, value]) => value !== ''))
 }
 
-/** From when to when is shown now. It begins on a whole period, or its first one would look missing. */
+/** The time range currently shown. Its start is rounded up to a whole period; otherwise the first period would look missing. */
 export function spanOf(view: View, now: number): [number, number] {
   const until = view.hours ? now : view.until
   const from = view.hours ? now - view.hours * HOUR : view.from

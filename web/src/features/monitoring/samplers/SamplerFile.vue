@@ -26,8 +26,8 @@ const id = page.param('id')
 const load = useLoad(() => get(`/api/samplers/${id}`))
 useLive('samplers', () => void load.reload())
 
-/** Address of each step, and what it brings about, for its dialog. */
-const kinds: Record<string, { path: 'take' | 'hand-over' | 'receive' | 'result' | 'discard', brings: string }> = {
+/** For each custody step, its API path and the description of its effect that the dialog shows. */
+const custodySteps: Record<string, { path: 'take' | 'hand-over' | 'receive' | 'result' | 'discard', brings: string }> = {
   take: { path: 'take', brings: '取出样品、加封，填写封条号并拍照。' },
   handOver: { path: 'hand-over', brings: '写明接样人，样品仍处于已取走。' },
   receive: { path: 'receive', brings: '核对封条号；与取样时不同的要说明原因。' },
@@ -35,22 +35,22 @@ const kinds: Record<string, { path: 'take' | 'hand-over' | 'receive' | 'result' 
   discard: { path: 'discard', brings: '样品不再使用，写明原因。' },
 }
 
-const ordering = ref(false)
+const isOrderOpen = ref(false)
 const order = ref({ reason: '', factor: 'w01018' })
-const moving = ref(false)
+const isStepOpen = ref(false)
 const step = ref('take')
-const chosen = ref<SampleView>()
+const chosenSample = ref<SampleView>()
 const blank = () => ({ sealNo: '', to: '', note: '', resultValue: null as number | null, resultUnit: 'mg/L', reportNo: '' })
 const model = ref(blank())
 const photos = ref<StoredFile[]>([])
-function begin(sample: SampleView, which: string) {
-  [chosen.value, step.value, model.value, photos.value, moving.value] = [sample, which, blank(), [], true]
+function openStep(sample: SampleView, act: string) {
+  [chosenSample.value, step.value, model.value, photos.value, isStepOpen.value] = [sample, act, blank(), [], true]
 }
 const save = () =>
-  call('POST', `/api/samplers/samples/${chosen.value!.id}/${kinds[step.value]!.path}`, {
-    version: chosen.value!.version, ...model.value, fileIds: photos.value.map(file => file.id),
+  call('POST', `/api/samplers/samples/${chosenSample.value!.id}/${custodySteps[step.value]!.path}`, {
+    version: chosenSample.value!.version, ...model.value, fileIds: photos.value.map(file => file.id),
   })
-const word = computed(() => chosen.value?.next.find(one => one.act === step.value)?.word ?? '')
+const stepLabel = computed(() => chosenSample.value?.next.find(one => one.act === step.value)?.word ?? '')
 </script>
 
 <template>
@@ -65,7 +65,7 @@ const word = computed(() => chosen.value?.next.find(one => one.act === step.valu
               超标自动留样{{ data.sampler.automatic ? '已开启' : '已关闭' }} · MN {{ data.sampler.mn }}
             </p>
           </div>
-          <el-button v-if="session.may('checkOrders')" type="primary" :disabled="data.filling" @click="ordering = true">
+          <el-button v-if="session.may('checkOrders')" type="primary" :disabled="data.filling" @click="isOrderOpen = true">
             {{ data.filling ? '正在留样' : '下达留样' }}
           </el-button>
         </header>
@@ -89,7 +89,7 @@ const word = computed(() => chosen.value?.next.find(one => one.act === step.valu
                 号瓶<template v-if="sample.factorName">，{{ sample.factorName }}<template v-if="sample.value !== null && sample.value !== undefined"> 自动监测
                     {{ figure(sample.value) }} {{ unitText(sample.unit) }}</template></template>
               </span>
-              <ActionButtons :acts="actionButtons(sample.next)" size="small" @act="key => begin(sample, key)" />
+              <ActionButtons :acts="actionButtons(sample.next)" size="small" @act="key => openStep(sample, key)" />
             </div>
             <p class="hint">
               <DateTimeText :value="sample.sampledAt" /> 采，保存至 <DateTimeText :value="sample.keepsUntil" />
@@ -124,7 +124,7 @@ const word = computed(() => chosen.value?.next.find(one => one.act === step.valu
           </el-table>
         </section>
       </div>
-      <ActionDialog v-model="order" v-model:open="ordering" title="下达留样" verb="下达" next="命令发给数采仪，采样器留样后上报瓶号；样品按保存期到期前取走。"
+      <ActionDialog v-model="order" v-model:open="isOrderOpen" title="下达留样" verb="下达" next="命令发给数采仪，采样器留样后上报瓶号；样品按保存期到期前取走。"
         :save="() => call('POST', `/api/samplers/${id}/order`, order)" @done="load.reload()">
         <FormField v-slot="{ id: field }" field="reason" label="原因" required>
           <el-input :id="field" v-model="order.reason" type="textarea" :rows="2" placeholder="例如：群众举报夜间排水异常" />
@@ -138,7 +138,8 @@ const word = computed(() => chosen.value?.next.find(one => one.act === step.valu
           </el-select>
         </FormField>
       </ActionDialog>
-      <ActionDialog v-model="model" v-model:open="moving" :title="`${word}：${chosen?.number ?? ''}`" :verb="word" :next="kinds[step]?.brings" :save="save"
+      <ActionDialog v-model="model" v-model:open="isStepOpen" :title="`${stepLabel}：${chosenSample?.number ?? ''}`" :verb="stepLabel"
+        :next="custodySteps[step]?.brings" :save="save"
         @done="load.reload()">
         <FormField v-if="step === 'take' || step === 'receive'" v-slot="{ id: field }" field="sealNo" label="封条号" required>
           <el-input :id="field" v-model="model.sealNo" />

@@ -11,11 +11,12 @@ const session = useSession()
 
 type Source = Schemas['QueryReadingsSourceChoice']
 const list = ref<{ reload: () => Promise<void> }>()
-const open = ref(false)
+const isDialogOpen = ref(false)
 const blank = (): Schemas['RegisterSamplerForm'] => ({ outletId: '', mn: '', name: '总排口自动采样器', bottles: 24, volumeMl: 1000, automatic: true, version: 0 })
 const model = ref(blank())
 const outlets = ref<Source[]>([])
-async function find(text: string) { outlets.value = (await get('/api/readings/sources', { q: text })).filter(one => one.medium === 'water').slice(0, 30) }
+async function searchOutlets(text: string) { outlets.value = (await get('/api/readings/sources', { q: text })).filter(one => one.medium === 'water').slice(0,
+  30) }
 function save() {
   return call('POST', '/api/samplers', { ...model.value, mn: outlets.value.find(one => one.outletId === model.value.outletId)?.mn ?? model.value.mn })
 }
@@ -26,11 +27,11 @@ function save() {
     :shows="['enterpriseName', 'outletName', 'automatic', 'room', 'full', 'expired', 'lastAt']"
     :looks="{ full: { text: row => `${row.full} / ${row.bottles}` } }"
     :empty="{ title: '尚未登记自动采样器', detail: '废水排放口的自动采样器由监控中心登记，超标判定作出后自动留样，也可以人工下达。' }">
-    <template #actions><el-button v-if="session.may('editSources')" type="primary" @click="model = blank(); open = true">登记采样器</el-button></template>
+    <template #actions><el-button v-if="session.may('editSources')" type="primary" @click="model = blank(); isDialogOpen = true">登记采样器</el-button></template>
   </ListPage>
-  <ActionDialog v-model="model" v-model:open="open" title="登记自动采样器" verb="登记" next="登记后超标判定会自动下达留样，两次留样至少间隔规则的分钟数。" :save="save" @done="list?.reload()">
+  <ActionDialog v-model="model" v-model:open="isDialogOpen" title="登记自动采样器" verb="登记" next="登记后超标判定会自动下达留样，两次留样至少间隔规则的分钟数。" :save="save" @done="list?.reload()">
     <FormField v-slot="{ id }" field="outletId" label="废水排放口" required>
-      <el-select :id="id" v-model="model.outletId" filterable remote :remote-method="find" placeholder="输入企业或排放口名称">
+      <el-select :id="id" v-model="model.outletId" filterable remote :remote-method="searchOutlets" placeholder="输入企业或排放口名称">
         <el-option v-for="one in outlets" :key="one.outletId" :value="one.outletId" :label="`${one.enterprise} ${one.outlet}`" />
       </el-select>
     </FormField>

@@ -7,7 +7,7 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import { sampleStates } from './sampler'
 
-/** Water retained because of a verdict, with where it is now and the laboratory's result. Says nothing when there is none. */
+/** Water samples retained because of a verdict, with their current state and the laboratory's result. Renders nothing when there are none. */
 const props = defineProps<{ verdict: string }>()
 const load = useLoad(() => get(`/api/samplers/samples/of-verdict/${props.verdict}`))
 useLive('samplers', () => void load.reload())

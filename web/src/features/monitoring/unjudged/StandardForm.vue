@@ -8,7 +8,7 @@ import FormField from '@/ui/FormField.vue'
 import { perform, showSuccess } from '@/ui/feedback'
 import { today } from '@/ui/format'
 
-/** 指定标准: one standard for several outlets, from the day of their first values unless another is chosen. */
+/** 指定标准: assigns one standard to several outlets. The start date defaults to the day of their earliest values. */
 const props = defineProps<{ rows: RowOf<'/api/unjudged'>[] }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
@@ -22,10 +22,10 @@ watch(open, async now => {
   standards.value = await perform(() => get('/api/standards')) ?? []
 })
 const categoriesOf = (standard?: Schemas['KnownStandard']) => standard?.categories.filter(one => one.medium === props.rows[0]?.medium) ?? []
-const fitting = computed(() => standards.value.filter(one => categoriesOf(one).length))
+const usableStandards = computed(() => standards.value.filter(one => categoriesOf(one).length))
 const categories = computed(() => categoriesOf(standards.value.find(one => one.standardNo === model.value.standardNo)))
 
-function choose(name: string) {
+function chooseCategory(name: string) {
   model.value.category = name
   model.value.units = categories.value.find(one => one.name === name)?.units ?? model.value.units
 }
@@ -35,8 +35,8 @@ const check = (form: { standardNo: string, category: string, from: string }) => 
   from: form.from ? undefined : ['请选择起始日期。'],
 })
 async function save() {
-  const done = await call('POST', '/api/outlets/standards', { ...model.value, outletIds: props.rows.map(row => row.id) })
-  showSuccess(`已为 ${done.outlets} 个排放口指定标准，已经收到的小时值随即补判`)
+  const result = await call('POST', '/api/outlets/standards', { ...model.value, outletIds: props.rows.map(row => row.id) })
+  showSuccess(`已为 ${result.outlets} 个排放口指定标准，已经收到的小时值随即补判`)
 }
 </script>
 
@@ -44,12 +44,12 @@ async function save() {
   <ActionDialog v-model="model" v-model:open="open" :title="`为 ${rows.length} 个排放口指定执行标准`" verb="指定标准" :save="save" :check="check"
     next="起始日期以后收到的小时值按这个标准补判。" @done="emit('done')">
     <FormField v-slot="{ id }" field="standardNo" label="执行标准" required hint="列表里没有的标准，请法制审核人员先导入。">
-      <el-select :id="id" v-model="model.standardNo" filterable @change="choose(categories.length === 1 ? categories[0]!.name : '')">
-        <el-option v-for="one in fitting" :key="one.standardNo" :value="one.standardNo" :label="`${one.standardNo} ${one.title}`" />
+      <el-select :id="id" v-model="model.standardNo" filterable @change="chooseCategory(categories.length === 1 ? categories[0]!.name : '')">
+        <el-option v-for="one in usableStandards" :key="one.standardNo" :value="one.standardNo" :label="`${one.standardNo} ${one.title}`" />
       </el-select>
     </FormField>
     <FormField v-slot="{ id }" field="category" label="标准类别" required>
-      <el-select :id="id" :model-value="model.category" @update:model-value="choose">
+      <el-select :id="id" :model-value="model.category" @update:model-value="chooseCategory">
         <el-option v-for="one in categories" :key="one.name" :value="one.name" :label="one.name" />
       </el-select>
     </FormField>

@@ -9,36 +9,36 @@ import ListPage from '@/ui/ListPage.vue'
 import { perform, showSuccess } from '@/ui/feedback'
 import StandardForm from './StandardForm.vue'
 
-/** 未判定的数据: each outlet with the reason and the button that mends it. */
+/** 未判定的数据: lists each outlet with the reason why its data is unjudged and a button that fixes the cause. */
 type Row = RowOf<'/api/unjudged'>
 
 const session = useSession()
 const list = ref<{ reload: () => Promise<void> }>()
 
-const waiting = (rows: Row[]) => rows.filter(row => !row.waivedBy)
-const waived = (rows: Row[]) => rows.filter(row => row.waivedBy)
-const withoutFactor = (rows: Row[]) => waiting(rows).filter(row => row.reason === 'noFactor')
-const withoutStandard = (rows: Row[]) => waiting(rows).filter(row => ['noStandard', 'startsLater', 'noLimit'].includes(row.reason))
+const waitingRows = (rows: Row[]) => rows.filter(row => !row.waivedBy)
+const waivedRows = (rows: Row[]) => rows.filter(row => row.waivedBy)
+const withoutFactor = (rows: Row[]) => waitingRows(rows).filter(row => row.reason === 'noFactor')
+const withoutStandard = (rows: Row[]) => waitingRows(rows).filter(row => ['noStandard', 'startsLater', 'noLimit'].includes(row.reason))
 const idsOf = (rows: Row[]) => rows.map(row => row.id)
 const filePath = (row: Row) => `/sources/${row.enterpriseId}?${row.reason === 'noOutlet' ? 'part=monitors' : `part=outlets&edit=${row.id}`}`
 
-const chosen = shallowRef<Row[]>([])
-const [naming, waiving] = [ref(false), ref(false)]
+const chosenRows = shallowRef<Row[]>([])
+const [isStandardOpen, isWaiverOpen] = [ref(false), ref(false)]
 const waiver = ref({ reason: '' })
 const reload = () => list.value?.reload()
 
-function name(rows: Row[]) { [chosen.value, naming.value] = [rows, true] }
-function waive(rows: Row[]) { [chosen.value, waiver.value, waiving.value] = [rows, { reason: '' }, true] }
-async function register(rows: Row[]) {
+function openStandardForm(rows: Row[]) { [chosenRows.value, isStandardOpen.value] = [rows, true] }
+function openWaiver(rows: Row[]) { [chosenRows.value, waiver.value, isWaiverOpen.value] = [rows, { reason: '' }, true] }
+async function registerFactors(rows: Row[]) {
   await perform(() => call('POST', '/api/unjudged/factors', { ids: idsOf(rows) }), '已登记因子，已经收到的小时值随即补判')
   await reload()
 }
-async function resume(rows: Row[]) {
+async function cancelWaivers(rows: Row[]) {
   await perform(() => call('POST', '/api/unjudged/resume', { ids: idsOf(rows) }), '已恢复为待处理')
   await reload()
 }
 async function saveWaiver() {
-  await call('POST', '/api/unjudged/waive', { ids: idsOf(chosen.value), reason: waiver.value.reason })
+  await call('POST', '/api/unjudged/waive', { ids: idsOf(chosenRows.value), reason: waiver.value.reason })
   showSuccess('已记为不需判定')
 }
 </script>
@@ -52,8 +52,8 @@ async function saveWaiver() {
     </template>
     <template #above>
       <p class="said">这些数据即使超标也不会下发督办。补齐以后，已经收到的小时值自动补判；过了督办时效的只记录判定，不再下发督办单。</p>
-      <StandardForm v-model:open="naming" :rows="chosen" @done="reload" />
-      <ActionDialog v-model="waiver" v-model:open="waiving" :title="`${chosen.length} 个排放口的这些数据不需判定`" verb="确认不需判定" :save="saveWaiver"
+      <StandardForm v-model:open="isStandardOpen" :rows="chosenRows" @done="reload" />
+      <ActionDialog v-model="waiver" v-model:open="isWaiverOpen" :title="`${chosenRows.length} 个排放口的这些数据不需判定`" verb="确认不需判定" :save="saveWaiver"
         next="数据照常保存，不再提醒；排放口上传别的污染物时会重新列出。可以随时恢复。" @done="reload">
         <FormField v-slot="{ id }" field="reason" label="理由" required>
           <el-input :id="id" v-model="waiver.reason" type="textarea" :rows="3" maxlength="500" placeholder="例如：排污许可证对该因子没有规定限值" />
@@ -61,22 +61,22 @@ async function saveWaiver() {
       </ActionDialog>
     </template>
     <template #bulk="{ rows }">
-      <el-button v-if="withoutFactor(rows).length" size="small" type="primary" @click="register(withoutFactor(rows))">
+      <el-button v-if="withoutFactor(rows).length" size="small" type="primary" @click="registerFactors(withoutFactor(rows))">
         登记因子（{{ withoutFactor(rows).length }}）
       </el-button>
-      <el-button v-if="withoutStandard(rows).length" size="small" type="primary" @click="name(withoutStandard(rows))">
+      <el-button v-if="withoutStandard(rows).length" size="small" type="primary" @click="openStandardForm(withoutStandard(rows))">
         指定标准（{{ withoutStandard(rows).length }}）
       </el-button>
-      <el-button v-if="waiting(rows).length" size="small" @click="waive(waiting(rows))">不需判定（{{ waiting(rows).length }}）</el-button>
-      <el-button v-if="waived(rows).length" size="small" @click="resume(waived(rows))">恢复（{{ waived(rows).length }}）</el-button>
+      <el-button v-if="waitingRows(rows).length" size="small" @click="openWaiver(waitingRows(rows))">不需判定（{{ waitingRows(rows).length }}）</el-button>
+      <el-button v-if="waivedRows(rows).length" size="small" @click="cancelWaivers(waivedRows(rows))">恢复（{{ waivedRows(rows).length }}）</el-button>
     </template>
     <template v-if="session.may('editSources')" #row-actions="{ row }">
-      <button v-if="row.waivedBy" type="button" class="as-link" @click.stop="resume([row])">恢复</button>
+      <button v-if="row.waivedBy" type="button" class="as-link" @click.stop="cancelWaivers([row])">恢复</button>
       <span v-else-if="row.reason === 'waiting'" class="hint">请稍候</span>
-      <button v-else-if="row.reason === 'noFactor'" type="button" class="as-link" @click.stop="register([row])">登记因子</button>
+      <button v-else-if="row.reason === 'noFactor'" type="button" class="as-link" @click.stop="registerFactors([row])">登记因子</button>
       <RouterLink v-else-if="row.reason === 'noOutlet'" :to="filePath(row)" @click.stop>绑定排放口</RouterLink>
       <RouterLink v-else-if="row.reason === 'noLimit'" :to="filePath(row)" @click.stop>登记限值</RouterLink>
-      <button v-else type="button" class="as-link" @click.stop="name([row])">指定标准</button>
+      <button v-else type="button" class="as-link" @click.stop="openStandardForm([row])">指定标准</button>
     </template>
   </ListPage>
 </template>

@@ -6,13 +6,13 @@ import { useSession } from '@/frame/session'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 
-/** Stands wherever the absence of a verdict could be read as compliance. */
+/** A warning about unjudged data, shown wherever the absence of a verdict could be read as compliance. */
 const props = defineProps<{ enterpriseId?: string }>()
 const session = useSession()
 const divisions = useDivisions()
 const load = useLoad(async () => {
-  const whose = props.enterpriseId ? { enterpriseId: props.enterpriseId } : divisions.scope
-  return session.may('readReadings') ? (await get('/api/unjudged', { ...whose, state: 'open', size: 1 })).total : 0
+  const scopeFilter = props.enterpriseId ? { enterpriseId: props.enterpriseId } : divisions.scope
+  return session.may('readReadings') ? (await get('/api/unjudged', { ...scopeFilter, state: 'open', size: 1 })).total : 0
 })
 watch(() => divisions.scope, () => void load.reload())
 useLive('verdicts', () => void load.reload(), 10_000)

@@ -6,29 +6,29 @@ import FormField from '@/ui/FormField.vue'
 import { isSetting, type RuleRow } from './rule'
 
 /** Confirms several rules with one statement. */
-const chosen = shallowRef<RuleRow[]>([])
+const chosenRules = shallowRef<RuleRow[]>([])
 const open = ref(false)
 const model = ref({ source: '', note: '' })
-const hasOriginal = computed(() => !chosen.value.every(isSetting))
-let again = () => Promise.resolve()
+const hasOriginal = computed(() => !chosenRules.value.every(isSetting))
+let reloadList = () => Promise.resolve()
 
 function begin(rules: RuleRow[], reload: () => Promise<void>) {
-  [chosen.value, model.value, again, open.value] = [rules, { source: '', note: '' }, reload, true]
+  [chosenRules.value, model.value, reloadList, open.value] = [rules, { source: '', note: '' }, reload, true]
 }
 defineExpose({ begin })
 
-/** One after the other; those that are confirmed stay so when a later one is refused. */
+/** Confirms the rules one at a time. Rules already confirmed stay confirmed when a later one is refused. */
 async function confirm() {
-  for (const rule of chosen.value) {
+  for (const rule of chosenRules.value) {
     await call('POST', `/api/rules/${rule.digest}/confirm`, isSetting(rule) ? { ...model.value, source: '本系统的设置，没有原文' } : model.value)
-    chosen.value = chosen.value.filter(one => one !== rule)
+    chosenRules.value = chosenRules.value.filter(one => one !== rule)
   }
 }
 </script>
 
 <template>
-  <ActionDialog v-model="model" v-model:open="open" :title="`确认 ${chosen.length} 条规则`" verb="确认" next="每条规则各记一次确认。" :save="confirm" @done="again()">
-    <ul class="chosen"><li v-for="rule in chosen" :key="rule.digest">
+  <ActionDialog v-model="model" v-model:open="open" :title="`确认 ${chosenRules.length} 条规则`" verb="确认" next="每条规则各记一次确认。" :save="confirm" @done="reloadList()">
+    <ul class="chosen"><li v-for="rule in chosenRules" :key="rule.digest">
       <RouterLink :to="`/rules/${rule.digest}`" target="_blank">{{ rule.title }}</RouterLink>{{ ' ' }}
       <span class="hint">{{ isSetting(rule) ? '本系统的设置，没有原文' : rule.document }}</span>
     </li></ul>

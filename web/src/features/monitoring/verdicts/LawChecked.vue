@@ -2,7 +2,7 @@
 import { get } from '@/api/client'
 import { useLoad } from '@/ui/useLoad'
 
-/** Up to which day the shipped law was checked, and what it is known to lack. */
+/** Shows the date up to which the shipped law was checked, and its known omissions. */
 const { data: check } = useLoad(() => get('/api/rules/checked'))
 </script>
 

@@ -10,11 +10,11 @@ import ConfirmRules from './ConfirmRules.vue'
 import RuleContent from './RuleContent.vue'
 import { confirmWord, isSetting, ruleStates } from './rule'
 
-/** The few rules that a case about an exceedance rests on, each with its content, to be confirmed together. */
+/** Lists the few rules that an exceedance case depends on, each with its content, so that they can be confirmed together. */
 const session = useSession()
 const load = useLoad(async () => Promise.all((await get('/api/rules/needed')).map(rule => get(`/api/rules/${rule.digest}`))))
 useLive('rules', () => void load.reload())
-const waiting = computed(() => load.data.value?.map(file => file.rule).filter(rule => rule.state === 'waiting') ?? [])
+const waitingRules = computed(() => load.data.value?.map(file => file.rule).filter(rule => rule.state === 'waiting') ?? [])
 const confirming = ref<InstanceType<typeof ConfirmRules>>()
 </script>
 
@@ -25,14 +25,14 @@ const confirming = ref<InstanceType<typeof ConfirmRules>>()
         <header class="card head">
           <div>
             <h1>办案前要确认的规则</h1>
-            <p v-if="waiting.length" class="hint">
-              本单位的超标案件依据下面 {{ data.length }} 项规则，还有 {{ waiting.length }} 项要由法制审核人员确认，然后才能制作事先告知书。
+            <p v-if="waitingRules.length" class="hint">
+              本单位的超标案件依据下面 {{ data.length }} 项规则，还有 {{ waitingRules.length }} 项要由法制审核人员确认，然后才能制作事先告知书。
               排放标准确认之前，超标督办单暂缓下发。
             </p>
             <p v-else class="hint">都已确认，超标案件可以告知。以后接入执行其他标准的排放口，这里可能再增加。</p>
           </div>
-          <el-button v-if="waiting.length && session.may('confirmRules')" type="primary"
-            @click="confirming?.begin(waiting, load.reload)">{{ confirmWord(waiting) }} {{ waiting.length }} 条</el-button>
+          <el-button v-if="waitingRules.length && session.may('confirmRules')" type="primary"
+            @click="confirming?.begin(waitingRules, load.reload)">{{ confirmWord(waitingRules) }} {{ waitingRules.length }} 条</el-button>
         </header>
         <section v-for="{ rule, text, changed, checked } in data" :key="rule.digest" class="card">
           <h2><RouterLink :to="`/rules/${rule.digest}`">{{ rule.title }}</RouterLink> <StateTag v-bind="ruleStates[rule.state]" /></h2>

@@ -13,7 +13,7 @@ import { openWhy } from '@/ui/why'
 import { dateText, shortText, today } from '@/ui/format'
 import { outcomes, type Period } from './verdict'
 
-/** Every verdict of an outlet, compliant and unjudged ones included: hours or days by factor; each opens its working. */
+/** Table of all an outlet's verdicts, compliant and unjudged ones included, by hour or day and by factor. Each cell opens its calculation. */
 type Row = Schemas['VerdictTableTableRow']
 
 const page = usePage()
@@ -27,12 +27,12 @@ watch([period, range], () => void load.reload())
 watch(period, now => { range.value = now === 'day' ? [today(-29), today()] : [today(), today()] })
 useLive('verdicts', () => void load.reload())
 const factors = computed(() => {
-  const found = new Map<string, string>()
-  for (const row of load.data.value ?? []) for (const cell of row.cells) found.set(cell.factor, cell.factorName)
-  return [...found]
+  const factorNames = new Map<string, string>()
+  for (const row of load.data.value ?? []) for (const cell of row.cells) factorNames.set(cell.factor, cell.factorName)
+  return [...factorNames]
 })
 const cellOf = (row: Row, factor: string) => row.cells.find(cell => cell.factor === factor)
-const why = (row: Row, factor: string) => openWhy(() => get('/api/verdicts/why', { outletId: id, factor, period: period.value, start: row.startAt }))
+const explainVerdict = (row: Row, factor: string) => openWhy(() => get('/api/verdicts/why', { outletId: id, factor, period: period.value, start: row.startAt }))
 </script>
 
 <template>
@@ -56,7 +56,7 @@ const why = (row: Row, factor: string) => openWhy(() => get('/api/verdicts/why',
               <tr v-for="row in data" :key="row.startAt">
                 <th scope="row">{{ period === 'day' ? dateText(row.startAt) : shortText(row.startAt) }}</th>
                 <td v-for="[code] in factors" :key="code">
-                  <button v-if="cellOf(row, code)" type="button" class="cell" @click="why(row, code)">
+                  <button v-if="cellOf(row, code)" type="button" class="cell" @click="explainVerdict(row, code)">
                     <StateTag :word="cellOf(row, code)!.word" :tone="outcomes[cellOf(row, code)!.outcome].tone" />
                   </button>
                   <span v-else class="hint">未上报</span>

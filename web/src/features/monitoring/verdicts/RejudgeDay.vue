@@ -8,21 +8,21 @@ import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { meanText, outcomes, type RejudgeAnswer } from './verdict'
 
-/** Replays a past day with the rules then in force, or of another day; writes nothing. */
+/** Judges a past day again with the rules in force on that day or on another chosen day. Nothing is saved. */
 const props = defineProps<{ outletId: string, outletName: string, day: string }>()
 const open = defineModel<boolean>('open', { required: true })
-const rulesOf = ref<string | null>(null)
+const rulesDay = ref<string | null>(null)
 const busy = ref(false)
 const answer = shallowRef<RejudgeAnswer>()
 const problem = shallowRef<Problem>()
 const onlyDiffering = ref(false)
 const lines = computed(() => (answer.value?.lines ?? []).filter(line => !onlyDiffering.value || line.storedWord !== line.reasonWord))
-watch(open, now => { if (now) void run() })
+watch(open, now => { if (now) void rejudge() })
 
-async function run() {
+async function rejudge() {
   busy.value = true
   problem.value = undefined
-  try { answer.value = await call('POST', '/api/verdicts/rejudge', { outletId: props.outletId, day: props.day, rulesOf: rulesOf.value || null }) }
+  try { answer.value = await call('POST', '/api/verdicts/rejudge', { outletId: props.outletId, day: props.day, rulesOf: rulesDay.value || null }) }
   catch (thrown) { problem.value = asProblem(thrown) }
   finally { busy.value = false }
 }
@@ -32,8 +32,8 @@ async function run() {
   <el-drawer v-model="open" :title="`重新判定 ${day}`" size="min(1000px, 96vw)" append-to-body>
     <p class="hint">{{ outletName }}。只计算、不写入：默认用数据当日施行的规则，结果应与存储的判定逐字节一致。</p>
     <div class="ask">
-      <el-date-picker v-model="rulesOf" type="date" value-format="YYYY-MM-DD" placeholder="改用某日施行的规则" aria-label="改用某日施行的规则" />
-      <el-button type="primary" :loading="busy" @click="run">计算</el-button>
+      <el-date-picker v-model="rulesDay" type="date" value-format="YYYY-MM-DD" placeholder="改用某日施行的规则" aria-label="改用某日施行的规则" />
+      <el-button type="primary" :loading="busy" @click="rejudge">计算</el-button>
       <el-checkbox v-model="onlyDiffering" label="只看与存储不同的" />
     </div>
     <p v-if="problem" class="fault" role="alert">{{ problem.title }}（<CodeLink :code="problem.code" />）</p>

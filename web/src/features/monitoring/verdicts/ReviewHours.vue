@@ -14,14 +14,15 @@ import { showSuccess } from '@/ui/feedback'
 import { plainText, unitText } from '@/ui/format'
 import { figure, outcomes, type ReviewSheet } from './verdict'
 
-/** A person decides whether the values of hours count: sees what bears on each, says why. The hours and their day are judged anew. */
+/** Manual review: a person sees the doubts and marks on each hour, decides whether its values are valid and gives a reason. The hours and their day are then
+ * judged again. */
 const props = defineProps<{ outletId: string, factor: string, day: string, hour?: number }>()
 const open = defineModel<boolean>('open', { required: true })
 const sheet = shallowRef<ReviewSheet>()
 const problem = shallowRef<Problem>()
 const blank = () => ({ hours: [] as number[], valid: undefined as boolean | undefined, reason: '', files: [] as StoredFile[] })
 const model = ref(blank())
-const doubtful = computed(() => (sheet.value?.hours ?? []).filter(one => one.doubt).map(one => one.clock))
+const doubtfulHours = computed(() => (sheet.value?.hours ?? []).filter(one => one.doubt).map(one => one.clock))
 watch(open, now => { if (now) void load() })
 
 async function load() {
@@ -29,7 +30,7 @@ async function load() {
   model.value = blank()
   try { sheet.value = await get('/api/verdicts/review', { outletId: props.outletId, factor: props.factor, day: props.day }) }
   catch (thrown) { problem.value = asProblem(thrown); sheet.value = undefined; return }
-  model.value.hours = props.hour === undefined ? [...doubtful.value] : [props.hour]
+  model.value.hours = props.hour === undefined ? [...doubtfulHours.value] : [props.hour]
 }
 
 const check = (now: ReturnType<typeof blank>) => ({
@@ -46,7 +47,7 @@ async function save() {
   showSuccess('已记入审核决定，相应小时和当日正在重新判定')
 }
 
-function saved() {
+function onSaved() {
   open.value = false
 }
 </script>
@@ -83,7 +84,7 @@ function saved() {
           </tbody>
         </table>
       </div>
-      <FormPage v-model="model" name="" verb="记入审核决定" next="记入您的姓名、岗位和时间；认定有效的按限值判定，认定无效的不参加判定。" :check="check" :save="save" @saved="saved" @cancel="close">
+      <FormPage v-model="model" name="" verb="记入审核决定" next="记入您的姓名、岗位和时间；认定有效的按限值判定，认定无效的不参加判定。" :check="check" :save="save" @saved="onSaved" @cancel="close">
         <FormField field="hours" label="审核的小时">
           <span>{{ model.hours.length ? `${[...model.hours].sort((a, b) => a - b).join('、')}时` : '尚未勾选' }}</span>
         </FormField>

@@ -6,12 +6,12 @@ import { plainText } from '@/ui/format'
 import RuleValue from './RuleValue.vue'
 import { contentOf } from './ruleContent'
 
-/** What a law file says, as a table in Chinese; the file itself on request. */
+/** Shows the content of a law file as a table in Chinese, or the raw file on request. */
 const props = defineProps<{ text: string }>()
-const raw = ref(false)
+const showsRaw = ref(false)
 const factors = useLoad(async () => new Map((await get('/api/factors')).map(one => [one.code, one.code === 'a34013' ? '颗粒物' : one.name])))
 const content = computed(() => contentOf(props.text, factors.data.value))
-// Bases, tiers and penalties lie too deep in one another for a table; each cause has a page.
+// Bases, tiers and penalties are nested too deeply for a table, so each cause links to its own page.
 const causes = computed(() => {
   const file = JSON.parse(props.text) as { kind?: string, entries?: { code: string, name?: string }[], additions?: { code: string, name?: string }[] }
   return file.kind === 'causes' ? [...file.entries ?? [], ...file.additions ?? []] : []
@@ -19,8 +19,8 @@ const causes = computed(() => {
 </script>
 
 <template>
-  <h2>规则内容 <button type="button" class="as-link" @click="raw = !raw">{{ raw ? '查看表格' : '查看规则文件原文' }}</button></h2>
-  <pre v-if="raw" tabindex="0" aria-label="规则文件内容">{{ text }}</pre>
+  <h2>规则内容 <button type="button" class="as-link" @click="showsRaw = !showsRaw">{{ showsRaw ? '查看表格' : '查看规则文件原文' }}</button></h2>
+  <pre v-if="showsRaw" tabindex="0" aria-label="规则文件内容">{{ text }}</pre>
   <template v-else-if="causes.length">
     <p class="hint">这份文件写的是下列案由。条款、档次和各个版本在案由库里看。</p>
     <p v-for="one in causes" :key="one.code"><RouterLink :to="`/causes/${one.code}`">{{ one.code }} {{ plainText(one.name ?? '') }}</RouterLink></p>

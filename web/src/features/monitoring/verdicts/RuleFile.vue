@@ -21,13 +21,13 @@ const page = usePage(() => load.data.value?.rule.title)
 const digest = page.param('digest')
 const load = useLoad(() => get(`/api/rules/${digest}`))
 useLive('rules', () => void load.reload())
-// The older files say in English, for programmers, where they come from.
+// Chinese descriptions of a rule's origin. Older files state their origin in English, for programmers.
 const origins = {
   text: '随程序发布，照原文录入', secondHand: '随程序发布，转引自公开材料', memory: '随程序发布，待核对原文',
   setting: '随程序发布，是本项目的默认设定', ownSetting: '本单位设定',
 }
-const inChinese = (text?: string | null) => (text && /[一-龥]/.test(text) && !hasEnglish(text) ? text : undefined)
-const confirming = ref(false)
+const keepIfChinese = (text?: string | null) => (text && /[一-龥]/.test(text) && !hasEnglish(text) ? text : undefined)
+const isConfirmOpen = ref(false)
 const model = ref({ source: '', note: '' })
 const confirm = () =>
   call('POST', `/api/rules/${digest}/confirm`, isSetting(load.data.value!.rule) ? { ...model.value, source: '本系统的设置，没有原文' } : model.value)
@@ -42,7 +42,7 @@ const confirm = () =>
             <h1>{{ data.rule.title }} <StateTag v-bind="ruleStates[data.rule.state]" /> <StateTag v-bind="words.Provenance[data.rule.provenance]" /></h1>
             <p class="hint">{{ data.rule.kindWord }} · {{ data.rule.document }} · {{ data.rule.clause }}</p>
           </div>
-          <el-button v-if="data.rule.state === 'waiting' && session.may('confirmRules')" type="primary" @click="confirming = true">
+          <el-button v-if="data.rule.state === 'waiting' && session.may('confirmRules')" type="primary" @click="isConfirmOpen = true">
             {{ confirmWord([data.rule]) }}
           </el-button>
         </header>
@@ -60,10 +60,10 @@ const confirm = () =>
               <template v-else>{{ data.rule.state === 'waiting' ? '尚未确认' : '不需要确认' }}</template>
             </el-descriptions-item>
             <el-descriptions-item label="录入依据">
-              {{ plainText((data.rule.path.startsWith('uploaded/') ? data.origin : inChinese(data.origin)) ?? origins[data.rule.provenance]) }}
+              {{ plainText((data.rule.path.startsWith('uploaded/') ? data.origin : keepIfChinese(data.origin)) ?? origins[data.rule.provenance]) }}
             </el-descriptions-item>
             <el-descriptions-item v-if="data.checked" label="后来的核对" :span="2">{{ data.checked }}</el-descriptions-item>
-            <el-descriptions-item v-if="inChinese(data.note)" label="说明" :span="2">{{ data.note }}</el-descriptions-item>
+            <el-descriptions-item v-if="keepIfChinese(data.note)" label="说明" :span="2">{{ data.note }}</el-descriptions-item>
             <el-descriptions-item label="核对所用原文">{{ data.rule.confirmedSource ? plainText(data.rule.confirmedSource) : '无' }}</el-descriptions-item>
             <el-descriptions-item label="核对结论">{{ data.rule.confirmedNote ? plainText(data.rule.confirmedNote) : '无' }}</el-descriptions-item>
             <el-descriptions-item label="文件摘要" :span="2"><span class="code">{{ data.rule.digest }}</span></el-descriptions-item>
@@ -71,7 +71,7 @@ const confirm = () =>
         </section>
         <section class="card"><RuleContent :text="data.text" /></section>
       </div>
-      <ActionDialog v-model="model" v-model:open="confirming" :title="`确认规则：${data.rule.title}`" verb="确认" next="确认只做一次，记入您的姓名和时间；此后依据此规则的文书可以签发。"
+      <ActionDialog v-model="model" v-model:open="isConfirmOpen" :title="`确认规则：${data.rule.title}`" verb="确认" next="确认只做一次，记入您的姓名和时间；此后依据此规则的文书可以签发。"
         :save="confirm"
         @done="load.reload()">
         <FormField v-if="!isSetting(data.rule)" v-slot="{ id }" field="source" label="对照的文件" required>

@@ -12,12 +12,12 @@ import { confirmWord, ruleTabs, type RuleRow } from './rule'
 
 const session = useSession()
 const { data: kinds } = useLoad(() => get('/api/rules/kinds'))
-const waiting = (rows: readonly RuleRow[]) => rows.filter(rule => rule.state === 'waiting')
+const waitingRules = (rows: readonly RuleRow[]) => rows.filter(rule => rule.state === 'waiting')
 const confirming = ref<InstanceType<typeof ConfirmRules>>()
 
-const needed = useLoad(async () => (session.may('confirmRules') ? get('/api/rules/needed') : []))
-useLive('rules', () => void needed.reload())
-const blocking = computed(() => needed.data.value?.filter(rule => rule.state === 'waiting').length)
+const neededRules = useLoad(async () => (session.may('confirmRules') ? get('/api/rules/needed') : []))
+useLive('rules', () => void neededRules.reload())
+const blockingCount = computed(() => neededRules.data.value?.filter(rule => rule.state === 'waiting').length)
 </script>
 
 <template>
@@ -39,16 +39,16 @@ const blocking = computed(() => needed.data.value?.filter(rule => rule.state ===
     </template>
     <template #above>
       <LawChecked class="note" />
-      <p v-if="blocking" class="note first">
-        <b>办案前只须确认其中 {{ blocking }} 项</b> <el-button type="primary" @click="$router.push('/rules/needed')">查看这 {{ blocking }} 项</el-button>
+      <p v-if="blockingCount" class="note first">
+        <b>办案前只须确认其中 {{ blockingCount }} 项</b> <el-button type="primary" @click="$router.push('/rules/needed')">查看这 {{ blockingCount }} 项</el-button>
       </p>
       <p class="hint note">
         除了<RouterLink to="/rules/needed">办案前要确认的规则</RouterLink>，下面“待确认”的都不必现在办理：有案件用到时，它会进入法制审核人员的待办。
       </p>
     </template>
     <template #bulk="{ rows, reload }">
-      <el-button type="primary" size="small" :disabled="!waiting(rows).length"
-        @click="confirming?.begin(waiting(rows), reload)">{{ confirmWord(waiting(rows)) }} {{ waiting(rows).length }} 条</el-button>
+      <el-button type="primary" size="small" :disabled="!waitingRules(rows).length"
+        @click="confirming?.begin(waitingRules(rows), reload)">{{ confirmWord(waitingRules(rows)) }} {{ waitingRules(rows).length }} 条</el-button>
     </template>
   </ListPage>
   <ConfirmRules ref="confirming" />

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { plainText } from '@/ui/format'
 import type { Content } from './ruleContent'
 
-/** A part of a law file as people read it: similar items in a table, different ones below each other. */
+/** Displays part of a law file in readable form: similar items in a table, different ones below each other. */
 const props = defineProps<{ value: Content }>()
 
 const partsOf = (value: Content) => (typeof value === 'string' || Array.isArray(value) ? undefined : value.parts)
@@ -12,14 +12,14 @@ const isEmpty = (value: Content) => value === '' || value === '无' || (Array.is
 const list = computed(() => (Array.isArray(props.value) ? props.value : undefined))
 const rows = computed(() => (list.value?.length && list.value.every(partsOf) ? list.value.map(one => new Map(partsOf(one))) : undefined))
 // Items that hold long tables themselves are shown below each other, each with the whole width.
-const stacked = computed(() => rows.value?.some(row => [...row.values()].some(holdsTable)))
+const isStacked = computed(() => rows.value?.some(row => [...row.values()].some(holdsTable)))
 // Columns that no row fills are left out.
 const columns = computed(() => [...new Set(rows.value?.flatMap(row => [...row].filter(([, cell]) => !isEmpty(cell)).map(([name]) => name)))])
 </script>
 
 <template>
   <template v-if="typeof value === 'string'">{{ plainText(value) }}</template>
-  <template v-else-if="stacked"><div v-for="(one, at) in list" :key="at" class="stacked"><RuleValue :value="one" /></div></template>
+  <template v-else-if="isStacked"><div v-for="(one, at) in list" :key="at" class="stacked"><RuleValue :value="one" /></div></template>
   <div v-else-if="rows" class="wide" tabindex="0" role="group" aria-label="表格，可左右滚动">
     <table>
       <thead><tr><th v-for="name in columns" :key="name" scope="col">{{ name }}</th></tr></thead>

@@ -8,7 +8,7 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText, toMillis } from '@/ui/format'
 import { lengthOf, outcomeOf } from './verdict'
 
-/** A verdict at a glance, with its working. */
+/** Summary of a verdict, with the steps of its calculation. */
 const props = defineProps<{ id: string }>()
 const load = useLoad(() => get(`/api/verdicts/${props.id}`))
 </script>

@@ -20,16 +20,17 @@ import RejudgeDay from './RejudgeDay.vue'
 import ReviewHours from './ReviewHours.vue'
 import { colours, figuresOf, isMeasured, lengthOf, outcomeOf, titleText, trusts } from './verdict'
 
-/** "Why?": rules with their versions and trust, inputs, arithmetic line by line, and the proof that judging again gives the same. */
+/** Explains a verdict: the rules with their versions and trust levels, the inputs, the calculation line by line, and proof that judging again gives the same
+ * result. */
 const router = useRouter()
 const session = useSession()
 const page = usePage(() => (load.data.value ? `判定 ${load.data.value.factorName} ${dateText(load.data.value.startAt)}` : undefined))
 const load = useLoad(() => get(`/api/verdicts/${page.param('id')}`))
 useLive('rules', () => void load.reload())
 useLive('verdicts', () => void load.reload())
-const rejudging = ref(false)
-const reviewing = ref(false)
-const clock = computed(() => (load.data.value?.period === 'hour' ? Number(shortText(load.data.value.startAt).slice(-5, -3)) : undefined))
+const isRejudgeOpen = ref(false)
+const isReviewOpen = ref(false)
+const hourOfDay = computed(() => (load.data.value?.period === 'hour' ? Number(shortText(load.data.value.startAt).slice(-5, -3)) : undefined))
 const day = computed(() => (load.data.value ? dateText(load.data.value.startAt) : ''))
 </script>
 
@@ -54,10 +55,10 @@ const day = computed(() => (load.data.value ? dateText(load.data.value.startAt) 
             <RaiseClues v-else-if="session.may('checkOrders') && data.reason === 'exceeded' && !data.supersededAt" :ids="[data.id]" />
             <el-button @click="router.push(`/outlets/${data.outletId}/verdicts`)">逐时判定</el-button>
             <el-button v-if="session.may('reviewData') && !data.supersededAt && isMeasured(data.factor)" :type="data.awaitsReview ? 'primary' : 'default'"
-              @click="reviewing = true">
+              @click="isReviewOpen = true">
               人工审核
             </el-button>
-            <el-button v-if="session.may('rejudge')" @click="rejudging = true">重新判定当日</el-button>
+            <el-button v-if="session.may('rejudge')" @click="isRejudgeOpen = true">重新判定当日</el-button>
           </div>
         </header>
         <p v-if="data.supersededAt" class="card gone" role="status">
@@ -79,8 +80,8 @@ const day = computed(() => (load.data.value ? dateText(load.data.value.startAt) 
           <ExplanationSteps :why="data.why" />
         </section>
       </div>
-      <ReviewHours v-model:open="reviewing" :outlet-id="data.outletId" :factor="data.factor" :day="day" :hour="clock" />
-      <RejudgeDay v-model:open="rejudging" :outlet-id="data.outletId" :day="day" :outlet-name="`${data.enterpriseName} ${data.outletName}`" />
+      <ReviewHours v-model:open="isReviewOpen" :outlet-id="data.outletId" :factor="data.factor" :day="day" :hour="hourOfDay" />
+      <RejudgeDay v-model:open="isRejudgeOpen" :outlet-id="data.outletId" :day="day" :outlet-name="`${data.enterpriseName} ${data.outletName}`" />
     </template>
   </LoadState>
 </template>

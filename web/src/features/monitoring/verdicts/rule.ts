@@ -10,10 +10,10 @@ export const ruleStates: Record<RuleRow['state'], StateWord> = {
   settled: { word: '不需确认', tone: 'plain' },
 }
 
-/** A setting of the program itself: there is no text to hold it against. */
+/** Whether the rule is a setting of the program itself, which has no original text to compare with. */
 export const isSetting = (rule: RuleRow) => rule.provenance === 'setting' || rule.provenance === 'ownSetting' || rule.document === '本系统设置'
 
-/** Word of the button that confirms these rules. */
+/** Label of the button that confirms these rules. */
 export const confirmWord = (rules: RuleRow[]) => (rules.length > 0 && rules.every(isSetting) ? '确认设置' : '核对原文并确认')
 
 export const ruleTabs = tabsOf(ruleStates)

@@ -1,5 +1,5 @@
 /** Chinese words for the values that law files write in English. */
-const anywhere: Readonly<Record<string, string>> = {
+const commonWords: Readonly<Record<string, string>> = {
   true: '是', false: '否', null: '无', yes: '是', no: '否', none: '无', any: '不限', other: '其他', all: '全部',
   hour: '小时', day: '日', month: '月', year: '年', minute: '分钟', quarter: '季度', air: '废气', water: '废水', text: '文字', yes_no_na: '是、否、不适用',
   posts: '编制使用', presence: '在岗', certificates: '持证', training: '岗位培训', schooling: '学历', majors: '专业', equipment: '标配装备',
@@ -29,7 +29,7 @@ const weights = {
   '5 x min': '下限的5倍', '2 x min': '下限的2倍', '20% of max': '上限的20%', '50% of max': '上限的50%', '< average': '低于上下限的平均数',
   '= average of min and max': '上下限的平均数', '>= average of min and max': '不低于上下限的平均数',
 }
-const known = {
+const knownFacts = {
   complaints: '投诉次数', days: '持续天数', gas_flow: '烟气流量', multiple: '超标倍数', permit: '许可管理类别', plant_flow: '污水处理厂排水量', water_flow: '排水量', harm: '危害后果',
 }
 
@@ -38,8 +38,8 @@ const evidenceKinds = {
   documentary: '书证', physical: '物证', electronic: '电子数据',
 }
 
-/** Words that a value has in one field alone. */
-const byField: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+/** Chinese words for values, valid only within the given field. */
+const wordsByField: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   suggests: { tampering: '疑似人为干预', maintenance: '运维问题' },
   day_mean: { 'flow-weighted': '按流量加权平均', 'plain': '算术平均' },
   valid_flags: { N: 'N（正常）', T: 'T（超测量上限）' },
@@ -109,8 +109,8 @@ const byField: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   heavier: weights,
   lighter: weights,
   normal: weights,
-  known_facts: known,
-  known_fact: known,
+  known_facts: knownFacts,
+  known_fact: knownFacts,
   mode: { half_up: '四舍五入' },
   model: { expression: '公式', interval: '分档区间', percent_sum: '百分值累加' },
   multi: { max: '取最高的一档' },
@@ -162,16 +162,16 @@ const byField: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
 }
 
-/** The word that a value has in a field; undefined where it has none. */
-export const wordOfValue = (field: string, value: string): string | undefined => own(own(byField, field) ?? {}, value) ?? own(anywhere, value)
+/** The Chinese word for a value of the given field; undefined if there is none. */
+export const wordOfValue = (field: string, value: string): string | undefined => getOwn(getOwn(wordsByField, field) ?? {}, value) ?? getOwn(commonWords, value)
 
-// What a bureau wrote may be any word, also one that every object has.
-const own = <T>(words: Readonly<Record<string, T>>, key: string) => (Object.prototype.hasOwnProperty.call(words, key) ? words[key] : undefined)
+// Looks up own properties only, because a bureau's file may contain any word, including a name that every object inherits.
+const getOwn = <T>(words: Readonly<Record<string, T>>, key: string) => (Object.prototype.hasOwnProperty.call(words, key) ? words[key] : undefined)
 
-const clauses = (numbers: string) => `第${numbers.replace(/,/g, '、').replace(/-/g, '至')}条`
+const formatArticles = (numbers: string) => `第${numbers.replace(/,/g, '、').replace(/-/g, '至')}条`
 
-/** Citations and remarks that files write half in English. */
+/** Translates the English parts of citations and remarks in law files into Chinese. */
 export const citedInChinese = (text: string) => text
-  .replace(/ ?\barts? (\d+(?:[,-]\d+)*)/g, (_, numbers: string) => clauses(numbers))
+  .replace(/ ?\barts? (\d+(?:[,-]\d+)*)/g, (_, numbers: string) => formatArticles(numbers))
   .replace('(2nd para)', '第2款').replace('(3rd para)', '第3款').replace(' service section', '关于送达的规定').replace('local practice', '地方做法')
   .replace('calculation rule: ', '计算方法：').replace('; weights illustrative', '；权重是示例')

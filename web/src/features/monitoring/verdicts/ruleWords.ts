@@ -1,4 +1,4 @@
-/** Chinese words for the fields of law files, so that whoever compares a rule with its source reads a table and no JSON. */
+/** Chinese labels for the fields of law files, so that a person comparing a rule with its source reads a table instead of JSON. */
 export const ruleWords: Readonly<Record<string, string>> = {
   why: '原因',
   budget: '误报预算', budgets: '预算与阈值', groundless: '每百个排放口每月的无效线索', further_day: '每多一天计分的比例', rise: '升高计分的比例', near_from: '接近限值的起点',
@@ -175,13 +175,13 @@ export const causeWords: Readonly<Record<string, string>> = {
   instead: '与本局的处罚择一', titles: '其他案件名称', unless: '案情中没有的字样', who: '责任人', left_out: '不由生态环境部门处罚的条款',
 }
 
-/** The word of a field; a Chinese text has that of the field it puts into words. */
+/** The Chinese label of a field. A field ending in `_zh` falls back to the label of the field that it translates. */
 export const wordOf = (field: string) => ruleWords[field] ?? ruleWords[field.replace(/_zh$/, '')] ?? field
 
-/** Fields that say the same in English beside their Chinese. */
+/** Whether a field is the English counterpart of a Chinese field beside it. */
 export const isEnglish = (field: string, all: readonly string[]) => field.endsWith('_en') || all.includes(`${field}_zh`)
 
-/** What stands in the head of every file and is shown above its content. */
+/** The header fields of every law file, which are shown above its content. */
 export const headOfRule = new Set([
   'kind', 'id', 'title', 'issuer', 'document', 'clause', 'in_force_from', 'in_force_until', 'trust', 'origin', 'examples', 'note', 'corrects', 'brought_in_for',
 ])

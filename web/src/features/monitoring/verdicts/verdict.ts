@@ -24,25 +24,25 @@ export const colours: Record<string, StateWord> = {
 
 export const periods: Record<Period, string> = { hour: '小时均值', day: '日均值', instant: '瞬时值' }
 
-// What is counted of a day beside the means of its factors: furnace temperature, hours of upkeep, marking.
-const days = new Set(['a01901', 'cems-upkeep', 'unmarked-gap', 'late-mark'])
-// A verdict on a span of days has a colon in its code.
-const counts = { has: (factor: string) => days.has(factor) || factor.includes(':') }
+// Codes of the daily counts judged in addition to factor means: furnace temperature, maintenance hours and marking.
+const dailyCountCodes = new Set(['a01901', 'cems-upkeep', 'unmarked-gap', 'late-mark'])
+// Recognises factors that are counts rather than means. A verdict on a span of days has a colon in its code.
+const countFactors = { has: (factor: string) => dailyCountCodes.has(factor) || factor.includes(':') }
 
-/** Whether hours of the factor are measured, so that a person can find them valid or not. */
+/** Whether the factor has measured hourly values, which a person can declare valid or invalid. */
 export const isMeasured = (factor: string) => /^[aw]\d+$/.test(factor)
 
-/** 小时均值, 日均值, or what is no mean of a day at all. */
-export const meanText = (row: { factor: string, period: Period }) => (counts.has(row.factor) ? '当日' : periods[row.period])
+/** Label of a verdict's period: 小时均值, 日均值, or 当日 for a count that is not a mean. */
+export const meanText = (row: { factor: string, period: Period }) => (countFactors.has(row.factor) ? '当日' : periods[row.period])
 
-/** Milliseconds that a verdict speaks of. */
+/** Length of the period that a verdict covers, in milliseconds. */
 export const lengthOf = (row: { period: Period }) => (row.period === 'day' ? 86_400_000 : 3_600_000)
 
 /** Title of a verdict; a count is not called a mean. */
 export const titleText = (row: { factor: string, factorName: string, period: Period }) =>
-  `${row.factorName}${counts.has(row.factor) ? '' : periods[row.period]}`
+  `${row.factorName}${countFactors.has(row.factor) ? '' : periods[row.period]}`
 
-/** What the two figures of a count or a sum are called; a mean has a value and a limit. */
+/** Labels for the two figures of a count or a sum. A mean simply has a value and a limit. */
 const figureNames: [kind: RegExp, value: string, limit: string][] = [
   [/^a01901$/, '低于850℃的5分钟均值', '一日内允许'],
   [/^cems-upkeep$/, '本季度累计', '允许'],
@@ -55,7 +55,7 @@ const figureNames: [kind: RegExp, value: string, limit: string][] = [
 
 export interface Figure { name: string, text: string }
 
-/** The figures at the head of a verdict, and how they relate: times over the limit, or the share of what is allowed. */
+/** The key figures at the top of a verdict and their ratio: the multiple over the limit, or the share of the allowance. */
 export function figuresOf(row: Pick<VerdictRow, 'factor' | 'value' | 'unit' | 'limit' | 'multiple'>): Figure[] {
   const unit = unitText(row.unit) || '无量纲'
   const names = figureNames.find(([kind]) => kind.test(row.factor))
@@ -64,18 +64,18 @@ export function figuresOf(row: Pick<VerdictRow, 'factor' | 'value' | 'unit' | 'l
     { name: `限值（${unit}）`, text: row.limit ?? '无' },
     { name: '超标倍数', text: row.multiple === null || row.multiple === undefined ? '不适用' : figure(row.multiple) },
   ]
-  const found = [{ name: `${names[1]}（${unit}）`, text: figure(row.value) }]
-  if (!names[2]) return found
-  found.push({ name: `${names[2]}（${unit}）`, text: row.limit ?? '无' })
+  const figures = [{ name: `${names[1]}（${unit}）`, text: figure(row.value) }]
+  if (!names[2]) return figures
+  figures.push({ name: `${names[2]}（${unit}）`, text: row.limit ?? '无' })
   const allowed = Number(row.limit)
   if (allowed > 0 && row.value !== null && row.value !== undefined && names[2] !== '达到即认定')
-    found.push({ name: '占允许量', text: `${Number(((row.value / allowed) * 100).toFixed(1))}%` })
-  return found
+    figures.push({ name: '占允许量', text: `${Number(((row.value / allowed) * 100).toFixed(1))}%` })
+  return figures
 }
 
-/** The outcome as a tag: what is no mean of a pollutant is not called 超标. */
+/** The outcome as a tag. Only the mean of a pollutant is labelled 超标; counts are labelled 超过规定. */
 export const outcomeOf = (row: { factor: string, outcome: Outcome }): StateWord =>
-  row.outcome === 'exceeded' && counts.has(row.factor) ? { word: '超过规定', tone: 'bad' } : outcomes[row.outcome]
+  row.outcome === 'exceeded' && countFactors.has(row.factor) ? { word: '超过规定', tone: 'bad' } : outcomes[row.outcome]
 
 export const trusts: Record<Trust, StateWord> = {
   text: { word: '已核对原文', tone: 'good' },
@@ -92,11 +92,11 @@ export type ReviewSheet = Schemas['ReviewHoursSheet']
 /** At most four decimals. */
 export const figure = (value?: number | null) => (value === null || value === undefined ? '无' : String(Number(value.toFixed(4))))
 
-/** A value in a list: two decimals, unless it is below 1 or so near a bound of its limit that they could hide on which side it lies. */
+/** Formats a value for a list with two decimals, unless it is below 1 or so near a bound of its limit that rounding could hide which side it is on. */
 export function listedValue({ value, limit }: { value?: number | null, limit?: number | string | null }) {
   if (typeof value !== 'number' || value < 1) return figure(value)
   const bounds: string[] = String(limit ?? '').match(/[\d.]+/g) ?? []
   const rounded = Number(value.toFixed(2))
-  // An order keeps only one bound of a range such as 6 to 9, so no value is rounded to a whole number either.
+  // An order stores only one bound of a range such as 6 to 9, so no value is rounded to a whole number either.
   return figure(Number.isInteger(rounded) || bounds.some(bound => Math.abs(value - Number(bound)) < 0.01) ? value : rounded)
 }

@@ -19,30 +19,30 @@ const props = defineProps<{ account: Account }>()
 const emit = defineEmits<{ changed: [], reset: [slips: Schemas['PasswordSlip'][]] }>()
 const divisions = useDivisions()
 const service = useLoad(() => get('/api/session/outside'))
-const giving = ref(false)
+const isPostFormOpen = ref(false)
 const post = ref(emptyPost())
 
-// A further post is mostly in the same unit as the last one.
-function offer() {
+// Toggles the form for a new post. It is prefilled with the unit of the last post, because that is usually the same.
+function togglePostForm() {
   const last = props.account.posts.at(-1)
   post.value = { ...emptyPost(), organisation: last?.organisation ?? '', division: last?.division ?? '' }
-  giving.value = !giving.value
+  isPostFormOpen.value = !isPostFormOpen.value
 }
 
-const give = () => call('POST', `/api/accounts/${props.account.id}/posts`, postRequest(post.value, divisions.nameOf(post.value.division) ?? ''))
+const grantPost = () => call('POST', `/api/accounts/${props.account.id}/posts`, postRequest(post.value, divisions.nameOf(post.value.division) ?? ''))
 
-const joining = ref({ person: undefined as Schemas['ListPeopleRow'] | undefined })
-const join = () => call('POST', `/api/accounts/${props.account.id}/person`, { personId: joining.value.person!.id })
+const linkForm = ref({ person: undefined as Schemas['ListPeopleRow'] | undefined })
+const linkPerson = () => call('POST', `/api/accounts/${props.account.id}/person`, { personId: linkForm.value.person!.id })
 
-async function part() {
+async function unlinkPerson() {
   const name = plainText(props.account.name)
-  const stays = `关联期间办的事、上报的线索和申报的回避仍记在 ${name} 名下，其间起草的草稿不能再改。请提醒使用人核对，并重新申报回避。`
-  if (!await confirmAction(`账号 ${props.account.userName} 不再关联 ${name} 的档案，随后可以关联另一人。${stays}`, '撤销关联')) return
+  const recordsNote = `关联期间办的事、上报的线索和申报的回避仍记在 ${name} 名下，其间起草的草稿不能再改。请提醒使用人核对，并重新申报回避。`
+  if (!await confirmAction(`账号 ${props.account.userName} 不再关联 ${name} 的档案，随后可以关联另一人。${recordsNote}`, '撤销关联')) return
   await perform(() => call('POST', `/api/accounts/${props.account.id}/person`, { personId: null }).then(() => emit('changed')), '已撤销关联')
 }
 
-function given() {
-  giving.value = false
+function onPostGranted() {
+  isPostFormOpen.value = false
   emit('changed')
 }
 
@@ -52,11 +52,11 @@ async function endPost(one: AccountPost) {
   emit('changed')
 }
 
-/** Asks one line of text; undefined when the person turns back. */
-async function line(title: string, text: string, fault: (value: string) => string | true): Promise<string | undefined> {
+/** Prompts for one line of text; returns undefined if the user cancels. */
+async function promptText(title: string, text: string, validate: (value: string) => string | true): Promise<string | undefined> {
   try {
     const answer = await ElMessageBox.prompt(text, title, {
-      confirmButtonText: '确定', cancelButtonText: '取消', inputValidator: value => fault(value ?? ''),
+      confirmButtonText: '确定', cancelButtonText: '取消', inputValidator: value => validate(value ?? ''),
     })
     return answer.value
   }
@@ -65,16 +65,17 @@ async function line(title: string, text: string, fault: (value: string) => strin
   }
 }
 
-async function toggle() {
+async function toggleDisabled() {
   const disabled = !props.account.disabled
   const verb = disabled ? '停用' : '启用'
-  const reason = await line(`${verb}账号`, `${verb} ${plainText(props.account.name)}（${props.account.userName}）的理由：`, value => (value.trim() ? true : '请填写理由'))
+  const reason = await promptText(`${verb}账号`, `${verb} ${plainText(props.account.name)}（${props.account.userName}）的理由：`, value =>
+    (value.trim() ? true : '请填写理由'))
   if (reason === undefined) return
   await perform(() => call('POST', `/api/accounts/${props.account.id}/disabled`, { disabled, reason }), `账号已${verb}`)
   emit('changed')
 }
 
-async function newPassword() {
+async function resetPassword() {
   if (!await confirmAction(`为 ${plainText(props.account.name)} 生成新的口令条；原口令作废，其全部会话将结束。`, '重设口令')) return
   const slips = await perform(() => call('POST', '/api/accounts/first-passwords', { accountIds: [props.account.id], forgotten: true }))
   if (slips) emit('reset', [...slips])
@@ -88,12 +89,12 @@ async function newPassword() {
     </p>
     <p v-if="account.personId" class="line">人员档案
       <RouterLink :to="`/people/${account.personId}`" @click="emit('changed')">{{ plainText(account.name) }}</RouterLink>
-      <el-button v-if="account.joined" size="small" @click="part">撤销关联</el-button>
+      <el-button v-if="account.joined" size="small" @click="unlinkPerson">撤销关联</el-button>
     </p>
-    <FormPage v-else-if="account.loose" v-model="joining" name="" :save="join" :check="now => ({ personId: now.person ? undefined : ['请选择人员'] })"
+    <FormPage v-else-if="account.loose" v-model="linkForm" name="" :save="linkPerson" :check="now => ({ personId: now.person ? undefined : ['请选择人员'] })"
       verb="关联人员" next="口令、岗位和办过的事不变。" @saved="emit('changed')" @cancel="emit('changed')">
       <FormField v-slot="{ id }" field="personId" label="账号使用人" required hint="它没有连到人员档案，收不到派给本人的任务。名录里没有此人的，把他写进人员名单导入即可连上。">
-        <NamePicker :id="id" v-model="joining.person" :find="findPeople" :label="personLabel" :first="account.name" />
+        <NamePicker :id="id" v-model="linkForm.person" :find="findPeople" :label="personLabel" :first="account.name" />
       </FormField>
     </FormPage>
     <p class="line">动态码 <b>{{ account.hasFactor ? '已设置' : '未设置' }}</b>
@@ -118,11 +119,12 @@ async function newPassword() {
       </li>
     </ul>
     <div class="acts">
-      <el-button @click="offer">授予岗位</el-button>
-      <el-button @click="newPassword">重设口令</el-button>
-      <el-button :type="account.disabled ? 'default' : 'danger'" plain @click="toggle">{{ account.disabled ? '启用' : '停用' }}</el-button>
+      <el-button @click="togglePostForm">授予岗位</el-button>
+      <el-button @click="resetPassword">重设口令</el-button>
+      <el-button :type="account.disabled ? 'default' : 'danger'" plain @click="toggleDisabled">{{ account.disabled ? '启用' : '停用' }}</el-button>
     </div>
-    <FormPage v-if="giving" v-model="post" name="" :save="give" :check="now => postFaults(now)" verb="授予" @saved="given" @cancel="giving = false">
+    <FormPage v-if="isPostFormOpen" v-model="post" name="" :save="grantPost" :check="now => postFaults(now)" verb="授予" @saved="onPostGranted"
+      @cancel="isPostFormOpen = false">
       <PostFields v-model="post" :roles="account.personId || account.loose ? undefined : outsideRoles" />
     </FormPage>
   </div>

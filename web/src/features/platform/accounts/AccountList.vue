@@ -14,24 +14,24 @@ import NewAccount from './NewAccount.vue'
 import OpenAccount from './OpenAccount.vue'
 import PasswordSlips from './PasswordSlips.vue'
 
-const creating = ref(false)
+const isCreateOpen = ref(false)
 const list = ref<{ reload: () => Promise<void> }>()
 
-const ofStaff = ref(true)
+const isForStaff = ref(true)
 const slips = shallowRef<Schemas['PasswordSlip'][]>([])
 const busy = ref(false)
 
-function created(slip?: Schemas['PasswordSlip']) {
-  creating.value = false
+function onCreated(slip?: Schemas['PasswordSlip']) {
+  isCreateOpen.value = false
   slips.value = slip ? [slip] : []
   void list.value?.reload()
 }
 
-const unused = (rows: Account[]) => rows.filter(row => row.unused && !row.disabled).map(row => row.id)
+const unusedIds = (rows: Account[]) => rows.filter(row => row.unused && !row.disabled).map(row => row.id)
 
-async function again(rows: Account[]) {
+async function reissueSlips(rows: Account[]) {
   busy.value = true
-  slips.value = [...await perform(() => reissue(unused(rows))) ?? []]
+  slips.value = [...await perform(() => reissue(unusedIds(rows))) ?? []]
   busy.value = false
 }
 
@@ -52,10 +52,10 @@ const postsOf = (row: Account) => row.posts
     :states="states" :row-title="row => row.name" :empty="{ title: '暂无账号', detail: '点“新建账号”，为工作人员或企业建立账号并授予岗位。' }">
     <template #actions>
       <el-button @click="$router.push('/opening/people')">导入人员名单</el-button>
-      <el-button type="primary" @click="creating = true">新建账号</el-button>
+      <el-button type="primary" @click="isCreateOpen = true">新建账号</el-button>
     </template>
     <template #bulk="{ rows }">
-      <el-button size="small" :disabled="!unused(rows).length" :loading="busy" @click="again(rows)">重发口令条 {{ unused(rows).length }} 张</el-button>
+      <el-button size="small" :disabled="!unusedIds(rows).length" :loading="busy" @click="reissueSlips(rows)">重发口令条 {{ unusedIds(rows).length }} 张</el-button>
       <span class="hint">只发给尚未设自己口令的人</span>
     </template>
     <template #cell-userName="{ row }"><span class="code">{{ row.userName }}</span></template>
@@ -64,13 +64,13 @@ const postsOf = (row: Account) => row.posts
       <AccountCard :account="row" @changed="reload(); close()" @reset="slips = $event; reload(); close()" />
     </template>
     <template #above>
-      <FormDrawer v-slot="{ close }" v-model="creating" title="新建账号">
-        <el-radio-group v-model="ofStaff" aria-label="账号使用人" class="whose">
+      <FormDrawer v-slot="{ close }" v-model="isCreateOpen" title="新建账号">
+        <el-radio-group v-model="isForStaff" aria-label="账号使用人" class="whose">
           <el-radio-button :value="true">本单位人员</el-radio-button>
           <el-radio-button :value="false">企业、其他机关或者管理员</el-radio-button>
         </el-radio-group>
-        <OpenAccount v-if="ofStaff" @opened="created" @cancel="close" />
-        <NewAccount v-else @saved="created()" @cancel="close" />
+        <OpenAccount v-if="isForStaff" @opened="onCreated" @cancel="close" />
+        <NewAccount v-else @saved="onCreated()" @cancel="close" />
       </FormDrawer>
       <PasswordSlips v-model="slips" />
     </template>

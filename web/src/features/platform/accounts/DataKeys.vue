@@ -10,22 +10,23 @@ import { minuteText, plainText } from '@/ui/format'
 import { useAgain } from '../health/again'
 
 type Suite = keyof typeof words.CipherSuite
-interface Count { total: number, done: number, unreadable: number, finished: boolean }
+interface Progress { total: number, done: number, unreadable: number, finished: boolean }
 
 const load = useLoad(() => get('/api/data-keys'))
 useAgain(5, load.reload)
-const newest = computed(() => load.data.value?.keys[0])
-const chosen = ref<Suite>()
-const suite = computed({ get: () => chosen.value ?? newest.value?.suite ?? 'aes', set: (one: Suite) => { chosen.value = one } })
+const newestKey = computed(() => load.data.value?.keys[0])
+const chosenSuite = ref<Suite>()
+const suite = computed({ get: () => chosenSuite.value ?? newestKey.value?.suite ?? 'aes', set: (one: Suite) => { chosenSuite.value = one } })
 
-const all = computed(() => (load.data.value?.parts ?? []).reduce<Count>((sum, part) => ({
+const overallCount = computed(() => (load.data.value?.parts ?? []).reduce<Progress>((sum, part) => ({
   total: sum.total + part.total, done: sum.done + part.done, unreadable: sum.unreadable + part.unreadable, finished: sum.finished && part.finished,
 }), { total: 0, done: 0, unreadable: 0, finished: true }))
-const share = (count: Count) => count.finished ? 100 : Math.min(99, Math.floor(100 * count.done / Math.max(1, count.total)))
-const said = (count: Count) => count.finished ? (count.done ? `已换 ${count.done} 项` : '无须更换') : count.total ? `${count.done} / ${count.total} 项` : '等待清点'
+const percentDone = (count: Progress) => count.finished ? 100 : Math.min(99, Math.floor(100 * count.done / Math.max(1, count.total)))
+const describeProgress = (count: Progress) => count.finished ? (count.done ? `已换 ${count.done} 项` : '无须更换') : count.total ? `${count.done} / ${count.total} 项`
+  : '等待清点'
 
-async function rotate() {
-  const [after, word] = [newest.value!.number, words.CipherSuite[suite.value].word]
+async function rotateKey() {
+  const [after, word] = [newestKey.value!.number, words.CipherSuite[suite.value].word]
   if (!await confirmAction(`生成第 ${after + 1} 把数据密钥（${word}）。已有的数据在后台逐项重新加密，系统照常使用。`, '更换密钥')) return
   await perform(() => call('POST', '/api/data-keys', { after, suite: suite.value }), '已换用新密钥')
   await load.reload()
@@ -39,19 +40,20 @@ async function rotate() {
         <section class="card">
           <h1>
             数据加密
-            <StateTag v-if="!all.finished" word="正在换钥" tone="blue" />
-            <StateTag v-else-if="all.unreadable" word="有数据打不开" tone="bad" />
+            <StateTag v-if="!overallCount.finished" word="正在换钥" tone="blue" />
+            <StateTag v-else-if="overallCount.unreadable" word="有数据打不开" tone="bad" />
             <StateTag v-else word="已全部加密" tone="good" />
           </h1>
-          <p><b class="figure">{{ share(all) }}%</b> 已用第 {{ newest?.number }} 把密钥加密</p>
-          <p v-if="all.unreadable" class="fault" role="status">
-            {{ all.unreadable }} 项打不开，原样保留。请系统管理员从备份找回密钥文件后再更换一次，并请审计管理员做全面核验。
+          <p><b class="figure">{{ percentDone(overallCount) }}%</b> 已用第 {{ newestKey?.number }} 把密钥加密</p>
+          <p v-if="overallCount.unreadable" class="fault" role="status">
+            {{ overallCount.unreadable }} 项打不开，原样保留。请系统管理员从备份找回密钥文件后再更换一次，并请审计管理员做全面核验。
           </p>
           <div v-for="part in data.parts" :key="part.title" class="part">
             <span>{{ part.title }}</span>
-            <el-progress :percentage="share(part)" :show-text="false" :stroke-width="8" :status="part.unreadable ? 'exception' : part.finished ? 'success' : ''"
+            <el-progress :percentage="percentDone(part)" :show-text="false" :stroke-width="8"
+              :status="part.unreadable ? 'exception' : part.finished ? 'success' : ''"
               :aria-label="part.title" />
-            <span class="hint">{{ said(part) }}<span v-if="part.unreadable" class="fault">，{{ part.unreadable }} 项打不开</span></span>
+            <span class="hint">{{ describeProgress(part) }}<span v-if="part.unreadable" class="fault">，{{ part.unreadable }} 项打不开</span></span>
           </div>
           <p class="hint">照片、录音录像和上传的文件，原始报文，姓名和单位联系电话不在其中，要靠服务器的磁盘加密保护。</p>
         </section>
@@ -60,7 +62,7 @@ async function rotate() {
           <el-radio-group v-model="suite" aria-label="新密钥的算法">
             <el-radio v-for="({ word }, key) in words.CipherSuite" :key="key" :value="key">{{ word }}</el-radio>
           </el-radio-group>
-          <el-button type="primary" @click="rotate">更换密钥</el-button>
+          <el-button type="primary" @click="rotateKey">更换密钥</el-button>
           <ul>
             <li v-for="(key, at) in data.keys" :key="key.number">
               <b>第 {{ key.number }} 把</b>

@@ -14,22 +14,22 @@ import IdentityServiceForm from './IdentityServiceForm.vue'
 
 const load = useLoad(() => get('/api/identity-service'))
 const menu = useMenuChoices()
-const editing = ref(false)
+const isFormOpen = ref(false)
 const { origin } = location
 
-const store = (service: Schemas['IdentityProvider'] | null, done: string) => perform(async () => {
+const saveService = (service: Schemas['IdentityProvider'] | null, successText: string) => perform(async () => {
   await call('PUT', '/api/identity-service', { version: load.data.value!.state.version, service, rebind: !service })
   await load.reload()
-}, done)
+}, successText)
 
-async function enable(enabled: boolean) {
+async function setEnabled(enabled: boolean) {
   const { service, trial } = load.data.value!
   if (enabled && !trial?.subject && !await confirmAction('刚才没有试登录成功。启用后，所有人的登录页都会出现这个按钮。', '仍然启用')) return
-  await store({ ...service!, enabled }, enabled ? '已启用' : '已停用')
+  await saveService({ ...service!, enabled }, enabled ? '已启用' : '已停用')
 }
 
 async function remove() {
-  if (await confirmAction('地址和密钥将被清除，大家改用账号和口令登录。', '清除')) await store(null, '已清除')
+  if (await confirmAction('地址和密钥将被清除，大家改用账号和口令登录。', '清除')) await saveService(null, '已清除')
 }
 </script>
 
@@ -57,7 +57,7 @@ async function remove() {
           </div>
           <p v-else>照接入说明填写。保存后还不会出现在登录页。</p>
           <div v-if="menu.whole && !data.state.fixedBy">
-            <el-button :type="data.service ? 'default' : 'primary'" @click="editing = true">{{ data.service ? '修改' : '填写' }}</el-button>
+            <el-button :type="data.service ? 'default' : 'primary'" @click="isFormOpen = true">{{ data.service ? '修改' : '填写' }}</el-button>
             <el-button v-if="data.service" @click="remove">清除</el-button>
           </div>
         </section>
@@ -77,11 +77,11 @@ async function remove() {
           <h2>4 启用</h2>
           <p>启用后登录页多一个按钮。每人第一次用它时，再输一次本系统的账号和口令，即完成绑定。<template v-if="data.service">已绑定 {{ data.bound }} 个账号。</template></p>
           <div v-if="data.service && menu.whole && !data.state.fixedBy">
-            <el-button v-if="data.service.enabled" @click="enable(false)">停用</el-button>
-            <el-button v-else :type="data.trial?.subject ? 'primary' : 'default'" @click="enable(true)">启用</el-button>
+            <el-button v-if="data.service.enabled" @click="setEnabled(false)">停用</el-button>
+            <el-button v-else :type="data.trial?.subject ? 'primary' : 'default'" @click="setEnabled(true)">启用</el-button>
           </div>
         </section>
-        <IdentityServiceForm v-if="editing" v-model:open="editing" :now="data" @done="load.reload()" />
+        <IdentityServiceForm v-if="isFormOpen" v-model:open="isFormOpen" :now="data" @done="load.reload()" />
       </div>
     </template>
   </LoadState>

@@ -16,9 +16,9 @@ const form = ref<Required<Schemas['IdentityProvider']> & { secret: string }>({
   subjectField: '', nameField: '', exchange: 'form', tokenPlace: 'header', clientIdParameter: 'client_id', secretParameter: 'client_secret', pkce: true,
   plainHttp: false, ...now.service, secret: '',
 })
-const oauth = computed(() => form.value.protocol === 'oauth')
-const cas = computed(() => form.value.protocol.startsWith('cas'))
-const plain = computed(() => [form.value.address, form.value.tokenAddress, form.value.userAddress].some(address => /^\s*http:/i.test(address)))
+const isOauth = computed(() => form.value.protocol === 'oauth')
+const isCas = computed(() => form.value.protocol.startsWith('cas'))
+const usesHttp = computed(() => [form.value.address, form.value.tokenAddress, form.value.userAddress].some(address => /^\s*http:/i.test(address)))
 const [asksRebind, rebind] = [ref(false), ref(false)]
 
 async function save() {
@@ -42,16 +42,16 @@ async function save() {
     <div class="pairs">
       <FormField v-slot="{ id }" field="name" label="按钮上的名称" required><el-input :id="id" v-model="form.name" maxlength="20" /></FormField>
       <FormField v-slot="{ id }" field="site" label="本系统的地址" required><el-input :id="id" v-model="form.site" /></FormField>
-      <FormField v-slot="{ id }" class="whole" field="address" :label="oauth ? '授权地址' : '服务地址'" required>
-        <el-input :id="id" v-model="form.address" :placeholder="oauth ? '通常以 /authorize 结尾' : cas ? '登录页的地址，通常以 /cas/login 结尾' : '接入说明里的 issuer'" />
+      <FormField v-slot="{ id }" class="whole" field="address" :label="isOauth ? '授权地址' : '服务地址'" required>
+        <el-input :id="id" v-model="form.address" :placeholder="isOauth ? '通常以 /authorize 结尾' : isCas ? '登录页的地址，通常以 /cas/login 结尾' : '接入说明里的 issuer'" />
       </FormField>
-      <template v-if="!cas">
+      <template v-if="!isCas">
         <FormField v-slot="{ id }" field="clientId" label="应用编号" required><el-input :id="id" v-model="form.clientId" autocomplete="off" /></FormField>
         <FormField v-slot="{ id }" field="secret" label="应用密钥">
           <el-input :id="id" v-model="form.secret" type="password" autocomplete="new-password" :placeholder="now.hasSecret ? '已保存，不填则不变' : ''" />
         </FormField>
       </template>
-      <template v-if="oauth">
+      <template v-if="isOauth">
         <FormField v-slot="{ id }" field="tokenAddress" label="令牌地址" required><el-input :id="id" v-model="form.tokenAddress" /></FormField>
         <FormField v-slot="{ id }" field="exchange" label="取令牌的方式">
           <el-select :id="id" v-model="form.exchange">
@@ -65,20 +65,20 @@ async function save() {
           </el-select>
         </FormField>
       </template>
-      <template v-if="oauth || cas">
-        <FormField v-slot="{ id }" field="subjectField" label="标识字段" :required="oauth" hint="每人不同，本人不能改；不要用姓名、手机号或身份证号。">
-          <el-input :id="id" v-model="form.subjectField" :placeholder="oauth ? '例如 data.userId' : '不填则用对方的登录名'" />
+      <template v-if="isOauth || isCas">
+        <FormField v-slot="{ id }" field="subjectField" label="标识字段" :required="isOauth" hint="每人不同，本人不能改；不要用姓名、手机号或身份证号。">
+          <el-input :id="id" v-model="form.subjectField" :placeholder="isOauth ? '例如 data.userId' : '不填则用对方的登录名'" />
         </FormField>
         <FormField v-slot="{ id }" field="nameField" label="姓名字段" hint="只用来显示，可以不填。"><el-input :id="id" v-model="form.nameField" /></FormField>
       </template>
-      <template v-if="oauth">
+      <template v-if="isOauth">
         <FormField v-slot="{ id }" field="scope" label="授权范围"><el-input :id="id" v-model="form.scope" placeholder="接入说明里的 scope，没有则不填" /></FormField>
         <FormField v-slot="{ id }" field="parameters" label="编号和密钥的参数名">
           <div class="pairs"><el-input :id="id" v-model="form.clientIdParameter" /><el-input v-model="form.secretParameter" aria-label="密钥的参数名" /></div>
         </FormField>
         <el-checkbox v-model="form.pkce" class="whole">校验授权码（PKCE），对方不接受时才取消</el-checkbox>
       </template>
-      <el-checkbox v-if="plain && (oauth || cas)" v-model="form.plainHttp" class="whole">允许不加密的地址（只限内网；能截听线路的人可以冒名登录）</el-checkbox>
+      <el-checkbox v-if="usesHttp && (isOauth || isCas)" v-model="form.plainHttp" class="whole">允许不加密的地址（只限内网；能截听线路的人可以冒名登录）</el-checkbox>
     </div>
   </ActionDialog>
 </template>

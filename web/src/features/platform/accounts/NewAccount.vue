@@ -8,7 +8,7 @@ import FormPage from '@/ui/FormPage.vue'
 import { emptyPost, outsideRoles, postFaults, postRequest } from './account'
 import PostFields from './PostFields.vue'
 
-/** An account of somebody who has no file in the bureau: of an enterprise, of another authority, or an administrator. */
+/** Creates an account for somebody without a personnel file in the bureau: a user from an enterprise or another authority, or an administrator. */
 const emit = defineEmits<{ saved: [], cancel: [] }>()
 const divisions = useDivisions()
 const model = ref({ name: '', userName: '', password: '', post: emptyPost() })

@@ -10,18 +10,19 @@ import { useLoad } from '@/ui/useLoad'
 import { findPeople, personLabel, staffRoles, type Role } from './account'
 import NamePicker from './NamePicker.vue'
 
-/** Opens the account of a registered person, who is chosen here unless he is given. */
+/** Creates the account of a registered person. The person is chosen here unless passed in as a prop. */
 const props = defineProps<{ person?: string }>()
 const emit = defineEmits<{ opened: [slip?: Schemas['PasswordSlip']], cancel: [] }>()
 const model = ref({ person: undefined as Schemas['ListPeopleRow'] | undefined, roles: [] as Role[], userName: '' })
-const whose = () => props.person ?? model.value.person?.id
-const load = useLoad(() => get(`/api/people/${whose()!}/account`), false)
-watch(whose, id => { if (id) void load.reload() }, { immediate: true })
+const getPersonId = () => props.person ?? model.value.person?.id
+const load = useLoad(() => get(`/api/people/${getPersonId()!}/account`), false)
+watch(getPersonId, id => { if (id) void load.reload() }, { immediate: true })
 
-const check = (now: typeof model.value) => ({ personId: whose() ? undefined : ['请选择人员'], roles: now.roles.length ? undefined : ['请选择岗位'] })
-const save = async () => emit('opened', await call('POST', `/api/people/${whose()!}/account`, { roles: model.value.roles, userName: model.value.userName }))
-const join = (account: string) => perform(async () => {
-  await call('POST', `/api/accounts/${account}/person`, { personId: whose()! })
+const check = (now: typeof model.value) => ({ personId: getPersonId() ? undefined : ['请选择人员'], roles: now.roles.length ? undefined : ['请选择岗位'] })
+const save = async () =>
+  emit('opened', await call('POST', `/api/people/${getPersonId()!}/account`, { roles: model.value.roles, userName: model.value.userName }))
+const linkAccount = (account: string) => perform(async () => {
+  await call('POST', `/api/accounts/${account}/person`, { personId: getPersonId()! })
   emit('opened')
 }, '已关联')
 </script>
@@ -33,7 +34,7 @@ const join = (account: string) => perform(async () => {
     </FormField>
     <p v-if="load.data.value?.userName" class="known">此人已有账号 {{ load.data.value.userName }}，不用再开通。</p>
     <p v-for="one in load.data.value?.userName ? [] : load.data.value?.namesakes" :key="one.id" class="known">
-      已有同名账号 {{ one.userName }}，尚未关联档案。<el-button size="small" @click="join(one.id)">是此人的，关联它</el-button>
+      已有同名账号 {{ one.userName }}，尚未关联档案。<el-button size="small" @click="linkAccount(one.id)">是此人的，关联它</el-button>
     </p>
     <FormField field="roles" label="岗位" required hint="在本人所在的单位任职，可以多选；三种管理员不能兼任其他岗位。">
       <el-checkbox-group v-model="model.roles" aria-label="岗位">

@@ -5,7 +5,7 @@ import { confirmAction } from '@/ui/feedback'
 import { useUnloadWarning } from '@/ui/useUnloadWarning'
 import { plainText } from '@/ui/format'
 
-/** First passwords, to be printed and cut apart. They live in this dialog alone: the server keeps their hashes. */
+/** Initial passwords, to be printed and cut apart. They exist only in this dialog; the server stores only their hashes. */
 const slips = defineModel<Schemas['PasswordSlip'][]>({ required: true })
 const printed = ref(false)
 const address = location.origin

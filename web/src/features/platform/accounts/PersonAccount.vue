@@ -8,14 +8,14 @@ import { plainText } from '@/ui/format'
 import OpenAccount from './OpenAccount.vue'
 import PasswordSlips from './PasswordSlips.vue'
 
-/** On the page of a person, for the security administrator: his account, or the way to one. */
+/** Shows the security administrator a person's account on that person's page, or a button to create one. */
 const props = defineProps<{ person: string }>()
 const load = useLoad(() => get(`/api/people/${props.person}/account`))
-const opening = ref(false)
+const isFormOpen = ref(false)
 const slips = shallowRef<Schemas['PasswordSlip'][]>([])
 
-function opened(slip?: Schemas['PasswordSlip']) {
-  opening.value = false
+function onOpened(slip?: Schemas['PasswordSlip']) {
+  isFormOpen.value = false
   slips.value = slip ? [slip] : []
   void load.reload()
 }
@@ -26,8 +26,8 @@ function opened(slip?: Schemas['PasswordSlip']) {
     <RouterLink :to="{ path: '/accounts', query: { q: load.data.value.userName } }" translate="no">{{ load.data.value.userName }}</RouterLink>
     （{{ load.data.value.disabled ? '已停用' : plainText(load.data.value.posts.join('、')) || '无岗位' }}）
   </span>
-  <span v-else-if="load.data.value">暂无账号，收不到任务。<el-button type="primary" size="small" class="no-print" @click="opening = true">开通账号</el-button></span>
+  <span v-else-if="load.data.value">暂无账号，收不到任务。<el-button type="primary" size="small" class="no-print" @click="isFormOpen = true">开通账号</el-button></span>
   <span v-else class="hint">{{ load.problem.value?.title ?? '正在查询' }}</span>
-  <FormDrawer v-slot="{ close }" v-model="opening" title="开通账号"><OpenAccount :person="person" @opened="opened" @cancel="close" /></FormDrawer>
+  <FormDrawer v-slot="{ close }" v-model="isFormOpen" title="开通账号"><OpenAccount :person="person" @opened="onOpened" @cancel="close" /></FormDrawer>
   <PasswordSlips v-model="slips" />
 </template>

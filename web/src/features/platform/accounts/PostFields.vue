@@ -10,18 +10,18 @@ import NamePicker from './NamePicker.vue'
 withDefaults(defineProps<{ prefix?: string, roles?: Role[] }>(), { prefix: '', roles: () => Object.keys(roleWords) as Role[] })
 const post = defineModel<PostDraft>({ required: true })
 const organisations = useLoad(() => get('/api/organisations', { size: 200 }))
-const bodies = useLoad(() => get('/api/third-parties/offers'))
+const thirdParties = useLoad(() => get('/api/third-parties/offers'))
 const findFirms = async (q: string) => (await get('/api/enterprise-accounts', { q, size: 50 })).items
 
 // The name of the role serves as the title until another is typed.
-function name(role: Role) {
+function prefillTitle(role: Role) {
   if (!post.value.title || Object.values(roleWords).includes(post.value.title)) post.value.title = roleWords[role]
 }
 </script>
 
 <template>
   <FormField v-slot="{ id }" :field="`${prefix}role`" label="角色" required hint="系统、安全、审计管理员不能兼任其他角色；局领导允许兼任的，每个岗位经其批准后生效。">
-    <el-select :id="id" v-model="post.role" placeholder="请选择" @change="name">
+    <el-select :id="id" v-model="post.role" placeholder="请选择" @change="prefillTitle">
       <el-option v-for="role in roles" :key="role" :value="role" :label="roleWords[role]" />
     </el-select>
   </FormField>
@@ -32,7 +32,7 @@ function name(role: Role) {
   <FormField v-else-if="post.role === 'thirdParty'" v-slot="{ id }" :field="`${prefix}organisation`" label="所属机构" required
     hint="这个账号只能上报问题，只能看到本机构上报的。">
     <el-select :id="id" v-model="post.organisation" filterable placeholder="选择已登记的第三方机构">
-      <el-option v-for="one in bodies.data.value" :key="one.id" :value="one.name" :label="one.name" :disabled="one.barred" />
+      <el-option v-for="one in thirdParties.data.value" :key="one.id" :value="one.name" :label="one.name" :disabled="one.barred" />
     </el-select>
   </FormField>
   <FormField v-else v-slot="{ id }" :field="`${prefix}organisation`" label="所在单位" required>

@@ -10,16 +10,16 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
 const load = useLoad(() => get('/api/roles'))
-const sought = ref('')
+const searchText = ref('')
 const duties = computed(() => load.data.value?.duties ?? [])
 const groups = computed(() => {
-  const found = duties.value.filter(duty => (duty.group + duty.words).includes(sought.value.trim()))
+  const found = duties.value.filter(duty => (duty.group + duty.words).includes(searchText.value.trim()))
   return [...new Set(found.map(duty => duty.group))].map(name => ({ name, lines: found.filter(duty => duty.group === name) }))
 })
-const chosen = shallowRef<Schemas['RoleMatrixColumn']>()
-const open = ref(false)
-function show(column: Schemas['RoleMatrixColumn']) {
-  [chosen.value, open.value] = [column, true]
+const chosenRole = shallowRef<Schemas['RoleMatrixColumn']>()
+const isDrawerOpen = ref(false)
+function showRole(column: Schemas['RoleMatrixColumn']) {
+  [chosenRole.value, isDrawerOpen.value] = [column, true]
 }
 </script>
 
@@ -29,7 +29,7 @@ function show(column: Schemas['RoleMatrixColumn']) {
       <div class="card matrix print-whole">
         <header>
           <PageTitle />
-          <el-input v-model="sought" clearable placeholder="权限，例如：立案" aria-label="搜索权限" class="no-print" />
+          <el-input v-model="searchText" clearable placeholder="权限，例如：立案" aria-label="搜索权限" class="no-print" />
           <p class="hint">系统就按这张表放行，表不能修改。岗位决定角色和辖区；同一案件的承办、审核和决定另须由不同的人办理。</p>
         </header>
         <div class="scroll print-whole" tabindex="0" role="region" aria-label="角色和权限对照表">
@@ -38,7 +38,7 @@ function show(column: Schemas['RoleMatrixColumn']) {
               <tr>
                 <td class="hint">点角色的名称，看它的全部权限{{ data.roles[0]!.posts === null ? '' : '和任职的人；数字是在任的岗位数' }}</td>
                 <th v-for="column in data.roles" :key="column.role" scope="col">
-                  <button type="button" class="as-link" @click="show(column)">{{ roleWords[column.role] }}</button>
+                  <button type="button" class="as-link" @click="showRole(column)">{{ roleWords[column.role] }}</button>
                   <small v-if="column.posts !== null">{{ column.posts }}</small>
                 </th>
               </tr>
@@ -56,19 +56,19 @@ function show(column: Schemas['RoleMatrixColumn']) {
       </div>
     </template>
   </LoadState>
-  <FormDrawer v-model="open" :title="chosen ? roleWords[chosen.role] : '角色'" :width="560">
-    <template v-if="chosen">
-      <template v-if="chosen.posts !== null">
-        <h3>在任 {{ chosen.posts }} 个岗位{{ chosen.posts > chosen.holders.length ? `，列出前 ${chosen.holders.length} 个` : '' }}</h3>
+  <FormDrawer v-model="isDrawerOpen" :title="chosenRole ? roleWords[chosenRole.role] : '角色'" :width="560">
+    <template v-if="chosenRole">
+      <template v-if="chosenRole.posts !== null">
+        <h3>在任 {{ chosenRole.posts }} 个岗位{{ chosenRole.posts > chosenRole.holders.length ? `，列出前 ${chosenRole.holders.length} 个` : '' }}</h3>
         <ul>
-          <li v-for="(holder, at) in chosen.holders" :key="at">
+          <li v-for="(holder, at) in chosenRole.holders" :key="at">
             {{ plainText(holder.name) }}
             <span class="hint">{{ plainText(holder.title) }} · {{ holder.divisionName }}{{ holder.until ? ` · 至 ${holder.until}` : '' }}</span>
           </li>
         </ul>
       </template>
       <h3>可办事项</h3>
-      <ul><li v-for="duty in duties.filter(one => one.roles.includes(chosen!.role))" :key="duty.words">{{ duty.words }}</li></ul>
+      <ul><li v-for="duty in duties.filter(one => one.roles.includes(chosenRole!.role))" :key="duty.words">{{ duty.words }}</li></ul>
     </template>
   </FormDrawer>
 </template>

@@ -16,13 +16,13 @@ const session = useSession()
 const router = useRouter()
 const load = useLoad(() => get('/api/sign-in-policy'))
 const model = ref<Policy>()
-const undo = () => { model.value = load.data.value && { ...load.data.value.policy } }
-watch(load.data, undo, { immediate: true })
+const resetForm = () => { model.value = load.data.value && { ...load.data.value.policy } }
+watch(load.data, resetForm, { immediate: true })
 
 const checks = computed(() => load.data.value?.checks ?? [])
-const short = computed(() => checks.value.filter(check => !check.met))
-const shortOf = (key: string) => short.value.find(check => check.field === key)
-const changed = computed(() => JSON.stringify(model.value) !== JSON.stringify(load.data.value?.policy))
+const unmetChecks = computed(() => checks.value.filter(check => !check.met))
+const findUnmet = (key: string) => unmetChecks.value.find(check => check.field === key)
+const hasChanges = computed(() => JSON.stringify(model.value) !== JSON.stringify(load.data.value?.policy))
 
 const save = (policy: Policy) => perform(async () => {
   await call('PUT', '/api/sign-in-policy', { policy, version: load.data.value!.version })
@@ -31,7 +31,7 @@ const save = (policy: Policy) => perform(async () => {
   else await load.reload()
 }, '登录策略已生效')
 
-async function raise() {
+async function applyLevelThree() {
   const text = '不达标的各项改为等级保护三级的要求，更严的不变，立即生效。须用而还没有动态码的人（包括您），下一步操作前须先用手机设置；请先通知他们，并核对办公网。'
   if (await confirmAction(text, '设为三级')) await save(load.data.value!.levelThree)
 }
@@ -44,9 +44,9 @@ async function raise() {
         <form class="card" @submit.prevent="save(model)">
           <header>
             <PageTitle />
-            <span class="hint">{{ changed ? '有未保存的修改' : '对整个系统有效，每次修改都记入审计' }}</span>
-            <el-button v-if="changed" @click="undo">还原</el-button>
-            <el-button type="primary" native-type="submit" :disabled="!changed">保存</el-button>
+            <span class="hint">{{ hasChanges ? '有未保存的修改' : '对整个系统有效，每次修改都记入审计' }}</span>
+            <el-button v-if="hasChanges" @click="resetForm">还原</el-button>
+            <el-button type="primary" native-type="submit" :disabled="!hasChanges">保存</el-button>
           </header>
           <section v-for="group in policyGroups" :key="group.name">
             <h2>{{ group.name }}</h2>
@@ -68,7 +68,7 @@ async function raise() {
                 </el-select>
               </span>
               <span class="hint">
-                <StateTag v-if="shortOf(one.key)" word="低于三级" tone="near" />
+                <StateTag v-if="findUnmet(one.key)" word="低于三级" tone="near" />
                 {{ one.key === 'officeNetworks' ? `地址或网段，用逗号分开；您现在的地址是 ${data.address}` : one.hint }}
               </span>
             </div>
@@ -76,12 +76,12 @@ async function raise() {
         </form>
         <aside class="card">
           <h2>对照等级保护三级</h2>
-          <p><b class="figure">{{ checks.length - short.length }}</b> / {{ checks.length }} 项达到</p>
-          <el-progress :percentage="Math.round(100 - 100 * short.length / checks.length)" :show-text="false" :stroke-width="8" aria-label="达到的比例" />
-          <p v-if="data.levelThreeOn && short.some(check => check.field)">{{ data.levelThreeOn }} 起，不达标的各项自动设为三级。</p>
-          <el-button v-if="short.some(check => check.field)" type="primary" plain @click="raise">一键设为三级</el-button>
+          <p><b class="figure">{{ checks.length - unmetChecks.length }}</b> / {{ checks.length }} 项达到</p>
+          <el-progress :percentage="Math.round(100 - 100 * unmetChecks.length / checks.length)" :show-text="false" :stroke-width="8" aria-label="达到的比例" />
+          <p v-if="data.levelThreeOn && unmetChecks.some(check => check.field)">{{ data.levelThreeOn }} 起，不达标的各项自动设为三级。</p>
+          <el-button v-if="unmetChecks.some(check => check.field)" type="primary" plain @click="applyLevelThree">一键设为三级</el-button>
           <ul>
-            <li v-for="check in short" :key="check.word">
+            <li v-for="check in unmetChecks" :key="check.word">
               <b>{{ check.word }}</b> <StateTag v-if="!check.field" word="须另行处理" tone="paused" />
               <p class="hint">现为 {{ check.now }}，应为 {{ check.wanted }}</p>
             </li>

@@ -12,12 +12,12 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import PasswordSlips from './PasswordSlips.vue'
 
-/** 管理员兼任: the head allows it, approves each post, and lets in an administrator who cannot sign in. */
+/** 管理员兼任: the head allows administrators to hold other posts, approves each such post, and restores access for an administrator who cannot sign in. */
 const choices = useMenuChoices()
 const load = useLoad(() => get('/api/small-office'))
 useLive('people', () => void load.reload())
 const slips = shallowRef<Schemas['PasswordSlip'][]>([])
-const restored = (slip: unknown) => { slips.value = [slip as Schemas['PasswordSlip']] }
+const onRestored = (slip: unknown) => { slips.value = [slip as Schemas['PasswordSlip']] }
 
 async function approve(id: string) {
   await perform(() => call('POST', `/api/small-office/posts/${id}/approve`), '已批准，岗位生效')
@@ -29,7 +29,7 @@ async function refuse(id: string) {
   await load.reload()
 }
 
-async function record(small: boolean) {
+async function setSmallOffice(small: boolean) {
   const text = small ? '管理员可以申请其他岗位，每个岗位经您批准后生效。这不符合等级保护三级的三员分立。' : '此后管理员不能再兼任其他岗位。'
   if (!await confirmAction(text, small ? '允许兼任' : '不再允许')) return
   await perform(() => call('PUT', '/api/small-office', { small }), '已登记')
@@ -56,7 +56,7 @@ async function record(small: boolean) {
           <div v-for="one in data.administrators" :key="one.accountId" class="line">
             <div><b>{{ plainText(one.name) }}</b>（{{ plainText(one.userName) }}）<span class="hint">{{ one.posts.map(plainText).join('、') }}</span></div>
             <RequestButton :path="`/api/small-office/administrators/${one.accountId}/restore`" word="重设口令和动态码" size="small"
-              next="用于忘记口令或者丢了手机。原口令、动态码和全部会话作废，随后打印新的口令条。" @done="restored" />
+              next="用于忘记口令或者丢了手机。原口令、动态码和全部会话作废，随后打印新的口令条。" @done="onRestored" />
           </div>
         </section>
         <section class="card line">
@@ -64,7 +64,7 @@ async function record(small: boolean) {
             <h2>人手不够时的安排</h2>
             <p>允许兼任后，一人可以同时做系统、安全、审计管理员，也可以办案；每个兼任的岗位都须经局领导批准。局领导本人不能做管理员。</p>
           </div>
-          <el-button @click="record(!data.small)">{{ data.small ? '不再允许兼任' : '允许兼任' }}</el-button>
+          <el-button @click="setSmallOffice(!data.small)">{{ data.small ? '不再允许兼任' : '允许兼任' }}</el-button>
         </section>
         <PasswordSlips v-model="slips" />
       </div>

@@ -17,7 +17,7 @@ export const staffRoles: Role[] = [
   'superiorReader', ...administrators,
 ]
 
-/** Posts that work without a registered person. */
+/** Roles that can be held by an account without a registered person. */
 export const outsideRoles: Role[] = [
   'enterprise', 'enterpriseClerk', 'police', 'prosecutor', 'thirdParty', 'guestOfficer', 'superiorReader', ...administrators,
 ]
@@ -27,7 +27,7 @@ export const isOfEnterprise = (role: Role | '') => role === 'enterprise' || role
 
 export const emptyPost = (): PostDraft => ({ title: '', role: '', organisation: '', division: '', firm: undefined, days: null })
 
-/** What the server takes: the division's name is kept beside its code. An enterprise brings its own name and division. */
+/** Builds the request for a post. The division's name is stored beside its code. An enterprise's post uses that enterprise's name and division. */
 export function postRequest(draft: PostDraft, divisionName: string) {
   const firm = isOfEnterprise(draft.role) ? draft.firm : undefined
   return {
@@ -48,7 +48,7 @@ export const postFaults = (draft: PostDraft, prefix = '') => ({
 export const findPeople = async (q: string) => (await get('/api/people', { q, size: 50 })).items
 export const personLabel = (one: Schemas['ListPeopleRow']) => `${one.name}（${one.organisation}${one.jobTitle ? ` ${one.jobTitle}` : ''}）`
 
-/** New first passwords for accounts whose slips were lost; undefined when the person turns back. */
+/** Issues new initial passwords for accounts whose slips were lost; returns undefined if the user cancels. */
 export const reissue = async (accountIds: string[]) =>
   await confirmAction(`为 ${accountIds.length} 个账号生成新的初始口令，原来的口令条作废。`, '重发')
     ? call('POST', '/api/accounts/first-passwords', { accountIds, forgotten: false })

@@ -1,12 +1,12 @@
 import type { Schemas } from '@/api/served'
 
 export type Policy = Schemas['SignInPolicy']
-type Of<T> = { [Key in keyof Policy]: Policy[Key] extends T ? Key : never }[keyof Policy]
+type KeyOfType<T> = { [Key in keyof Policy]: Policy[Key] extends T ? Key : never }[keyof Policy]
 
 /** One line of the form; lines of kind `own` have a control of their own on the page. */
 export type Setting = { label: string, hint?: string } & (
-  | { kind: 'number', key: Of<number>, unit: string }
-  | { kind: 'flag', key: Of<boolean> }
+  | { kind: 'number', key: KeyOfType<number>, unit: string }
+  | { kind: 'flag', key: KeyOfType<boolean> }
   | { kind: 'own', key: 'profile' | 'factorRoles' | 'officeNetworks' | 'codeHash' })
 
 export const policyGroups: readonly { name: string, settings: readonly Setting[] }[] = [

@@ -17,23 +17,23 @@ const blank = () => ({
   networks: '', perMinute: 600, perDay: 100_000,
 })
 const model = ref(blank())
-const [open, writes] = [ref(false), ref(false)]
-const offered = computed(() => rights.data.value?.filter(right => writes.value || !right.writes) ?? [])
-const chosen = computed(() => offered.value.map(right => right.duty).filter(duty => model.value.duties.includes(duty)))
+const [open, allowsWrites] = [ref(false), ref(false)]
+const offeredRights = computed(() => rights.data.value?.filter(right => allowsWrites.value || !right.writes) ?? [])
+const chosenDuties = computed(() => offeredRights.value.map(right => right.duty).filter(duty => model.value.duties.includes(duty)))
 
-function begin() {
-  [model.value, writes.value, open.value] = [blank(), false, true]
+function openDialog() {
+  [model.value, allowsWrites.value, open.value] = [blank(), false, true]
 }
 const check = (now: typeof model.value) => ({
   name: now.name.trim() ? undefined : ['请填写对方系统'],
   contact: now.contact.trim() ? undefined : ['请填写联系人'],
-  duties: chosen.value.length ? undefined : ['请至少选一项'],
+  duties: chosenDuties.value.length ? undefined : ['请至少选一项'],
 })
-const save = () => call('POST', '/api/api-keys', { ...model.value, duties: chosen.value })
+const save = () => call('POST', '/api/api-keys', { ...model.value, duties: chosenDuties.value })
 </script>
 
 <template>
-  <el-button type="primary" @click="begin">签发密钥</el-button>
+  <el-button type="primary" @click="openDialog">签发密钥</el-button>
   <ActionDialog v-model="model" v-model:open="open" title="签发接口密钥" verb="签发" next="权限和数据范围签发后不能再改。密钥由系统管理员领取后交给对方。"
     wide :save="save" :check="check" @done="emit('done')">
     <div class="pairs">
@@ -45,11 +45,11 @@ const save = () => call('POST', '/api/api-keys', { ...model.value, duties: chose
       </FormField>
     </div>
     <FormField field="duties" label="权限" required hint="检查、审核、审批和决定须由人办理，不能授给密钥。">
-      <el-radio-group v-model="writes" aria-label="是否只读">
+      <el-radio-group v-model="allowsWrites" aria-label="是否只读">
         <el-radio-button :value="false">只读</el-radio-button><el-radio-button :value="true">也可以报送数据</el-radio-button>
       </el-radio-group>
       <el-checkbox-group v-model="model.duties" class="pairs rights" aria-label="权限">
-        <el-checkbox v-for="right in offered" :key="right.duty" :value="right.duty">{{ right.words }}</el-checkbox>
+        <el-checkbox v-for="right in offeredRights" :key="right.duty" :value="right.duty">{{ right.words }}</el-checkbox>
       </el-checkbox-group>
     </FormField>
     <div class="pairs">

@@ -18,7 +18,7 @@ const id = String(useRoute().params.id)
 const divisions = useDivisions()
 const rights = useLoad(() => get('/api/api-keys/rights'))
 const page = ref<{ reload: () => Promise<void> }>()
-const [drawing, version, secret] = [ref(false), ref(0), ref('')]
+const [isDrawOpen, version, secret] = [ref(false), ref(0), ref('')]
 
 const facts = (key: Key) => [
   ['联系人', key.contact], ['数据范围', divisions.nameOf(key.division) ?? '全部'],
@@ -28,7 +28,7 @@ const facts = (key: Key) => [
   ['权限', rights.data.value?.filter(right => key.duties.includes(right.duty)).map(right => right.words).join('；')],
 ] as const
 
-function drawn(answer: unknown) {
+function onDrawn(answer: unknown) {
   secret.value = (answer as Schemas['DrawApiKeyDrawn']).secret
   void page.value?.reload()
 }
@@ -38,9 +38,9 @@ function drawn(answer: unknown) {
   <WorkflowPage ref="page" :path="`/api/api-keys/${id}`" topic="api-keys" :title="key => key.name" :state="key => words.ApiKeyState[key.state]"
     :subtitle="key => `接口密钥 · ${key.readOnly ? '只读' : '可报送'} · ${key.ending ? `尾号 ${key.ending}` : '系统管理员未领取'}`" :facts="facts" :own-forms="['draw']"
     :given="key => ({ perMinute: key.perMinute, perDay: key.perDay, networks: key.networks, lastDay: key.lastDay, hours: 24 })"
-    @act="(_, file) => { version = file.version; drawing = true }">
+    @act="(_, file) => { version = file.version; isDrawOpen = true }">
     <template #default="{ thing }"><KeyUse :id="id" :per-day="thing.perDay" /></template>
   </WorkflowPage>
-  <RequestForm v-model:open="drawing" :path="`/api/api-keys/${id}/draw`" title="领取密钥" verb="领取" :along="{ version }" @done="drawn" />
+  <RequestForm v-model:open="isDrawOpen" :path="`/api/api-keys/${id}/draw`" title="领取密钥" verb="领取" :along="{ version }" @done="onDrawn" />
   <SecretOnce v-model="secret" />
 </template>

@@ -5,14 +5,14 @@ import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { numberText, shortText } from '@/ui/format'
 
-/** The calls of a key, day by day. */
+/** Chart of the daily calls made with an API key. */
 const props = defineProps<{ id: string, perDay: number }>()
 const load = useLoad(() => get(`/api/api-keys/${props.id}/use`))
 const days = computed(() => load.data.value?.days ?? [])
-const now = computed(() => days.value[days.value.length - 1]!)
-const most = computed(() => Math.max(1, ...days.value.map(day => day.served + day.refused)))
-const sum = (of: 'served' | 'refused') => numberText(days.value.reduce((all, day) => all + day[of], 0))
-const height = (calls: number) => ({ height: calls ? `max(2px, ${100 * calls / most.value}%)` : 0 })
+const latestDay = computed(() => days.value[days.value.length - 1]!)
+const maxCalls = computed(() => Math.max(1, ...days.value.map(day => day.served + day.refused)))
+const totalText = (outcome: 'served' | 'refused') => numberText(days.value.reduce((all, day) => all + day[outcome], 0))
+const barStyle = (calls: number) => ({ height: calls ? `max(2px, ${100 * calls / maxCalls.value}%)` : 0 })
 </script>
 
 <template>
@@ -22,13 +22,14 @@ const height = (calls: number) => ({ height: calls ? `max(2px, ${100 * calls / m
       <template #default="{ data }">
         <p v-if="!data.lastAt" class="hint">对方尚未用过这个密钥。</p>
         <template v-else>
-          <p>今天 <b class="figure">{{ numberText(now.served) }}</b> / {{ numberText(perDay) }} 次<span class="hint">　最近一次 {{ shortText(data.lastAt) }}</span></p>
+          <p>今天 <b class="figure">{{ numberText(latestDay.served) }}</b> / {{ numberText(perDay) }} 次<span
+            class="hint">　最近一次 {{ shortText(data.lastAt) }}</span></p>
           <p class="hint legend">
-            <i class="served" />受理 {{ sum('served') }}<i class="refused" />拒绝 {{ sum('refused') }}<span>最多一天 {{ numberText(most) }} 次</span>
+            <i class="served" />受理 {{ totalText('served') }}<i class="refused" />拒绝 {{ totalText('refused') }}<span>最多一天 {{ numberText(maxCalls) }} 次</span>
           </p>
-          <div class="bars" role="img" :aria-label="`柱状图：近30天受理 ${sum('served')} 次，拒绝 ${sum('refused')} 次`">
+          <div class="bars" role="img" :aria-label="`柱状图：近30天受理 ${totalText('served')} 次，拒绝 ${totalText('refused')} 次`">
             <div v-for="(day, at) in days" :key="day.day" :title="`${day.day} 受理 ${day.served} 次，拒绝 ${day.refused} 次`">
-              <i class="refused" :style="height(day.refused)" /><i class="served" :style="height(day.served)" />
+              <i class="refused" :style="barStyle(day.refused)" /><i class="served" :style="barStyle(day.served)" />
               <small v-if="at % 7 === 1">{{ day.day.slice(5) }}</small>
             </div>
           </div>

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { copyText } from '@/ui/copyText'
 
-/** A new secret, for as long as the dialog stays open. */
+/** Shows a new secret once, only while the dialog stays open. */
 const secret = defineModel<string>({ required: true })
 const example = computed(() => `curl -H "Authorization: Bearer 密钥" ${location.origin}/api/divisions/tree`)
 const copy = () => copyText(secret.value)

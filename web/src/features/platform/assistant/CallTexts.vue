@@ -7,14 +7,14 @@ import { plainText } from '@/ui/format'
 /** What one call sent and received, with its placeholders. */
 const props = defineProps<{ id: string }>()
 const load = useLoad(() => get(`/api/assistant-calls/${props.id}/texts`))
-const materials = (sent?: string | null) => JSON.parse(sent ?? '[]') as { 名称: string, 内容: string }[]
+const parseMaterials = (sent?: string | null) => JSON.parse(sent ?? '[]') as { 名称: string, 内容: string }[]
 </script>
 
 <template>
   <LoadState :load="load" :rows="4">
     <template #default="{ data }">
       <h3>发出的材料</h3>
-      <p v-for="(one, at) in materials(data.sent)" :key="at" class="text"><b>{{ plainText(one.名称) }}：</b>{{ plainText(one.内容) || '无' }}</p>
+      <p v-for="(one, at) in parseMaterials(data.sent)" :key="at" class="text"><b>{{ plainText(one.名称) }}：</b>{{ plainText(one.内容) || '无' }}</p>
       <h3>收到的内容（未经核对）</h3>
       <p class="text">{{ plainText(data.received ?? '无') }}</p>
       <details><summary>系统给模型的要求</summary><p class="text">{{ data.instruction }}</p></details>

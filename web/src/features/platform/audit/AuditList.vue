@@ -24,9 +24,9 @@ const list = ref<{ filter: Record<string, string | undefined> }>()
 
 /** Shows the records that share a value with one record, and clears the other filters. There is an index by entity, so all days of one entity are quick to
  * read. */
-function narrow(to: Record<string, string>, close: () => void) {
+function narrowFilter(criteria: Record<string, string>, close: () => void) {
   const filter = list.value!.filter
-  Object.assign(filter, { q: '', person: '', objectType: '', objectId: '', kind: '' }, to.objectId && { days: '0', from: '', to: '' }, to)
+  Object.assign(filter, { q: '', person: '', objectType: '', objectId: '', kind: '' }, criteria.objectId && { days: '0', from: '', to: '' }, criteria)
   close()
 }
 </script>
@@ -62,9 +62,9 @@ function narrow(to: Record<string, string>, close: () => void) {
         <dt>理由</dt><dd>{{ plainText(row.reason ?? '') || '无' }}</dd>
       </dl>
       <p class="same">
-        <el-button @click="narrow({ objectId: row.objectId }, close)">这个对象的全部记录</el-button>
-        <el-button @click="narrow({ person: row.person }, close)">这个人的记录</el-button>
-        <el-button @click="narrow({ kind: row.kind }, close)">同一种操作</el-button>
+        <el-button @click="narrowFilter({ objectId: row.objectId }, close)">这个对象的全部记录</el-button>
+        <el-button @click="narrowFilter({ person: row.person }, close)">这个人的记录</el-button>
+        <el-button @click="narrowFilter({ kind: row.kind }, close)">同一种操作</el-button>
       </p>
     </template>
   </ListPage>

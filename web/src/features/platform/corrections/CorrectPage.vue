@@ -18,31 +18,31 @@ import { gatherUploads, heldBack } from '@/ui/uploads'
 import { plainText, shortText } from '@/ui/format'
 import { useCorrection, type Field } from './useCorrection'
 
-/** 更正 or 撤回 of any entity: what changes, what follows from it, why, and who approves. */
-const page = usePage(() => word.value)
+/** 更正 or 撤回 of any entity: the changes, their consequences, the reason and the approvers. */
+const page = usePage(() => purposeLabel.value)
 const [router, session, uploads] = [useRouter(), useSession(), gatherUploads()]
-const first = { field: String(page.route.query.field ?? ''), withdraws: Boolean(page.route.query.withdraw) }
-const { load, fields, purpose, opened, open, values, declined, wish, preview, problem, asking } = useCorrection(page.param('id'), first)
-const word = computed(() => words.CorrectionPurpose[purpose.value].word)
+const initialChoice = { field: String(page.route.query.field ?? ''), withdraws: Boolean(page.route.query.withdraw) }
+const { load, fields, purpose, opened, open, values, declined, wish, preview, problem, asking } = useCorrection(page.param('id'), initialChoice)
+const purposeLabel = computed(() => words.CorrectionPurpose[purpose.value].word)
 
 const cause = ref<Schemas['CorrectionCause']>()
-const [reason, files, attaching, busy, tried] = [ref(''), ref<StoredFile[]>([]), ref(false), ref(false), ref(false)]
+const [reason, files, isAttaching, busy, triedSubmit] = [ref(''), ref<StoredFile[]>([]), ref(false), ref(false), ref(false)]
 const causes = computed(() => (['wrongObject', 'typo', 'wrongSource', 'enteredTwice', 'other'] as const)
   .filter(one => purpose.value === 'withdraw' || one !== 'enteredTwice'))
 watch(purpose, () => { cause.value = undefined })
-const likely = computed(() =>
+const likelyCause = computed(() =>
   (purpose.value === 'withdraw' ? 'enteredTwice' : wish.value.values.some(one => one.key === 'enterpriseId') ? 'wrongObject' : 'typo'))
 
 const fieldOf = (key: string) => fields.value.find(field => field.key === key)!
-const shown = computed(() => fields.value.filter(field => opened.value.includes(field.key)))
-const rest = computed(() => fields.value.filter(field => !opened.value.includes(field.key)))
-const groups = computed(() => [...new Set(rest.value.map(field => field.of ?? ''))]
-  .map(of => ({ of, fields: rest.value.filter(field => (field.of ?? '') === of) })))
-const short = (field: Field) => field.label.slice(field.of?.length ?? 0).trim()
-const brought = computed(() => preview.value?.changes.filter(change => !change.key) ?? [])
-const rows = computed(() => shown.value.flatMap(field => [
+const shownFields = computed(() => fields.value.filter(field => opened.value.includes(field.key)))
+const otherFields = computed(() => fields.value.filter(field => !opened.value.includes(field.key)))
+const groups = computed(() => [...new Set(otherFields.value.map(field => field.of ?? ''))]
+  .map(of => ({ of, fields: otherFields.value.filter(field => (field.of ?? '') === of) })))
+const shortLabel = (field: Field) => field.label.slice(field.of?.length ?? 0).trim()
+const impliedChanges = computed(() => preview.value?.changes.filter(change => !change.key) ?? [])
+const rows = computed(() => shownFields.value.flatMap(field => [
   { key: field.key, label: field.label, old: field.shown, new: preview.value?.changes.find(change => change.key === field.key)?.new },
-  ...field.control === 'firm' ? brought.value : [],
+  ...field.control === 'firm' ? impliedChanges.value : [],
 ]))
 const inputOf = (field: Field) => ({
   kind: field.control as InstanceType<typeof RequestInput>['kind'],
@@ -53,24 +53,24 @@ const inputOf = (field: Field) => ({
 })
 
 const approvers = computed(() => preview.value?.approvers ?? [])
-const changedLabels = computed(() => wish.value.values.map(one => short(fieldOf(one.key))).join('、'))
+const changedLabels = computed(() => wish.value.values.map(one => shortLabel(fieldOf(one.key))).join('、'))
 const verb = computed(() =>
-  (approvers.value.length === 0 ? `确认${word.value}` : approvers.value.length === 1 ? `提交${approvers.value[0]}批准` : '提交批准'))
-const held = computed(() => heldBack(uploads.value))
+  (approvers.value.length === 0 ? `确认${purposeLabel.value}` : approvers.value.length === 1 ? `提交${approvers.value[0]}批准` : '提交批准'))
+const uploadNotice = computed(() => heldBack(uploads.value))
 
 async function leave(to: string) {
   await router.push(to)
   await page.close()
 }
-async function submit(back: string) {
-  tried.value = true
+async function submit(returnPath: string) {
+  triedSubmit.value = true
   if (!reason.value.trim()) return document.getElementById('correction-reason')?.focus()
   busy.value = true
   try {
-    const body = { ...wish.value, cause: cause.value ?? likely.value, reason: reason.value, fileIds: files.value.map(file => file.id) }
-    const made = await call('POST', '/api/corrections', body)
-    showSuccess(made.state === 'waiting' ? '已提交，批准后生效' : `已${word.value}`)
-    await leave(back)
+    const body = { ...wish.value, cause: cause.value ?? likelyCause.value, reason: reason.value, fileIds: files.value.map(file => file.id) }
+    const correction = await call('POST', '/api/corrections', body)
+    showSuccess(correction.state === 'waiting' ? '已提交，批准后生效' : `已${purposeLabel.value}`)
+    await leave(returnPath)
   }
   catch (thrown) {
     showProblem(thrown)
@@ -88,7 +88,7 @@ async function submit(back: string) {
       <div v-else class="correct">
         <header>
           <div>
-            <h1>{{ word }}{{ changedLabels || data.thing.kind }}</h1>
+            <h1>{{ purposeLabel }}{{ changedLabels || data.thing.kind }}</h1>
             <p class="hint"><RouterLink :to="data.thing.path">{{ plainText(data.thing.title) }}</RouterLink> · {{ data.thing.state }}</p>
           </div>
           <el-radio-group v-if="data.corrects && data.withdraws" v-model="purpose" aria-label="更正还是撤回">
@@ -98,22 +98,22 @@ async function submit(back: string) {
         <section class="part what">
           <h2>
             <i>1</i>{{ purpose === 'correct' ? '更正事项' : '撤回事项' }}
-            <small v-if="wish.values.length">改 {{ wish.values.length }} 项{{ brought.length ? `，带出 ${brought.length} 项` : '' }}</small>
+            <small v-if="wish.values.length">改 {{ wish.values.length }} 项{{ impliedChanges.length ? `，带出 ${impliedChanges.length} 项` : '' }}</small>
           </h2>
           <p v-if="purpose === 'withdraw'" class="body">
             整个{{ data.thing.kind }}：{{ plainText(data.thing.title) }}。撤回用于本不该登记的，比如重复登记；撤回后不能恢复，可以重新登记。
           </p>
           <template v-else>
             <ChangeTable v-if="rows.length" v-slot="{ row }" :rows="rows"
-              :entered="data.thing.enteredAt && !shown.some(one => one.of) ? `${shortText(data.thing.enteredAt)} ${data.thing.enteredBy}登记` : undefined">
+              :entered="data.thing.enteredAt && !shownFields.some(one => one.of) ? `${shortText(data.thing.enteredAt)} ${data.thing.enteredBy}登记` : undefined">
               <label class="unseen" :for="`correct-${row.key}`">{{ row.label }}</label>
               <RequestInput :id="`correct-${row.key}`" v-model="values[row.key]" v-bind="inputOf(fieldOf(row.key))" />
             </ChangeTable>
             <p v-for="(group, at) in groups" :key="group.of" class="body chips" :class="{ grouped: group.of }" role="group" :aria-label="group.of || undefined">
-              <span v-if="at === 0" class="hint">{{ rows.length ? `其余 ${rest.length} 项不变，还要改的请点：` : '请点要改的一项：' }}</span>
+              <span v-if="at === 0" class="hint">{{ rows.length ? `其余 ${otherFields.length} 项不变，还要改的请点：` : '请点要改的一项：' }}</span>
               <b v-if="group.of">{{ plainText(group.of) }}</b>
               <button v-for="field in group.fields" :key="field.key" type="button" :title="plainText(field.shown)" @click="open(field)">
-                {{ short(field) }}
+                {{ shortLabel(field) }}
               </button>
             </p>
           </template>
@@ -122,14 +122,14 @@ async function submit(back: string) {
           <h2><i>3</i>{{ purpose === 'correct' ? '更正' : '撤回' }}理由 <small>必填</small></h2>
           <div class="body">
             <p class="chips">
-              <button v-for="one in causes" :key="one" type="button" :aria-pressed="(cause ?? likely) === one" @click="cause = one">
+              <button v-for="one in causes" :key="one" type="button" :aria-pressed="(cause ?? likelyCause) === one" @click="cause = one">
                 {{ words.CorrectionCause[one].word }}
               </button>
             </p>
             <el-input id="correction-reason" v-model="reason" type="textarea" :rows="4" :maxlength="500" aria-label="理由" placeholder="发现的经过和更正的依据" />
-            <p v-if="tried && !reason.trim()" class="fault" role="alert">请写明理由，理由会留在办理记录里。</p>
-            <FileUpload v-if="attaching" v-model="files" />
-            <button v-else type="button" class="as-link attach" @click="attaching = true">添加附件</button>
+            <p v-if="triedSubmit && !reason.trim()" class="fault" role="alert">请写明理由，理由会留在办理记录里。</p>
+            <FileUpload v-if="isAttaching" v-model="files" />
+            <button v-else type="button" class="as-link attach" @click="isAttaching = true">添加附件</button>
           </div>
         </section>
         <section class="part follows" :aria-busy="asking">
@@ -152,8 +152,9 @@ async function submit(back: string) {
             <p v-if="preview" class="line"><small>办理记录里多这一条</small><b>{{ plainText(preview.line) }}</b></p>
           </div>
           <footer>
-            <p class="hint">{{ held || `原记录保留，随时可查${approvers.length ? '；批准前可以取消申请' : ''}` }}</p>
-            <el-button type="primary" :loading="busy" :disabled="!preview || asking || held !== ''" @click="submit(data.thing.path)">{{ verb }}</el-button>
+            <p class="hint">{{ uploadNotice || `原记录保留，随时可查${approvers.length ? '；批准前可以取消申请' : ''}` }}</p>
+            <el-button type="primary" :loading="busy" :disabled="!preview || asking || uploadNotice !== ''"
+              @click="submit(data.thing.path)">{{ verb }}</el-button>
             <el-button @click="leave(data.thing.path)">取消</el-button>
           </footer>
         </section>

@@ -5,12 +5,12 @@ import { fullText, plainText } from '@/ui/format'
 import type { BundleReport } from './check'
 import { itemStates } from './words'
 
-/** Of each item of a bundle: whether it is whole, since when, and who had it. What is not whole comes first. */
+/** Shows for each item of a bundle whether it is intact, since when, and who handled it. Items that are not intact come first. */
 const props = defineProps<{ report: BundleReport }>()
 
 const items = computed(() => [...props.report.items].sort((a, b) => Number(a.state === 'whole') - Number(b.state === 'whole')))
 const steps = computed(() => props.report.description?.custody.filter(step => step.ofAll) ?? [])
-const people = (later: readonly { who: string }[]) => plainText([...new Set(later.map(step => step.who))].join('、'))
+const listPeople = (laterSteps: readonly { who: string }[]) => plainText([...new Set(laterSteps.map(step => step.who))].join('、'))
 </script>
 
 <template>
@@ -22,7 +22,7 @@ const people = (later: readonly { who: string }[]) => plainText([...new Set(late
       </p>
       <p v-if="item.facts.length">{{ plainText(item.facts.map(fact => `${fact.label}：${fact.text}`).join('；')) }}</p>
       <p v-for="step in item.entered" :key="step.index" class="hand">{{ fullText(step.at) }} {{ plainText(`${step.who} ${step.what}`) }}</p>
-      <p v-if="item.later[0]" class="hand">此后 {{ item.later.length }} 步，自序号 {{ item.later[0].index }} 起：{{ people(item.later) }}</p>
+      <p v-if="item.later[0]" class="hand">此后 {{ item.later.length }} 步，自序号 {{ item.later[0].index }} 起：{{ listPeople(item.later) }}</p>
     </li>
   </ul>
   <template v-if="report.description">

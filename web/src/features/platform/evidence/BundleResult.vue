@@ -6,7 +6,7 @@ import BundleItems from './BundleItems.vue'
 import type { BundleReport } from './check'
 import { contentWords, faultWords, objectWord, refusalWords, typeWords, verdicts } from './words'
 
-/** What the check of a bundle found, in words. */
+/** Shows the result of a bundle's verification in words. */
 const props = defineProps<{ report: BundleReport }>()
 
 const verdict = computed(() => verdicts[props.report.verdict]!)

@@ -4,7 +4,7 @@ import { perform } from '@/ui/feedback'
 import BundleResult from './BundleResult.vue'
 import { checkBundle, fetchBundle, fetchKeys, type BundleReport } from './check'
 
-/** Checks the entries of one object in this browser: fetches its bundle and does the arithmetic here, not on the server. */
+/** Verifies the entries of one object: fetches its bundle and computes the proofs in the browser, not on the server. */
 const props = defineProps<{ objectType: string, objectId: string }>()
 
 const busy = ref(false)

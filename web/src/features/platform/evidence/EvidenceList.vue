@@ -36,7 +36,7 @@ const columns: Column<Entry>[] = [
   { key: 'size', label: '大小', unit: '字节', kind: 'number', sort: true, hidden: true },
 ]
 
-async function bundle(row: Entry) {
+async function saveBundle(row: Entry) {
   busy.value = true
   await perform(() => downloadBundle(row.objectType, row.objectId), '证据包已下载')
   busy.value = false
@@ -70,7 +70,7 @@ async function bundle(row: Entry) {
       </dl>
       <div class="act">
         <el-button @click="router.push(`/evidence?q=${row.objectId}`); close()">查看该对象的全部条目</el-button>
-        <el-button type="primary" :loading="busy" :disabled="row.index === null" @click="bundle(row)">下载证据包</el-button>
+        <el-button type="primary" :loading="busy" :disabled="row.index === null" @click="saveBundle(row)">下载证据包</el-button>
       </div>
       <EntryCheck :key="row.position" :object-type="row.objectType" :object-id="row.objectId" />
     </template>

@@ -8,19 +8,19 @@ import { useLoad } from '@/ui/useLoad'
 import { fullText, numberText, plainText } from '@/ui/format'
 import { objectWord } from './words'
 
-/** The newest check of files, rows and log against what was signed, and the button that asks for one. */
+/** Shows the latest check of files, rows and log against the signed records, with a button that requests a new check. */
 const load = useLoad(() => get('/api/evidence/check'))
 useLive('evidence', () => void load.reload())
 const check = computed(() => load.data.value?.check)
 const result = computed(() => check.value?.result)
-const asking = ref(false)
-const running = computed(() => asking.value || (!!check.value && !check.value.endedAt))
+const isRequesting = ref(false)
+const isRunning = computed(() => isRequesting.value || (!!check.value && !check.value.endedAt))
 
-async function ask() {
-  asking.value = true
+async function requestCheck() {
+  isRequesting.value = true
   await perform(() => call('POST', '/api/evidence/check'))
   await load.reload()
-  asking.value = false
+  isRequesting.value = false
 }
 const subjectText = (subject: string) => `${objectWord(subject.split('/')[0]!)} ${subject.split('/')[1] ?? ''}`
 </script>
@@ -28,7 +28,7 @@ const subjectText = (subject: string) => `${objectWord(subject.split('/')[0]!)} 
 <template>
   <section class="check" aria-label="全面核验">
     <div class="line" aria-live="polite">
-      <el-button :loading="running" @click="ask">全面核验</el-button>
+      <el-button :loading="isRunning" @click="requestCheck">全面核验</el-button>
       <span v-if="load.problem.value" role="alert">{{ load.problem.value.message }}</span>
       <span v-else-if="check?.endedAt && result">
         <StateTag v-if="!result.faultCount && result.acknowledged?.length" :word="`除已确认的 ${result.acknowledged.length} 处损坏外相符`" tone="near" />

@@ -6,23 +6,23 @@ import { checkBundle, fetchKeys, type BundleReport } from './check'
 
 const over = ref(false)
 const busy = ref(false)
-const name = ref('')
-const ours = ref(true)
+const fileName = ref('')
+const ownKeysOnly = ref(true)
 const report = shallowRef<BundleReport>()
 let file: File | undefined
 
-async function take(chosen: File | undefined | null) {
-  if (!chosen) return
-  file = chosen
+async function selectFile(chosenFile: File | undefined | null) {
+  if (!chosenFile) return
+  file = chosenFile
   await check()
 }
 
 async function check() {
   if (!file) return
   busy.value = true
-  name.value = file.name
-  const picked = file
-  report.value = await perform(async () => checkBundle(picked, ours.value ? await fetchKeys() : []))
+  fileName.value = file.name
+  const checkedFile = file
+  report.value = await perform(async () => checkBundle(checkedFile, ownKeysOnly.value ? await fetchKeys() : []))
   busy.value = false
 }
 </script>
@@ -32,13 +32,13 @@ async function check() {
     <header class="head"><h1>核验证据包</h1></header>
     <p class="hint">核对证据包里的文件、存证条目、包含证明和签名。核对在本浏览器内完成，文件不会上传。</p>
     <label class="drop" :class="{ over }" @dragover.prevent="over = true" @dragleave="over = false"
-      @drop.prevent="over = false; take($event.dataTransfer?.files[0])"><input type="file" accept=".zip" aria-label="选择证据包"
-        @change="take(($event.target as HTMLInputElement).files?.[0])">
+      @drop.prevent="over = false; selectFile($event.dataTransfer?.files[0])"><input type="file" accept=".zip" aria-label="选择证据包"
+        @change="selectFile(($event.target as HTMLInputElement).files?.[0])">
       <strong>选择证据包</strong>（.zip），或把它拖到这里</label>
-    <p><el-checkbox v-model="ours" @change="check">只认本单位公布的公钥（不勾选时使用包内公钥，需人工比对编号）</el-checkbox></p>
-    <p v-if="busy" class="hint" role="status">正在核验 {{ name }}…</p>
+    <p><el-checkbox v-model="ownKeysOnly" @change="check">只认本单位公布的公钥（不勾选时使用包内公钥，需人工比对编号）</el-checkbox></p>
+    <p v-if="busy" class="hint" role="status">正在核验 {{ fileName }}…</p>
     <template v-else-if="report">
-      <p class="hint">{{ name }}</p>
+      <p class="hint">{{ fileName }}</p>
       <BundleResult :report="report" />
     </template>
     <p class="hint offline">没有网络时，解压证据包，打开其中的“核验.html”也能核验；“目录.html”列出每项材料，可以打印。</p>

@@ -1,7 +1,7 @@
 import { kinds } from '@/api/words'
 import type { StateWord } from '@/ui/tone'
 
-/** What an entry of the log stands for. */
+/** Labels for the types of log entries. */
 export const typeWords: Readonly<Record<string, string>> = {
   'evidence.add': '证据入库', 'case.step': '办理步骤', decision: '决定', 'reading.batch': '监测数据批次',
   'audit.batch': '审计记录批次', config: '配置变更', key: '密钥更换', publish: '公开',
@@ -10,7 +10,7 @@ export const typeWords: Readonly<Record<string, string>> = {
 /** The kind of an object in words. */
 export const objectWord = (type: string) => kinds[type] ?? '其他'
 
-/** What a check of a bundle came to: its word, its colour and what it means. */
+/** The possible results of verifying a bundle, each with its label, colour and meaning. */
 export const verdicts: Readonly<Record<string, StateWord & { meaning: string }>> = {
   intact: { word: '完好', tone: 'good', meaning: '文件、条目、证明和签名全部相符。' },
   tampered: { word: '与存证不符', tone: 'bad', meaning: '至少一处与签名时不同，见下方问题；请保留原包并联系出具单位。' },
@@ -33,7 +33,7 @@ export const contentWords: Readonly<Record<string, string>> = {
   none: '不随包提供', same: '相符', changed: '已改变', missing: '缺少',
 }
 
-/** What became of one item of a bundle. */
+/** The possible states of one item of a verified bundle. */
 export const itemStates = {
   whole: { word: '完好', tone: 'good' }, changed: { word: '已被改动', tone: 'bad' }, missing: { word: '缺失', tone: 'bad' },
   unproven: { word: '无法证明', tone: 'bad' },

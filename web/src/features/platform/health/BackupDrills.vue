@@ -3,10 +3,10 @@ import type { Schemas } from '@/api/served'
 import StateTag from '@/ui/StateTag.vue'
 import { minuteText, plainText, sizeText, spanText } from '@/ui/format'
 
-/** Each drill as a bar: how much of its goal it took. */
+/** Shows each restore drill as a bar: its duration as a share of the target time. */
 defineProps<{ drills: Schemas['BackupEndpointsDrillRow'][] }>()
 
-const took = (seconds: number) => seconds < 600 ? `${seconds} 秒` : spanText(seconds * 1_000)
+const formatSeconds = (seconds: number) => seconds < 600 ? `${seconds} 秒` : spanText(seconds * 1_000)
 </script>
 
 <template>
@@ -19,7 +19,7 @@ const took = (seconds: number) => seconds < 600 ? `${seconds} 秒` : spanText(se
         <span class="goal" aria-hidden="true">
           <i :class="{ slow: drill.seconds > drill.goalSeconds }" :style="{ width: `${Math.min(100, 100 * drill.seconds / drill.goalSeconds)}%` }" />
         </span>
-        <span>用时 <b>{{ took(drill.seconds) }}</b>，目标 {{ took(drill.goalSeconds) }}</span>
+        <span>用时 <b>{{ formatSeconds(drill.seconds) }}</b>，目标 {{ formatSeconds(drill.goalSeconds) }}</span>
         <span class="hint">{{ sizeText(drill.bytes ?? 0) }} · 存证 {{ drill.entries }} 条 · {{ plainText(drill.madeBy) }}</span>
       </template>
     </li>

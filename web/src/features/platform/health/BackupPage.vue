@@ -18,20 +18,20 @@ const DAYS = 30
 const load = useBackups()
 const backups = computed(() => load.data.value?.backups ?? [])
 
-/** The last days, each with its newest backup. */
+/** The last 30 days, each with the state of its newest backup. */
 const days = computed(() => Array.from({ length: DAYS }, (_, at) => today(at + 1 - DAYS)).map(day => {
-  const made = backups.value.find(backup => dateText(backup.at) === day)
-  return { day, look: made ? words.BackupState[made.state] : { word: '没有备份', tone: 'plain' } }
+  const newestBackup = backups.value.find(backup => dateText(backup.at) === day)
+  return { day, look: newestBackup ? words.BackupState[newestBackup.state] : { word: '没有备份', tone: 'plain' } }
 }))
 
-async function ask(work: () => Promise<unknown>, done: string) {
-  await perform(work, done)
+async function runAndReload(work: () => Promise<unknown>, successText: string) {
+  await perform(work, successText)
   await load.reload()
 }
 
 async function confirmRestore() {
   const text = '确认后，本系统开始接收数据、发送消息、编号和备份，且不能改回只读。原系统必须已经停用，否则两套系统会重复编号、重复发送。'
-  if (await confirmAction(text, '启用')) await ask(() => call('POST', '/api/backups/confirm-restore'), '已确认为正式系统')
+  if (await confirmAction(text, '启用')) await runAndReload(() => call('POST', '/api/backups/confirm-restore'), '已确认为正式系统')
 }
 const menu = useMenuChoices()
 </script>
@@ -52,7 +52,7 @@ const menu = useMenuChoices()
             <PageTitle><StateTag v-bind="words.HealthLevel[data.health.state]" /></PageTitle>
             <span v-if="!menu.whole" class="hint">备份由上级的系统管理员办理</span>
             <el-button v-else-if="data.folder || data.doing" type="primary" :loading="Boolean(data.doing)" :disabled="Boolean(data.restoredFrom)"
-              @click="ask(() => call('POST', '/api/backups'), '已开始备份')">
+              @click="runAndReload(() => call('POST', '/api/backups'), '已开始备份')">
               {{ data.doing ?? '立即备份' }}
             </el-button>
             <el-button v-else type="primary" @click="$router.push('/settings?open=backup')">设置备份</el-button>
@@ -77,7 +77,7 @@ const menu = useMenuChoices()
           <header>
             <h2>恢复演练 <StateTag v-if="data.drilling" v-bind="words.HealthLevel[data.drilling.state]" /></h2>
             <el-button v-if="menu.whole" :disabled="Boolean(data.doing ?? data.restoredFrom) || !backups.some(backup => backup.there)"
-              @click="ask(() => call('POST', '/api/backups/drills'), '已开始演练')">
+              @click="runAndReload(() => call('POST', '/api/backups/drills'), '已开始演练')">
               立即演练
             </el-button>
           </header>
@@ -103,7 +103,7 @@ const menu = useMenuChoices()
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="backups" label="核验" width="220">
               <el-button v-if="row.there && menu.whole" size="small" :disabled="Boolean(data.doing ?? data.restoredFrom)"
-                @click="ask(() => call('POST', `/api/backups/${row.id}/check`), '已开始核验')">
+                @click="runAndReload(() => call('POST', `/api/backups/${row.id}/check`), '已开始核验')">
                 核验
               </el-button>
               {{ row.checkedAt ? minuteText(row.checkedAt) : '未核验' }}

@@ -2,7 +2,7 @@
 import type { Schemas } from '@/api/served'
 import { sizeText } from '@/ui/format'
 
-/** How far a backup has come. Another program of a cluster may be making it: then only what is being done is known. */
+/** Shows the progress of a backup. If another program of the cluster is making it, only the current activity is known. */
 defineProps<{ doing: string, progress: Schemas['BackupProgressView'] | null }>()
 </script>
 

@@ -9,7 +9,7 @@ import { useLoad } from '@/ui/useLoad'
 import { toMillis } from '@/ui/format'
 import { useAgain } from './again'
 
-/** What all programs measured of themselves: one chart for each measure, one line for each program that has it. */
+/** Charts of the programs' own metrics: one chart per measure, with one line per program that reports it. */
 type Point = Schemas['ReadCurvesPoint']
 interface Measure { name: string, unit: string, of: (point: Point) => number | null, digits?: number }
 
@@ -30,18 +30,18 @@ const load = useLoad(() => get('/api/system-health/curves', { hours: hours.value
 watch(hours, () => void load.reload())
 useAgain(60, load.reload)
 
-/** The line breaks where its program was silent. */
+/** The line is broken where its program reported nothing. */
 function pointsOf(points: readonly Point[], { of, digits = 0 }: Measure, step: number): ChartSeries['points'] {
-  return points.flatMap((point, place): [number, number | null][] => {
+  return points.flatMap((point, index): [number, number | null][] => {
     const [at, value] = [toMillis(point.at), of(point)]
-    const own: [number, number | null] = [at, value === null ? null : Number(value.toFixed(digits))]
-    return place > 0 && at - toMillis(points[place - 1]!.at) > 2 * step + MINUTE ? [[at - step, null], own] : [own]
+    const chartPoint: [number, number | null] = [at, value === null ? null : Number(value.toFixed(digits))]
+    return index > 0 && at - toMillis(points[index - 1]!.at) > 2 * step + MINUTE ? [[at - step, null], chartPoint] : [chartPoint]
   })
 }
 
 const charts = computed(() => {
   const { programs = [], stepMinutes = 1 } = load.data.value ?? {}
-  // Every program stands in every chart, so that it keeps its colour.
+  // Every program gets a series in every chart, so that it keeps the same colour.
   const seriesOf = (measure: Measure) => programs.map(({ id, name, points }) => ({
     key: id, name, unit: measure.unit, points: points.some(point => measure.of(point) !== null) ? pointsOf(points, measure, stepMinutes * MINUTE) : [],
   }))

@@ -17,15 +17,15 @@ useAgain(30, load.reload)
 
 const roleWords: Record<string, string> = { gateway: '接入', worker: '后台', web: '网页', public: '公众网站' }
 
-/** What is not sound, the worst first. */
-const todo = computed(() => {
+/** The parts that are not healthy, the worst first. */
+const unhealthyParts = computed(() => {
   const { parts = [], programs = [] } = load.data.value ?? {}
-  const own = programs.flatMap(program => program.parts.map(part => ({ ...part, machine: programs.length > 1 ? program.machine : '' })))
-  const all = [...parts.map(part => ({ ...part, machine: '' })), ...own]
-  return [...all.filter(part => part.state === 'faulty'), ...all.filter(part => part.state === 'doubtful')]
+  const programParts = programs.flatMap(program => program.parts.map(part => ({ ...part, machine: programs.length > 1 ? program.machine : '' })))
+  const allParts = [...parts.map(part => ({ ...part, machine: '' })), ...programParts]
+  return [...allParts.filter(part => part.state === 'faulty'), ...allParts.filter(part => part.state === 'doubtful')]
 })
 
-async function forget(id: string, name: string) {
+async function forgetProgram(id: string, name: string) {
   if (!await confirmAction(`不再列出 ${name}，也不再为它告警；它的曲线一并删除。它再次启动后会重新出现。`, '不再使用')) return
   await perform(() => call('POST', '/api/system-health/forget', { id }), '已不再列出')
   await load.reload()
@@ -38,8 +38,8 @@ async function forget(id: string, name: string) {
       <div class="health">
         <section class="card">
           <PageTitle><StateTag v-bind="words.HealthLevel[data.state]" /> <span class="hint">{{ fullText(data.at) }}，每半分钟更新</span></PageTitle>
-          <ul v-if="todo.length" class="todo">
-            <li v-for="(part, at) in todo" :key="at" :class="part.state">
+          <ul v-if="unhealthyParts.length" class="todo">
+            <li v-for="(part, at) in unhealthyParts" :key="at" :class="part.state">
               <b>{{ part.name }}：{{ part.figure }}</b> <span v-if="part.machine" class="code">{{ part.machine }}</span>
               {{ part.advice }} <RouterLink v-if="part.path" :to="part.path">去处理 ›</RouterLink>
             </li>
@@ -72,7 +72,7 @@ async function forget(id: string, name: string) {
               · 版本 <span class="code">{{ program.version }}</span> · {{ shortText(program.startedAt) }} 启动
               {{ at ? `· ${shortText(program.at)} 报告` : '' }}
             </span>
-            <el-button v-if="program.silent" size="small" @click="forget(program.id, program.machine)">不再使用</el-button>
+            <el-button v-if="program.silent" size="small" @click="forgetProgram(program.id, program.machine)">不再使用</el-button>
           </h2>
           <div class="tiles"><HealthTile v-for="part in program.parts" :key="part.name" :part="part" /></div>
         </section>

@@ -10,7 +10,7 @@ import { useAgain } from './again'
 
 type Job = RowOf<'/api/jobs'>
 
-const everyOf = (job: Job) => `每 ${job.everySeconds < 60 ? `${job.everySeconds} 秒` : spanText(job.everySeconds * 1_000)}`
+const intervalText = (job: Job) => `每 ${job.everySeconds < 60 ? `${job.everySeconds} 秒` : spanText(job.everySeconds * 1_000)}`
 const list = ref<{ reload: () => Promise<void> }>()
 useAgain(5, () => list.value?.reload())
 
@@ -23,14 +23,14 @@ const menu = useMenuChoices()
 
 <template>
   <ListPage ref="list" name="jobs" path="/api/jobs" row-key="key" :by-division="false" search-for="任务、失败原因" :row-title="row => row.title"
-    :looks="{ everySeconds: { label: '间隔', kind: 'text', text: everyOf } }">
+    :looks="{ everySeconds: { label: '间隔', kind: 'text', text: intervalText } }">
     <template #above><p class="hint note">每次运行只处理到期的事项，错过的由下一次补上；提前运行不会重复处理。</p></template>
     <template v-if="menu.whole" #row-actions="{ row }">
       <el-button size="small" :disabled="row.state === 'running'" @click="run(row)">立即运行</el-button>
     </template>
     <template #drawer="{ row }">
       <el-descriptions :column="1" border size="small">
-        <el-descriptions-item label="间隔">{{ everyOf(row) }}</el-descriptions-item>
+        <el-descriptions-item label="间隔">{{ intervalText(row) }}</el-descriptions-item>
         <el-descriptions-item label="上次运行">
           {{ row.startedAt ? fullText(row.startedAt) : '尚未运行' }} <span v-if="row.machine" class="code">{{ row.machine }}</span>
         </el-descriptions-item>

@@ -3,7 +3,7 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { useAgain } from './again'
 
-/** The backups and how they stand; looked at every second while one is made or checked. */
+/** Loads the backups and their state, polling every second while a backup is being made or checked. */
 export function useBackups() {
   const load = useLoad(() => get('/api/backups'))
   useLive('backups', () => void load.reload())

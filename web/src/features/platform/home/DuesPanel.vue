@@ -9,7 +9,7 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText, today } from '@/ui/format'
 import { duesOf } from './dues'
 
-/** 欠缺: what nobody orders and is missing all the same. Whatever has an inbox entry of its own, such as a permit to renew, is shown in 优先办理. */
+/** 欠缺: items that are missing although no order demands them. Items with an inbox entry of their own, such as a permit to renew, are shown in 优先办理. */
 const session = useSession()
 const load = useLoad(async () => {
   const days = { from: today(-3), to: today(), size: 50 }

@@ -12,23 +12,25 @@ import DuesPanel from './DuesPanel.vue'
 import KnownPanel from './KnownPanel.vue'
 import RulesPanel from './RulesPanel.vue'
 
-/** The first page of an enterprise: what waits for us, how do our outlets stand, and what is known of us? */
+/** An enterprise's home page: its pending work, the state of its outlets, and the bureau's records about it. */
 const session = useSession()
 const load = useLoad(() => get('/api/overview/today'))
 useLive(['verdicts', 'orders'], () => void load.reload(), 5_000)
 
-const now = computed(() => load.data.value)
-const day = computed(() => `${monthAndDay(today())} 周${'一二三四五六日'[weekdayOf(today()) - 1]}`)
-const whose = computed(() => (session.together ? `${session.plants.length} 家企业` : session.plants.find(one => one.id === session.post?.id)?.enterprise ?? ''))
+const overview = computed(() => load.data.value)
+const todayLabel = computed(() => `${monthAndDay(today())} 周${'一二三四五六日'[weekdayOf(today()) - 1]}`)
+const firmLabel = computed(() =>
+  (session.together ? `${session.plants.length} 家企业` : session.plants.find(one => one.id === session.post?.id)?.enterprise ?? ''))
 </script>
 
 <template>
   <div class="home">
     <header>
-      <Headline v-if="now" :now="now" />
+      <Headline v-if="overview" :now="overview" />
       <h1 v-else-if="load.problem.value">未能读取今天的情况：{{ load.problem.value.title }}</h1>
       <i v-else class="bone" aria-label="正在读取" />
-      <span class="stamp">{{ day }} · {{ plainText(whose) }}<template v-if="now?.until"> · 数据至 {{ minuteText(now.until).slice(11) }}</template></span>
+      <span class="stamp">{{ todayLabel }} · {{ plainText(firmLabel) }}<template
+        v-if="overview?.until"> · 数据至 {{ minuteText(overview.until).slice(11) }}</template></span>
     </header>
     <FirstThings />
     <NearLimits :own="!session.together" />

@@ -6,7 +6,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
-/** 生态环境部门掌握的情况: the file of each plant as officers read it, and what stands on record. */
+/** 生态环境部门掌握的情况: each plant's file as officers see it, and the orders, cases and credit ratings on record. */
 const load = useLoad(async () => {
   const [sources, orders, cases, ratings] = await Promise.all([
     get('/api/sources', { size: 50 }), get('/api/orders', { size: 1 }), get('/api/my/cases', { size: 1 }), get('/api/credit-ratings', { size: 50 }),

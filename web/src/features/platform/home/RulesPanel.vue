@@ -3,7 +3,7 @@ import { get } from '@/api/client'
 import OverviewPanel from '@/features/platform/overview/OverviewPanel.vue'
 import { useLoad } from '@/ui/useLoad'
 
-/** 适用的标准和规则: by what the outlets are judged today. */
+/** 适用的标准和规则: the standards and rules by which the outlets are judged today. */
 const load = useLoad(() => get('/api/rules/own'))
 </script>
 

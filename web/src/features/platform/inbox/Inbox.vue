@@ -22,12 +22,12 @@ import OtherPosts from './OtherPosts.vue'
 const route = useRoute()
 const router = useRouter()
 const inbox = useInbox()
-const whole = useLoad(() => get('/api/inbox/counts', { whole: true }))
+const fullCounts = useLoad(() => get('/api/inbox/counts', { whole: true }))
 void inbox.ask()
 const session = useSession()
 
-const chosen = (value: unknown): BoxKey => boxes.find(one => one.key === value)?.key ?? 'todo'
-const box = ref(chosen(route.query.box))
+const toBoxKey = (value: unknown): BoxKey => boxes.find(one => one.key === value)?.key ?? 'todo'
+const box = ref(toBoxKey(route.query.box))
 const kind = ref('')
 const page = ref(1)
 const SIZE = 20
@@ -35,50 +35,50 @@ const SIZE = 20
 const load = useLoad(() => get('/api/inbox', { box: box.value, kind: kind.value || undefined, page: page.value, size: SIZE }))
 
 const kinds = useLoad(() => get('/api/inbox/kinds', { box: box.value }))
-const many = useBulkAction({ done: () => { void load.reload(); void whole.reload() } })
-watch(box, () => { many.clear(); void kinds.reload() })
-const ticks = computed(() => words.value.calls && load.data.value?.items.some(item => item.type))
-const tick = (items: InboxItem[], on: unknown) =>
-  many.tick(items.filter(item => item.type).map(item => ({ id: item.id, name: `${whoseOf(item)}：${leadOf(item)}`, path: item.path })), Boolean(on))
+const bulk = useBulkAction({ done: () => { void load.reload(); void fullCounts.reload() } })
+watch(box, () => { bulk.clear(); void kinds.reload() })
+const canTick = computed(() => openBox.value.calls && load.data.value?.items.some(item => item.type))
+const tickItems = (items: InboxItem[], on: unknown) =>
+  bulk.tick(items.filter(item => item.type).map(item => ({ id: item.id, name: `${whoseOf(item)}：${leadOf(item)}`, path: item.path })), Boolean(on))
 
-watch(() => route.query.box, now => { if (now !== undefined) pick(chosen(now)) })
+watch(() => route.query.box, now => { if (now !== undefined) selectBox(toBoxKey(now)) })
 watch([box, kind], () => { page.value = 1; load.data.value = undefined; void load.reload() })
 watch(page, () => load.reload())
 useLive('inbox', () => { void load.reload(); void kinds.reload() })
-// What he has handled in all his years is dear to count. The bell brings the other numbers, and the open box its own.
-useLive('inbox', () => void whole.reload(), 60_000)
-const ofOpenBox = computed(() => load.data.value && !kind.value ? { [box.value]: load.data.value.total } : {})
-const counts = computed(() => ({ ...whole.data.value, ...ofOpenBox.value, ...inbox.counts }))
+// Counting everything that the user has ever handled is expensive. The bell supplies the other counts, and the open box supplies its own.
+useLive('inbox', () => void fullCounts.reload(), 60_000)
+const openBoxCount = computed(() => load.data.value && !kind.value ? { [box.value]: load.data.value.total } : {})
+const counts = computed(() => ({ ...fullCounts.data.value, ...openBoxCount.value, ...inbox.counts }))
 
-const words = computed(() => boxes.find(one => one.key === box.value)!)
+const openBox = computed(() => boxes.find(one => one.key === box.value)!)
 
 const body = ref<HTMLElement>()
 const width = useWidth(body)
-const narrow = computed(() => width.value > 0 && width.value < 640)
+const isNarrow = computed(() => width.value > 0 && width.value < 640)
 
-function pick(key: BoxKey) {
+function selectBox(key: BoxKey) {
   if (box.value === key) return
   kind.value = ''
   box.value = key
 }
 
-const past = computed(() => box.value === 'done')
-function turn(by: number) {
-  const at = (boxes.findIndex(one => one.key === box.value) + by + boxes.length) % boxes.length
-  pick(boxes[at]!.key)
+const isDoneBox = computed(() => box.value === 'done')
+function switchTab(offset: number) {
+  const at = (boxes.findIndex(one => one.key === box.value) + offset + boxes.length) % boxes.length
+  selectBox(boxes[at]!.key)
   body.value?.querySelectorAll<HTMLElement>('[role=tab]')[at]?.focus()
 }
-function step(by: number) {
+function moveFocus(offset: number) {
   const links = [...body.value?.querySelectorAll<HTMLElement>('.rows a, .cards a') ?? []]
-  links[Math.min(links.length - 1, Math.max(0, links.indexOf(document.activeElement as HTMLElement) + by))]?.focus()
+  links[Math.min(links.length - 1, Math.max(0, links.indexOf(document.activeElement as HTMLElement) + offset))]?.focus()
 }
 </script>
 
 <template>
-  <div ref="body" class="inbox" @keydown.down.prevent="step(1)" @keydown.up.prevent="step(-1)">
+  <div ref="body" class="inbox" @keydown.down.prevent="moveFocus(1)" @keydown.up.prevent="moveFocus(-1)">
     <PageTitle class="only-read" />
-    <div class="boxes" role="tablist" aria-label="事项分类" title="左右键换分类，上下键选事项，回车打开" @keydown.right="turn(1)" @keydown.left="turn(-1)">
-      <button v-for="one in boxes" :key="one.key" type="button" role="tab" :aria-selected="one.key === box" @click="pick(one.key)">
+    <div class="boxes" role="tablist" aria-label="事项分类" title="左右键换分类，上下键选事项，回车打开" @keydown.right="switchTab(1)" @keydown.left="switchTab(-1)">
+      <button v-for="one in boxes" :key="one.key" type="button" role="tab" :aria-selected="one.key === box" @click="selectBox(one.key)">
         {{ one.word }}<span v-if="counts[one.key] != null" class="count" :class="{ calls: one.calls && counts[one.key] }">{{ counts[one.key] }}</span>
       </button>
     </div>
@@ -91,12 +91,12 @@ function step(by: number) {
             <el-radio-button v-for="one in kinds.data.value" :key="one.kind" :value="one.kind">{{ one.kind }} {{ one.count }}</el-radio-button>
           </el-radio-group>
         </div>
-        <EmptyState v-if="data.items.length === 0" kind="empty" :title="`${words.word}为空`" :detail="words.empty" />
+        <EmptyState v-if="data.items.length === 0" kind="empty" :title="`${openBox.word}为空`" :detail="openBox.empty" />
         <template v-else>
-          <ul v-if="narrow" class="cards">
+          <ul v-if="isNarrow" class="cards">
             <li v-for="item in data.items" :key="item.id">
               <RouterLink :to="item.path">
-                <span class="kind">{{ item.kind }}</span> <DeadlineTag :due="item.dueAt" :since="item.arrivedAt" :done="past" />
+                <span class="kind">{{ item.kind }}</span> <DeadlineTag :due="item.dueAt" :since="item.arrivedAt" :done="isDoneBox" />
                 <b>{{ leadOf(item) }}</b>
                 <span v-if="session.together" class="hint">{{ session.plantOf(item.enterpriseId) ?? '企业见事项' }}</span>
                 <span class="hint">{{ item.step ?? item.state ?? '' }} · {{ aboutOf(item) }}</span>
@@ -105,13 +105,14 @@ function step(by: number) {
           </ul>
           <el-table v-else :data="data.items" row-key="id" class="rows" :class="{ old: load.loading.value }"
             @row-click="(row: InboxItem) => router.push(row.path)">
-            <el-table-column v-if="ticks" width="44">
+            <el-table-column v-if="canTick" width="44">
               <template #header>
-                <el-checkbox :model-value="data.items.every(item => !item.type || many.has(item.id))" aria-label="选择本页" @change="on => tick(data.items, on)" />
+                <el-checkbox :model-value="data.items.every(item => !item.type || bulk.has(item.id))" aria-label="选择本页"
+                  @change="on => tickItems(data.items, on)" />
               </template>
               <template #default="{ row }">
-                <el-checkbox v-if="row.type" :model-value="many.has(row.id)" :aria-label="`选择${row.title}`" @click.stop
-                  @change="on => tick(data.items.filter(item => item.id === row.id), on)" />
+                <el-checkbox v-if="row.type" :model-value="bulk.has(row.id)" :aria-label="`选择${row.title}`" @click.stop
+                  @change="on => tickItems(data.items.filter(item => item.id === row.id), on)" />
               </template>
             </el-table-column>
             <TableColumn v-slot="{ row }" :of="data.items" label="类别" width="110">{{ row.kind }}</TableColumn>
@@ -129,12 +130,12 @@ function step(by: number) {
               <DateTimeText :value="row.arrivedAt" none="未记录" />
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="data.items" label="时限" width="170" fixed="right">
-              <DeadlineTag :due="row.dueAt" :since="row.arrivedAt" :done="past" dated />
+              <DeadlineTag :due="row.dueAt" :since="row.arrivedAt" :done="isDoneBox" dated />
             </TableColumn>
           </el-table>
           <el-pagination v-if="data.total > SIZE" v-model:current-page="page" :page-size="SIZE" :total="data.total" layout="total, prev, pager, next" background
             class="pager" />
-          <BulkBar :many="many" />
+          <BulkBar :many="bulk" />
         </template>
       </template>
     </LoadState>

@@ -6,20 +6,20 @@ import { useSwitchPost } from '@/frame/useSwitchPost'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 
-/** The person's other posts in which work waits that this inbox does not show, each with the button that switches to it. */
+/** Lists the person's other posts that have pending work not shown in this inbox, each with a button that switches to the post. */
 withDefaults(defineProps<{ then?: string }>(), { then: '/inbox' })
 const session = useSession()
 const switchPost = useSwitchPost()
 const load = useLoad(() => get('/api/session/waiting'))
 useLive('inbox', () => void load.reload())
-const waiting = computed(() => session.posts.flatMap(post => {
+const postsWithWork = computed(() => session.posts.flatMap(post => {
   const todo = load.data.value?.find(one => one.postId === post.id)?.todo
   return todo && post.id !== session.post?.id ? [{ post, todo }] : []
 }))
 </script>
 
 <template>
-  <p v-for="{ post, todo } in waiting" :key="post.id" class="other" role="status">
+  <p v-for="{ post, todo } in postsWithWork" :key="post.id" class="other" role="status">
     <span>您的另一个岗位“{{ post.organisation === session.post?.organisation ? '' : `${post.organisation} ` }}{{ post.title }}”有 {{ todo }} 件待办。</span>
     <el-button type="primary" @click="switchPost(post, then)">切换到{{ post.title }}</el-button>
   </p>

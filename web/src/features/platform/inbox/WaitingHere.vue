@@ -7,24 +7,24 @@ import { declaredWith } from '@/frame/catalogue'
 import { useNow } from '@/ui/useNow'
 import { useInbox, waitingAt } from './boxes'
 
-/** Above a list: those of its entities that wait for the reader. The most pressing is shown, with its step. */
+/** Shown above a list: the list's entities that await the user's action. The most urgent is shown with its current step. */
 const [route, inbox, now] = [useRoute(), useInbox(), useNow()]
-const whole = ref(false)
-const listed = computed(() => route.path !== '/' && declaredWith(route.path) !== undefined)
-const items = computed(() => (listed.value ? waitingAt(route.path, inbox.todo) : []))
-const late = computed(() => items.value.filter(item => isLate(item, now.value)).length)
-const rows = computed(() => items.value.slice(0, whole.value ? undefined : 1).map(item => single(item)))
+const isExpanded = ref(false)
+const isListPage = computed(() => route.path !== '/' && declaredWith(route.path) !== undefined)
+const items = computed(() => (isListPage.value ? waitingAt(route.path, inbox.todo) : []))
+const lateCount = computed(() => items.value.filter(item => isLate(item, now.value)).length)
+const rows = computed(() => items.value.slice(0, isExpanded.value ? undefined : 1).map(item => single(item)))
 
-watch(() => route.path, () => { whole.value = false })
-watch([() => route.path, () => inbox.counts.todo], () => { if (listed.value) void inbox.askTodo() }, { immediate: true })
+watch(() => route.path, () => { isExpanded.value = false })
+watch([() => route.path, () => inbox.counts.todo], () => { if (isListPage.value) void inbox.askTodo() }, { immediate: true })
 </script>
 
 <template>
   <section v-if="items.length" class="waiting no-print" aria-label="等您办理">
     <header>
-      <h2>等您办理 {{ items.length }} 件<em v-if="late">，{{ late }} 件逾期</em></h2>
-      <button v-if="items.length > 1" type="button" class="as-link" :aria-expanded="whole" @click="whole = !whole">
-        {{ whole ? '只看最急的' : `展开其余 ${items.length - 1} 件` }}
+      <h2>等您办理 {{ items.length }} 件<em v-if="lateCount">，{{ lateCount }} 件逾期</em></h2>
+      <button v-if="items.length > 1" type="button" class="as-link" :aria-expanded="isExpanded" @click="isExpanded = !isExpanded">
+        {{ isExpanded ? '只看最急的' : `展开其余 ${items.length - 1} 件` }}
       </button>
     </header>
     <ul><WorkRow v-for="(row, at) in rows" :key="at" :row="row" :first="at === 0" /></ul>

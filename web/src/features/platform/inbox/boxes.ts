@@ -6,7 +6,7 @@ import { declaredWith } from '@/frame/catalogue'
 
 export type BoxKey = 'todo' | 'done' | 'urged' | 'returned' | 'forwarded' | 'extended' | 'waiting' | 'started' | 'copied' | 'overdue'
 
-/** The inbox words everybody knows; `calls` marks those that ask something of the reader. */
+/** The inbox's boxes under their customary names; `calls` marks those that require action from the user. */
 export const boxes: readonly { key: BoxKey, word: string, empty: string, calls: boolean }[] = [
   { key: 'todo', word: '待办', empty: '没有等您办理的事项。新事项到达时这里会自动出现。', calls: true },
   { key: 'overdue', word: '逾期', empty: '您的待办都在时限之内。', calls: true },
@@ -22,26 +22,26 @@ export const boxes: readonly { key: BoxKey, word: string, empty: string, calls: 
 
 export type InboxItem = Schemas['InboxItem']
 
-/** Numbers of each box, asked once for menu, bell and page together. */
+/** The item count of each box, fetched once and shared by the menu, the bell and the page. */
 export const useInbox = defineStore('inbox', () => {
   const counts = shallowRef<Partial<Record<BoxKey | 'ofOthers', number | null>>>({})
-  // A failure here must not disturb the page: the inbox itself tells what is wrong.
+  // Fetches the counts. A failure must not disturb the page, because the inbox itself reports errors.
   const ask = () => get('/api/inbox/open').then(now => { counts.value = now }, () => {})
-  /** For a badge: his 待办 without what usually falls to another post. */
+  /** The count for a badge: the user's 待办 without the items that usually belong to another post. */
   const own = computed(() => (counts.value.todo ?? 0) - (counts.value.ofOthers ?? 0))
 
   const todo = shallowRef<InboxItem[]>([])
-  let todoOf: unknown
-  /** The 待办 itself, asked again only after the numbers were. */
+  let countsAtFetch: unknown
+  /** Fetches the 待办 items, but only if the counts have been refreshed since the last fetch. */
   async function askTodo() {
-    if (todoOf === counts.value) return
-    const asked = todoOf = counts.value
+    if (countsAtFetch === counts.value) return
+    const startCounts = countsAtFetch = counts.value
     const items = own.value > 0 ? await get('/api/workbench/box').then(box => box.items, () => []) : []
-    if (asked === todoOf) todo.value = items
+    if (startCounts === countsAtFetch) todo.value = items
   }
   return { counts, own, ask, todo, askTodo }
 })
 
-/** The reader's own items whose pages lie below that of a list. */
+/** The user's own items whose paths are under the path of the given list. */
 export const waitingAt = (list: string, items: readonly InboxItem[]) =>
   items.filter(item => !item.ofAnotherPost && item.path.startsWith(`${list}/`) && !declaredWith(item.path.split(/[?#]/)[0]!))

@@ -6,7 +6,7 @@ import { curlOf, exampleOf, fieldsOf, type Call, type Description } from './desc
 const props = defineProps<{ description: Description, call: Call }>()
 const fields = computed(() => fieldsOf(props.description, props.call))
 const curl = computed(() => curlOf(props.description, props.call, location.origin))
-const answers = computed(() => Object.entries(props.call.responses).map(([status, of]) => ({ status, example: exampleOf(props.description, of) })))
+const answers = computed(() => Object.entries(props.call.responses).map(([status, response]) => ({ status, example: exampleOf(props.description, response) })))
 const copy = () => copyText(curl.value)
 </script>
 

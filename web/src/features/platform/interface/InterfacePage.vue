@@ -10,27 +10,28 @@ import { numberText } from '@/ui/format'
 import CallDetail from './CallDetail.vue'
 import { callsOf, search, type Description } from './description'
 
-const size = 30
+const pageSize = 30
 const withPages = ref(false)
 const address = computed(() => (withPages.value ? '/openapi/v1.json' : '/openapi/stable.json'))
 const load = useLoad(async () => await interfaceDescription(address.value) as Description)
-const [text, forKeys, group, page, opened] = [ref(''), ref(false), ref(''), ref(1), ref('')]
-const all = computed(() => (load.data.value ? callsOf(load.data.value) : []))
-const found = computed(() => search(all.value, text.value).filter(call => call.forKeys || !forKeys.value))
-const groups = computed(() => [...new Set(found.value.map(call => call.group))].sort((a, b) => a.localeCompare(b, 'zh'))
-  .map(name => ({ name, count: found.value.filter(call => call.group === name).length })))
-const chosen = computed(() => found.value.filter(call => !group.value || call.group === group.value))
-const shown = computed(() => chosen.value.slice((page.value - 1) * size, page.value * size).map(call => ({ call, key: call.method + call.path })))
+const [searchText, forKeys, group, page, openCallKey] = [ref(''), ref(false), ref(''), ref(1), ref('')]
+const allCalls = computed(() => (load.data.value ? callsOf(load.data.value) : []))
+const matchingCalls = computed(() => search(allCalls.value, searchText.value).filter(call => call.forKeys || !forKeys.value))
+const groups = computed(() => [...new Set(matchingCalls.value.map(call => call.group))].sort((a, b) => a.localeCompare(b, 'zh'))
+  .map(name => ({ name, count: matchingCalls.value.filter(call => call.group === name).length })))
+const groupCalls = computed(() => matchingCalls.value.filter(call => !group.value || call.group === group.value))
+const pageCalls = computed(() =>
+  groupCalls.value.slice((page.value - 1) * pageSize, page.value * pageSize).map(call => ({ call, key: call.method + call.path })))
 watch(address, () => load.reload())
-watch([text, forKeys, address], () => { group.value = '' })
-watch(chosen, () => { page.value = 1 })
+watch([searchText, forKeys, address], () => { group.value = '' })
+watch(groupCalls, () => { page.value = 1 })
 </script>
 
 <template>
   <PageTitle />
   <div class="card">
     <header>
-      <el-input v-model="text" clearable placeholder="按用途或地址查找，例如：登记 企业" aria-label="查找接口" />
+      <el-input v-model="searchText" clearable placeholder="按用途或地址查找，例如：登记 企业" aria-label="查找接口" />
       <el-checkbox v-model="forKeys">只看接口密钥可以调用的</el-checkbox>
       <el-checkbox v-model="withPages">也看页面专用的</el-checkbox>
       <a :href="address" download="qingjian-openapi.json">下载 <span lang="en">OpenAPI</span> 文档</a>
@@ -39,25 +40,25 @@ watch(chosen, () => { page.value = 1 })
     <p class="hint">示例只表明格式，其中的编号和取值是虚构的。修改一个事项时，<code>version</code> 填刚读到的版本。被拒绝时，答复中有原因和<a href="/help" target="_blank">编号</a>。</p>
     <LoadState :load="load">
       <template #default="{ data }">
-        <EmptyState v-if="!found.length" kind="nothing-found" title="没有这样的接口" detail="请换一个词，或者少写几个词。" />
+        <EmptyState v-if="!matchingCalls.length" kind="nothing-found" title="没有这样的接口" detail="请换一个词，或者少写几个词。" />
         <div v-else class="panes">
           <nav aria-label="接口分组">
-            <button type="button" :aria-pressed="!group" @click="group = ''">全部<span class="hint">{{ numberText(found.length) }}</span></button>
+            <button type="button" :aria-pressed="!group" @click="group = ''">全部<span class="hint">{{ numberText(matchingCalls.length) }}</span></button>
             <button v-for="one in groups" :key="one.name" type="button" :aria-pressed="group === one.name" @click="group = one.name">
               {{ one.name }}<span class="hint">{{ one.count }}</span>
             </button>
           </nav>
           <div>
-            <article v-for="{ call, key } in shown" :key="key">
-              <button type="button" :aria-expanded="opened === key" @click="opened = opened === key ? '' : key">
+            <article v-for="{ call, key } in pageCalls" :key="key">
+              <button type="button" :aria-expanded="openCallKey === key" @click="openCallKey = openCallKey === key ? '' : key">
                 <code class="method" :class="{ writes: call.method !== 'GET' }">{{ call.method }}</code>
                 <span class="summary">{{ call.summary }}<code class="code">{{ call.path }}</code></span>
                 <StateTag v-if="call.forPages" word="页面专用" tone="near" />
                 <StateTag v-if="call.forKeys" word="接口密钥可用" tone="accent" />
               </button>
-              <CallDetail v-if="opened === key" :description="data" :call="call" />
+              <CallDetail v-if="openCallKey === key" :description="data" :call="call" />
             </article>
-            <el-pagination v-model:current-page="page" :total="chosen.length" :page-size="size" :pager-count="5"
+            <el-pagination v-model:current-page="page" :total="groupCalls.length" :page-size="pageSize" :pager-count="5"
               layout="prev, pager, next" hide-on-single-page />
           </div>
         </div>

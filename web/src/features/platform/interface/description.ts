@@ -1,4 +1,4 @@
-/** As much of the interface document as its page reads. */
+/** The part of the OpenAPI document that the interface page reads. */
 export interface Schema {
   '$ref'?: string
   'type'?: string | string[]
@@ -39,20 +39,20 @@ export function callsOf({ tags, paths }: Description): Call[] {
   })))
 }
 
-/** Calls that hold each of the words, in their summary, group, method or path. */
+/** Finds the calls that contain every search word in their summary, group, method or path. */
 export function search(calls: readonly Call[], text: string) {
   const words = text.toLowerCase().split(/\s+/)
   return calls.filter(call => words.every(word => `${call.summary} ${call.group} ${call.method} ${call.path}`.toLowerCase().includes(word)))
 }
 
-/** The example of a body or an answer as text; none where it is no JSON. */
+/** The example of a request body or a response as text; undefined if it is not JSON. */
 export function exampleOf({ components }: Description, of?: Content) {
   const json = of?.content?.['application/json']
-  const shared = json?.examples?.example
-  return json && JSON.stringify(shared ? components.examples[nameIn(shared.$ref)]!.value : json.example, undefined, 2)
+  const sharedExample = json?.examples?.example
+  return json && JSON.stringify(sharedExample ? components.examples[nameIn(sharedExample.$ref)]!.value : json.example, undefined, 2)
 }
 
-function resolved(description: Description, schema: Schema): Schema {
+function resolveSchema(description: Description, schema: Schema): Schema {
   const part = schema.oneOf?.find(one => one.type !== 'null') ?? schema
   return part.$ref ? description.components.schemas[nameIn(part.$ref)]! : part
 }
@@ -61,17 +61,17 @@ const typeWords: Record<string, string> = {
   'string': '文字', 'integer': '整数', 'number': '数值', 'boolean': '是否', 'array': '列表', 'date': '日期', 'date-time': '时刻', 'binary': '文件',
 }
 
-/** What a call takes in its path, its query and its body. */
+/** Lists the parameters of a call in its path, its query and its body. */
 export function fieldsOf(description: Description, call: Call) {
   const field = (name: string, place: string, required: boolean, schema: Schema, label = '') => {
-    const meant = resolved(description, schema)
-    const type = [meant.type ?? []].flat().find(one => one !== 'null') ?? ''
-    const choices = (meant.enum ?? []).flatMap(code => (code === null ? [] : [{ code, word: meant['x-words']?.[code]?.word ?? '' }]))
-    const word = typeWords[meant.format ?? ''] ?? typeWords[type] ?? '对象'
+    const target = resolveSchema(description, schema)
+    const type = [target.type ?? []].flat().find(one => one !== 'null') ?? ''
+    const choices = (target.enum ?? []).flatMap(code => (code === null ? [] : [{ code, word: target['x-words']?.[code]?.word ?? '' }]))
+    const word = typeWords[target.format ?? ''] ?? typeWords[type] ?? '对象'
     const nullable = [schema, ...schema.oneOf ?? []].some(one => [one.type].flat().includes('null'))
     return { name, place, required: required && !nullable, label, choices, type: choices.length ? '选项' : word }
   }
-  const body = resolved(description, Object.values(call.requestBody?.content ?? {})[0]?.schema ?? {})
+  const body = resolveSchema(description, Object.values(call.requestBody?.content ?? {})[0]?.schema ?? {})
   return [
     ...(call.parameters ?? []).map(one => field(one.name, one.in === 'path' ? '路径' : one.in === 'query' ? '查询' : '请求头', one.required ?? false, one.schema)),
     ...Object.entries(body.properties ?? {})
@@ -79,19 +79,19 @@ export function fieldsOf(description: Description, call: Call) {
   ]
 }
 
-const quoted = (text: string) => `'${text.replace(/'/g, `'\\''`)}'`
+const quoteForShell = (text: string) => `'${text.replace(/'/g, `'\\''`)}'`
 
-/** The call for a shell, with the token in a variable. */
+/** Builds a curl command for the call, with the token in a shell variable. */
 export function curlOf(description: Description, call: Call, origin: string) {
-  const needed = (call.parameters ?? []).filter(one => one.required).map(one => ({ ...one, text: encodeURIComponent(String(one.example)) }))
-  const path = needed.reduce((all, one) => all.replace(`{${one.name}}`, one.text), call.path)
-  const query = needed.filter(one => one.in === 'query').map(one => `${one.name}=${one.text}`).join('&')
+  const requiredParams = (call.parameters ?? []).filter(one => one.required).map(one => ({ ...one, text: encodeURIComponent(String(one.example)) }))
+  const path = requiredParams.reduce((all, one) => all.replace(`{${one.name}}`, one.text), call.path)
+  const query = requiredParams.filter(one => one.in === 'query').map(one => `${one.name}=${one.text}`).join('&')
   const body = exampleOf(description, call.requestBody)
-  const parts = call.requestBody?.content?.['multipart/form-data'] ? fieldsOf(description, call).filter(one => one.type === '文件') : []
+  const fileFields = call.requestBody?.content?.['multipart/form-data'] ? fieldsOf(description, call).filter(one => one.type === '文件') : []
   return [
-    `curl ${call.method === 'GET' ? '' : `-X ${call.method} `}${quoted(origin + path + (query && `?${query}`))}`,
+    `curl ${call.method === 'GET' ? '' : `-X ${call.method} `}${quoteForShell(origin + path + (query && `?${query}`))}`,
     ...(call.security ? ['-H "Authorization: Bearer $TOKEN"'] : call.method === 'GET' ? [] : [`-H 'X-Requested-With: qingjian'`]),
-    ...(body ? [`-H 'Content-Type: application/json'`, `-d ${quoted(body)}`] : []),
-    ...parts.map(one => `-F ${quoted(`${one.name}=@文件名`)}`),
+    ...(body ? [`-H 'Content-Type: application/json'`, `-d ${quoteForShell(body)}`] : []),
+    ...fileFields.map(one => `-F ${quoteForShell(`${one.name}=@文件名`)}`),
   ].join(' \\\n  ')
 }

@@ -11,53 +11,53 @@ const route = useRoute()
 const name = computed(() => String(route.params.name ?? '').replace(/\.md$/, ''))
 const pages = shallowRef(all)
 void get('/api/public/place').then(({ noLoggers }) => { if (noLoggers) pages.value = withoutLoggers(all) }, () => {})
-// A link still opens a page that is left out.
+// A page omitted from the contents can still be opened by a link.
 const page = computed(() => (name.value ? [...pages.value, ...all].find(one => one.name === name.value) : pages.value[0]))
 const headings = computed(() => elementsOf(page.value?.parts ?? []).filter(part => part.tag === 'h2'))
-const next = computed(() => page.value && pages.value[pages.value.indexOf(page.value) + 1])
-const typed = ref('')
-const hits = computed(() => search(pages.value, typed.value))
-const searching = computed(() => typed.value.trim() !== '')
+const nextPage = computed(() => page.value && pages.value[pages.value.indexOf(page.value) + 1])
+const query = ref('')
+const hits = computed(() => search(pages.value, query.value))
+const isSearching = computed(() => query.value.trim() !== '')
 
-function arrive() {
-  if (searching.value) return
+function updateTitleAndScroll() {
+  if (isSearching.value) return
   document.title = `${page.value?.title ?? '没有此页'} - 清鉴帮助`
   document.querySelector('.manual nav .here')?.scrollIntoView({ block: 'nearest' })
   const heading = route.hash ? document.getElementById(route.hash.slice(1)) : null
   if (heading && heading.tagName !== 'H1') heading.scrollIntoView()
   else scrollTo(0, 0)
 }
-onMounted(arrive)
-watch(() => route.fullPath, () => { typed.value = '' })
-watch([() => route.fullPath, searching], arrive, { flush: 'post' })
+onMounted(updateTitleAndScroll)
+watch(() => route.fullPath, () => { query.value = '' })
+watch([() => route.fullPath, isSearching], updateTitleAndScroll, { flush: 'post' })
 </script>
 
 <template>
   <div class="manual">
     <header class="no-print">
       <RouterLink :to="pathOf(contents)" class="logo"><img src="/qingjian.svg" alt="" width="24" height="24">清鉴帮助</RouterLink>
-      <el-input v-model="typed" type="search" aria-label="搜索手册" placeholder="搜索手册，例如：备份" />
+      <el-input v-model="query" type="search" aria-label="搜索手册" placeholder="搜索手册，例如：备份" />
       <a href="/">进入系统</a>
     </header>
     <nav class="no-print" aria-label="目录">
       <template v-for="one in pages" :key="one.name">
-        <RouterLink :to="pathOf(one.name)" :class="{ here: one === page }" @click="typed = ''">{{ one.title }}</RouterLink>
-        <RouterLink v-for="heading in one === page ? headings : []" :key="heading.id" :to="pathOf(one.name, heading.id)" class="section" @click="typed = ''">
+        <RouterLink :to="pathOf(one.name)" :class="{ here: one === page }" @click="query = ''">{{ one.title }}</RouterLink>
+        <RouterLink v-for="heading in one === page ? headings : []" :key="heading.id" :to="pathOf(one.name, heading.id)" class="section" @click="query = ''">
           {{ textOf(heading.parts) }}
         </RouterLink>
       </template>
     </nav>
-    <main v-if="searching" class="card">
+    <main v-if="isSearching" class="card">
       <h1 role="status">{{ hits.length ? `找到 ${hits.length} 处` : '手册里没有找到' }}</h1>
       <p v-if="!hits.length" class="hint">请换一个短一些的词，例如页面上按钮的名称。</p>
       <div v-for="hit in hits" :key="hit.path" class="hit">
-        <RouterLink :to="hit.path" @click="typed = ''">{{ hit.page }}<template v-if="hit.heading !== hit.page"> › {{ hit.heading }}</template></RouterLink>
+        <RouterLink :to="hit.path" @click="query = ''">{{ hit.page }}<template v-if="hit.heading !== hit.page"> › {{ hit.heading }}</template></RouterLink>
         <p>{{ hit.before }}<mark>{{ hit.found }}</mark>{{ hit.after }}</p>
       </div>
     </main>
     <main v-else-if="page" class="card">
       <article><ManualText :page="page" /></article>
-      <RouterLink v-if="next" :to="pathOf(next.name)" class="next no-print">下一篇：{{ next.title }}</RouterLink>
+      <RouterLink v-if="nextPage" :to="pathOf(nextPage.name)" class="next no-print">下一篇：{{ nextPage.title }}</RouterLink>
     </main>
     <main v-else class="card"><h1>手册里没有这一页</h1><p class="hint">请从目录中选择，或者在上方搜索。</p></main>
   </div>

@@ -1,6 +1,6 @@
 /** A page of the manual as `scripts/manual.ts` reads it from Markdown. */
 export interface ManualPage {
-  /** Of its file, without `.md`. */
+  /** The name of the page's file, without `.md`. */
   name: string
   title: string
   parts: Part[]
@@ -22,13 +22,13 @@ export interface Element {
 /** The page with the contents. */
 export const contents = 'README'
 
-const blocks = /^(p|li|td|th|pre|h\d)$/
+const blockTags = /^(p|li|td|th|pre|h\d)$/
 export const textOf = (parts: readonly Part[]): string =>
-  parts.map(part => (typeof part === 'string' ? part : textOf(part.parts) + (blocks.test(part.tag) ? ' ' : ''))).join('')
+  parts.map(part => (typeof part === 'string' ? part : textOf(part.parts) + (blockTags.test(part.tag) ? ' ' : ''))).join('')
 
 export const elementsOf = (parts: readonly Part[]): Element[] => parts.flatMap(part => (typeof part === 'string' ? [] : [part, ...elementsOf(part.parts)]))
 
-/** The page of the manual that a link means, with its anchor; undefined for a link to anything else. */
+/** The manual page and anchor that a link points to; undefined for a link to anything else. */
 export function targetOf(link: string, from: string): { name: string, anchor: string } | undefined {
   const found = /^(?:(?:\.\/|\.\.\/zh\/)?([^/#:]+)\.md)?(?:#(.*))?$/.exec(link)
   return found ? { name: decodeURIComponent(found[1] ?? from), anchor: decodeURIComponent(found[2] ?? '') } : undefined
@@ -36,40 +36,42 @@ export function targetOf(link: string, from: string): { name: string, anchor: st
 
 export const pathOf = (name: string, anchor = '') => `/manual${name === contents ? '' : `/${name}`}${anchor && `#${anchor}`}`
 
-/** The contents first, then the pages as the contents link to them, then any that they forgot. */
+/** Sorts the pages: the contents first, then the pages in the order that the contents link to them, then any unlinked pages. */
 export function inOrder(pages: readonly ManualPage[]): ManualPage[] {
   const links = elementsOf(pages.find(page => page.name === contents)?.parts ?? []).filter(part => part.tag === 'a')
   const names = [contents, ...links.map(link => targetOf(link.to!, contents)?.name), ...pages.map(page => page.name).sort()]
   return [...pages].sort((one, other) => names.indexOf(one.name) - names.indexOf(other.name))
 }
 
-const ofLoggers = ['day-monitoring', 'day-contractor', 'readings', 'orders', 'morning', 'links', 'data-flags', 'loggers', 'outages', 'cameras']
+const loggerPages = ['day-monitoring', 'day-contractor', 'readings', 'orders', 'morning', 'links', 'data-flags', 'loggers', 'outages', 'cameras']
 
-/** The manual of a bureau that has no loggers: without their pages, and without the lines of the contents that lead to them. */
+/** The manual for a bureau without loggers: omits the logger pages and the entries of the contents that link to them. */
 export function withoutLoggers(pages: readonly ManualPage[]): ManualPage[] {
-  const leadsThere = (part: Element) => elementsOf(part.parts).some(one => one.tag === 'a' && ofLoggers.includes(targetOf(one.to!, contents)?.name ?? ''))
-  const pruned = (parts: readonly Part[]): Part[] =>
-    parts.flatMap((part): Part[] => (typeof part === 'string' ? [part] : part.tag === 'li' && leadsThere(part) ? [] : [{ ...part, parts: pruned(part.parts) }]))
-  return pages.filter(page => !ofLoggers.includes(page.name)).map(page => (page.name === contents ? { ...page, parts: pruned(page.parts) } : page))
+  const linksToLoggers = (part: Element) => elementsOf(part.parts).some(one => one.tag === 'a' && loggerPages.includes(targetOf(one.to!, contents)?.name ?? ''))
+  const prune = (parts: readonly Part[]): Part[] =>
+    parts.flatMap((part): Part[] =>
+      (typeof part === 'string' ? [part] : part.tag === 'li' && linksToLoggers(part) ? [] : [{ ...part, parts: prune(part.parts) }]))
+  return pages.filter(page => !loggerPages.includes(page.name)).map(page => (page.name === contents ? { ...page, parts: prune(page.parts) } : page))
 }
 
 export interface Hit { path: string, page: string, heading: string, before: string, found: string, after: string }
 
-/** The sections that hold every word, those with the first in their heading first, the contents last. Words are found as parts: Chinese has no blanks. */
-export function search(pages: readonly ManualPage[], typed: string): Hit[] {
-  const words = typed.toLowerCase().split(/\s+/).filter(Boolean)
-  const first = words[0]
-  if (!first) return []
+/** Finds the sections containing every word. Those with the first word in their heading rank first, the contents last. Words match as substrings, since Chinese
+ * has no spaces. */
+export function search(pages: readonly ManualPage[], query: string): Hit[] {
+  const words = query.toLowerCase().split(/\s+/).filter(Boolean)
+  const firstWord = words[0]
+  if (!firstWord) return []
   const hits = pages.flatMap(page => sectionsOf(page).flatMap(({ heading, anchor, text }) => {
     if (!words.every(word => `${heading} ${text}`.toLowerCase().includes(word))) return []
-    const at = text.toLowerCase().indexOf(first)
-    const [from, to] = at < 0 ? [0, 0] : [at, at + first.length]
+    const at = text.toLowerCase().indexOf(firstWord)
+    const [from, to] = at < 0 ? [0, 0] : [at, at + firstWord.length]
     const before = (from > 30 ? '…' : '') + text.slice(Math.max(0, from - 30), from)
     const after = text.slice(to, to + 70) + (text.length > to + 70 ? '…' : '')
     return [{ path: pathOf(page.name, anchor), page: page.title, heading, before, found: text.slice(from, to), after }]
   }))
-  const named = (hit: Hit) => Number(hit.heading.toLowerCase().includes(first)) - Number(hit.path.split('#')[0] === pathOf(contents)) / 2
-  return hits.sort((one, other) => named(other) - named(one))
+  const rankOf = (hit: Hit) => Number(hit.heading.toLowerCase().includes(firstWord)) - Number(hit.path.split('#')[0] === pathOf(contents)) / 2
+  return hits.sort((one, other) => rankOf(other) - rankOf(one))
 }
 
 function sectionsOf(page: ManualPage) {

@@ -1,9 +1,9 @@
 import type { Schemas } from '@/api/served'
 
-/** A page of docs/zh, or a heading in it, with the addresses that it explains. An address stands for all below it, and the longest that fits counts. */
+/** Maps a page of docs/zh, or a heading in it, to the routes that it explains. A route covers all routes below it, and the longest match wins. */
 export type Places = Record<string, string>
 
-const ofEverybody: Places = {
+const commonPlaces: Places = {
   'administration#自己的口令和动态码': '/me /password /factor /sign-in',
   'administration#消息提醒': '/messages',
   'administration#核验证据包': '/evidence/verify',
@@ -13,7 +13,7 @@ const ofEverybody: Places = {
 }
 
 export const ofBureau: Places = {
-  ...ofEverybody,
+  ...commonPlaces,
   'corrections': '/correct /corrections',
   'day-enterprise#签署报送': '/submissions /receipts',
   'day-enterprise#收到执法文书': '/my-cases /my-penalties',
@@ -196,8 +196,8 @@ export const ofBureau: Places = {
   'outages#数据损坏': '/damaged-blocks',
 }
 
-const ofEnterprise: Places = {
-  ...ofEverybody,
+const enterprisePlaces: Places = {
+  ...commonPlaces,
   'day-enterprise#反馈督办': '/orders /reminders',
   'day-enterprise#签署报送': '/submissions /receipts',
   'day-enterprise#收到执法文书': '/my-cases /my-penalties',
@@ -210,9 +210,9 @@ const ofEnterprise: Places = {
   'readings#排放量和物料衡算': '/amounts /balances',
 }
 
-const ofGridWorker: Places = { ...ofEverybody, 'day-grid#巡查和上报': '/grids /clues/new', 'day-grid#看结果': '/clues /tasks' }
+const gridWorkerPlaces: Places = { ...commonPlaces, 'day-grid#巡查和上报': '/grids /clues/new', 'day-grid#看结果': '/clues /tasks' }
 
-/** Of each post: the text about its own work, which the first page opens, and the places that are written for it. */
+/** For each role: the manual page about its own work, which help opens from the home page, and the map of help topics written for it. */
 export const readers: Record<Schemas['Role'], [own: string, places: Places]> = {
   enforcementOfficer: ['day-officer', ofBureau],
   enforcementLead: ['day-lead', ofBureau],
@@ -225,23 +225,23 @@ export const readers: Record<Schemas['Role'], [own: string, places: Places]> = {
   systemAdministrator: ['day-administrators', ofBureau],
   securityAdministrator: ['day-administrators#安全管理员', ofBureau],
   auditAdministrator: ['day-administrators#审计管理员', ofBureau],
-  enterprise: ['day-enterprise', ofEnterprise],
-  enterpriseClerk: ['day-contractor', ofEnterprise],
-  gridWorker: ['day-grid', ofGridWorker],
-  police: ['measures#公安机关和检察院', ofEverybody],
-  prosecutor: ['measures#公安机关和检察院', ofEverybody],
-  guestOfficer: ['campaigns#外地人员参加', ofEverybody],
-  thirdParty: ['support#第三方机构上报问题', ofEverybody],
+  enterprise: ['day-enterprise', enterprisePlaces],
+  enterpriseClerk: ['day-contractor', enterprisePlaces],
+  gridWorker: ['day-grid', gridWorkerPlaces],
+  police: ['measures#公安机关和检察院', commonPlaces],
+  prosecutor: ['measures#公安机关和检察院', commonPlaces],
+  guestOfficer: ['campaigns#外地人员参加', commonPlaces],
+  thirdParty: ['support#第三方机构上报问题', commonPlaces],
 }
 
-/** `route` is the path as it is declared, such as `/cases/:id`. */
+/** Finds the help topic for a route. `route` is the path as it is declared, such as `/cases/:id`. */
 export const placeIn = (places: Places, route: string): string | undefined => Object.entries(places)
   .flatMap(([place, paths]) => paths.split(' ').filter(path => `${route}/`.startsWith(`${path}/`)).map(path => ({ place, path })))
   .sort((one, other) => other.path.length - one.path.length)[0]?.place
 
-/** The address that 帮助 opens for a post from a route. */
+/** The manual URL that 帮助 opens for a role on a given route. */
 export function helpFor(role: Schemas['Role'] | null | undefined, route: string): string {
   if (!role) return '/manual'
-  const [own, places] = readers[role]
-  return `/manual/${placeIn(places, route) ?? own}`
+  const [rolePage, places] = readers[role]
+  return `/manual/${placeIn(places, route) ?? rolePage}`
 }

@@ -7,35 +7,35 @@ import FormPage from '@/ui/FormPage.vue'
 import { showSuccess } from '@/ui/feedback'
 import { hasTemplate, isRobot, isText, kindWords, usualUrls, type Channel, type ChannelKind } from './message'
 
-/** A channel; secrets are typed in and never shown again. */
+/** Form for a message channel. Secrets are typed in and never shown again. */
 const props = defineProps<{ channel?: Channel }>()
 const emit = defineEmits<{ saved: [], cancel: [] }>()
-const now = props.channel
+const existing = props.channel
 const model = ref({
-  kind: now?.kind ?? ('email' as ChannelKind), name: now?.name ?? '', enabled: now?.enabled ?? false, token: '', signingKey: '',
+  kind: existing?.kind ?? ('email' as ChannelKind), name: existing?.name ?? '', enabled: existing?.enabled ?? false, token: '', signingKey: '',
   settings: { host: '', port: 25, startTls: false, userName: '', from: '', url: '', body: '', contentType: 'application/json',
-    success: '', final: '', signature: '', delivered: '', template: '', parameters: '', application: '', longestVariable: 0, ...now?.settings },
-  quietFrom: now?.quietFrom ?? '', quietTo: now?.quietTo ?? '', quietPasses: now?.quietPasses ?? 'orange',
+    success: '', final: '', signature: '', delivered: '', template: '', parameters: '', application: '', longestVariable: 0, ...existing?.settings },
+  quietFrom: existing?.quietFrom ?? '', quietTo: existing?.quietTo ?? '', quietPasses: existing?.quietPasses ?? 'orange',
 })
 const secretWords: Partial<Record<ChannelKind, string>> = { email: '密码', aliyunSms: 'AccessKey Secret', tencentSms: 'SecretKey', weComApp: '应用的 Secret' }
-/** What the gateway calls to say whether a telephone got a message. */
-const receipts = now?.receiptPath ? location.origin + now.receiptPath : ''
-const places = '不超过 6 个字的有 {简称}、{序号}、{级别}、{日期}、{时刻}；较长的有 {类别}、{编号}、{时间}。{序号} 是编号末尾的数字，收件人搜索它就能找到。'
-const passes: Record<string, string> = { yellow: '黄色及以上', orange: '橙色及以上', red: '仅红色', none: '都不发' }
+/** The URL that the gateway calls to report whether a phone received a message. */
+const receiptUrl = existing?.receiptPath ? location.origin + existing.receiptPath : ''
+const placeholderHint = '不超过 6 个字的有 {简称}、{序号}、{级别}、{日期}、{时刻}；较长的有 {类别}、{编号}、{时间}。{序号} 是编号末尾的数字，收件人搜索它就能找到。'
+const quietLevelWords: Record<string, string> = { yellow: '黄色及以上', orange: '橙色及以上', red: '仅红色', none: '都不发' }
 
 function chooseKind(kind: ChannelKind) {
-  const known = Object.values(usualUrls) as string[]
-  if (model.value.settings.url === '' || known.includes(model.value.settings.url)) model.value.settings.url = usualUrls[kind] ?? ''
+  const defaultUrls = Object.values(usualUrls) as string[]
+  if (model.value.settings.url === '' || defaultUrls.includes(model.value.settings.url)) model.value.settings.url = usualUrls[kind] ?? ''
 }
 
 async function save() {
   const body = {
-    ...model.value, version: now?.version ?? 0, token: model.value.token || null, signingKey: model.value.signingKey || null,
+    ...model.value, version: existing?.version ?? 0, token: model.value.token || null, signingKey: model.value.signingKey || null,
     quietFrom: model.value.quietFrom || null, quietTo: model.value.quietTo || null,
   }
-  const saved = await (now ? call('PUT', `/api/messages/channels/${now.id}`, body) : call('POST', '/api/messages/channels', body))
-  if (saved.keyDropped) ElMessage({ type: 'warning', message: '已保存。地址变了，原来的密钥已清除，请再次修改通道，重新填写。', duration: 0, showClose: true })
-  else if (saved.tooLong) ElMessage({ type: 'warning', message: `已保存。${saved.tooLong}`, duration: 0, showClose: true })
+  const result = await (existing ? call('PUT', `/api/messages/channels/${existing.id}`, body) : call('POST', '/api/messages/channels', body))
+  if (result.keyDropped) ElMessage({ type: 'warning', message: '已保存。地址变了，原来的密钥已清除，请再次修改通道，重新填写。', duration: 0, showClose: true })
+  else if (result.tooLong) ElMessage({ type: 'warning', message: `已保存。${result.tooLong}`, duration: 0, showClose: true })
   else showSuccess('已保存消息通道')
 }
 </script>
@@ -43,7 +43,7 @@ async function save() {
 <template>
   <FormPage v-model="model" name="" :save="save" next="先按“测试”确认能收到，再启用。" @saved="emit('saved')" @cancel="emit('cancel')">
     <FormField v-slot="{ id }" field="kind" label="类别" required>
-      <el-select :id="id" v-model="model.kind" :disabled="Boolean(now)" @change="chooseKind">
+      <el-select :id="id" v-model="model.kind" :disabled="Boolean(existing)" @change="chooseKind">
         <el-option v-for="(word, key) in kindWords" :key="key" :value="key" :label="word" />
       </el-select>
     </FormField>
@@ -88,7 +88,7 @@ async function save() {
         <el-input :id="id" v-model="model.settings.template" :placeholder="model.kind === 'aliyunSms' ? 'SMS_123456789' : '1234567'" />
       </FormField>
       <FormField v-slot="{ id }" field="settings.parameters" label="模板参数"
-        :hint="`${model.kind === 'aliyunSms' ? '每个变量写“变量名={简称}”' : '按模板中变量的顺序写'}，用逗号分开。${places}`">
+        :hint="`${model.kind === 'aliyunSms' ? '每个变量写“变量名={简称}”' : '按模板中变量的顺序写'}，用逗号分开。${placeholderHint}`">
         <el-input :id="id" v-model="model.settings.parameters" :placeholder="model.kind === 'aliyunSms' ? 'kind={简称}，number={序号}' : '{简称}，{序号}'" />
       </FormField>
       <FormField v-slot="{ id }" field="settings.longestVariable" label="变量字数上限" hint="服务方对本单位另有规定的才填。">
@@ -129,15 +129,15 @@ async function save() {
         </FormField>
       </template>
     </template>
-    <FormField v-if="now && isText(model.kind)" v-slot="{ id }" field="receipts" label="回执地址"
-      :hint="receipts ? '填到服务方的“状态报告”设置中，网关须能从外面访问它。里面有密钥，不要公开。' : '保存一次后再打开这里，就有供网关回报送达情况的地址。'">
-      <el-input :id="id" :model-value="receipts" readonly />
+    <FormField v-if="existing && isText(model.kind)" v-slot="{ id }" field="receipts" label="回执地址"
+      :hint="receiptUrl ? '填到服务方的“状态报告”设置中，网关须能从外面访问它。里面有密钥，不要公开。' : '保存一次后再打开这里，就有供网关回报送达情况的地址。'">
+      <el-input :id="id" :model-value="receiptUrl" readonly />
     </FormField>
-    <FormField v-slot="{ id }" field="token" :label="secretWords[model.kind] ?? '密钥'" :hint="now?.hasToken ? '已封存一个，不改就不填。改了地址或正文的请重新填写。' : '封存后不再显示。'">
+    <FormField v-slot="{ id }" field="token" :label="secretWords[model.kind] ?? '密钥'" :hint="existing?.hasToken ? '已封存一个，不改就不填。改了地址或正文的请重新填写。' : '封存后不再显示。'">
       <el-input :id="id" v-model="model.token" type="password" autocomplete="new-password" />
     </FormField>
     <FormField v-if="isRobot(model.kind) && model.kind !== 'weCom'" v-slot="{ id }" field="signingKey" label="加签密钥"
-      :hint="now?.hasSigningKey ? '已封存一个，不改就不填。改了地址的请重新填写。' : '机器人安全设置为“加签”时填写。'">
+      :hint="existing?.hasSigningKey ? '已封存一个，不改就不填。改了地址的请重新填写。' : '机器人安全设置为“加签”时填写。'">
       <el-input :id="id" v-model="model.signingKey" type="password" autocomplete="new-password" />
     </FormField>
     <div class="quiet">
@@ -148,7 +148,7 @@ async function save() {
         <el-time-select :id="id" v-model="model.quietTo" start="00:00" step="00:30" end="23:30" placeholder="不设" />
       </FormField>
       <FormField v-slot="{ id }" field="quietPasses" label="静默时仍发">
-        <el-select :id="id" v-model="model.quietPasses"><el-option v-for="(word, key) in passes" :key="key" :value="key" :label="word" /></el-select>
+        <el-select :id="id" v-model="model.quietPasses"><el-option v-for="(word, key) in quietLevelWords" :key="key" :value="key" :label="word" /></el-select>
       </FormField>
     </div>
     <el-checkbox v-model="model.enabled">启用</el-checkbox>

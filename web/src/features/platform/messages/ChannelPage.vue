@@ -21,12 +21,12 @@ import type { Channel } from './message'
 const channels = useLoad(() => get('/api/messages/channels'))
 const choices = useLoad(() => get('/api/messages/subscriptions'))
 useLive('messages', () => void channels.reload())
-const edited = ref<Channel | 'new'>()
-const tested = ref<Channel>()
-const editing = computed({ get: () => edited.value !== undefined, set: on => { if (!on) edited.value = undefined } })
+const editedChannel = ref<Channel | 'new'>()
+const testedChannel = ref<Channel>()
+const isEditOpen = computed({ get: () => editedChannel.value !== undefined, set: on => { if (!on) editedChannel.value = undefined } })
 
-function saved() {
-  edited.value = undefined
+function onSaved() {
+  editedChannel.value = undefined
   void channels.reload()
   void choices.reload()
 }
@@ -35,7 +35,7 @@ async function resend(one: Channel) {
   await channels.reload()
 }
 const quietText = (one: Channel) => (one.quietFrom ? `${one.quietFrom} 至 ${one.quietTo}` : '不设')
-const target = (one: Channel) => (one.kind === 'email' ? `${one.settings.host}:${one.settings.port}` : one.settings.url || one.kindWord)
+const targetText = (one: Channel) => (one.kind === 'email' ? `${one.settings.host}:${one.settings.port}` : one.settings.url || one.kindWord)
 const menu = useMenuChoices()
 </script>
 
@@ -48,7 +48,7 @@ const menu = useMenuChoices()
             <PageTitle />
             <p class="hint">站内待办之外的提醒从这里发出。外发消息只说类别、级别、编号和“请登录平台”，不带企业名称、数值和案情。</p>
           </div>
-          <el-button v-if="menu.whole" type="primary" @click="edited = 'new'">新增通道</el-button>
+          <el-button v-if="menu.whole" type="primary" @click="editedChannel = 'new'">新增通道</el-button>
         </header>
         <section class="card">
           <EmptyState v-if="data.length === 0" kind="empty" title="暂无消息通道" detail="新增一个邮件、短信网关或者群机器人通道，按“测试”确认能收到，再启用。" />
@@ -76,7 +76,7 @@ const menu = useMenuChoices()
                 </td><td>{{ one.kindWord }}</td>
                 <td><StateTag :word="one.enabled ? '启用' : '停用'" :tone="one.enabled ? 'good' : 'paused'" /></td>
                 <td class="target">
-                  {{ plainText(target(one)) }}
+                  {{ plainText(targetText(one)) }}
                   <span v-if="one.certificateUntil && !one.warning" class="hint">证书到 {{ one.certificateUntil.slice(0, 10) }}</span>
                 </td>
                 <td>{{ one.hasToken ? '已封存' : '未填' }}{{ one.hasSigningKey ? '，已加签' : '' }}</td><td>{{ quietText(one) }}</td>
@@ -86,7 +86,7 @@ const menu = useMenuChoices()
                   <RouterLink v-if="one.undelivered" :to="`/messages/records?channelId=${one.id}&state=undelivered`">未送达 {{ one.undelivered }}</RouterLink></td>
                 <td>{{ plainText(one.changedBy) }} <DateTimeText :value="one.changedAt" /></td>
                 <td v-if="menu.whole" class="acts">
-                  <el-button size="small" @click="edited = one">修改</el-button><el-button size="small" @click="tested = one">测试</el-button>
+                  <el-button size="small" @click="editedChannel = one">修改</el-button><el-button size="small" @click="testedChannel = one">测试</el-button>
                 </td>
                 <td v-else class="hint">由上级设置</td>
               </tr>
@@ -96,10 +96,10 @@ const menu = useMenuChoices()
         <section class="card"><SubscriptionTable :load="choices" administrator /></section>
         <section class="card"><TemplateTable /></section>
       </div>
-      <FormDrawer v-slot="{ close }" v-model="editing" :title="edited === 'new' ? '新增消息通道' : '修改消息通道'">
-        <ChannelEdit :channel="edited === 'new' ? undefined : edited" @saved="saved" @cancel="close" />
+      <FormDrawer v-slot="{ close }" v-model="isEditOpen" :title="editedChannel === 'new' ? '新增消息通道' : '修改消息通道'">
+        <ChannelEdit :channel="editedChannel === 'new' ? undefined : editedChannel" @saved="onSaved" @cancel="close" />
       </FormDrawer>
-      <ChannelTest v-if="tested" :channel="tested" @done="tested = undefined" />
+      <ChannelTest v-if="testedChannel" :channel="testedChannel" @done="testedChannel = undefined" />
     </template>
   </LoadState>
 </template>

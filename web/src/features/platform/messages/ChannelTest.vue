@@ -8,13 +8,13 @@ import { showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import { addressWords, isRobot, isText, type Channel } from './message'
 
-/** Sends one message at once and says what came of it. */
+/** Sends one test message immediately and reports the result. */
 const props = defineProps<{ channel: Channel }>()
 const emit = defineEmits<{ done: [] }>()
 const open = ref(true)
 const model = ref({ address: '', kind: isText(props.channel.kind) ? 'order.overdue' : '' })
 const templates = useLoad(() => get('/api/messages/templates'))
-const own = computed(() => templates.data.value?.filter(one => !one.usual) ?? [])
+const customTemplates = computed(() => templates.data.value?.filter(one => !one.usual) ?? [])
 
 async function save() {
   const answer = await call('POST', `/api/messages/channels/${props.channel.id}/test`, { address: model.value.address || null, kind: model.value.kind || null })
@@ -34,9 +34,9 @@ async function save() {
       hint="短信和真的一样，带这类消息最近一条的编号（还没有的用示例），请发给自己。要用的类别最好各试一次。">
       <el-select :id="id" v-model="model.kind"><el-option v-for="one in templates.data.value" :key="one.kind" :value="one.kind" :label="one.name" /></el-select>
     </FormField>
-    <FormField v-else-if="own.length" v-slot="{ id }" field="kind" label="所用模板" hint="机器人要求关键词的，请用改过的模板各试一次。">
+    <FormField v-else-if="customTemplates.length" v-slot="{ id }" field="kind" label="所用模板" hint="机器人要求关键词的，请用改过的模板各试一次。">
       <el-select :id="id" v-model="model.kind">
-        <el-option value="" label="通用模板" /><el-option v-for="one in own" :key="one.kind" :value="one.kind" :label="one.name" />
+        <el-option value="" label="通用模板" /><el-option v-for="one in customTemplates" :key="one.kind" :value="one.kind" :label="one.name" />
       </el-select>
     </FormField>
   </ActionDialog>

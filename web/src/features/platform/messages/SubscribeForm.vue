@@ -9,21 +9,21 @@ import { showSuccess } from '@/ui/feedback'
 import { plainText } from '@/ui/format'
 import { addressWords, levelWords, type Choices } from './message'
 
-/** A post chooses what it is told; an administrator lets a work group's robot watch an area. */
+/** A post chooses which notifications it receives; an administrator subscribes a work group's robot to an area. */
 const props = defineProps<{ choices: Choices, group?: boolean }>()
 const emit = defineEmits<{ done: [] }>()
 const open = defineModel<boolean>('open', { required: true })
 const divisions = useDivisions()
-const empty = () => ({ channelId: '', address: '', kinds: [] as string[], leastLevel: '', group: '', division: divisions.tree[0]?.code ?? '' })
-const model = ref(empty())
+const emptyForm = () => ({ channelId: '', address: '', kinds: [] as string[], leastLevel: '', group: '', division: divisions.tree[0]?.code ?? '' })
+const model = ref(emptyForm())
 const channels = computed(() => props.choices.channels.filter(one => props.group || !one.robot))
-const chosen = computed(() => channels.value.find(one => one.id === model.value.channelId))
+const chosenChannel = computed(() => channels.value.find(one => one.id === model.value.channelId))
 
 async function save() {
   const { group, division, ...rest } = model.value
   await call('POST', '/api/messages/subscriptions', props.group ? { ...rest, group, division } : rest)
   showSuccess('已订阅')
-  model.value = empty()
+  model.value = emptyForm()
 }
 </script>
 
@@ -42,7 +42,7 @@ async function save() {
         <DivisionSelect :id="id" v-model="model.division" />
       </FormField>
     </template>
-    <FormField v-if="chosen && !chosen.robot" v-slot="{ id }" field="address" :label="addressWords(chosen.kind)" required>
+    <FormField v-if="chosenChannel && !chosenChannel.robot" v-slot="{ id }" field="address" :label="addressWords(chosenChannel.kind)" required>
       <el-input :id="id" v-model="model.address" />
     </FormField>
     <FormField v-slot="{ id }" field="kinds" label="类别" hint="不选就是全部。">

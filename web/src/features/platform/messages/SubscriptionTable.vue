@@ -11,10 +11,10 @@ import { plainText } from '@/ui/format'
 import SubscribeForm from './SubscribeForm.vue'
 import { kindsText, levelWords, type Choices, type Subscription } from './message'
 
-/** Who is told of what; a person sees the own post's, an administrator all and those of work groups. */
+/** Table of subscriptions. A person sees those of their own post; an administrator sees all, including those of work groups. */
 const props = defineProps<{ load: Load<Choices>, administrator?: boolean }>()
 const divisions = useDivisions()
-const adding = ref(false)
+const isFormOpen = ref(false)
 
 async function remove(one: Subscription) {
   if (!await confirmAction(`取消“${one.contact}”经“${one.channelName}”的订阅？`, '取消订阅')) return
@@ -27,7 +27,7 @@ const areaText = (one: Subscription) => divisions.nameOf(one.area.padEnd(6, '0')
 <template>
   <div class="line">
     <h2>{{ administrator ? '订阅' : '我的订阅' }}</h2>
-    <el-button :type="administrator ? 'default' : 'primary'" @click="adding = true">{{ administrator ? '为工作群订阅' : '新增订阅' }}</el-button>
+    <el-button :type="administrator ? 'default' : 'primary'" @click="isFormOpen = true">{{ administrator ? '为工作群订阅' : '新增订阅' }}</el-button>
   </div>
   <LoadState :load="load" :rows="2">
     <template #default="{ data }">
@@ -55,7 +55,7 @@ const areaText = (one: Subscription) => divisions.nameOf(one.area.padEnd(6, '0')
           </tr>
         </tbody>
       </table>
-      <SubscribeForm v-model:open="adding" :choices="data" :group="administrator" @done="load.reload()" />
+      <SubscribeForm v-model:open="isFormOpen" :choices="data" :group="administrator" @done="load.reload()" />
     </template>
   </LoadState>
 </template>

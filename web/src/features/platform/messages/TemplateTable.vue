@@ -12,16 +12,16 @@ import { plainText } from '@/ui/format'
 import type { Template } from './message'
 
 const load = useLoad(() => get('/api/messages/templates'))
-const edited = ref<Template>()
+const editedTemplate = ref<Template>()
 const model = ref({ text: '' })
-const open = computed({ get: () => edited.value !== undefined, set: on => { if (!on) edited.value = undefined } })
+const open = computed({ get: () => editedTemplate.value !== undefined, set: on => { if (!on) editedTemplate.value = undefined } })
 
 function edit(one: Template) {
   model.value = { text: one.text }
-  edited.value = one
+  editedTemplate.value = one
 }
 async function save() {
-  await call('PUT', `/api/messages/templates/${edited.value!.kind}`, { version: edited.value!.version, text: model.value.text })
+  await call('PUT', `/api/messages/templates/${editedTemplate.value!.kind}`, { version: editedTemplate.value!.version, text: model.value.text })
   showSuccess('已保存模板')
 }
 const menu = useMenuChoices()
@@ -42,7 +42,7 @@ const menu = useMenuChoices()
           </tr>
         </tbody>
       </table>
-      <ActionDialog v-model="model" v-model:open="open" :title="`修改模板：${edited?.name ?? ''}`" verb="保存" :save="save" @done="load.reload()">
+      <ActionDialog v-model="model" v-model:open="open" :title="`修改模板：${editedTemplate?.name ?? ''}`" verb="保存" :save="save" @done="load.reload()">
         <FormField v-slot="{ id }" field="text" label="模板" required hint="可用 {类别}、{级别}、{编号}、{时间}，较短的有 {简称}、{序号}、{日期}、{时刻}；须请收件人登录平台查看，不能带案情。">
           <el-input :id="id" v-model="model.text" type="textarea" :rows="3" maxlength="160" show-word-limit />
         </FormField>

@@ -9,14 +9,14 @@ export type ChannelKind = Channel['kind']
 
 export const kindWords: Record<ChannelKind, string> = { email: '邮件', sms: '短信网关', weCom: '企业微信群机器人', dingTalk: '钉钉群机器人', feishu: '飞书群机器人',
   aliyunSms: '阿里云短信', tencentSms: '腾讯云短信', weComApp: '企业微信应用（发给本人）' }
-/** The words lie with the service as a template. */
+/** Whether the message text is stored with the provider as a template. */
 export const hasTemplate = (kind: ChannelKind) => kind === 'aliyunSms' || kind === 'tencentSms'
 export const isText = (kind: ChannelKind) => kind === 'sms' || hasTemplate(kind)
 export const isRobot = (kind: ChannelKind) => kind === 'weCom' || kind === 'dingTalk' || kind === 'feishu'
-/** What a person gives to be reached there. */
+/** Label of the address that a person enters to be reached on this kind of channel. */
 export const addressWords = (kind: ChannelKind) => (kind === 'email' ? '邮箱' : kind === 'weComApp' ? '企业微信账号' : '手机号码')
 
-/** Where the makers' robots listen; the secret part is filled in when sending. */
+/** The vendors' default robot URLs. The secret part is filled in when sending. */
 export const usualUrls: Partial<Record<ChannelKind, string>> = {
   weCom: 'https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key={密钥}',
   dingTalk: 'https://oapi.dingtalk.com/robot/send?access_token={密钥}',
@@ -25,6 +25,6 @@ export const usualUrls: Partial<Record<ChannelKind, string>> = {
 
 export const levelWords: Record<string, string> = { '': '全部级别', blue: '蓝色及以上', yellow: '黄色及以上', orange: '橙色及以上', red: '仅红色' }
 
-/** "督办单下发、督办单退回", or all. */
+/** The subscribed kinds as text, such as "督办单下发、督办单退回"; 全部类别 if none is chosen. */
 export const kindsText = (subscription: Subscription, choices: Choices) =>
   subscription.kinds.length === 0 ? '全部类别' : subscription.kinds.map(code => choices.kinds.find(kind => kind.code === code)?.name ?? '其他').join('、')

@@ -2,14 +2,14 @@
 import { get } from '@/api/client'
 import { useLoad } from '@/ui/useLoad'
 
-/** One of the colleagues who may read a paper. */
+/** Selects one of the colleagues who may read a paper. */
 const props = defineProps<{ paperId: string }>()
-const chosen = defineModel<string>({ required: true })
+const readerId = defineModel<string>({ required: true })
 const { data, loading, problem } = useLoad(() => get(`/api/papers/${props.paperId}/readers`))
 </script>
 
 <template>
-  <el-select v-model="chosen" filterable :loading="loading" :no-data-text="problem?.title" placeholder="选择人员">
+  <el-select v-model="readerId" filterable :loading="loading" :no-data-text="problem?.title" placeholder="选择人员">
     <el-option v-for="one in data" :key="one.id" :value="one.id" :label="one.name" />
   </el-select>
 </template>

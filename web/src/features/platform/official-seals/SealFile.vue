@@ -15,9 +15,9 @@ type Seal = Schemas['ReadOfficialSealsRow']
 const path = `/api/official-seals/${String(useRoute().params.id)}` as const
 const { data: condition, reload: lookAgain } = useLoad(() => get(`${path}/condition`))
 useLive('official-seals', () => void lookAgain())
-const changed = shallowRef<EntityDetails<Seal>>()
-const open = ref(false)
-const names = (people: readonly { name: string }[]) => people.map(one => one.name).join('、')
+const editedSeal = shallowRef<EntityDetails<Seal>>()
+const isFormOpen = ref(false)
+const joinNames = (people: readonly { name: string }[]) => people.map(one => one.name).join('、')
 const looks = { enable: { primary: true, confirm: '启用后，须送达的文书自动申请用印；没有盖章的文书不能电子送达。' }, retire: { danger: true } }
 
 const certificateText = (it?: Schemas['CertificateView'] | null) => it && `${it.subject}，${it.trial ? '' : `${it.issuer} 颁发，`}${dateText(it.notAfter)} 到期`
@@ -26,7 +26,7 @@ function facts(seal: Seal) {
   const it = condition.value
   const issued = it?.issued
   return [
-    ['保管人', names(seal.keepers)], ['用印审批人', names(seal.approvers)],
+    ['保管人', joinNames(seal.keepers)], ['用印审批人', joinNames(seal.approvers)],
     ['印章编码', issued?.code], ['印章有效期', issued && `${dateText(issued.notBefore)} 至 ${dateText(issued.notAfter)}`],
     ['制章人', issued?.maker.subject], ['制章人证书', issued && `${issued.maker.issuer} 颁发，序列号 ${issued.maker.serial}`],
     ['OFD 签名密钥', it?.keyName], ['OFD 证书', certificateText(it?.certificate)],
@@ -38,7 +38,7 @@ function facts(seal: Seal) {
 
 <template>
   <WorkflowPage :path="path" topic="official-seals" :title="seal => seal.name" :subtitle="seal => seal.agencyName" :facts="facts" :looks="looks"
-    :state="seal => words.OfficialSealState[seal.state]" :own-forms="['change']" @act="(_, file) => { changed = file; open = true }">
+    :state="seal => words.OfficialSealState[seal.state]" :own-forms="['change']" @act="(_, file) => { editedSeal = file; isFormOpen = true }">
     <template #default="{ thing, reload }">
       <p v-for="warning in condition?.warnings" :key="warning" class="warning" role="alert">{{ plainText(warning) }}</p>
       <p v-if="condition?.certificate?.trial || condition?.pdfCertificate?.trial" class="warning">现在用的是试用（自签名）证书，只供演练。正式办案前请换成电子认证机构颁发的证书。</p>
@@ -55,7 +55,7 @@ function facts(seal: Seal) {
           <button type="button" class="as-link" @click="perform(() => download(`${path}/sample`, { ofd: true }))">下载样张 OFD</button>
         </template>
       </div>
-      <SealForm v-model:open="open" :seal="changed" :issued="!!condition?.issued" @done="reload(); lookAgain()" />
+      <SealForm v-model:open="isFormOpen" :seal="editedSeal" :issued="!!condition?.issued" @done="reload(); lookAgain()" />
     </template>
   </WorkflowPage>
 </template>

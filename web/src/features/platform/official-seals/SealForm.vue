@@ -11,15 +11,15 @@ import FormField from '@/ui/FormField.vue'
 import { perform } from '@/ui/feedback'
 import { dateText } from '@/ui/format'
 
-/** Registers a seal, or changes the one that is given. */
+/** Registers a seal, or edits the seal passed in. */
 const props = defineProps<{ seal?: EntityDetails<Schemas['ReadOfficialSealsRow']>, issued?: boolean }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [id: string] }>()
 
 const agencies = shallowRef<Schemas['RegisterOfficialSealChoice'][]>([])
 const keys = shallowRef<Schemas['SigningKeyView'][]>([])
-const ready = ref(false)
-const model = ref(start())
+const isLoaded = ref(false)
+const model = ref(initialForm())
 const agency = computed(() => agencies.value.find(one => one.id === model.value.agencyId))
 const roles = [
   { field: 'keeperIds', label: '保管人', hint: '其中任何一人都可以盖章，建议选两人互相替班。检查通知书事先保密，请把派发任务的执法负责人选在内。' },
@@ -30,36 +30,37 @@ const formats = [
   { field: 'pdfKeyId', label: 'PDF 签名密钥', hint: '选 RSA 密钥。只是试用的，两处可以选同一把试用密钥。' },
 ] as const
 const selfMade = computed(() => model.value.picture === 'keep' ? !props.issued : model.value.picture !== 'import')
-const chosen = shallowRef<File>()
-watch(() => model.value.picture, () => { chosen.value = undefined })
+const sealFile = shallowRef<File>()
+watch(() => model.value.picture, () => { sealFile.value = undefined })
 
 function onlyKey(sm2: boolean) {
-  const fitting = keys.value.length === 1 ? keys.value : keys.value.filter(key => (key.algorithm === 'sm2') === sm2)
-  return fitting.length === 1 ? fitting[0]!.id : ''
+  const usableKeys = keys.value.length === 1 ? keys.value : keys.value.filter(key => (key.algorithm === 'sm2') === sm2)
+  return usableKeys.length === 1 ? usableKeys[0]!.id : ''
 }
 
-function start() {
+function initialForm() {
   const it = props.seal?.thing
-  const own = it ? agencies.value.find(one => one.division === it.division) : agencies.value[0]
-  // Whoever has left drops out of the form.
-  const serving = (people: readonly { id: string }[] = []) => people.map(one => one.id).filter(id => own?.people.some(one => one.id === id))
+  const sealAgency = it ? agencies.value.find(one => one.division === it.division) : agencies.value[0]
+  // People who have left the agency are dropped from the form.
+  const servingIds = (people: readonly { id: string }[] = []) => people.map(one => one.id).filter(id => sealAgency?.people.some(one => one.id === id))
   return {
-    agencyId: own?.id ?? '', name: props.issued ? '' : it?.name ?? '', keyId: it?.keyId ?? onlyKey(true), pdfKeyId: it?.pdfKeyId ?? it?.keyId ?? onlyKey(false),
-    keeperIds: serving(it?.keepers), approverIds: serving(it?.approvers), registration: it?.registration ?? '',
+    agencyId: sealAgency?.id ?? '', name: props.issued ? '' : it?.name ?? '', keyId: it?.keyId ?? onlyKey(true), pdfKeyId: it?.pdfKeyId ?? it?.keyId
+      ?? onlyKey(false),
+    keeperIds: servingIds(it?.keepers), approverIds: servingIds(it?.approvers), registration: it?.registration ?? '',
     picture: it ? 'keep' : 'import', millimetres: it && !props.issued ? it.millimetres : 42, files: [] as StoredFile[], lowerLine: '',
   }
 }
 
 watch(open, async now => {
-  ready.value = false
+  isLoaded.value = false
   if (!now) return
-  const found = await perform(() => Promise.all([get('/api/official-seals/choices'), get('/api/signing-keys')]))
-  if (!found) { open.value = false; return }
-  agencies.value = found[0]
-  keys.value = found[1].filter(key => !key.retired || key.id === props.seal?.thing.keyId || key.id === props.seal?.thing.pdfKeyId)
-  model.value = start()
-  chosen.value = undefined
-  ready.value = true
+  const options = await perform(() => Promise.all([get('/api/official-seals/choices'), get('/api/signing-keys')]))
+  if (!options) { open.value = false; return }
+  agencies.value = options[0]
+  keys.value = options[1].filter(key => !key.retired || key.id === props.seal?.thing.keyId || key.id === props.seal?.thing.pdfKeyId)
+  model.value = initialForm()
+  sealFile.value = undefined
+  isLoaded.value = true
 })
 
 const usualName = computed(() => `${props.seal?.thing.agencyName ?? agency.value?.name ?? ''}${model.value.lowerLine || '印章'}`)
@@ -67,26 +68,26 @@ const keyText = ({ name, algorithm, certificate }: Schemas['SigningKeyView']) =>
   `${name}（${words.KeyAlgorithm[algorithm].word}，${certificate ? `${certificate.trial ? '试用' : ''}证书 ${dateText(certificate.notAfter)} 到期` : '未导入证书'}）`
 
 function check(): Record<string, string[]> {
-  if (model.value.picture === 'import' && !chosen.value) return { issuedFile: ['请选择印章文件'] }
-  if (chosen.value && chosen.value.size > 1024 * 1024) return { issuedFile: ['文件超过 1 MB，不像是印章文件，请重新选择'] }
+  if (model.value.picture === 'import' && !sealFile.value) return { issuedFile: ['请选择印章文件'] }
+  if (sealFile.value && sealFile.value.size > 1024 * 1024) return { issuedFile: ['文件超过 1 MB，不像是印章文件，请重新选择'] }
   return model.value.picture === 'upload' && !model.value.files.length ? { pictureFileId: ['请上传印章图样'] } : {}
 }
 
-let saved = ''
+let savedId = ''
 async function save() {
   const { agencyId, picture, files, ...rest } = model.value
   const seal = {
     ...rest, name: rest.name.trim() || usualName.value, draw: picture === 'draw',
-    pictureFileId: picture === 'upload' || picture === 'import' ? files[0]?.id : null, issuedFile: chosen.value ? await base64Of(chosen.value) : null,
+    pictureFileId: picture === 'upload' || picture === 'import' ? files[0]?.id : null, issuedFile: sealFile.value ? await base64Of(sealFile.value) : null,
   }
   if (props.seal) await call('POST', `/api/official-seals/${props.seal.thing.id}/change`, { version: props.seal.version, seal })
-  saved = props.seal?.thing.id ?? (await call('POST', '/api/official-seals', { agencyId, seal })).id
+  savedId = props.seal?.thing.id ?? (await call('POST', '/api/official-seals', { agencyId, seal })).id
 }
 </script>
 
 <template>
-  <ActionDialog v-model="model" :open="open && ready" :title="seal ? '修改印章' : '登记印章'" verb="保存" :save="save" :check="check"
-    :next="seal ? '已经盖章的文书不变。' : '保存后试盖样张，再启用。'" @update:open="open = $event" @done="emit('done', saved)">
+  <ActionDialog v-model="model" :open="open && isLoaded" :title="seal ? '修改印章' : '登记印章'" verb="保存" :save="save" :check="check"
+    :next="seal ? '已经盖章的文书不变。' : '保存后试盖样张，再启用。'" @update:open="open = $event" @done="emit('done', savedId)">
     <FormField v-if="!seal" v-slot="{ id }" field="agencyId" label="所属机关" required hint="选文书落款上的机关。">
       <el-select :id="id" v-model="model.agencyId" no-data-text="请先在开通向导中登记机关">
         <el-option v-for="one in agencies" :key="one.id" :value="one.id" :label="one.name" />
@@ -113,7 +114,7 @@ async function save() {
     </FormField>
     <FormField v-if="model.picture === 'import'" v-slot="{ id }" field="issuedFile" label="印章文件" required
       hint="省、市电子印章系统制发的文件，一般是 .esl。名称、图样和大小都从中读出。">
-      <FileChoice :id="id" accept="" @chosen="chosen = $event" />
+      <FileChoice :id="id" accept="" @chosen="sealFile = $event" />
     </FormField>
     <FormField v-if="model.picture === 'upload' || model.picture === 'import'" v-slot="{ id }" field="pictureFileId" label="印章图样" :required="selfMade"
       :hint="selfMade ? undefined : '一般不用上传，保存时提示需要的再传。'">

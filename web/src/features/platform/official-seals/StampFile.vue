@@ -15,10 +15,10 @@ import ReaderSelect from './ReaderSelect.vue'
 const path = `/api/stamp-requests/${String(useRoute().params.id)}` as const
 const standIn = ref({ version: 0, personId: '' })
 const open = ref(false)
-const by = (who?: string | null, at?: string | null) => at && `${who} ${minuteText(at)}`
+const describeStep = (who?: string | null, at?: string | null) => at && `${who} ${minuteText(at)}`
 const facts = (it: Schemas['ReadStampRequestsRow']) => [
-  ['印章', it.sealName], ['发往', it.addressee], ['申请', by(it.askedBy, it.askedAt)], ['批准', by(it.approvedBy, it.approvedAt)],
-  ['盖章', by(it.stampedBy, it.stampedAt)], ['现在', it.waiting], ['理由', it.reason],
+  ['印章', it.sealName], ['发往', it.addressee], ['申请', describeStep(it.askedBy, it.askedAt)], ['批准', describeStep(it.approvedBy, it.approvedAt)],
+  ['盖章', describeStep(it.stampedBy, it.stampedAt)], ['现在', it.waiting], ['理由', it.reason],
 ] as const
 </script>
 

@@ -4,7 +4,7 @@ import type { Place } from '@/ui/map/reach'
 import { boxOf, regionsOf, type Region } from '@/ui/map/regions'
 import { useLoad } from '@/ui/useLoad'
 
-/** The divisions of a region in shades, as a plain picture; nothing where none of them has a border. */
+/** A static map of a region's shaded divisions. Renders nothing if none of them has a border. */
 const props = defineProps<{ region: string, shades: Readonly<Record<string, string>> }>()
 const emit = defineEmits<{ pick: [code: string] }>()
 
@@ -17,9 +17,9 @@ const box = computed(() => {
   const narrow = Math.cos((south + north) / 2 * Math.PI / 180)
   return { west, north, narrow, width: (east - west) * narrow * 100, height: (north - south) * 100 }
 })
-const place = ([lon, lat]: Place) => [(lon - box.value.west) * box.value.narrow * 100, (box.value.north - lat) * 100] as const
-const pathOf = ({ rings }: Region) => rings.map(ring => `M${ring.map(point => place(point).map(n => n.toFixed(1)).join(' ')).join('L')}Z`).join('')
-const shapes = computed(() => (load.data.value ?? []).map(one => ({ ...one, path: pathOf(one), at: one.middle && place(one.middle) })))
+const project = ([lon, lat]: Place) => [(lon - box.value.west) * box.value.narrow * 100, (box.value.north - lat) * 100] as const
+const pathOf = ({ rings }: Region) => rings.map(ring => `M${ring.map(point => project(point).map(n => n.toFixed(1)).join(' ')).join('L')}Z`).join('')
+const shapes = computed(() => (load.data.value ?? []).map(one => ({ ...one, path: pathOf(one), at: one.middle && project(one.middle) })))
 const isDark = (code: string) => Number(/^rgb\((\d+)/.exec(props.shades[code] ?? '')?.[1] ?? 255) < 130
 </script>
 

@@ -20,17 +20,17 @@ useLive('verdicts', () => void load.reload(), 10_000)
 const titles = { division: '各县区', enterprise: '各企业', outlet: '各排放口' }
 const title = computed(() => titles[load.data.value?.part ?? 'division'])
 const rows = computed(() => (load.data.value?.rows ?? []).slice(0, 7))
-const most = computed(() => Math.max(1, ...rows.value.map(row => row.over.value ?? 0)))
-const shade = (value: number) => {
-  const part = value / most.value
-  const mix = (light: number, dark: number) => Math.round(light + (dark - light) * part)
+const maxHours = computed(() => Math.max(1, ...rows.value.map(row => row.over.value ?? 0)))
+const shadeOf = (value: number) => {
+  const share = value / maxHours.value
+  const mix = (light: number, dark: number) => Math.round(light + (dark - light) * share)
   return `rgb(${mix(216, 42)} ${mix(230, 116)} ${mix(224, 97)})`
 }
-const shades = computed(() => Object.fromEntries((load.data.value?.rows ?? []).map(row => [row.id, shade(row.over.value ?? 0)])))
+const shades = computed(() => Object.fromEntries((load.data.value?.rows ?? []).map(row => [row.id, shadeOf(row.over.value ?? 0)])))
 const nameOf = (name: string) => plainText(load.data.value?.part === 'division' ? shortRegion(name) : shortName(name))
 const changeOf = (now: number, before: number | null) =>
   (before === null ? '无' : now === before ? '持平' : `${now > before ? '↑' : '↓'}${Math.abs(now - before)}`)
-const percent = (value: number | null, digits = 1) => (value === null ? '无' : `${numberText(value, digits)}%`)
+const percentText = (value: number | null, digits = 1) => (value === null ? '无' : `${numberText(value, digits)}%`)
 </script>
 
 <template>
@@ -48,14 +48,14 @@ const percent = (value: number | null, digits = 1) => (value === null ? '无' : 
                 <button v-if="data.part === 'division'" type="button" class="as-link" @click="divisions.choose(row.id)">{{ nameOf(row.name) }}</button>
                 <template v-else>{{ nameOf(row.name) }}</template>
               </th>
-              <td class="bar"><i :style="{ width: `${(row.over.value ?? 0) / most * 100}%`, background: shades[row.id] }" /></td>
+              <td class="bar"><i :style="{ width: `${(row.over.value ?? 0) / maxHours * 100}%`, background: shades[row.id] }" /></td>
               <td><RouterLink :to="row.over.path" :title="row.over.definition">{{ row.over.value }}</RouterLink></td>
               <td class="quiet" :title="row.before === null ? '前 30 天的数据不全，不作比较' : `前 30 天 ${row.before}`">{{ changeOf(row.over.value ?? 0, row.before) }}</td>
               <td><RouterLink :to="row.rates"
-                :class="{ low: row.transmission !== null && row.transmission < 97 }">{{ percent(row.transmission) }}</RouterLink></td>
+                :class="{ low: row.transmission !== null && row.transmission < 97 }">{{ percentText(row.transmission) }}</RouterLink></td>
               <td><RouterLink :to="row.needed.path" :title="`${row.needed.definition}：${row.needed.value} 件`"
                 :class="{ low: row.onTime !== null && row.onTime < 90 }">
-                {{ percent(row.onTime, 0) }}
+                {{ percentText(row.onTime, 0) }}
               </RouterLink></td>
             </tr>
           </tbody>

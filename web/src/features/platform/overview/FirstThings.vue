@@ -9,22 +9,22 @@ import { plainText, shortText, toMillis } from '@/ui/format'
 import { aboutOf, clockOf, isLate, leadOf, single } from '../workbench/rows'
 import OverviewPanel from './OverviewPanel.vue'
 
-/** 优先办理: at most five of what waits for this post, the most urgent first. */
+/** 优先办理: up to five items that await this post, the most urgent first. */
 type Item = Schemas['InboxItem']
-const most = 5
+const maxItems = 5
 const now = useNow()
 const load = useLoad(async () => {
-  const [urged, waiting] = await Promise.all([get('/api/inbox', { box: 'urged', size: most }), get('/api/inbox', { size: most })])
+  const [urged, waiting] = await Promise.all([get('/api/inbox', { box: 'urged', size: maxItems }), get('/api/inbox', { size: maxItems })])
   const items = [...urged.items, ...waiting.items].filter((item, at, all) => all.findIndex(one => one.id === item.id && one.kind === item.kind) === at)
-  // As on the workbench, what holds others up and his own late work come before what he is only urged about.
-  const first = waiting.items.filter(item => !item.ofAnotherPost && (item.group === 'depart' || isLate(item, now.value)))
-  const rank = (item: Item) => (first.some(own => own.id === item.id) ? 0 : item.ofAnotherPost ? 2 : 1)
-  items.sort((a, b) => rank(a) - rank(b) || due(a) - due(b) || toMillis(a.arrivedAt) - toMillis(b.arrivedAt))
-  return { total: waiting.total, items: items.slice(0, most) }
+  // As on the workbench, items that block others and the user's own overdue work come before items that were merely urged.
+  const topItems = waiting.items.filter(item => !item.ofAnotherPost && (item.group === 'depart' || isLate(item, now.value)))
+  const rank = (item: Item) => (topItems.some(own => own.id === item.id) ? 0 : item.ofAnotherPost ? 2 : 1)
+  items.sort((a, b) => rank(a) - rank(b) || dueMillis(a) - dueMillis(b) || toMillis(a.arrivedAt) - toMillis(b.arrivedAt))
+  return { total: waiting.total, items: items.slice(0, maxItems) }
 })
 useLive('inbox', () => void load.reload())
 
-const due = (item: Item) => (item.dueAt ? toMillis(item.dueAt) : Number.MAX_SAFE_INTEGER)
+const dueMillis = (item: Item) => (item.dueAt ? toMillis(item.dueAt) : Number.MAX_SAFE_INTEGER)
 const title = computed(() => (load.data.value?.total ? `全部待办 ${load.data.value.total} 件` : '待办'))
 </script>
 

@@ -2,9 +2,9 @@
 import { computed } from 'vue'
 import type { Answer } from '@/api/served'
 
-/** How things stand, in one sentence. That nothing exceeds is said only where values came and all of them are judged. */
+/** Summarises the current state in one sentence. It says that nothing exceeds a limit only if values have arrived and all of them are judged. */
 const props = defineProps<{ now: Answer<'/api/overview/today'> }>()
-const said = computed(() => {
+const clauses = computed(() => {
   const { over, unjudged, overdue, compared } = props.now
   const parts: { text: string, figure?: { path: string, definition: string }, tone?: string }[] = []
   if (over.value) parts.push({ text: `${over.value} 个排放口正在超过限值`, figure: over, tone: 'bad' })
@@ -16,7 +16,7 @@ const said = computed(() => {
 
 <template>
   <h1>
-    <template v-for="(part, at) in said" :key="at">{{ at ? '，' : '' }}<RouterLink v-if="part.figure" :to="part.figure.path" :title="part.figure.definition"
+    <template v-for="(part, at) in clauses" :key="at">{{ at ? '，' : '' }}<RouterLink v-if="part.figure" :to="part.figure.path" :title="part.figure.definition"
       :class="part.tone">{{ part.text }}</RouterLink><template v-else>{{ part.text }}</template></template>
   </h1>
 </template>

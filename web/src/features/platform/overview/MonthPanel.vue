@@ -8,7 +8,7 @@ import { useLoad } from '@/ui/useLoad'
 import { monthAndDay, numberText } from '@/ui/format'
 import OverviewPanel from './OverviewPanel.vue'
 
-/** 近 30 天超限小时: a column a day; today is hatched, as it is not over. */
+/** 近 30 天超限小时: one column per day. Today's column is hatched, because the day is not over. */
 defineProps<{ waitsFor?: string }>()
 const divisions = useDivisions()
 const load = useLoad(() => get('/api/overview/month', divisions.scope))
@@ -17,8 +17,8 @@ useLive('verdicts', () => void load.reload(), 5_000)
 
 const days = computed(() => load.data.value?.days ?? [])
 const ticks = computed(() => ticksOf(0, Math.max(4, ...days.value.map(day => day.air + day.water)), 3))
-const top = computed(() => ticks.value[ticks.value.length - 1]!)
-const part = (value: number) => `${value / top.value * 100}%`
+const axisMax = computed(() => ticks.value[ticks.value.length - 1]!)
+const percentOf = (value: number) => `${value / axisMax.value * 100}%`
 const spanOf = (from: string, to: string) => {
   const [first, last] = [days.value.findIndex(day => day.day >= from), days.value.filter(day => day.day <= to).length]
   return { left: `${first / 30 * 100}%`, width: `${Math.max(0, last - first) / 30 * 100}%` }
@@ -30,9 +30,9 @@ const spanOf = (from: string, to: string) => {
     <template #head><span class="legend"><i class="air" />废气 <i class="water" />废水</span></template>
     <template #default="{ data }">
       <div class="plot">
-        <div class="axis" aria-hidden="true"><span v-for="tick in ticks" :key="tick" :style="{ bottom: part(tick) }">{{ tick }}</span></div>
+        <div class="axis" aria-hidden="true"><span v-for="tick in ticks" :key="tick" :style="{ bottom: percentOf(tick) }">{{ tick }}</span></div>
         <div class="days">
-          <i v-for="tick in ticks" :key="tick" class="grid" :style="{ bottom: part(tick) }" />
+          <i v-for="tick in ticks" :key="tick" class="grid" :style="{ bottom: percentOf(tick) }" />
           <div v-for="one in data.warnings" :key="one.path" class="warning" :style="spanOf(one.from, one.to)">
             <RouterLink :to="one.path" :title="`${one.level}预警`">{{ one.level }}预警</RouterLink>
           </div>
@@ -42,11 +42,11 @@ const spanOf = (from: string, to: string) => {
               :title="day.behind ? `${monthAndDay(day.day)}：废气 ${day.air}，废水 ${day.water}` : `${monthAndDay(day.day)}：没有数据`"
               :aria-label="`${monthAndDay(day.day)} 超限 ${day.air + day.water} 小时`">
               <b v-if="at === data.days.length - 1" :class="{ fine: !(day.air + day.water) }">{{ day.air + day.water }}</b>
-              <i class="water" :style="{ height: part(day.water) }" /><i class="air" :style="{ height: part(day.air) }" />
+              <i class="water" :style="{ height: percentOf(day.water) }" /><i class="air" :style="{ height: percentOf(day.air) }" />
             </component>
           </template>
           <span v-if="data.mean !== null" class="mean"
-            :style="{ bottom: part(data.mean) }"><em>日均<br>{{ numberText(data.mean, data.mean < 10 ? 1 : 0) }}</em></span>
+            :style="{ bottom: percentOf(data.mean) }"><em>日均<br>{{ numberText(data.mean, data.mean < 10 ? 1 : 0) }}</em></span>
         </div>
       </div>
       <div class="dates" aria-hidden="true">

@@ -10,11 +10,12 @@ import { useHeight } from '@/ui/list/useWidth'
 import { plainText, shortNumber } from '@/ui/format'
 import OverviewPanel from './OverviewPanel.vue'
 
-/** 离限值最近: dots in percent of each outlet's own limit, so that nitrogen oxides and COD compare; the bar is the last 24 hours. */
+/** 离限值最近: dots show values as a percentage of each outlet's own limit, so that nitrogen oxides and COD are comparable. The bar is the range of the last 24
+ * hours. */
 type Row = Schemas['LatestRow']
 defineProps<{
   waitsFor?: string
-  /** All outlets are of one enterprise, which need not be named. */
+  /** True if all outlets belong to one enterprise, whose name is then omitted. */
   own?: boolean
 }>()
 const divisions = useDivisions()
@@ -24,20 +25,20 @@ useLive('readings', () => void load.reload(), 30_000)
 
 const box = ref<HTMLElement>()
 const height = useHeight(box)
-const most = computed(() => Math.max(3, Math.floor((height.value || 190) / 24)))
+const maxRows = computed(() => Math.max(3, Math.floor((height.value || 190) / 24)))
 const rows = computed(() => (load.data.value?.items ?? []).flatMap(row => {
   const value = row.values.find(one => one.code === row.worst)
   if (!value || value.share === null || value.limit === null || value.value === null) return []
   const hours = row.curve.filter((one): one is number => one !== null).map(one => shareOf(one, value))
   return [{ row, value, share: value.share, low: Math.min(value.share, ...hours), high: Math.max(value.share, ...hours) }]
-}).sort((a, b) => b.share - a.share).slice(0, most.value))
+}).sort((a, b) => b.share - a.share).slice(0, maxRows.value))
 function shareOf(number: number, { lower, limit }: Row['values'][number]) {
   if (lower === null) return number / limit!
   const half = (limit! - lower) / 2
   return Math.abs(number - lower - half) / half
 }
-const scale = 1.8
-const at = (share: number) => `${Math.min(share, scale) / scale * 100}%`
+const maxShare = 1.8
+const positionOf = (share: number) => `${Math.min(share, maxShare) / maxShare * 100}%`
 const nameOf = (code: string) => load.data.value?.columns.find(one => one.code === code)?.name ?? code
 </script>
 
@@ -45,8 +46,9 @@ const nameOf = (code: string) => load.data.value?.columns.find(one => one.code =
   <OverviewPanel title="离限值最近的排放口" hint="点为现在，横线为 24 小时范围" :load="load" to="/readings/latest" more="实时数据" :waits-for="waitsFor">
     <template #default>
       <div class="scale" aria-hidden="true">
-        <span class="axis"><i :style="{ left: at(0) }">0</i><i :style="{ left: at(.5) }">50%</i><i :style="{ left: at(1) }" class="limit">限值</i><i
-          :style="{ left: at(1.5) }">150%</i></span>
+        <span class="axis"><i :style="{ left: positionOf(0) }">0</i><i :style="{ left: positionOf(.5) }">50%</i><i :style="{ left: positionOf(1) }"
+          class="limit">限值</i><i
+          :style="{ left: positionOf(1.5) }">150%</i></span>
         <span class="last">现值/限值</span>
       </div>
       <ol ref="box">
@@ -57,9 +59,9 @@ const nameOf = (code: string) => load.data.value?.columns.find(one => one.code =
           </RouterLink>
           <span>{{ nameOf(value.code) }}</span>
           <span class="track">
-            <i class="range" :style="{ left: at(low), right: `calc(100% - ${at(high)})` }" />
-            <i class="line" :style="{ left: at(1) }" />
-            <i class="dot" :class="share > 1 ? 'over' : share >= .8 ? 'near' : ''" :style="{ left: at(share) }" />
+            <i class="range" :style="{ left: positionOf(low), right: `calc(100% - ${positionOf(high)})` }" />
+            <i class="line" :style="{ left: positionOf(1) }" />
+            <i class="dot" :class="share > 1 ? 'over' : share >= .8 ? 'near' : ''" :style="{ left: positionOf(share) }" />
           </span>
           <span class="last"><b
             :class="{ bad: share > 1 }">{{ shortNumber(value.value!) }}</b> /{{ value.lower === null ? '' : `${value.lower}-` }}{{ value.limit }}</span>

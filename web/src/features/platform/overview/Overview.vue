@@ -15,16 +15,16 @@ import StagesPanel from './StagesPanel.vue'
 import StartHere from './StartHere.vue'
 import TodayPanel from './TodayPanel.vue'
 
-/** How is today, and what needs me? Panels load by themselves in one grid, so nothing jumps. */
+/** Overview of today's state and of the work that awaits the user. The panels load independently in a fixed grid, so the layout does not jump. */
 const [divisions, choices] = [useDivisions(), useMenuChoices()]
 const load = useLoad(() => get('/api/overview/today', divisions.scope))
 watch(() => divisions.scope, () => void load.reload())
 useLive(['verdicts', 'orders'], () => void load.reload(), 5_000)
 
-const now = computed(() => load.data.value)
-const empty = computed(() => now.value?.outlets === 0)
-const later = (word: string) => (empty.value ? word : undefined)
-const day = computed(() => `${monthAndDay(today())} 周${'一二三四五六日'[weekdayOf(today()) - 1]}`)
+const overview = computed(() => load.data.value)
+const hasNoOutlets = computed(() => overview.value?.outlets === 0)
+const placeholder = (word: string) => (hasNoOutlets.value ? word : undefined)
+const todayLabel = computed(() => `${monthAndDay(today())} 周${'一二三四五六日'[weekdayOf(today()) - 1]}`)
 </script>
 
 <template>
@@ -37,22 +37,23 @@ const day = computed(() => `${monthAndDay(today())} 周${'一二三四五六日'
   </div>
   <div v-else class="overview">
     <header>
-      <h1 v-if="empty">暂无排放口联网，三步就能看到数据</h1>
-      <Headline v-else-if="now" :now="now" />
+      <h1 v-if="hasNoOutlets">暂无排放口联网，三步就能看到数据</h1>
+      <Headline v-else-if="overview" :now="overview" />
       <h1 v-else-if="load.problem.value">未能读取今天的情况：{{ load.problem.value.title }}</h1>
       <i v-else class="bone" aria-label="正在读取" />
       <span class="stamp">
-        {{ day }} · {{ divisions.chosenName }}<template v-if="now?.until"> · 数据至 {{ minuteText(now.until).slice(11) }} · {{ now.enterprises }} 家企业，{{
-          now.outlets }} 个排放口</template>
+        {{ todayLabel }} · {{ divisions.chosenName }}<template
+        v-if="overview?.until"> · 数据至 {{ minuteText(overview.until).slice(11) }} · {{ overview.enterprises }} 家企业，{{
+          overview.outlets }} 个排放口</template>
       </span>
     </header>
-    <StartHere v-if="empty" />
+    <StartHere v-if="hasNoOutlets" />
     <FirstThings v-else />
-    <TodayPanel :load="load" :waits-for="later('接入满一周后，和平日比较')" />
-    <NearLimits :waits-for="later('有了小时值，最危险的排在最前')" />
-    <MonthPanel :waits-for="later('每天一根柱，点开看是哪些小时')" />
-    <StagesPanel :waits-for="later('第一张督办单发出后，看每一步用了几天')" />
-    <AreasPanel :waits-for="later('超限、传输和反馈放在一起比')" />
+    <TodayPanel :load="load" :waits-for="placeholder('接入满一周后，和平日比较')" />
+    <NearLimits :waits-for="placeholder('有了小时值，最危险的排在最前')" />
+    <MonthPanel :waits-for="placeholder('每天一根柱，点开看是哪些小时')" />
+    <StagesPanel :waits-for="placeholder('第一张督办单发出后，看每一步用了几天')" />
+    <AreasPanel :waits-for="placeholder('超限、传输和反馈放在一起比')" />
   </div>
 </template>
 

@@ -2,15 +2,15 @@
 import { computed } from 'vue'
 import type { Load } from '@/ui/useLoad'
 
-/** One field of the overview. It keeps its place while it loads, when it fails and when there is nothing to show yet. */
+/** One panel of the overview. It keeps its place while it loads, when it fails and when there is nothing to show yet. */
 const props = defineProps<{
   title: string
   hint?: string
   load: Load<T>
-  /** The way to everything behind it. */
+  /** Link to the page with the full data behind the panel. */
   to?: string
   more?: string
-  /** What will stand here; set while there is nothing to show from. */
+  /** Placeholder text describing the panel's future content; set while there is no data to show. */
   waitsFor?: string
 }>()
 defineSlots<{ default(props: { data: T }): unknown, bones?(): unknown, head?(props: { data: T }): unknown }>()

@@ -8,7 +8,8 @@ import { useLoad } from '@/ui/useLoad'
 import { numberText } from '@/ui/format'
 import OverviewPanel from './OverviewPanel.vue'
 
-/** Heights are counts, between them the median days, below what waits now. Clues and cases have other origins too, so it is no funnel. */
+/** Bar heights are counts, with the median days between the bars and the items now waiting below. This is not a funnel, because clues and cases have other
+ * origins too. */
 type Stage = Schemas['Stage']
 defineProps<{ waitsFor?: string }>()
 const divisions = useDivisions()
@@ -16,13 +17,13 @@ const load = useLoad(() => get('/api/overview/stages', divisions.scope))
 watch(() => divisions.scope, () => load.reload())
 useLive(['orders', 'clues', 'cases'], () => void load.reload(), 5_000)
 
-const most = computed(() => Math.max(1, ...(load.data.value ?? []).map(stage => stage.reached.value ?? 0)))
-const heightOf = (stage: Stage) => Math.max(4, (stage.reached.value ?? 0) / most.value * 100)
-/** Slower or faster than the 90 days before, when it can be felt. */
-function change({ days, daysBefore }: Stage) {
+const maxCount = computed(() => Math.max(1, ...(load.data.value ?? []).map(stage => stage.reached.value ?? 0)))
+const heightOf = (stage: Stage) => Math.max(4, (stage.reached.value ?? 0) / maxCount.value * 100)
+/** Says whether a stage is slower or faster than in the previous 90 days, if the difference is noticeable. */
+function trendOf({ days, daysBefore }: Stage) {
   if (days === null || daysBefore === null) return undefined
-  const more = Math.round((days - daysBefore) * 10) / 10
-  return Math.abs(more) < 0.2 ? { word: '与之前相当', slow: false } : { word: `${more > 0 ? '慢' : '快'} ${Math.abs(more)} 天`, slow: more > 0 }
+  const extraDays = Math.round((days - daysBefore) * 10) / 10
+  return Math.abs(extraDays) < 0.2 ? { word: '与之前相当', slow: false } : { word: `${extraDays > 0 ? '慢' : '快'} ${Math.abs(extraDays)} 天`, slow: extraDays > 0 }
 }
 </script>
 
@@ -37,14 +38,14 @@ function change({ days, daysBefore }: Stage) {
           <div class="flow">
             <i class="bar" :style="{ height: `${heightOf(stage)}%` }" />
             <span v-if="data[at + 1]?.days !== null && data[at + 1]" class="days" title="到下一步通常用的天数"
-              :class="{ slow: change(data[at + 1]!)?.slow }">{{ data[at + 1]!.days! < 0.1 ? '当天' : `${numberText(data[at + 1]!.days!, 1)} 天` }}</span>
+              :class="{ slow: trendOf(data[at + 1]!)?.slow }">{{ data[at + 1]!.days! < 0.1 ? '当天' : `${numberText(data[at + 1]!.days!, 1)} 天` }}</span>
           </div>
           <div class="waits">
             <span class="now">
               <RouterLink v-for="(one, place) in stage.waiting.filter((one, n) => n === 0 || one.value)" :key="one.title" :to="one.path" :title="one.definition"
                 :class="{ late: place > 0 }">{{ one.title }} {{ one.value }}</RouterLink>
             </span>
-            <span v-if="data[at + 1] && change(data[at + 1]!)" :class="{ slow: change(data[at + 1]!)!.slow }">{{ change(data[at + 1]!)!.word }}</span>
+            <span v-if="data[at + 1] && trendOf(data[at + 1]!)" :class="{ slow: trendOf(data[at + 1]!)!.slow }">{{ trendOf(data[at + 1]!)!.word }}</span>
           </div>
         </li>
       </ol>

@@ -5,14 +5,15 @@ import { numberText } from '@/ui/format'
 import DayLine from './DayLine.vue'
 import OverviewPanel from './OverviewPanel.vue'
 
-/** 今日与平日对比: a number alone does not say whether it is much. */
+/** 今日与平日对比: compares today with usual days, because a number alone does not show whether it is high. */
 type Measure = Schemas['CompareTodayMeasure']
 defineProps<{ load: Load<Schemas['CompareTodayToday']>, waitsFor?: string }>()
 
-const usualOf = (one: Measure) => (one.low.length && one.line.length ? { low: one.low[one.line.length - 1]!, high: one.high[one.line.length - 1]! } : undefined)
-/** In one word how the number stands to the usual one; more orders or exceedances are worse, a lower rate is. */
-function sayOf(one: Measure): { word: string, tone: 'good' | 'near' | 'bad' | 'plain' } {
-  const usual = usualOf(one)
+const usualRange = (one: Measure) =>
+  (one.low.length && one.line.length ? { low: one.low[one.line.length - 1]!, high: one.high[one.line.length - 1]! } : undefined)
+/** Describes briefly how a number compares with the usual range. More orders or exceedances are worse, and so is a lower rate. */
+function compareWithUsual(one: Measure): { word: string, tone: 'good' | 'near' | 'bad' | 'plain' } {
+  const usual = usualRange(one)
   if (one.now === null) return { word: '暂无数据', tone: 'plain' }
   if (one.key === 'online') {
     const missing = one.behind.value ?? 0
@@ -24,7 +25,7 @@ function sayOf(one: Measure): { word: string, tone: 'good' | 'near' | 'bad' | 'p
   return one.now < usual.low ? { word: `比平日少 ${numberText(usual.low - one.now)}`, tone: 'good' } : { word: '与平日相当', tone: 'good' }
 }
 const rangeText = (one: Measure) => {
-  const usual = usualOf(one)
+  const usual = usualRange(one)
   if (!usual) return ''
   const span = usual.low === usual.high ? numberText(usual.low, 1) : `${numberText(usual.low, 1)}–${numberText(usual.high, 1)}`
   return `平日${one.key === 'online' ? '' : '此时'} ${span}`
@@ -37,8 +38,8 @@ const rangeText = (one: Measure) => {
     <template #default="{ data }">
       <RouterLink v-for="one in data.measures" :key="one.key" :to="one.behind.path" class="row" :title="one.behind.definition">
         <span><small>{{ one.title }}</small><b>{{ one.now === null ? '无' : numberText(one.now, 1) }}<i>{{ one.now === null ? '' : one.unit }}</i></b></span>
-        <span class="say" :class="sayOf(one).tone"><b>{{ sayOf(one).word }}</b><small>{{ rangeText(one) }}</small></span>
-        <DayLine :line="one.line" :low="one.low" :high="one.high" :bad="sayOf(one).tone === 'bad'" :rate="one.key === 'online'" />
+        <span class="say" :class="compareWithUsual(one).tone"><b>{{ compareWithUsual(one).word }}</b><small>{{ rangeText(one) }}</small></span>
+        <DayLine :line="one.line" :low="one.low" :high="one.high" :bad="compareWithUsual(one).tone === 'bad'" :rate="one.key === 'online'" />
       </RouterLink>
     </template>
     <template #bones><i v-for="line in 3" :key="line" class="thick" /></template>

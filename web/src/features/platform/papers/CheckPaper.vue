@@ -9,38 +9,38 @@ import FileChoice from '@/ui/FileChoice.vue'
 import { fullText } from '@/ui/format'
 import { digestOf } from './fileDigest'
 
-/** Checks a paper by its check code or by its sealed file. No party, no person. */
-type Checked = Schemas['CheckPaperChecked']
+/** Verifies a paper by its check code or by its sealed file. The result names no party or person. */
+type CheckedPaper = Schemas['CheckPaperChecked']
 const route = useRoute()
 const digest = ref(String(route.query.d ?? ''))
 const number = ref(String(route.query.n ?? ''))
-const found = shallowRef<Checked>()
-const sealed = shallowRef<Schemas['CheckSealedFileAnswer']>()
+const paper = shallowRef<CheckedPaper>()
+const sealCheck = shallowRef<Schemas['CheckSealedFileAnswer']>()
 const problem = ref('')
 const result = ref<HTMLElement>()
 const busy = ref(false)
-const asked = ref('')
+const checkedDigest = ref('')
 const file = ref<{ name: string, sha256: string }>()
-const same = computed(() => file.value !== undefined && file.value.sha256 === found.value?.fileSha256)
+const fileMatches = computed(() => file.value !== undefined && file.value.sha256 === paper.value?.fileSha256)
 
 const largestMb = 20
-const withdrawn = computed(() => found.value?.cancelled || sealed.value?.annulled)
+const isWithdrawn = computed(() => paper.value?.cancelled || sealCheck.value?.annulled)
 const heading = computed(() => {
-  if (found.value?.cancelled) return '文书属实，但已作废'
-  if (sealed.value?.annulled) return '文件完整，但这次盖章已被撤销'
-  if (sealed.value) return `文件完整，由本机关盖章${sealed.value.signer?.trial ? '（试用证书）' : ''}${found.value?.corrections.length ? '，已有补正' : ''}`
-  return found.value?.loggedAt ? '文书属实，已进入存证日志' : '文书属实'
+  if (paper.value?.cancelled) return '文书属实，但已作废'
+  if (sealCheck.value?.annulled) return '文件完整，但这次盖章已被撤销'
+  if (sealCheck.value) return `文件完整，由本机关盖章${sealCheck.value.signer?.trial ? '（试用证书）' : ''}${paper.value?.corrections.length ? '，已有补正' : ''}`
+  return paper.value?.loggedAt ? '文书属实，已进入存证日志' : '文书属实'
 })
 
-async function show(ask: () => Promise<void>) {
+async function runCheck(request: () => Promise<void>) {
   if (busy.value) return
   busy.value = true
-  found.value = sealed.value = file.value = undefined
+  paper.value = sealCheck.value = file.value = undefined
   problem.value = ''
-  try { await ask() }
+  try { await request() }
   catch (thrown) {
-    const said = asProblem(thrown)
-    problem.value = said.status >= 400 && said.status < 500 ? said.detail || said.title : said.message
+    const failure = asProblem(thrown)
+    problem.value = failure.status >= 400 && failure.status < 500 ? failure.detail || failure.title : failure.message
   }
   finally { busy.value = false }
   await nextTick()
@@ -48,17 +48,17 @@ async function show(ask: () => Promise<void>) {
 }
 async function check() {
   if (!digest.value.trim()) return
-  await show(async () => {
-    asked.value = digest.value.trim()
-    found.value = await get('/api/public/papers/check', { digest: asked.value, number: number.value.trim() || undefined })
+  await runCheck(async () => {
+    checkedDigest.value = digest.value.trim()
+    paper.value = await get('/api/public/papers/check', { digest: checkedDigest.value, number: number.value.trim() || undefined })
   })
 }
-const checkSealed = (chosen: File) => show(async () => {
-  if (chosen.size > largestMb * 1024 * 1024) problem.value = `文件超过 ${largestMb} MB，不能上传。请核对是否选错了文件，或者改用核验码。`
-  else sealed.value = await postBytes('/api/public/papers/check-file', chosen)
-  found.value = sealed.value?.paper ?? undefined
+const checkSealed = (chosenFile: File) => runCheck(async () => {
+  if (chosenFile.size > largestMb * 1024 * 1024) problem.value = `文件超过 ${largestMb} MB，不能上传。请核对是否选错了文件，或者改用核验码。`
+  else sealCheck.value = await postBytes('/api/public/papers/check-file', chosenFile)
+  paper.value = sealCheck.value?.paper ?? undefined
 })
-async function take(chosen: File) { file.value = { name: chosen.name, sha256: await digestOf(chosen) } }
+async function hashFile(chosenFile: File) { file.value = { name: chosenFile.name, sha256: await digestOf(chosenFile) } }
 onMounted(check)
 </script>
 
@@ -83,48 +83,49 @@ onMounted(check)
     </div>
   </form>
   <p v-if="problem" ref="result" class="card wrong" role="alert">{{ problem }}</p>
-  <section v-else-if="sealed && !found" ref="result" class="card wrong" role="alert">
-    <h2>{{ words.SignatureVerdict[sealed.verdict].word }}</h2>
-    <p>{{ sealed.message }}</p>
+  <section v-else-if="sealCheck && !paper" ref="result" class="card wrong" role="alert">
+    <h2>{{ words.SignatureVerdict[sealCheck.verdict].word }}</h2>
+    <p>{{ sealCheck.message }}</p>
   </section>
-  <section v-else-if="found" ref="result" class="card" :class="withdrawn ? 'wrong' : 'right'" role="status">
+  <section v-else-if="paper" ref="result" class="card" :class="isWithdrawn ? 'wrong' : 'right'" role="status">
     <h2>{{ heading }}</h2>
-    <p v-if="sealed">{{ sealed.message }}<strong v-if="withdrawn" class="bad">请不要再使用这个文件，并向制作机关询问。</strong></p>
+    <p v-if="sealCheck">{{ sealCheck.message }}<strong v-if="isWithdrawn" class="bad">请不要再使用这个文件，并向制作机关询问。</strong></p>
     <dl>
       <dt>文书</dt>
-      <dd>{{ found.title }}</dd>
+      <dd>{{ paper.title }}</dd>
       <dt>文号</dt>
-      <dd>{{ found.number ?? '不编号' }}</dd>
+      <dd>{{ paper.number ?? '不编号' }}</dd>
       <dt>制作机关</dt>
-      <dd>{{ found.agency }}</dd>
+      <dd>{{ paper.agency }}</dd>
       <dt>文书日期</dt>
-      <dd>{{ found.printedOn }}</dd>
-      <template v-if="sealed?.signer && sealed.signedAt">
+      <dd>{{ paper.printedOn }}</dd>
+      <template v-if="sealCheck?.signer && sealCheck.signedAt">
         <dt>盖章时间</dt>
-        <dd>{{ fullText(sealed.signedAt) }}</dd>
+        <dd>{{ fullText(sealCheck.signedAt) }}</dd>
         <dt>印章证书</dt>
-        <dd>{{ sealed.signer.subject }}<template v-if="!sealed.signer.trial">，由 {{ sealed.signer.issuer }} 签发</template></dd>
+        <dd>{{ sealCheck.signer.subject }}<template v-if="!sealCheck.signer.trial">，由 {{ sealCheck.signer.issuer }} 签发</template></dd>
       </template>
       <dt>存证</dt>
-      <dd v-if="found.loggedAt">
-        {{ fullText(found.loggedAt) }}
-        存入，<RouterLink v-if="typeof found.logIndex === 'number'" :to="`/proof?index=${found.logIndex}`">日志第 {{ found.logIndex }} 条（在浏览器中核验）</RouterLink>
+      <dd v-if="paper.loggedAt">
+        {{ fullText(paper.loggedAt) }}
+        存入，<RouterLink v-if="typeof paper.logIndex === 'number'" :to="`/proof?index=${paper.logIndex}`">日志第 {{ paper.logIndex }} 条（在浏览器中核验）</RouterLink>
         <template v-else>等待下一个检查点，通常不超过一分钟</template>
       </dd>
       <dd v-else>没有找到存证条目</dd>
-      <template v-if="found.corrections.length"><dt>补正</dt><dd>已有补正：{{ found.corrections.join('、') }}，须一并阅读</dd></template>
-      <template v-if="!sealed">
+      <template v-if="paper.corrections.length"><dt>补正</dt><dd>已有补正：{{ paper.corrections.join('、') }}，须一并阅读</dd></template>
+      <template v-if="!sealCheck">
         <dt>与之相符的核验码</dt>
-        <dd class="mono">{{ asked }}</dd>
-        <dt>{{ found.isDocx ? '电子文件摘要' : '存证文本的摘要' }}</dt>
-        <dd class="mono">{{ found.fileSha256 }}</dd>
+        <dd class="mono">{{ checkedDigest }}</dd>
+        <dt>{{ paper.isDocx ? '电子文件摘要' : '存证文本的摘要' }}</dt>
+        <dd class="mono">{{ paper.fileSha256 }}</dd>
       </template>
     </dl>
     <p class="hint">文书所载的决定后来是否被变更或者撤销，本页不作说明，请向制作机关询问。</p>
-    <template v-if="found.isDocx && !sealed">
+    <template v-if="paper.isDocx && !sealCheck">
       <p>手中有电子文件（Word 文档）的，可在此比对；文件不会上传。</p>
-      <FileChoice id="file" accept=".docx" @chosen="take" />
-      <p v-if="file" role="status" :class="same ? 'good' : 'bad'">{{ same ? '相符：与制作时的文件逐字节相同。' : '不符：这个文件与制作时的文件不同。打印、另存或者编辑过的文件会不同，请以原件为准。' }}</p>
+      <FileChoice id="file" accept=".docx" @chosen="hashFile" />
+      <p v-if="file" role="status"
+        :class="fileMatches ? 'good' : 'bad'">{{ fileMatches ? '相符：与制作时的文件逐字节相同。' : '不符：这个文件与制作时的文件不同。打印、另存或者编辑过的文件会不同，请以原件为准。' }}</p>
     </template>
   </section>
 </template>

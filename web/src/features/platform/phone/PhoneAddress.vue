@@ -4,7 +4,7 @@ import Code from '@/field/ui/Code.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 
-/** The codes that bring a phone to the field app. */
+/** QR codes that open the field app on a phone. */
 const load = useLoad(() => get('/api/phone-address'))
 </script>
 

@@ -14,54 +14,54 @@ const route = useRoute()
 const router = useRouter()
 const model = ref({ current: '', password: '', again: '' })
 
-const due = computed(() => session.session?.passwordDue ?? false)
-const lapsed = ref(false)
-// The password of the slip was typed a moment ago.
-const known = computed(() => Boolean(session.session?.cameWithSlip) && !lapsed.value)
-// A slip is soon printed again after a typing mistake, but not for the one who prints them.
-const twice = computed(() => !known.value || session.posts.some(post => post.role === 'securityAdministrator'))
+const isChangeDue = computed(() => session.session?.passwordDue ?? false)
+const slipLapsed = ref(false)
+// True if the user has just signed in with the slip's password, so it need not be typed again.
+const skipsCurrent = computed(() => Boolean(session.session?.cameWithSlip) && !slipLapsed.value)
+// Whether the new password must be typed twice. After a typing mistake a new slip is quickly printed, except for the administrator who prints the slips.
+const asksTwice = computed(() => !skipsCurrent.value || session.posts.some(post => post.role === 'securityAdministrator'))
 
 async function save() {
   try { await call('POST', '/api/session/password', { current: model.value.current, password: model.value.password }) }
   catch (thrown) {
-    if (asProblem(thrown).code === 'password-current') lapsed.value = true
+    if (asProblem(thrown).code === 'password-current') slipLapsed.value = true
     throw thrown
   }
 }
 const check = (now: typeof model.value) => ({
-  current: now.current || known.value ? undefined : ['请填写原口令'],
+  current: now.current || skipsCurrent.value ? undefined : ['请填写原口令'],
   password: newPasswordFaults(now.password) ?? (now.password === now.current ? ['新口令不能与原口令相同'] : undefined),
-  again: now.again === now.password || !twice.value ? undefined : ['两次填写的口令不一致'],
+  again: now.again === now.password || !asksTwice.value ? undefined : ['两次填写的口令不一致'],
 })
-const then = () => (typeof route.query.then === 'string' && /^\/(?!\/)/.test(route.query.then) ? route.query.then : '/')
+const returnPath = () => (typeof route.query.then === 'string' && /^\/(?!\/)/.test(route.query.then) ? route.query.then : '/')
 
 onMounted(async () => { if (!await session.find()) await router.replace({ path: '/sign-in', query: { then: '/password' } }) })
 
-async function saved() {
+async function onSaved() {
   await session.refresh()
   showSuccess('口令已修改，其他登录和个人令牌已结束')
-  await router.push(then())
+  await router.push(returnPath())
 }
 
 async function cancel() {
-  if (due.value) await perform(() => session.signOut())
-  await router.push(due.value || !session.session ? '/sign-in' : then())
+  if (isChangeDue.value) await perform(() => session.signOut())
+  await router.push(isChangeDue.value || !session.session ? '/sign-in' : returnPath())
 }
 </script>
 
 <template>
   <main class="password card">
     <!-- No draft: a password must not stay on this machine. -->
-    <FormPage v-model="model" name="" title="修改口令" :save="save" :check="check" verb="修改" next="修改后，本账号的其他登录和个人令牌立即失效。" @saved="saved" @cancel="cancel">
-      <p v-if="due" class="due" role="status">首次登录、口令被重设或到期后，须先修改口令才能继续使用。</p>
+    <FormPage v-model="model" name="" title="修改口令" :save="save" :check="check" verb="修改" next="修改后，本账号的其他登录和个人令牌立即失效。" @saved="onSaved" @cancel="cancel">
+      <p v-if="isChangeDue" class="due" role="status">首次登录、口令被重设或到期后，须先修改口令才能继续使用。</p>
       <p class="hint">账号：{{ session.name }}</p>
-      <FormField v-if="!known" v-slot="{ id }" field="current" label="原口令" required>
+      <FormField v-if="!skipsCurrent" v-slot="{ id }" field="current" label="原口令" required>
         <el-input :id="id" v-model="model.current" type="password" show-password autocomplete="current-password" />
       </FormField>
       <FormField v-slot="{ id }" field="password" label="新口令" required :hint="`${session.session?.passwordRule ?? ''}不能含登录名、姓名、单位名称，不能与最近用过的相同。`">
         <el-input :id="id" v-model="model.password" type="password" show-password autocomplete="new-password" />
       </FormField>
-      <FormField v-if="twice" v-slot="{ id }" field="again" label="再填一次新口令" required>
+      <FormField v-if="asksTwice" v-slot="{ id }" field="again" label="再填一次新口令" required>
         <el-input :id="id" v-model="model.again" type="password" show-password autocomplete="new-password" />
       </FormField>
     </FormPage>

@@ -16,7 +16,7 @@ async function save() {
   const { name, userName, password, staffing, noLoggers } = model.value
   const code = String(route.query.code ?? '')
   await call('POST', '/api/setup', { code, name, userName, password, smallOffice: staffing === 'small', noLoggers })
-  // The account exists now. Should this fail, the next page asks him to sign in.
+  // The account now exists. If this automatic sign-in fails, the next page asks the user to sign in.
   await call('POST', '/api/session', { name: userName.trim(), password, code: null }).then(session.refresh, () => {})
 }
 const check = (now: typeof model.value) => ({

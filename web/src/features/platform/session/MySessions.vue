@@ -14,28 +14,28 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import { browserName } from './browserName'
 
-type Mine = Schemas['SessionEndpointsTokenView']
+type OwnSession = Schemas['SessionEndpointsTokenView']
 
 const load = useLoad(() => get('/api/tokens'))
 const model = ref({ name: '', days: 90 })
-const made = ref('')
+const newToken = ref('')
 const kinds: Record<string, string> = { token: '令牌', screen: '挂屏' }
-const nameOf = (row: Mine) => plainText(row.kind === 'browser' ? browserName(row.name) : row.name)
+const nameOf = (row: OwnSession) => plainText(row.kind === 'browser' ? browserName(row.name) : row.name)
 
 async function save() {
-  made.value = (await call('POST', '/api/tokens', model.value)).token
+  newToken.value = (await call('POST', '/api/tokens', model.value)).token
   model.value = { name: '', days: 90 }
   await load.reload()
 }
 
-async function end(row: Mine) {
+async function endSession(row: OwnSession) {
   const word = kinds[row.kind] ?? '会话'
   if (!await confirmAction(`结束${word}“${nameOf(row)}”后，使用它的程序或浏览器需要重新登录。`, `结束${word}`)) return
   await perform(() => call('DELETE', `/api/tokens/${row.id}`), '已结束')
   await load.reload()
 }
 
-const copy = () => copyText(made.value)
+const copy = () => copyText(newToken.value)
 </script>
 
 <template>
@@ -55,7 +55,7 @@ const copy = () => copyText(made.value)
             <TableColumn v-slot="{ row }" :of="data" label="最近使用" width="140"><DateTimeText :value="row.seenAt" /></TableColumn>
             <TableColumn v-slot="{ row }" :of="data" label="到期" width="140"><DateTimeText :value="row.endsAt" /></TableColumn>
             <TableColumn v-slot="{ row }" :of="data" label="操作" width="80" fixed="right">
-              <button type="button" class="as-link" @click="end(row)">结束</button>
+              <button type="button" class="as-link" @click="endSession(row)">结束</button>
             </TableColumn>
           </el-table>
         </template>
@@ -64,9 +64,9 @@ const copy = () => copyText(made.value)
     <section class="card">
       <h2>新建个人令牌</h2>
       <p class="hint">令牌让脚本以您当前岗位的权限调用接口（请求头 Authorization: Bearer 令牌）；可用的接口和示例见<RouterLink to="/manual/interface">供其他系统调用的接口</RouterLink>。</p>
-      <div v-if="made" class="made" role="status">
+      <div v-if="newToken" class="made" role="status">
         <p>新令牌只显示这一次，请立即保存：</p>
-        <code>{{ made }}</code> <el-button size="small" @click="copy">复制</el-button>
+        <code>{{ newToken }}</code> <el-button size="small" @click="copy">复制</el-button>
       </div>
       <FormPage v-model="model" name="" :save="save" verb="新建" @cancel="model = { name: '', days: 90 }">
         <FormField v-slot="{ id }" field="name" label="用途名称" required>

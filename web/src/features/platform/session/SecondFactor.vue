@@ -17,50 +17,50 @@ const session = useSession()
 const route = useRoute()
 const router = useRouter()
 const model = ref({ code: '' })
-const recovery = shallowRef<readonly string[]>()
-const due = computed(() => session.session?.factorDue ?? false)
+const recoveryCodes = shallowRef<readonly string[]>()
+const isFactorDue = computed(() => session.session?.factorDue ?? false)
 
 const load = useLoad(async () => {
   await session.refresh()
   if (!session.session) await router.replace({ path: '/sign-in', query: { then: '/factor' } })
-  const own = await get('/api/session/factor')
-  return { ...own, offer: own.since ? undefined : await get('/api/session/factor/offer') }
+  const factor = await get('/api/session/factor')
+  return { ...factor, offer: factor.since ? undefined : await get('/api/session/factor/offer') }
 })
 
 async function setUp(ticket: string) {
-  recovery.value = (await call('POST', '/api/session/factor', { ticket, code: model.value.code })).codes
+  recoveryCodes.value = (await call('POST', '/api/session/factor', { ticket, code: model.value.code })).codes
   await session.refresh()
 }
 
-async function renew() {
+async function renewCodes() {
   if (!await confirmAction('原来的恢复码全部作废。', '重新生成')) return
-  recovery.value = (await perform(() => call('POST', '/api/session/factor/recovery-codes')))?.codes
+  recoveryCodes.value = (await perform(() => call('POST', '/api/session/factor/recovery-codes')))?.codes
 }
 
-async function remove(wanted: boolean) {
-  if (!await confirmAction(`解除后，手机上的动态码和全部恢复码作废${wanted ? '；按登录策略，须马上重新设置' : ''}。`, '解除')) return
+async function remove(isRequired: boolean) {
+  if (!await confirmAction(`解除后，手机上的动态码和全部恢复码作废${isRequired ? '；按登录策略，须马上重新设置' : ''}。`, '解除')) return
   await perform(() => call('DELETE', '/api/session/factor'))
   await load.reload()
 }
 
 async function leave() {
   // The recovery codes are shown before the session is read again. Until then the factor still seems to be due.
-  if (due.value && recovery.value) await session.refresh()
-  if (!due.value) return router.push(typeof route.query.then === 'string' && /^\/(?!\/)/.test(route.query.then) ? route.query.then : '/')
+  if (isFactorDue.value && recoveryCodes.value) await session.refresh()
+  if (!isFactorDue.value) return router.push(typeof route.query.then === 'string' && /^\/(?!\/)/.test(route.query.then) ? route.query.then : '/')
   await perform(() => session.signOut())
   return router.push('/sign-in')
 }
 
-const copy = () => copyText(recovery.value!.join('\n'))
+const copy = () => copyText(recoveryCodes.value!.join('\n'))
 const print = () => window.print()
 </script>
 
 <template>
   <main class="factor card">
-    <template v-if="recovery">
+    <template v-if="recoveryCodes">
       <h1>请保存恢复码</h1>
       <p>{{ session.name }}：手机不在身边时，用恢复码代替动态码登录，每个只能用一次。它们只显示这一次，请和手机分开存放。</p>
-      <ul class="codes"><li v-for="code in recovery" :key="code">{{ code }}</li></ul>
+      <ul class="codes"><li v-for="code in recoveryCodes" :key="code">{{ code }}</li></ul>
       <p class="no-print"><el-button @click="copy">复制</el-button><el-button @click="print">打印</el-button></p>
       <p class="no-print"><el-button type="primary" @click="leave">我已经保存好了</el-button></p>
     </template>
@@ -69,7 +69,7 @@ const print = () => window.print()
         <!-- No draft: a code must not stay on this machine. -->
         <FormPage v-if="data.offer" v-model="model" name="" title="设置动态码" verb="启用" next="启用后，本账号在其他浏览器的登录结束。"
           :save="() => setUp(data.offer!.ticket)" :check="now => ({ code: now.code.trim() ? undefined : ['请填写验证器上的六位数字'] })" @cancel="leave">
-          <p v-if="due" class="due" role="status">按登录策略，您须先设置动态码才能继续使用。</p>
+          <p v-if="isFactorDue" class="due" role="status">按登录策略，您须先设置动态码才能继续使用。</p>
           <p>以后登录时，除了口令还要输入手机上每 30 秒一换的六位数字。别人知道了口令，也进不了您的账号。</p>
           <div class="scan">
             <img :src="data.offer.picture" alt="供验证器扫描的二维码" width="196" height="196">
@@ -89,7 +89,7 @@ const print = () => window.print()
           <p class="hint">换手机的，先解除再设置。手机和恢复码都丢了的，请安全管理员重置。</p>
           <p>
             <el-button type="primary" @click="leave">返回</el-button>
-            <el-button @click="renew">重新生成恢复码</el-button>
+            <el-button @click="renewCodes">重新生成恢复码</el-button>
             <el-button type="danger" plain @click="remove(data.wanted)">解除</el-button>
           </p>
         </div>

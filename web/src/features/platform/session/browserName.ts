@@ -1,4 +1,4 @@
-/** 「Chrome 120，Windows」 out of what a browser says of itself. Edge also calls itself Chrome, and Android Linux: the rarer name counts. */
+/** Derives a name such as 「Chrome 120，Windows」 from a user agent. Edge also claims to be Chrome, and Android to be Linux, so the rarer name wins. */
 export function browserName(agent: string): string {
   const found = /(Edg|HuaweiBrowser|QQBrowser)\/(\d+)/.exec(agent) ?? /(Firefox|Chrome|Safari)\/(\d+)/.exec(agent)
   const system = ['HarmonyOS', 'Android', 'iPhone', 'Windows', 'Mac OS', 'Linux'].find(name => agent.includes(name))

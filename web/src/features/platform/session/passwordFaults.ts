@@ -1,2 +1,2 @@
-/** What every policy refuses, told while typing; the server holds a password against the one in force. */
-export const newPasswordFaults = (password: string, least = 10) => (password.length >= least ? undefined : [`口令至少 ${least} 个字符`])
+/** Checks, while the user types, the minimum that every policy requires. The server validates the password against the policy in force. */
+export const newPasswordFaults = (password: string, minLength = 10) => (password.length >= minLength ? undefined : [`口令至少 ${minLength} 个字符`])

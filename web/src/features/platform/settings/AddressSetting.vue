@@ -6,10 +6,10 @@ import StateTag from '@/ui/StateTag.vue'
 import SettingRow from './SettingRow.vue'
 import { useSetting } from './useSetting'
 
-// An address of the inner network is of no use on a paper, so only a name is proposed.
-const reached = /^[\d.]+$|^\[|^[^.]+$|\.local$/.test(location.hostname) ? '' : location.origin
+// An internal network address is useless on a paper, so the current origin is proposed only if it is a domain name.
+const proposedAddress = /^[\d.]+$|^\[|^[^.]+$|\.local$/.test(location.hostname) ? '' : location.origin
 const example = '例如 https://sthjj.example.gov.cn'
-const { load, open, form, edit } = useSetting('address', () => get('/api/settings/public-address'), view => ({ address: view.address || reached }))
+const { load, open, form, edit } = useSetting('address', () => get('/api/settings/public-address'), view => ({ address: view.address || proposedAddress }))
 const save = () => call('PUT', '/api/settings/public-address', form.value!)
 </script>
 

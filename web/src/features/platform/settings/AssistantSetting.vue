@@ -12,20 +12,20 @@ import { plainText } from '@/ui/format'
 import SettingRow from './SettingRow.vue'
 import { useSetting } from './useSetting'
 
-const fill = ({ enabled, address, model, waitSeconds, atOnce, maxTokens }: Answer<'/api/settings/assistant'>) =>
+const toForm = ({ enabled, address, model, waitSeconds, atOnce, maxTokens }: Answer<'/api/settings/assistant'>) =>
   ({ enabled: enabled || !address, address, model, waitSeconds, atOnce, maxTokens, key: '', keyless: false })
-const { load, open, form, edit } = useSetting('assistant', () => get('/api/settings/assistant'), fill)
-const request = ({ key, keyless, ...rest }: ReturnType<typeof fill>) => ({ version: 0, longest: false, ...rest, key: keyless ? '' : key.trim() || null })
-const save = () => call('PUT', '/api/settings/assistant', request(form.value!))
-const [menu, asking, answer] = [useMenuChoices(), useAssistant(), ref<string>()]
+const { load, open, form, edit } = useSetting('assistant', () => get('/api/settings/assistant'), toForm)
+const toRequest = ({ key, keyless, ...rest }: ReturnType<typeof toForm>) => ({ version: 0, longest: false, ...rest, key: keyless ? '' : key.trim() || null })
+const save = () => call('PUT', '/api/settings/assistant', toRequest(form.value!))
+const [menu, assistant, answer] = [useMenuChoices(), useAssistant(), ref<string>()]
 
-async function test(values: ReturnType<typeof fill>) {
+async function testConnection(values: ReturnType<typeof toForm>) {
   answer.value = undefined
-  answer.value = (await asking.ask('/api/settings/assistant/test', { ...request(values), longest: true }))?.answer
+  answer.value = (await assistant.ask('/api/settings/assistant/test', { ...toRequest(values), longest: true }))?.answer
 }
 // A result holds only for the values that were tested.
 watch([open, form], () => {
-  asking.cancel()
+  assistant.cancel()
   answer.value = undefined
 }, { deep: true })
 </script>
@@ -35,11 +35,11 @@ watch([open, form], () => {
     <template #default="{ view }">
       <p v-if="view.enabled"><StateTag word="已启用" tone="good" /> {{ plainText(view.model) }}，{{ plainText(view.address) }}</p>
       <p v-else><StateTag word="未启用" tone="paused" /> 其他功能不受影响。<a href="/manual/assistant" target="_blank" rel="noopener">怎样接入</a></p>
-      <AssistantProgress v-if="!open" :asking="asking" />
+      <AssistantProgress v-if="!open" :asking="assistant" />
       <p v-if="answer && !open" role="status"><StateTag word="连接正常" tone="good" /> 模型回答：{{ plainText(answer) }}</p>
     </template>
     <template #more="{ view }">
-      <el-button v-if="view.enabled" :disabled="asking.busy.value" @click="test(fill(view))">测试连接</el-button>
+      <el-button v-if="view.enabled" :disabled="assistant.busy.value" @click="testConnection(toForm(view))">测试连接</el-button>
       <RouterLink v-if="menu.assistantLog" to="/assistant-calls">调用记录</RouterLink>
     </template>
   </SettingRow>
@@ -67,8 +67,8 @@ watch([open, form], () => {
       </FormField>
     </div>
     <div class="test">
-      <el-button :disabled="asking.busy.value" @click="test(form)">测试连接</el-button>
-      <AssistantProgress :asking="asking" />
+      <el-button :disabled="assistant.busy.value" @click="testConnection(form)">测试连接</el-button>
+      <AssistantProgress :asking="assistant" />
       <p v-if="answer" role="status"><StateTag word="连接正常" tone="good" /> 模型回答：{{ plainText(answer) }}</p>
     </div>
   </ActionDialog>

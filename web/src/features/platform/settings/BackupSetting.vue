@@ -21,13 +21,13 @@ const { load, open, form, edit } = useSetting('backup', () => get('/api/settings
 }))
 const backups = useBackups()
 const state = computed(() => backups.data.value)
-const last = computed(() => state.value?.backups[0])
+const lastBackup = computed(() => state.value?.backups[0])
 const key = ref<Key>({ made: undefined, kept: false })
-const changing = ref(false)
+const isKeyDialogOpen = ref(false)
 
 const keyFault = ({ made, kept }: Key) => ({ key: !made ? ['请点“生成密钥”。'] : kept ? [] : ['请先下载或者抄下密钥，再勾选确认。'] })
 
-// A folder may be refused after the key was taken: the key stays on the form, and is not sent twice.
+// The folder may be refused after the key was accepted. The key then stays on the form and is not sent twice.
 async function putKey() {
   const [view, made] = [load.data.value!, key.value.made!]
   if (view.keyNumber === made.number) return
@@ -50,7 +50,7 @@ async function backUp() {
 
 function changeKey() {
   key.value = { made: undefined, kept: false }
-  changing.value = true
+  isKeyDialogOpen.value = true
 }
 </script>
 
@@ -60,9 +60,9 @@ function changeKey() {
       <p v-if="!view.folder"><StateTag word="未设置" tone="bad" /> 磁盘损坏时，案卷和监测数据都无法找回。</p>
       <template v-else>
         <BackupProgress v-if="state?.doing" :doing="state.doing" :progress="state.progress" />
-        <p v-else-if="last" role="status">
-          <StateTag v-bind="words.BackupState[last.state]" /> 最近一次备份 {{ minuteText(last.at) }} <RouterLink to="/backups">备份记录</RouterLink>
-          <span v-if="last.fault || last.secondFault" class="fault">{{ plainText(last.fault ?? `第二存放处：${last.secondFault}`) }}</span>
+        <p v-else-if="lastBackup" role="status">
+          <StateTag v-bind="words.BackupState[lastBackup.state]" /> 最近一次备份 {{ minuteText(lastBackup.at) }} <RouterLink to="/backups">备份记录</RouterLink>
+          <span v-if="lastBackup.fault || lastBackup.secondFault" class="fault">{{ plainText(lastBackup.fault ?? `第二存放处：${lastBackup.secondFault}`) }}</span>
         </p>
         <p v-else-if="state"><StateTag word="暂无备份" tone="near" /></p>
         <p>
@@ -87,7 +87,7 @@ function changeKey() {
     <FolderField v-model="form.secondFolder" field="secondFolder" label="第二存放处" hint="每份自动备份另存一份，最好是挂载的网络存储；可以不填。" />
     <NewBackupKey v-if="form.needsKey" v-model="key.made" v-model:kept="key.kept" />
   </ActionDialog>
-  <ActionDialog v-model="key" v-model:open="changing" title="新的备份密钥" verb="启用并备份" :save="putKey" :check="keyFault" @done="backUp">
+  <ActionDialog v-model="key" v-model:open="isKeyDialogOpen" title="新的备份密钥" verb="启用并备份" :save="putKey" :check="keyFault" @done="backUp">
     <p>密钥丢失、泄露或者保管人调离时更换。以前的备份仍要用以前的密钥恢复，系统也不再自动清理它们。</p>
     <NewBackupKey v-model="key.made" v-model:kept="key.kept" />
   </ActionDialog>

@@ -5,29 +5,29 @@ import { asProblem } from '@/api/problem'
 import FormField from '@/ui/FormField.vue'
 import { sizeText } from '@/ui/format'
 
-/** A folder of the server, with a button that tries it. */
+/** Field for a folder on the server, with a button that tests it. */
 defineProps<{ field: string, label: string, hint: string, required?: boolean }>()
 const folder = defineModel<string>({ required: true })
-const said = ref<{ text: string, tone: string }>()
-watch(folder, () => { said.value = undefined })
+const testResult = ref<{ text: string, tone: string }>()
+watch(folder, () => { testResult.value = undefined })
 
-async function tryIt() {
+async function testFolder() {
   try {
     const { free, besideData } = await call('POST', '/api/settings/backup/try', { folder: folder.value })
-    const beside = besideData ? '它和数据在同一块磁盘上，磁盘损坏时会一起丢失。' : ''
-    said.value = { text: `可以写入，剩余 ${sizeText(free)}。${beside}`, tone: besideData ? 'near' : 'good' }
+    const sameDiskNote = besideData ? '它和数据在同一块磁盘上，磁盘损坏时会一起丢失。' : ''
+    testResult.value = { text: `可以写入，剩余 ${sizeText(free)}。${sameDiskNote}`, tone: besideData ? 'near' : 'good' }
   }
   catch (thrown) {
     const problem = asProblem(thrown)
-    said.value = { text: problem.errors.folder?.[0] ?? problem.title, tone: 'bad' }
+    testResult.value = { text: problem.errors.folder?.[0] ?? problem.title, tone: 'bad' }
   }
 }
 </script>
 
 <template>
   <FormField v-slot="{ id }" :field="field" :label="label" :hint="hint" :required="required">
-    <div class="line"><el-input :id="id" v-model="folder" /><el-button :disabled="!folder.trim()" @click="tryIt">测试</el-button></div>
-    <p v-if="said" :class="said.tone" role="status">{{ said.text }}</p>
+    <div class="line"><el-input :id="id" v-model="folder" /><el-button :disabled="!folder.trim()" @click="testFolder">测试</el-button></div>
+    <p v-if="testResult" :class="testResult.tone" role="status">{{ testResult.text }}</p>
   </FormField>
 </template>
 

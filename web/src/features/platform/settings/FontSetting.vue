@@ -16,17 +16,17 @@ const { load, open, form, edit } = useSetting('fonts', () => get('/api/settings/
 }))
 const fonts = computed(() => load.data.value)
 const standIns = computed(() => fonts.value?.faces.filter(face => !face.alike) ?? [])
-const printing = ref(false)
+const isDownloading = ref(false)
 
-// The free fonts of a server go by English names.
+// A server's free fonts have English names; these patterns give their Chinese style.
 const kinds: [RegExp, string][] = [[/Fang/i, '仿宋'], [/Kai/i, '楷体'], [/Sans|Hei/i, '黑体'], [/Serif|Song|Sun|Ming/i, '宋体']]
-function inChinese(family: string | null) {
+function describeFont(family: string | null) {
   if (!family || /[一-龥]/.test(family)) return plainText(family ?? '')
   return `服务器上的另一种${kinds.find(([name]) => name.test(family))?.[1] ?? '字体'}`
 }
 
-// An upload is a change of its own.
-async function uploaded() {
+// An upload is a separate change of the setting, so the form adopts the new version.
+async function onUploaded() {
   await load.reload()
   form.value!.version = fonts.value!.state.version
 }
@@ -36,10 +36,10 @@ function save() {
   return call('PUT', '/api/settings/fonts', { ...form.value!, faces })
 }
 
-async function sample() {
-  printing.value = true
+async function downloadSample() {
+  isDownloading.value = true
   await perform(() => download('/api/settings/fonts/sample'))
-  printing.value = false
+  isDownloading.value = false
 }
 </script>
 
@@ -49,15 +49,15 @@ async function sample() {
       <p v-if="view.fault"><StateTag word="不能生成 PDF" tone="near" /> {{ view.fault }}</p>
       <template v-else-if="standIns.length">
         <p><StateTag word="有代替字体" tone="near" /></p>
-        <p v-for="face in standIns" :key="face.name">{{ face.use }}应为{{ face.name }}，现用{{ inChinese(face.printed) }}</p>
+        <p v-for="face in standIns" :key="face.name">{{ face.use }}应为{{ face.name }}，现用{{ describeFont(face.printed) }}</p>
       </template>
       <p v-else><StateTag word="字体齐全" tone="good" /></p>
     </template>
-    <template #more="{ view }"><el-button v-if="!view.fault" :loading="printing" @click="sample">下载样张</el-button></template>
+    <template #more="{ view }"><el-button v-if="!view.fault" :loading="isDownloading" @click="downloadSample">下载样张</el-button></template>
   </SettingRow>
   <ActionDialog v-if="form && fonts" v-model="form" v-model:open="open" title="文书字体" verb="保存" next="已经生成过的 PDF 不变。" :save="save" @done="load.reload">
     <p v-if="fonts.fault">{{ fonts.fault }}</p>
-    <FontUpload :done="uploaded" />
+    <FontUpload :done="onUploaded" />
     <el-checkbox-group v-if="fonts.files.length" v-model="form.remove" aria-label="已上传的字体">
       <p v-for="file in fonts.files" :key="file.id" class="file">
         {{ plainText(file.family) }}（{{ plainText(file.name) }}）<el-checkbox :value="file.id">移除</el-checkbox>
@@ -65,7 +65,7 @@ async function sample() {
     </el-checkbox-group>
     <FormField v-for="face in fonts.faces" :key="face.name" v-slot="{ id }" :field="face.name" :label="`${face.use}（${face.name}）`">
       <el-select :id="id" v-model="form.faces[face.name]" clearable filterable
-        :placeholder="face.chosen ? '自动选用' : `自动选用：${inChinese(face.printed) || '没有中文字体'}`">
+        :placeholder="face.chosen ? '自动选用' : `自动选用：${describeFont(face.printed) || '没有中文字体'}`">
         <el-option v-for="family in fonts.families" :key="family" :value="family" :label="family" />
       </el-select>
     </FormField>

@@ -6,18 +6,18 @@ import FileChoice from '@/ui/FileChoice.vue'
 import FormField from '@/ui/FormField.vue'
 import { reportUploads } from '@/ui/uploads'
 
-/** Sends one font at once; the form around it waits until `done` has ended. */
+/** Uploads one font immediately. The surrounding form waits until `done` has finished. */
 const props = defineProps<{ done: () => Promise<void> }>()
-const going = ref(0)
+const activeUploads = ref(0)
 const fault = ref('')
-const sent = ref(0)
-reportUploads(computed(() => ({ going: going.value, failed: 0 })))
+const controlKey = ref(0)
+reportUploads(computed(() => ({ going: activeUploads.value, failed: 0 })))
 
 async function upload(file: File) {
   const form = new FormData()
   form.append('file', file)
   fault.value = ''
-  going.value++
+  activeUploads.value++
   try {
     await call('POST', '/api/settings/fonts/files', form)
     await props.done()
@@ -27,16 +27,16 @@ async function upload(file: File) {
     fault.value = `${file.name}：${problem.errors.file?.[0] ?? problem.message}`
   }
   finally {
-    going.value--
-    // A fresh control takes the same file again.
-    sent.value++
+    activeUploads.value--
+    // Recreates the file control, so that the same file can be chosen again.
+    controlKey.value++
   }
 }
 </script>
 
 <template>
   <FormField v-slot="{ id }" field="file" label="上传字体" hint="一次一个 .ttf、.ttc 或者 .otf 文件。常见的公文字体上传后自动选用。">
-    <FileChoice :id="id" :key="sent" accept=".ttf,.ttc,.otf" @chosen="upload" />
+    <FileChoice :id="id" :key="controlKey" accept=".ttf,.ttc,.otf" @chosen="upload" />
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
   </FormField>
 </template>

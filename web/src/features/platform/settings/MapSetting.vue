@@ -15,31 +15,31 @@ const { load, open, form, edit } = useSetting('map', () => get('/api/settings/ma
   attribution: view.attribution === view.maps[0] ? '' : view.attribution,
   service: { name: '', address: '', names: '', projection: 'EPSG:3857', firstLevel: 1, lastLevel: 18, levelShift: 0, ...view.service },
 }))
-const keyKept = computed(() => load.data.value?.hasKey && load.data.value.kind === form.value?.kind)
+const hasSavedKey = computed(() => load.data.value?.hasKey && load.data.value.kind === form.value?.kind)
 const picture = ref('')
 const fault = ref('')
-const trying = ref(false)
-// Offered once the service has given no tile: its line may be opened only later.
-const silent = ref(false)
-const untried = ref(false)
-watch(form, () => { picture.value = fault.value = ''; silent.value = untried.value = false }, { deep: true })
+const isTesting = ref(false)
+// Whether to offer saving untested. This is offered once the service has returned no tile, because network access to it may be opened only later.
+const testFailed = ref(false)
+const savesUntested = ref(false)
+watch(form, () => { picture.value = fault.value = ''; testFailed.value = savesUntested.value = false }, { deep: true })
 
-async function tryIt() {
-  trying.value = true
+async function testService() {
+  isTesting.value = true
   picture.value = fault.value = ''
   try { picture.value = (await call('POST', '/api/settings/map/try', { ...form.value!, untried: false })).picture }
   catch (thrown) {
     const problem = asProblem(thrown)
     fault.value = Object.values(problem.errors)[0]?.[0] ?? problem.message
-    silent.value = problem.code === 'base-map-untried'
+    testFailed.value = problem.code === 'base-map-untried'
   }
-  finally { trying.value = false }
+  finally { isTesting.value = false }
 }
 
 async function save() {
-  try { await call('PUT', '/api/settings/map', { ...form.value!, untried: untried.value }) }
+  try { await call('PUT', '/api/settings/map', { ...form.value!, untried: savesUntested.value }) }
   catch (thrown) {
-    silent.value = asProblem(thrown).code === 'base-map-untried'
+    testFailed.value = asProblem(thrown).code === 'base-map-untried'
     throw thrown
   }
 }
@@ -76,17 +76,17 @@ async function save() {
       </FormField>
     </template>
     <template v-if="form.kind !== 'none'">
-      <FormField v-slot="{ id }" field="key" label="密钥" :required="form.kind === 'tianditu' && !keyKept"
+      <FormField v-slot="{ id }" field="key" label="密钥" :required="form.kind === 'tianditu' && !hasSavedKey"
         :hint="form.kind === 'tianditu' ? '在天地图网站的控制台创建应用，类型选“服务端”，复制它的密钥。' : '地址里有 {key} 的才填。'">
-        <el-input :id="id" v-model="form.key" autocomplete="off" :placeholder="keyKept ? '已保存，不填则不变' : ''" />
+        <el-input :id="id" v-model="form.key" autocomplete="off" :placeholder="hasSavedKey ? '已保存，不填则不变' : ''" />
       </FormField>
       <FormField v-slot="{ id }" field="attribution" label="署名和审图号" hint="显示在地图一角，按提供方的要求填写；不填则只显示名称。">
         <el-input :id="id" v-model="form.attribution" maxlength="100" />
       </FormField>
-      <div><el-button :loading="trying" @click="tryIt">测试</el-button></div>
+      <div><el-button :loading="isTesting" @click="testService">测试</el-button></div>
       <p v-if="picture" role="status">取到了这一张：<img :src="picture" alt="试取的底图" width="192" height="192"></p>
       <p v-if="fault" class="fault" role="status">{{ fault }}</p>
-      <el-checkbox v-if="silent" v-model="untried">现在取不到，仍然保存</el-checkbox>
+      <el-checkbox v-if="testFailed" v-model="savesUntested">现在取不到，仍然保存</el-checkbox>
     </template>
   </ActionDialog>
 </template>

@@ -11,7 +11,7 @@ const { load, open, form, edit } = useSetting('media', () => get('/api/settings/
   ({ enabled, port, hosts, machine }) => ({ enabled, port, hosts, machine }))
 const save = () => call('PUT', '/api/settings/media', form.value!)
 
-// It takes some seconds to start.
+// The video service takes a few seconds to start, so its status is reloaded while it is not running.
 watch(load.data, (view, _, cleanUp) => {
   if (!view?.advice) return
   const timer = setTimeout(() => void byItself(() => void load.reload()), 4000)

@@ -10,13 +10,13 @@ import SettingRow from './SettingRow.vue'
 import { useSetting } from './useSetting'
 
 const divisions = useDivisions()
-const own = computed(() => (divisions.tree.length === 1 ? divisions.tree[0] : undefined))
+const ownDivision = computed(() => (divisions.tree.length === 1 ? divisions.tree[0] : undefined))
 const { load, open, form, edit } = useSetting('reports', () => get('/api/settings/reports'), view => ({
-  divisions: view.state.version === 0 && own.value ? [own.value.code] : view.areas.map(area => area.code),
+  divisions: view.state.version === 0 && ownDivision.value ? [ownDivision.value.code] : view.areas.map(area => area.code),
 }))
-const below = computed(() => own.value?.children?.filter(one => one.code.length === 6).map(one => one.code) ?? [])
+const childCodes = computed(() => ownDivision.value?.children?.filter(one => one.code.length === 6).map(one => one.code) ?? [])
 const nameOf = (code: string) => divisions.nameOf(code) ?? load.data.value?.areas.find(area => area.code === code)?.name ?? code
-const add = (...codes: string[]) => { form.value!.divisions = [...new Set([...form.value!.divisions, ...codes])] }
+const addDivisions = (...codes: string[]) => { form.value!.divisions = [...new Set([...form.value!.divisions, ...codes])] }
 const save = () => call('PUT', '/api/settings/reports', form.value!)
 </script>
 
@@ -33,9 +33,9 @@ const save = () => call('PUT', '/api/settings/reports', form.value!)
       <span v-if="!form.divisions.length" class="hint">没有选区域，不自动起草。</span>
     </div>
     <FormField v-slot="{ id }" field="divisions" label="添加区域">
-      <DivisionSelect :id="id" :model-value="undefined" @update:model-value="code => code && add(code)" />
+      <DivisionSelect :id="id" :model-value="undefined" @update:model-value="code => code && addDivisions(code)" />
     </FormField>
-    <p v-if="below.length"><button type="button" class="as-link" @click="add(...below)">添加全部 {{ below.length }} 个下级区域</button></p>
+    <p v-if="childCodes.length"><button type="button" class="as-link" @click="addDivisions(...childCodes)">添加全部 {{ childCodes.length }} 个下级区域</button></p>
   </ActionDialog>
 </template>
 

@@ -6,7 +6,7 @@ import type { Load } from '@/ui/useLoad'
 import { minuteText, plainText } from '@/ui/format'
 import type { SettingState } from './useSetting'
 
-/** One setting on the page: what it is for, how it stands, who set it, and the button of its form unless the server fixes it. */
+/** One setting on the page: its purpose, its current state, who set it, and a button for its form unless the value is fixed on the server. */
 defineProps<{ name: string, title: string, purpose: string, verb: string, load: Load<View> }>()
 defineEmits<{ edit: [] }>()
 defineSlots<{ default(props: { view: View }): unknown, more?(props: { view: View }): unknown }>()

@@ -11,10 +11,11 @@ export type SettingState = Schemas['SettingState']
  * One setting with its form. `/settings?open=name` opens the form as soon as the setting is loaded. The form keeps the version that it was filled
  * from, so that what somebody else saves meanwhile is not overwritten.
  */
-export function useSetting<View extends { state: SettingState }, Form extends object>(name: string, ask: () => Promise<View>, fill: (view: View) => Form) {
+export function useSetting<View extends { state: SettingState },
+  Form extends object>(name: string, fetchView: () => Promise<View>, toForm: (view: View) => Form) {
   const route = useRoute()
   const router = useRouter()
-  const load = useLoad(ask)
+  const load = useLoad(fetchView)
   useLive('settings', () => void load.reload())
   const choices = useMenuChoices()
   const open = ref(false)
@@ -23,12 +24,12 @@ export function useSetting<View extends { state: SettingState }, Form extends ob
   function edit() {
     const view = load.data.value
     if (!view) return
-    form.value = { ...fill(view), version: view.state.version }
+    form.value = { ...toForm(view), version: view.state.version }
     open.value = true
   }
 
-  watch(() => route.query.open === name && choices.whole && load.data.value !== undefined, wanted => {
-    if (!wanted) return
+  watch(() => route.query.open === name && choices.whole && load.data.value !== undefined, shouldOpen => {
+    if (!shouldOpen) return
     document.getElementById(`setting-${name}`)?.scrollIntoView({ block: 'center' })
     if (!load.data.value?.state.fixedBy) edit()
     void router.replace({ query: {} })

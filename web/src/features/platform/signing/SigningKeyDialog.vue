@@ -7,7 +7,7 @@ import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
 import CertificateFiles from './CertificateFiles.vue'
 
-/** Adds a signing key, or changes the certificate, the connection or the name of one. */
+/** Adds a signing key, or changes a key's certificate, connection or name. */
 type Key = Schemas['SigningKeyView']
 type Way = keyof typeof ways | 'certificate' | 'rename'
 const emit = defineEmits<{ done: [] }>()
@@ -26,22 +26,22 @@ const blank = (way: Way, key?: Key) => ({
 })
 const devices = useLoad(() => get('/api/signing-keys/devices'))
 const open = ref(false)
-const changed = shallowRef<Key>()
+const editedKey = shallowRef<Key>()
 const form = ref(blank('request'))
-const title = computed(() => changed.value ? `${titles[form.value.way] ?? '重新连接'}：${changed.value.name}` : '添加签名密钥')
-const is = (...some: Way[]) => some.includes(form.value.way)
+const title = computed(() => editedKey.value ? `${titles[form.value.way] ?? '重新连接'}：${editedKey.value.name}` : '添加签名密钥')
+const isWay = (...candidates: Way[]) => candidates.includes(form.value.way)
 
 function show(way: Way, key?: Key) {
-  changed.value = key
+  editedKey.value = key
   form.value = blank(way, key)
   open.value = true
 }
 defineExpose({ show })
 
 function save() {
-  const { way, name, algorithm, password, files: chosen, ...connection } = form.value
-  const files = chosen.map(file => file.content)
-  const key = changed.value
+  const { way, name, algorithm, password, files: chosenFiles, ...connection } = form.value
+  const files = chosenFiles.map(file => file.content)
+  const key = editedKey.value
   if (way === 'device' || way === 'service') {
     const body = { ...connection, name, kind: way, files, version: key?.version ?? 0 }
     return key ? call('POST', `/api/signing-keys/${key.id}/connect`, body) : call('POST', '/api/signing-keys/connect', body)
@@ -55,16 +55,16 @@ function save() {
 
 <template>
   <ActionDialog v-model="form" v-model:open="open" :title="title" verb="保存" :save="save" @done="emit('done')">
-    <FormField v-if="!changed" v-slot="{ id }" field="way" label="密钥来源">
+    <FormField v-if="!editedKey" v-slot="{ id }" field="way" label="密钥来源">
       <el-radio-group :id="id" v-model="form.way" aria-label="密钥来源">
         <el-radio v-for="(said, way) in ways" :key="way" :value="way">{{ said[0] }}</el-radio>
       </el-radio-group>
       <p class="hint">{{ hints[form.way]?.[1] }}</p>
     </FormField>
-    <FormField v-if="!is('certificate')" v-slot="{ id }" field="name" label="名称" required hint="一般写机关全称；证书申请里也用这个名称。">
+    <FormField v-if="!isWay('certificate')" v-slot="{ id }" field="name" label="名称" required hint="一般写机关全称；证书申请里也用这个名称。">
       <el-input :id="id" v-model="form.name" maxlength="50" />
     </FormField>
-    <FormField v-if="is('request', 'trial')" v-slot="{ id }" field="algorithm" label="算法"
+    <FormField v-if="isWay('request', 'trial')" v-slot="{ id }" field="algorithm" label="算法"
       hint="正式的印章要两把密钥：国密 SM2 签 OFD，RSA 签 PDF。请各添加一把。">
       <el-radio-group :id="id" v-model="form.algorithm" aria-label="算法">
         <el-radio value="rsa">RSA</el-radio>
@@ -72,26 +72,26 @@ function save() {
         <el-radio value="ecdsaP256">ECDSA P-256</el-radio>
       </el-radio-group>
     </FormField>
-    <template v-if="is('device')">
+    <template v-if="isWay('device')">
       <FormField v-slot="{ id }" field="device" label="设备" required hint="没有可选的，请运维人员按手册“签名密钥与文件核验”在服务器上配置驱动。">
         <el-select :id="id" v-model="form.device"><el-option v-for="name in devices.data.value" :key="name" :value="name" :label="name" /></el-select>
       </FormField>
       <FormField v-slot="{ id }" field="tokenLabel" label="令牌名称" hint="只接了一个设备的，可以不填。"><el-input :id="id" v-model="form.tokenLabel" /></FormField>
     </template>
-    <FormField v-if="is('service')" v-slot="{ id }" field="address" label="服务地址" required><el-input :id="id" v-model="form.address" /></FormField>
-    <template v-if="is('device', 'service')">
-      <FormField v-slot="{ id }" field="keyName" label="密钥名称" :hint="is('device') ? '设备里只有一把签名密钥的，可以不填。' : '由服务方提供。'">
+    <FormField v-if="isWay('service')" v-slot="{ id }" field="address" label="服务地址" required><el-input :id="id" v-model="form.address" /></FormField>
+    <template v-if="isWay('device', 'service')">
+      <FormField v-slot="{ id }" field="keyName" label="密钥名称" :hint="isWay('device') ? '设备里只有一把签名密钥的，可以不填。' : '由服务方提供。'">
         <el-input :id="id" v-model="form.keyName" />
       </FormField>
-      <FormField v-slot="{ id }" field="secret" :label="is('device') ? 'PIN（设备口令）' : '访问令牌'" required hint="加密保存，不再显示。">
+      <FormField v-slot="{ id }" field="secret" :label="isWay('device') ? 'PIN（设备口令）' : '访问令牌'" required hint="加密保存，不再显示。">
         <el-input :id="id" v-model="form.secret" type="password" show-password autocomplete="new-password" />
       </FormField>
     </template>
-    <FormField v-if="!is('request', 'trial', 'rename')" v-slot="{ id }" field="files" :label="is('import') ? '密钥和证书文件' : '证书文件'"
-      :hint="is('device') ? '证书已在设备里的，不用选。' : '拿到几个文件的，请逐个选上，包括电子认证机构自己的证书。'">
+    <FormField v-if="!isWay('request', 'trial', 'rename')" v-slot="{ id }" field="files" :label="isWay('import') ? '密钥和证书文件' : '证书文件'"
+      :hint="isWay('device') ? '证书已在设备里的，不用选。' : '拿到几个文件的，请逐个选上，包括电子认证机构自己的证书。'">
       <CertificateFiles :id="id" v-model="form.files" />
     </FormField>
-    <FormField v-if="is('import', 'certificate')" v-slot="{ id }" field="password" label="文件口令" hint="没有口令的不填。">
+    <FormField v-if="isWay('import', 'certificate')" v-slot="{ id }" field="password" label="文件口令" hint="没有口令的不填。">
       <el-input :id="id" v-model="form.password" type="password" show-password autocomplete="new-password" />
     </FormField>
   </ActionDialog>

@@ -13,21 +13,21 @@ import SigningKeyDialog from './SigningKeyDialog.vue'
 type Key = Schemas['SigningKeyView']
 const load = useLoad(() => get('/api/signing-keys'))
 const dialog = ref<InstanceType<typeof SigningKeyDialog>>()
-const testing = ref('')
+const testingKeyId = ref('')
 
 const reload = () => load.reload()
-async function test(key: Key) {
-  testing.value = key.id
+async function testKey(key: Key) {
+  testingKeyId.value = key.id
   await perform(() => call('POST', `/api/signing-keys/${key.id}/test`), '试签成功，签名与证书相符')
-  testing.value = ''
+  testingKeyId.value = ''
   await reload()
 }
-async function retire({ id, version, name }: Key, retired: boolean) {
+async function setRetired({ id, version, name }: Key, retired: boolean) {
   if (retired && !await confirmAction(`停用“${name}”后，用它的印章不能再盖章。已经盖章的文书不受影响。`, '停用')) return
   await perform(() => call('PUT', `/api/signing-keys/${id}`, { version, name, retired }), retired ? '已停用' : '已恢复使用')
   await reload()
 }
-const request = (key: Key) => perform(() => download(`/api/signing-keys/${key.id}/request`))
+const downloadRequest = (key: Key) => perform(() => download(`/api/signing-keys/${key.id}/request`))
 </script>
 
 <template>
@@ -53,14 +53,14 @@ const request = (key: Key) => perform(() => download(`/api/signing-keys/${key.id
             <p v-if="key.retired" class="hint">已停用</p>
             <p v-else-if="key.fault" class="fault">{{ key.fault }}</p>
           </div>
-          <el-button v-if="key.retired" link type="primary" @click="retire(key, false)">恢复使用</el-button>
+          <el-button v-if="key.retired" link type="primary" @click="setRetired(key, false)">恢复使用</el-button>
           <div v-else>
-            <el-button v-if="key.kind === 'stored'" link type="primary" @click="request(key)">下载证书申请</el-button>
+            <el-button v-if="key.kind === 'stored'" link type="primary" @click="downloadRequest(key)">下载证书申请</el-button>
             <el-button v-else link type="primary" @click="dialog?.show(key.kind === 'device' ? 'device' : 'service', key)">重新连接</el-button>
             <el-button link type="primary" @click="dialog?.show('certificate', key)">导入证书</el-button>
-            <el-button link type="primary" :loading="testing === key.id" @click="test(key)">试签</el-button>
+            <el-button link type="primary" :loading="testingKeyId === key.id" @click="testKey(key)">试签</el-button>
             <el-button link type="primary" @click="dialog?.show('rename', key)">改名</el-button>
-            <el-button link type="danger" @click="retire(key, true)">停用</el-button>
+            <el-button link type="danger" @click="setRetired(key, true)">停用</el-button>
           </div>
         </article>
       </template>

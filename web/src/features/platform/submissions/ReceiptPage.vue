@@ -6,7 +6,7 @@ import PaperSheet from '@/ui/PaperSheet.vue'
 import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 
-/** A receipt as it reads, for the screen and for printing. */
+/** Shows the text of a receipt, for the screen and for printing. */
 const page = usePage(() => load.data.value?.receipt.number)
 const id = page.param('id')
 const load = useLoad(() => get(`/api/receipts/${id}`))

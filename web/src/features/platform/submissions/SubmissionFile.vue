@@ -6,7 +6,7 @@ import FileLinks from '@/ui/FileLinks.vue'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import { fullText, plainText } from '@/ui/format'
 
-/** What was filled in, for whoever signs it. */
+/** Shows the content of a submission to the person who signs it. */
 const id = String(useRoute().params.id)
 const session = useSession()
 </script>

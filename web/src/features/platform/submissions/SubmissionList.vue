@@ -4,7 +4,7 @@ import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
 import { plantColumn } from './plantColumn'
 
-/** What was filled in for the enterprise by somebody who does not sign for it. */
+/** Lists submissions filled in for the enterprise by people who cannot sign for it. */
 type Row = RowOf<'/api/submissions'>
 const session = useSession()
 </script>

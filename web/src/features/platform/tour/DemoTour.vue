@@ -6,19 +6,19 @@ import { useSession } from '@/frame/session'
 import { useLoad } from '@/ui/useLoad'
 import { findStops, firm } from './stops'
 
-/** The tour of the demo city. It stands below the page and covers nothing, so that the visitor can read and use each page. */
-const at = defineModel<number | null>({ required: true })
+/** The tour of the demo city. It is placed below the page and covers nothing, so that the visitor can read and use each page. */
+const tourStep = defineModel<number | null>({ required: true })
 const [route, router, session] = [useRoute(), useRouter(), useSession()]
 
-const may = session.may('readCases')
-const { data: stops, problem, loading, reload } = useLoad(() => findStops(session.may('readPublicity')), may)
-const step = computed(() => at.value ?? 0)
+const mayReadCases = session.may('readCases')
+const { data: stops, problem, loading, reload } = useLoad(() => findStops(session.may('readPublicity')), mayReadCases)
+const step = computed(() => tourStep.value ?? 0)
 const stop = computed(() => stops.value?.[step.value])
-const last = computed(() => step.value + 1 === stops.value?.length)
+const isLastStop = computed(() => step.value + 1 === stops.value?.length)
 
-useIntervalFn(() => { if (may && !stop.value && !loading.value) void reload() }, 5_000)
+useIntervalFn(() => { if (mayReadCases && !stop.value && !loading.value) void reload() }, 5_000)
 
-// Who loads another page in the middle of the tour stays on it.
+// A visitor who loads another page in the middle of the tour stays on that page.
 watch(stop, (now, before) => { if (now && (before || step.value === 0)) void router.push(now.path) })
 </script>
 
@@ -31,7 +31,7 @@ watch(stop, (now, before) => { if (now && (before || step.value === 0)) void rou
         <a v-if="stop.outside" :href="stop.outside.href" target="_blank" rel="noopener">{{ stop.outside.word }}</a>
         <RouterLink v-if="route.path !== stop.path.split('?')[0]" :to="stop.path">回到这一步的页面</RouterLink>
       </template>
-      <template v-else-if="!may">这个岗位不能查看案件。请退出登录，在登录页点“从这里开始”。</template>
+      <template v-else-if="!mayReadCases">这个岗位不能查看案件。请退出登录，在登录页点“从这里开始”。</template>
       <template v-else-if="problem">{{ problem.title }}</template>
       <template v-else-if="stops">
         <b>还没有找到{{ firm }}办完的举报</b>
@@ -40,10 +40,10 @@ watch(stop, (now, before) => { if (now && (before || step.value === 0)) void rou
       <template v-else>正在查找{{ firm }}的举报…</template>
     </p>
     <div class="buttons">
-      <el-button text @click="at = null">退出导览</el-button>
+      <el-button text @click="tourStep = null">退出导览</el-button>
       <template v-if="stop">
-        <el-button :disabled="step === 0" @click="at = step - 1">上一步</el-button>
-        <el-button type="primary" @click="at = last ? null : step + 1">{{ last ? '完成' : '下一步' }}</el-button>
+        <el-button :disabled="step === 0" @click="tourStep = step - 1">上一步</el-button>
+        <el-button type="primary" @click="tourStep = isLastStop ? null : step + 1">{{ isLastStop ? '完成' : '下一步' }}</el-button>
       </template>
     </div>
     <div v-if="stop?.picture" class="picture" tabindex="0"><img :src="stop.picture.src" :alt="stop.picture.alt"></div>

@@ -7,21 +7,21 @@ export const firm = '商州平湖矿业'
 export interface Stop {
   title: string
   text: string
-  /** Its page in the console. */
+  /** The stop's page in the console. */
   path: string
-  /** What it offers outside the console. */
+  /** A link to a related page outside the console. */
   outside?: { href: string, word: string }
   picture?: { src: string, alt: string }
 }
 
 const decisionCode = 'DOC25'
 
-/** The pages of that matter in their order, then those of the bureau's own search; none until its decision is published. */
+/** The tour's stops: the pages of that complaint in order, then those of the bureau's own detection. Empty until the decision is published. */
 export async function findStops(readsPublicity: boolean): Promise<Stop[]> {
   const [complaints, decisions, hits] = await Promise.all([
     get('/api/complaints', { q: firm }), get('/api/public/decisions', { q: firm }), get('/api/cross-hits', { q: 'X14' }),
   ])
-  // The manifests of hazardous waste need the least explaining.
+  // Opens a hit on hazardous waste manifests, because those need the least explanation.
   const crossCheck = `/cross-checks${hits.items[0] ? `?hit=${hits.items[0].id}` : ''}`
   for (const complaint of complaints.items) {
     if (!complaint.clueId) continue

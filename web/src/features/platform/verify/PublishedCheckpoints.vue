@@ -8,29 +8,29 @@ import { readCheckpoint } from './checkpoint'
 import { toHex } from './merkle'
 import { text, verifyKept, type Outcome } from './verify'
 
-/** The checkpoints and keys of the log. A visitor keeps one, and has his browser hold a later log against it. */
-const KEPT = 'qingjian.checkpoint'
-const newest = useLoad(async () => {
+/** The log's checkpoints and keys. A visitor saves a checkpoint, and the browser can later verify the current log against it. */
+const STORAGE_KEY = 'qingjian.checkpoint'
+const latestLoad = useLoad(async () => {
   const [note, keys] = await Promise.all([text('/api/log/checkpoint'), text('/api/log/keys')])
   return { note, keys, size: readCheckpoint(note)?.size ?? 0 }
 })
 const before = ref<string>()
-const earlier = useLoad(() => get('/api/log/checkpoints', { before: before.value }))
-const kept = ref(localStorage.getItem(KEPT) ?? '')
-const keptNow = ref(false)
+const history = useLoad(() => get('/api/log/checkpoints', { before: before.value }))
+const savedNote = ref(localStorage.getItem(STORAGE_KEY) ?? '')
+const justSaved = ref(false)
 const outcome = shallowRef<Outcome>()
 const problem = shallowRef<Problem>()
 const busy = ref(false)
 const answer = ref<HTMLElement>()
-const right = computed(() => outcome.value?.steps.every(step => step.right) ?? false)
+const hasPassed = computed(() => outcome.value?.steps.every(step => step.right) ?? false)
 
-const fileOf = (note: string) => `data:text/plain;charset=utf-8,${encodeURIComponent(note)}`
+const toDataUrl = (note: string) => `data:text/plain;charset=utf-8,${encodeURIComponent(note)}`
 const rootOf = (note: string) => toHex(readCheckpoint(note)?.root ?? new Uint8Array()).slice(0, 16)
 
-// The first one stays: an older checkpoint is the one that a visitor cannot get again.
-function keep(note: string) {
-  if (localStorage.getItem(KEPT) === null) localStorage.setItem(KEPT, kept.value = note)
-  keptNow.value = true
+// Only the first checkpoint is stored, because an older checkpoint is the one that a visitor cannot get again.
+function saveCheckpoint(note: string) {
+  if (localStorage.getItem(STORAGE_KEY) === null) localStorage.setItem(STORAGE_KEY, savedNote.value = note)
+  justSaved.value = true
 }
 
 async function check(note: string) {
@@ -46,13 +46,13 @@ async function check(note: string) {
   answer.value?.scrollIntoView({ block: 'nearest' })
 }
 
-async function open(file: File | undefined) {
-  if (file) await check(kept.value = await file.slice(0, 128 * 1024).text())
+async function checkFile(file: File | undefined) {
+  if (file) await check(savedNote.value = await file.slice(0, 128 * 1024).text())
 }
 
-function turn(to?: string) {
+function showPageBefore(to?: string) {
   before.value = to
-  void earlier.reload()
+  void history.reload()
 }
 </script>
 
@@ -62,27 +62,28 @@ function turn(to?: string) {
 
   <section class="card">
     <h2>最新检查点</h2>
-    <p v-if="newest.problem.value" role="alert">{{ newest.problem.value.message }}</p>
-    <template v-else-if="newest.data.value">
-      <p>日志现有 {{ numberText(newest.data.value.size) }} 条。</p>
-      <pre>{{ newest.data.value.note }}</pre>
-      <a class="button" :href="fileOf(newest.data.value.note)" :download="`检查点-${newest.data.value.size}.txt`" @click="keep(newest.data.value.note)">留存这个检查点</a>
-      <span v-if="keptNow" role="status"> 已下载为文件，请妥善保存。本浏览器记着您留存的第一份。</span>
+    <p v-if="latestLoad.problem.value" role="alert">{{ latestLoad.problem.value.message }}</p>
+    <template v-else-if="latestLoad.data.value">
+      <p>日志现有 {{ numberText(latestLoad.data.value.size) }} 条。</p>
+      <pre>{{ latestLoad.data.value.note }}</pre>
+      <a class="button" :href="toDataUrl(latestLoad.data.value.note)" :download="`检查点-${latestLoad.data.value.size}.txt`"
+        @click="saveCheckpoint(latestLoad.data.value.note)">留存这个检查点</a>
+      <span v-if="justSaved" role="status"> 已下载为文件，请妥善保存。本浏览器记着您留存的第一份。</span>
     </template>
   </section>
 
-  <form class="card" @submit.prevent="check(kept)">
+  <form class="card" @submit.prevent="check(savedNote)">
     <h2>核对留存的检查点</h2>
     <label for="kept">粘贴留存的检查点</label>
-    <textarea id="kept" v-model="kept" rows="6" spellcheck="false" />
+    <textarea id="kept" v-model="savedNote" rows="6" spellcheck="false" />
     <div class="line">
-      <button type="submit" class="button filled" :disabled="busy || !kept.trim()">{{ busy ? '正在核对…' : '核对' }}</button>
-      <label>或者选择文件 <input type="file" accept=".txt" @change="open(($event.target as HTMLInputElement).files?.[0])"></label>
+      <button type="submit" class="button filled" :disabled="busy || !savedNote.trim()">{{ busy ? '正在核对…' : '核对' }}</button>
+      <label>或者选择文件 <input type="file" accept=".txt" @change="checkFile(($event.target as HTMLInputElement).files?.[0])"></label>
     </div>
     <div ref="answer" role="status">
       <p v-if="problem" class="wrong">{{ problem.message }}</p>
       <template v-else-if="outcome">
-        <h3 :class="right ? 'right' : 'wrong'">{{ right ? '核对通过：今天的日志是它的延续' : '核对未通过：请保存这份检查点，向本局或者上级机关反映' }}</h3>
+        <h3 :class="hasPassed ? 'right' : 'wrong'">{{ hasPassed ? '核对通过：今天的日志是它的延续' : '核对未通过：请保存这份检查点，向本局或者上级机关反映' }}</h3>
         <ol><li v-for="step in outcome.steps" :key="step.title"><b>{{ step.title }}：{{ step.right ? '相符' : '不符' }}</b> {{ step.detail }}</li></ol>
       </template>
     </div>
@@ -90,29 +91,29 @@ function turn(to?: string) {
 
   <section class="card">
     <h2>历次检查点</h2>
-    <p v-if="earlier.problem.value" role="alert">{{ earlier.problem.value.message }}</p>
-    <p v-else-if="earlier.data.value?.checkpoints.length === 0">暂无。日志有新条目时，每小时的第一个检查点会列在这里。</p>
-    <template v-else-if="earlier.data.value">
+    <p v-if="history.problem.value" role="alert">{{ history.problem.value.message }}</p>
+    <p v-else-if="history.data.value?.checkpoints.length === 0">暂无。日志有新条目时，每小时的第一个检查点会列在这里。</p>
+    <template v-else-if="history.data.value">
       <p class="hint">每小时的第一个。时间由本局记录，不在签名之内。</p>
       <ul class="earlier">
-        <li v-for="one in earlier.data.value.checkpoints" :key="one.at">
+        <li v-for="one in history.data.value.checkpoints" :key="one.at">
           <span>{{ fullText(one.at) }}</span><span>{{ numberText(one.size) }} 条</span><span class="root">{{ rootOf(one.note) }}…</span>
-          <a :href="fileOf(one.note)" :download="`检查点-${one.size}.txt`">下载</a>
+          <a :href="toDataUrl(one.note)" :download="`检查点-${one.size}.txt`">下载</a>
           <button type="button" class="link" :disabled="busy" @click="check(one.note)">核对</button>
         </li>
       </ul>
       <div class="line">
-        <button v-if="before" type="button" class="button" @click="turn()">回到最新</button>
-        <button v-if="earlier.data.value.more" type="button" class="button" @click="turn(earlier.data.value.checkpoints.at(-1)!.at)">更早的</button>
+        <button v-if="before" type="button" class="button" @click="showPageBefore()">回到最新</button>
+        <button v-if="history.data.value.more" type="button" class="button" @click="showPageBefore(history.data.value.checkpoints.at(-1)!.at)">更早的</button>
       </div>
     </template>
   </section>
 
-  <section v-if="newest.data.value" class="card">
+  <section v-if="latestLoad.data.value" class="card">
     <h2>验证公钥</h2>
     <p class="hint">核验证据包时填写这些公钥，可以排除整包被冒名重做。换下的旧公钥仍然列出。</p>
-    <pre>{{ newest.data.value.keys }}</pre>
-    <a class="button" :href="fileOf(newest.data.value.keys)" download="公钥.txt">下载公钥</a>
+    <pre>{{ latestLoad.data.value.keys }}</pre>
+    <a class="button" :href="toDataUrl(latestLoad.data.value.keys)" download="公钥.txt">下载公钥</a>
   </section>
 </template>
 

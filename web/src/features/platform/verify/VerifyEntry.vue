@@ -6,27 +6,27 @@ import { asProblem, type Problem } from '@/api/problem'
 import { verify, type Outcome } from './verify'
 
 const route = useRoute()
-const asked = ref(String(route.query.sha256 ?? route.query.index ?? ''))
+const searchText = ref(String(route.query.sha256 ?? route.query.index ?? ''))
 const outcome = shallowRef<Outcome>()
 const problem = shallowRef<Problem>()
-const waiting = ref(false)
+const awaitsCheckpoint = ref(false)
 const busy = ref(false)
 
-const right = computed(() => outcome.value?.steps.every(step => step.right) ?? false)
+const hasPassed = computed(() => outcome.value?.steps.every(step => step.right) ?? false)
 
 async function check() {
-  const text = asked.value.trim()
+  const text = searchText.value.trim()
   if (!text || busy.value) return
   busy.value = true
   outcome.value = problem.value = undefined
-  waiting.value = false
+  awaitsCheckpoint.value = false
   try {
     if (/^\d{1,15}$/.test(text)) {
       outcome.value = await verify(Number(text))
     }
     else {
       const place = await get('/api/log/find', { sha256: text })
-      if (place.index === null) waiting.value = true
+      if (place.index === null) awaitsCheckpoint.value = true
       else outcome.value = await verify(place.index, text)
     }
   }
@@ -47,16 +47,16 @@ onMounted(check)
   <form @submit.prevent="check">
     <label for="what">公开文本的摘要（64 位），或条目序号</label>
     <div class="line">
-      <input id="what" v-model="asked" type="text" autocomplete="off" spellcheck="false">
-      <button type="submit" :disabled="busy || !asked.trim()">{{ busy ? '正在核验…' : '核验' }}</button>
+      <input id="what" v-model="searchText" type="text" autocomplete="off" spellcheck="false">
+      <button type="submit" :disabled="busy || !searchText.trim()">{{ busy ? '正在核验…' : '核验' }}</button>
     </div>
   </form>
   <p v-if="problem" class="card" role="alert">
     {{ problem.status === 404 ? '日志中没有与此相符的公开文本或条目。请核对摘要是否完整；若文本来自他处，它可能被改动过。' : problem.message }}
   </p>
-  <p v-else-if="waiting" class="card" role="status">已公开，正在等待下一个检查点，通常不超过一分钟，请稍后再核验。</p>
-  <section v-else-if="outcome" class="card" :class="right ? 'right' : 'wrong'" role="status">
-    <h2>{{ right ? '核验通过：条目在日志中，未被改动' : '核验未通过' }}</h2>
+  <p v-else-if="awaitsCheckpoint" class="card" role="status">已公开，正在等待下一个检查点，通常不超过一分钟，请稍后再核验。</p>
+  <section v-else-if="outcome" class="card" :class="hasPassed ? 'right' : 'wrong'" role="status">
+    <h2>{{ hasPassed ? '核验通过：条目在日志中，未被改动' : '核验未通过' }}</h2>
     <ol>
       <li v-for="step in outcome.steps" :key="step.title"><b>{{ step.title }}：{{ step.right ? '相符' : '不符' }}</b><span>{{ step.detail }}</span></li>
     </ol>

@@ -2,13 +2,13 @@
 export type Hash = Uint8Array<ArrayBuffer>
 
 export async function sha256(...parts: readonly Uint8Array[]): Promise<Hash> {
-  const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0))
+  const joinedBytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0))
   let at = 0
   for (const part of parts) {
-    whole.set(part, at)
+    joinedBytes.set(part, at)
     at += part.length
   }
-  return new Uint8Array(await crypto.subtle.digest('SHA-256', whole))
+  return new Uint8Array(await crypto.subtle.digest('SHA-256', joinedBytes))
 }
 
 export const leafHash = (entry: Uint8Array) => sha256(Uint8Array.of(0), entry)
@@ -21,17 +21,17 @@ export async function rootFrom(index: number, size: number, leaf: Hash, proof: r
   let at = index
   let last = size - 1
   let hash = leaf
-  for (const beside of proof) {
+  for (const sibling of proof) {
     if (last === 0) return undefined
     if (at % 2 === 1 || at === last) {
-      hash = await nodeHash(beside, hash)
+      hash = await nodeHash(sibling, hash)
       while (at % 2 === 0 && at !== 0) {
         at = Math.floor(at / 2)
         last = Math.floor(last / 2)
       }
     }
     else {
-      hash = await nodeHash(hash, beside)
+      hash = await nodeHash(hash, sibling)
     }
     at = Math.floor(at / 2)
     last = Math.floor(last / 2)
@@ -46,27 +46,27 @@ export async function continues(older: { size: number, root: Hash }, newer: { si
   if (older.size === newer.size) return same(older.root, newer.root)
   let at = older.size - 1
   let last = newer.size - 1
-  const up = () => {
+  const moveUp = () => {
     at = Math.floor(at / 2)
     last = Math.floor(last / 2)
   }
-  while (at % 2 === 1) up()
+  while (at % 2 === 1) moveUp()
   // An older tree that is a complete subtree of the newer is left out of the proof.
   const [first, ...rest] = at === 0 ? [older.root, ...proof] : proof
   if (!first) return false
-  let [then, now] = [first, first]
-  for (const beside of rest) {
+  let [olderHash, newerHash] = [first, first]
+  for (const sibling of rest) {
     if (last === 0) return false
     if (at % 2 === 1 || at === last) {
-      [then, now] = [await nodeHash(beside, then), await nodeHash(beside, now)]
-      while (at % 2 === 0 && at !== 0) up()
+      [olderHash, newerHash] = [await nodeHash(sibling, olderHash), await nodeHash(sibling, newerHash)]
+      while (at % 2 === 0 && at !== 0) moveUp()
     }
     else {
-      now = await nodeHash(now, beside)
+      newerHash = await nodeHash(newerHash, sibling)
     }
-    up()
+    moveUp()
   }
-  return last === 0 && same(then, older.root) && same(now, newer.root)
+  return last === 0 && same(olderHash, older.root) && same(newerHash, newer.root)
 }
 
 export const toHex = (bytes: Uint8Array) => Array.from(bytes, byte => byte.toString(16).padStart(2, '0')).join('')

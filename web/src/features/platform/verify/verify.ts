@@ -3,21 +3,21 @@ import { Problem, toProblem } from '@/api/problem'
 import { readCheckpoint, signedByOneOf } from './checkpoint'
 import { continues, fromBase64, leafHash, rootFrom, same, toHex } from './merkle'
 
-/** One step of the check, in words; `right` says how it came out. */
+/** One step of the verification, in words; `right` is true if it passed. */
 export interface Step { title: string, detail: string, right: boolean }
 
 export interface Entry { type: string, at: string, sha256: string, subject: string }
 
 export interface Outcome { steps: Step[], entry?: Entry }
 
-/** An answer of the log that is plain text. */
+/** Fetches a plain-text response from the log. */
 export async function text(path: string): Promise<string> {
   const answer = await fetch(path)
   if (!answer.ok) throw toProblem(answer.status, await answer.json().catch(() => undefined))
   return answer.text()
 }
 
-async function newest() {
+async function loadCheckpoint() {
   if (!globalThis.crypto?.subtle) throw new Problem(-1, 'no-crypto', '当前连接不能在浏览器中核验', '请用 https 地址打开本页，或下载证据包用离线核验工具核验。')
   const [note, keys] = await Promise.all([text('/api/log/checkpoint'), text('/api/log/keys')])
   const checkpoint = readCheckpoint(note)
@@ -27,9 +27,9 @@ async function newest() {
   return { keys, checkpoint, steps }
 }
 
-/** Checks in this browser that the entry at `index` stands in the log whose head is signed, and, when a digest is given, that it is the digest's. */
+/** Verifies in the browser that the entry at `index` is in the log whose head is signed and, if a digest is given, that the entry contains that digest. */
 export async function verify(index: number, digest?: string): Promise<Outcome> {
-  const { checkpoint, steps } = await newest()
+  const { checkpoint, steps } = await loadCheckpoint()
 
   const bytes = new TextEncoder().encode(await text(`/api/log/entry/${index}`))
   const entry = JSON.parse(new TextDecoder().decode(bytes)) as Entry
@@ -38,28 +38,29 @@ export async function verify(index: number, digest?: string): Promise<Outcome> {
 
   const { hashes } = await get('/api/log/proof/inclusion', { index, size: checkpoint.size })
   const root = await rootFrom(index, checkpoint.size, leaf, hashes.map(fromBase64))
-  const inside = root !== undefined && same(root, checkpoint.root)
-  steps.push({ title: '包含证明', right: inside, detail: `由条目经 ${hashes.length} 步推算出的树根${inside ? '与检查点一致' : '与检查点不一致'}（${toHex(checkpoint.root).slice(0, 16)}…）` })
+  const isIncluded = root !== undefined && same(root, checkpoint.root)
+  steps.push({ title: '包含证明', right: isIncluded,
+    detail: `由条目经 ${hashes.length} 步推算出的树根${isIncluded ? '与检查点一致' : '与检查点不一致'}（${toHex(checkpoint.root).slice(0, 16)}…）` })
 
   if (digest) {
-    const equal = entry.sha256.toLowerCase() === digest.toLowerCase()
-    steps.push({ title: '内容摘要', right: equal, detail: equal ? '条目中的摘要与所给摘要一致' : '条目中的摘要与所给摘要不一致' })
+    const digestMatches = entry.sha256.toLowerCase() === digest.toLowerCase()
+    steps.push({ title: '内容摘要', right: digestMatches, detail: digestMatches ? '条目中的摘要与所给摘要一致' : '条目中的摘要与所给摘要不一致' })
   }
   return { steps, entry }
 }
 
-/** Checks in this browser that today's log begins with the one that a kept checkpoint signs. */
+/** Verifies in the browser that today's log begins with the log that a saved checkpoint signs. */
 export async function verifyKept(pasted: string): Promise<Outcome> {
   const note = `${pasted.replaceAll('\r', '').trim()}\n`
-  const kept = readCheckpoint(note)
-  if (!kept) throw new Problem(-1, 'kept-form', '这不是一个检查点', '请粘贴留存的全部文字，包括空行和以“—”开头的签名行。')
-  const { keys, checkpoint, steps } = await newest()
-  const signed = kept.origin === checkpoint.origin && await signedByOneOf(note, keys)
-  steps.push({ title: '留存的检查点', right: signed, detail: `日志 ${kept.origin}，当时共 ${kept.size} 条；${signed ? '是公布的公钥签的' : '不是这份日志现在公布的公钥签的，或者文字有出入'}` })
+  const saved = readCheckpoint(note)
+  if (!saved) throw new Problem(-1, 'kept-form', '这不是一个检查点', '请粘贴留存的全部文字，包括空行和以“—”开头的签名行。')
+  const { keys, checkpoint, steps } = await loadCheckpoint()
+  const signed = saved.origin === checkpoint.origin && await signedByOneOf(note, keys)
+  steps.push({ title: '留存的检查点', right: signed, detail: `日志 ${saved.origin}，当时共 ${saved.size} 条；${signed ? '是公布的公钥签的' : '不是这份日志现在公布的公钥签的，或者文字有出入'}` })
   if (!signed) return { steps }
-  if (kept.size > checkpoint.size) return { steps: [...steps, { title: '一致性证明', right: false, detail: '今天的日志比当时还短：它被截短或者退回过' }] }
-  const { hashes } = await get('/api/log/proof/consistency', { old: kept.size, new: checkpoint.size })
-  const right = await continues(kept, checkpoint, hashes.map(fromBase64))
-  const detail = right ? `当时的 ${kept.size} 条原样都在，此后追加了 ${checkpoint.size - kept.size} 条` : '今天的日志不是当时那份的延续：过去的条目被改写过'
+  if (saved.size > checkpoint.size) return { steps: [...steps, { title: '一致性证明', right: false, detail: '今天的日志比当时还短：它被截短或者退回过' }] }
+  const { hashes } = await get('/api/log/proof/consistency', { old: saved.size, new: checkpoint.size })
+  const right = await continues(saved, checkpoint, hashes.map(fromBase64))
+  const detail = right ? `当时的 ${saved.size} 条原样都在，此后追加了 ${checkpoint.size - saved.size} 条` : '今天的日志不是当时那份的延续：过去的条目被改写过'
   return { steps: [...steps, { title: '一致性证明', right, detail }] }
 }

@@ -16,14 +16,14 @@ const keys = computed(() => choices.data.value?.keys ?? [])
 const blank = () => ({ keyId: '', url: '', kinds: [] as string[], division: '' })
 const model = ref(blank())
 const [open, secret] = [ref(false), ref('')]
-const offered = computed(() => kindsOf(choices.data.value, model.value.keyId))
+const offeredKinds = computed(() => kindsOf(choices.data.value, model.value.keyId))
 
-async function begin() {
+async function openDialog() {
   await choices.reload()
   model.value = blank()
   open.value = true
 }
-function choose(id: string) {
+function chooseKey(id: string) {
   const key = keys.value.find(one => one.id === id)!
   model.value.division = key.division
   model.value.kinds = model.value.kinds.filter(kind => key.kinds.includes(kind))
@@ -39,18 +39,18 @@ async function save() {
 </script>
 
 <template>
-  <el-button type="primary" @click="begin">新建推送</el-button>
+  <el-button type="primary" @click="openDialog">新建推送</el-button>
   <ActionDialog v-model="model" v-model:open="open" title="新建事件推送" verb="新建" next="从现在起推送，随接口密钥到期或吊销而终止。" wide :save="save" :check="check"
     @done="emit('done')">
     <FormField v-slot="{ id }" field="keyId" label="对方系统" required :hint="keys.length ? '按它的接口密钥选择' : '暂无能查看事件的接口密钥，请先到“对外接口”页签发。'">
-      <el-select :id="id" v-model="model.keyId" filterable placeholder="请选择" @change="choose">
+      <el-select :id="id" v-model="model.keyId" filterable placeholder="请选择" @change="chooseKey">
         <el-option v-for="key in keys" :key="key.id" :value="key.id" :label="`${plainText(key.name)}（尾号 ${key.ending}）`" />
       </el-select>
     </FormField>
     <FormField v-slot="{ id }" field="division" label="数据范围" required hint="接口密钥的地区或其下级">
       <DivisionSelect :id="id" v-model="model.division" />
     </FormField>
-    <HookFields v-model:url="model.url" v-model:kinds="model.kinds" :offered="offered" />
+    <HookFields v-model:url="model.url" v-model:kinds="model.kinds" :offered="offeredKinds" />
   </ActionDialog>
   <SigningSecret v-model="secret" />
 </template>

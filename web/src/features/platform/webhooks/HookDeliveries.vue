@@ -11,7 +11,7 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { numberText, shortText } from '@/ui/format'
 
-/** What was sent to one system, and what came of it. */
+/** Lists the events sent to one system and the result of each delivery. */
 const props = defineProps<{ id: string, active: boolean, wordOf: (kind: string) => string }>()
 const [state, page] = [ref('all'), ref(1)]
 const load = useLoad(() => get(`/api/webhooks/${props.id}/deliveries`, { state: state.value === 'all' ? undefined : state.value, page: page.value }))

@@ -2,7 +2,7 @@
 import type { Schemas } from '@/api/served'
 import FormField from '@/ui/FormField.vue'
 
-/** Where a system is told, and of what. */
+/** Fields for a webhook's URL and the kinds of event sent to it. */
 defineProps<{ offered: readonly Schemas['WebhookEndpointsKind'][] }>()
 const url = defineModel<string>('url', { required: true })
 const kinds = defineModel<string[]>('kinds', { required: true })

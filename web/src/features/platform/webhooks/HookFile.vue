@@ -21,7 +21,7 @@ const id = String(useRoute().params.id)
 const divisions = useDivisions()
 const choices = useLoad(() => get('/api/webhooks/choices'))
 const page = ref<{ reload: () => Promise<void> }>()
-const [rotating, changing, version, keyId, secret] = [ref(false), ref(false), ref(0), ref(''), ref('')]
+const [isRotateOpen, isChangeOpen, version, keyId, secret] = [ref(false), ref(false), ref(0), ref(''), ref('')]
 const model = ref({ url: '', kinds: [] as string[] })
 const wordOf = (code: string) => choices.data.value?.kinds.find(kind => kind.code === code)?.word ?? '其他'
 
@@ -31,15 +31,15 @@ const facts = (hook: Hook) => [
   ['旧密钥用到', hook.state !== 'ended' && hook.formerUntil && toMillis(hook.formerUntil) > Date.now() ? fullText(hook.formerUntil) : null],
 ] as const
 
-function ask(act: string, file: { version: number, thing: Hook }) {
+function openForm(act: string, file: { version: number, thing: Hook }) {
   version.value = file.version
   keyId.value = file.thing.keyId
   model.value = { url: file.thing.url, kinds: [...file.thing.kinds] }
-  const form = act === 'rotate' ? rotating : changing
+  const form = act === 'rotate' ? isRotateOpen : isChangeOpen
   form.value = true
 }
-const change = () => call('POST', `/api/webhooks/${id}/change`, { ...model.value, version: version.value })
-function rotated(answer: unknown) {
+const saveChange = () => call('POST', `/api/webhooks/${id}/change`, { ...model.value, version: version.value })
+function onRotated(answer: unknown) {
   secret.value = (answer as Schemas['AddWebhookAdded']).secret
   void page.value?.reload()
 }
@@ -47,13 +47,13 @@ function rotated(answer: unknown) {
 
 <template>
   <WorkflowPage ref="page" :path="`/api/webhooks/${id}`" topic="webhooks" :title="hook => hook.name" :state="hook => words.WebhookState[hook.state]"
-    :subtitle="() => '事件推送'" :facts="facts" :own-forms="['rotate', 'change']" @act="ask">
+    :subtitle="() => '事件推送'" :facts="facts" :own-forms="['rotate', 'change']" @act="openForm">
     <template #default="{ thing }"><HookDeliveries :id="id" :active="thing.state === 'active'" :word-of="wordOf" /></template>
   </WorkflowPage>
-  <ActionDialog v-model="model" v-model:open="changing" title="修改事件推送" verb="保存" next="尚未送达的事件改发到新地址。" wide :save="change" @done="page?.reload()">
+  <ActionDialog v-model="model" v-model:open="isChangeOpen" title="修改事件推送" verb="保存" next="尚未送达的事件改发到新地址。" wide :save="saveChange" @done="page?.reload()">
     <HookFields v-model:url="model.url" v-model:kinds="model.kinds" :offered="kindsOf(choices.data.value, keyId)" />
   </ActionDialog>
-  <RequestForm v-model:open="rotating" :path="`/api/webhooks/${id}/rotate`" title="轮换签名密钥" verb="轮换" :given="{ hours: 24 }" :along="{ version }"
-    @done="rotated" />
+  <RequestForm v-model:open="isRotateOpen" :path="`/api/webhooks/${id}/rotate`" title="轮换签名密钥" verb="轮换" :given="{ hours: 24 }" :along="{ version }"
+    @done="onRotated" />
   <SigningSecret v-model="secret" />
 </template>

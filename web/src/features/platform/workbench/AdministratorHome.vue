@@ -5,7 +5,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import Workbench from './Workbench.vue'
 
-/** The first page of an administrator: the opening guide, for as long as that lies in his inbox. */
+/** An administrator's home page: the opening guide for as long as it is in the inbox, and the workbench afterwards. */
 const OpeningGuide = defineAsyncComponent(() => import('@/features/cases/guide/OpeningGuide.vue'))
 const load = useLoad(() => get('/api/inbox', { kind: '开通' }))
 </script>

@@ -13,21 +13,21 @@ import { DAY, dayText, plainText, today, toMillis } from '@/ui/format'
 
 type Line = Schemas['ListUndecidedLine']
 
-/** Undecided cases, each as a bar from its filing to its limit. For an officer also the end of his certificate, once that is near. */
+/** Undecided cases, each as a bar from its filing to its deadline. An officer is also warned when their certificate is about to expire. */
 const props = withDefaults(defineProps<{ mine?: boolean, most?: number, trips?: Schemas['ReadOwnVisitsTrips'] }>(), { most: 4, trips: undefined })
 const load = useLoad(() => get('/api/workbench/cases', { mine: props.mine }))
 useLive('cases', () => void load.reload())
-const [now, all] = [useNow(), ref(false)]
+const [now, showsAll] = [useNow(), ref(false)]
 const clockOf = (line: Line) => readClock(line.dueOn, now.value, { since: line.filedOn })
-function used({ filedOn, dueOn }: Line) {
+function percentElapsed({ filedOn, dueOn }: Line) {
   if (!filedOn || !dueOn) return 0
   return Math.min(100, Math.max(2, (now.value - toMillis(filedOn)) / (toMillis(dueOn) + DAY - toMillis(filedOn)) * 100))
 }
 const hint = computed(() => (load.data.value?.total ? `${load.data.value.total} 件尚未作出决定` : undefined))
 const WARNS_DAYS = 90
-const certificate = computed(() => {
-  const last = props.trips?.certificateTo
-  return props.trips?.unfit ?? (last && last <= today(WARNS_DAYS) ? `执法证 ${dayText(last)}到期，请及时换证` : undefined)
+const certificateNote = computed(() => {
+  const expiryDay = props.trips?.certificateTo
+  return props.trips?.unfit ?? (expiryDay && expiryDay <= today(WARNS_DAYS) ? `执法证 ${dayText(expiryDay)}到期，请及时换证` : undefined)
 })
 </script>
 
@@ -36,15 +36,16 @@ const certificate = computed(() => {
     <template #default="{ data }">
       <div v-if="data.items.length" class="lines">
         <p class="ends"><span>立案</span><span>期满</span></p>
-        <RouterLink v-for="line in all ? data.items : data.items.slice(0, most)" :key="line.id" :to="`/cases/${line.id}`" :class="clockOf(line).state">
+        <RouterLink v-for="line in showsAll ? data.items : data.items.slice(0, most)" :key="line.id" :to="`/cases/${line.id}`" :class="clockOf(line).state">
           <span class="who">{{ shortName(plainText(line.party)) }}<small>{{ plainText(mine ? line.cause : line.officers.join('、')) }}</small></span>
-          <span class="run"><span class="bar"><i :style="{ width: `${used(line)}%` }" /></span><small>{{ line.stage }}</small></span>
+          <span class="run"><span class="bar"><i :style="{ width: `${percentElapsed(line)}%` }" /></span><small>{{ line.stage }}</small></span>
           <b>{{ line.dueOn ? clockOf(line).word.replace('临近，', '') : '期限待定' }}</b>
         </RouterLink>
-        <button v-if="!all && data.items.length > most" type="button" class="as-link" @click="all = true">其余 {{ data.total - most }} 件</button>
+        <button v-if="!showsAll && data.items.length > most" type="button" class="as-link" @click="showsAll = true">其余 {{ data.total - most }} 件</button>
       </div>
       <p v-else class="lines hint">没有已立案、尚未作出决定的案件。</p>
-      <p v-if="certificate" class="note"><el-icon><Warning /></el-icon><span>{{ certificate }}</span><RouterLink to="/own-training">去学习 ›</RouterLink></p>
+      <p v-if="certificateNote" class="note"><el-icon><Warning /></el-icon><span>{{ certificateNote }}</span><RouterLink
+        to="/own-training">去学习 ›</RouterLink></p>
     </template>
   </OverviewPanel>
 </template>

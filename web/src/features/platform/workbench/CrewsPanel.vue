@@ -15,73 +15,75 @@ import { crewsOf, type Crew } from './crews'
 import HourBars from './HourBars.vue'
 import { ticksOf } from './hours'
 
-/** Who goes where today or tomorrow, pair by pair. The dashed gap sends a waiting task to that pair. */
-const later = ref(0)
-const day = computed(() => today(later.value))
+/** Shows where each pair of officers goes today or tomorrow. Clicking the dashed gap dispatches a waiting task to that pair. */
+const dayOffset = ref(0)
+const day = computed(() => today(dayOffset.value))
 const load = useLoad(() => get('/api/tasks/week', { on: day.value }))
 watch(day, () => void load.reload())
 useLive('tasks', () => void load.reload())
 const crews = computed(() => (load.data.value ? crewsOf(load.data.value, day.value) : []))
-const arrived = computed(() => crews.value.filter(crew => crew.made.length))
-const ticks = computed(() => ticksOf(arrived.value.flatMap(crew => crew.made), day.value))
-const ahead = computed(() => crews.value.filter(crew => crew.free || crew.visits.length || !crew.made.length))
-const waiting = computed(() => load.data.value?.waiting ?? [])
+const arrivedCrews = computed(() => crews.value.filter(crew => crew.made.length))
+const ticks = computed(() => ticksOf(arrivedCrews.value.flatMap(crew => crew.made), day.value))
+const plannedCrews = computed(() => crews.value.filter(crew => crew.free || crew.visits.length || !crew.made.length))
+const waitingTasks = computed(() => load.data.value?.waiting ?? [])
 const namesOf = (crew?: Crew) => plainText(crew?.people.map(one => one.name).join(' ') ?? '')
-const MOST = 3
+const MAX_VISITS = 3
 
-const picked = shallowRef<Crew>()
+const pickedCrew = shallowRef<Crew>()
 const task = shallowRef<TaskFileView>()
-const chosen = ref<{ lead: string, second: string, visitOn: string }>()
-const acting = ref('')
+const assignment = ref<{ lead: string, second: string, visitOn: string }>()
+const taskAction = ref('')
 
-async function send(crew: Crew, entry: Schemas['ReadWeekEntry']) {
-  picked.value = undefined
+async function dispatchTask(crew: Crew, entry: Schemas['ReadWeekEntry']) {
+  pickedCrew.value = undefined
   task.value = await perform(() => get(`/api/tasks/${entry.id}`))
-  chosen.value = { lead: crew.people[0]!.personId, second: crew.people[1]!.personId, visitOn: day.value }
+  assignment.value = { lead: crew.people[0]!.personId, second: crew.people[1]!.personId, visitOn: day.value }
   await nextTick()
-  if (task.value) acting.value = 'dispatch'
+  if (task.value) taskAction.value = 'dispatch'
 }
 
-function offer(crew: Crew) {
-  if (waiting.value.length === 1) void send(crew, waiting.value[0]!)
-  else picked.value = crew
+function offerTasks(crew: Crew) {
+  if (waitingTasks.value.length === 1) void dispatchTask(crew, waitingTasks.value[0]!)
+  else pickedCrew.value = crew
 }
 </script>
 
 <template>
-  <OverviewPanel :title="`${later ? '明天' : '今天'}人员去向`" hint="点虚框派给这一组" :load="load" to="/tasks/week" more="排班">
-    <template #head><button type="button" class="as-link day" @click="later = 1 - later">看{{ later ? '今天' : '明天' }}</button></template>
+  <OverviewPanel :title="`${dayOffset ? '明天' : '今天'}人员去向`" hint="点虚框派给这一组" :load="load" to="/tasks/week" more="排班">
+    <template #head><button type="button" class="as-link day" @click="dayOffset = 1 - dayOffset">看{{ dayOffset ? '今天' : '明天' }}</button></template>
     <ul class="crews">
-      <template v-if="arrived.length">
+      <template v-if="arrivedCrews.length">
         <li class="part"><span>已到场（按笔录）</span><span class="axis"><span v-for="hour in ticks" :key="hour">{{ hour }}时</span></span></li>
-        <li v-for="crew in arrived" :key="crew.key">
+        <li v-for="crew in arrivedCrews" :key="crew.key">
           <span class="names" :title="crew.people[0]?.unit">{{ namesOf(crew) }}</span>
           <HourBars class="track" :made="crew.made" :day="day" :ticks="ticks" />
         </li>
-        <li v-if="ahead.length" class="hint part">其余安排（不定钟点）</li>
+        <li v-if="plannedCrews.length" class="hint part">其余安排（不定钟点）</li>
       </template>
-      <li v-for="crew in ahead" :key="crew.key">
+      <li v-for="crew in plannedCrews" :key="crew.key">
         <span class="names" :title="crew.people[0]?.unit">{{ namesOf(crew) }}</span>
-        <RouterLink v-for="one in crew.visits.slice(0, crew.visits.length > MOST ? MOST - 1 : MOST)" :key="one.id" :to="`/tasks/${one.id}`" :class="one.state"
+        <RouterLink v-for="one in crew.visits.slice(0, crew.visits.length > MAX_VISITS ? MAX_VISITS - 1 : MAX_VISITS)" :key="one.id" :to="`/tasks/${one.id}`"
+          :class="one.state"
           :title="plainText(one.target)">
           {{ shortName(plainText(one.target)).slice(-4) }}
         </RouterLink>
-        <RouterLink v-if="crew.visits.length > MOST" :to="`/tasks/week?on=${day}`">另 {{ crew.visits.length - MOST + 1 }} 家</RouterLink>
-        <button v-if="crew.free" type="button" class="gap" :aria-label="`派给${namesOf(crew)}`" @click="offer(crew)">可派</button>
+        <RouterLink v-if="crew.visits.length > MAX_VISITS" :to="`/tasks/week?on=${day}`">另 {{ crew.visits.length - MAX_VISITS + 1 }} 家</RouterLink>
+        <button v-if="crew.free" type="button" class="gap" :aria-label="`派给${namesOf(crew)}`" @click="offerTasks(crew)">可派</button>
         <span v-else-if="crew.people.length < 2" class="hint">在岗，还差一名搭档</span>
       </li>
       <li v-if="!crews.length" class="hint">这一天没有证件有效、可以派出的执法人员。</li>
     </ul>
-    <el-dialog :model-value="picked !== undefined" :title="`${later ? '明天' : '今天'}派给 ${namesOf(picked)}`" width="min(560px, 94vw)" append-to-body
-      @close="picked = undefined">
-      <p v-if="!waiting.length">现在没有等待派人的任务。要安排日常检查，请到<RouterLink to="/sources" @click="picked = undefined">一源一档</RouterLink>选择企业。</p>
+    <el-dialog :model-value="pickedCrew !== undefined" :title="`${dayOffset ? '明天' : '今天'}派给 ${namesOf(pickedCrew)}`" width="min(560px, 94vw)" append-to-body
+      @close="pickedCrew = undefined">
+      <p v-if="!waitingTasks.length">现在没有等待派人的任务。要安排日常检查，请到<RouterLink to="/sources" @click="pickedCrew = undefined">一源一档</RouterLink>选择企业。</p>
       <ul class="waiting">
-        <li v-for="one in waiting" :key="one.id">
-          <span>{{ plainText(one.target) }}</span><DeadlineTag :due="one.stepDue" /><el-button size="small" @click="send(picked!, one)">派这一项</el-button>
+        <li v-for="one in waitingTasks" :key="one.id">
+          <span>{{ plainText(one.target) }}</span><DeadlineTag :due="one.stepDue" /><el-button size="small"
+            @click="dispatchTask(pickedCrew!, one)">派这一项</el-button>
         </li>
       </ul>
     </el-dialog>
-    <TaskActs v-if="task" v-model="acting" :task="task" :chosen="chosen" @done="load.reload()" />
+    <TaskActs v-if="task" v-model="taskAction" :task="task" :chosen="assignment" @done="load.reload()" />
   </OverviewPanel>
 </template>
 

@@ -3,7 +3,7 @@ import { defineAsyncComponent } from 'vue'
 import { useSession } from '@/frame/session'
 import Workbench from './Workbench.vue'
 
-/** The first page after signing in. It is made anew for each post. */
+/** The home page after signing in. It is recreated for each post. */
 const EnterpriseHome = defineAsyncComponent(() => import('@/features/platform/home/EnterpriseHome.vue'))
 const GridList = defineAsyncComponent(() => import('@/features/registry/grids/GridList.vue'))
 const ReportedList = defineAsyncComponent(() => import('@/features/matters/third-party-findings/ReportedList.vue'))

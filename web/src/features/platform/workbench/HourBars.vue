@@ -4,7 +4,7 @@ import { shortName } from '@/features/monitoring/latest/latest'
 import { plainText } from '@/ui/format'
 import { barOf, type Hours } from './hours'
 
-/** The visits that one pair has made on a day, each at the hours of its record. */
+/** The visits that one pair made on a day, each drawn at the times given in its record. */
 const props = defineProps<{ made: readonly Hours[], day: string, ticks: readonly number[] }>()
 const bars = computed(() => props.made.map(one => ({ ...barOf(one, props.day, props.ticks), id: one.task.id, target: plainText(one.task.target) })))
 </script>

@@ -7,26 +7,26 @@ import { useLoad } from '@/ui/useLoad'
 import { useNow } from '@/ui/useNow'
 import { clockOf, isLate, leadOf, whoseOf, type Item } from './rows'
 
-/** 需要您知道: what a head watches or is urged about, and the work of the team in one line. */
+/** 需要您知道: the items that a head is watching or is urged about, and a one-line summary of the team's work. */
 const props = defineProps<{ items: readonly Item[] }>()
-const MOST = 4
+const MAX_ITEMS = 4
 const now = useNow()
 const team = useLoad(() => get('/api/workbench/team'))
 useLive('turns', () => void team.reload(), 5_000)
-const late = computed(() => team.data.value?.items.filter(item => isLate(item, now.value)).length ?? 0)
-const shown = computed(() => props.items.slice(0, MOST))
+const lateCount = computed(() => team.data.value?.items.filter(item => isLate(item, now.value)).length ?? 0)
+const shownItems = computed(() => props.items.slice(0, MAX_ITEMS))
 </script>
 
 <template>
-  <OverviewPanel title="需要您知道" class="know" :load="team" :to="items.length > MOST ? '/inbox?box=urged' : undefined" more="全部督办">
+  <OverviewPanel title="需要您知道" class="know" :load="team" :to="items.length > MAX_ITEMS ? '/inbox?box=urged' : undefined" more="全部督办">
     <template #default="{ data }">
-      <RouterLink v-for="item in shown" :key="item.id" :to="item.path" class="item">
+      <RouterLink v-for="item in shownItems" :key="item.id" :to="item.path" class="item">
         <span class="kind" :class="clockOf(item, now).state">{{ item.kind }}</span>
         <b>{{ leadOf(item) }}</b>
         <small>{{ [item.matter ? whoseOf(item) : '', `待${item.step}`, clockOf(item, now).word].filter(Boolean).join(' · ') }}</small>
       </RouterLink>
       <p v-if="!items.length" class="hint none">没有预警，也没有请您督办的事项。</p>
-      <p class="team">全队在办 {{ data.total }} 件{{ late ? `，其中逾期 ${late} 件` : '，都在期限内' }}</p>
+      <p class="team">全队在办 {{ data.total }} 件{{ lateCount ? `，其中逾期 ${lateCount} 件` : '，都在期限内' }}</p>
     </template>
   </OverviewPanel>
 </template>

@@ -7,7 +7,7 @@ import { readProgress } from './progress'
 
 const load = useLoad(readProgress)
 useLive(['tasks', 'complaints', 'problems', 'campaigns', 'draws'], () => void load.reload(), 15_000)
-const share = (part: number, whole: number) => `${Math.min(100, part / Math.max(1, whole) * 100)}%`
+const percentOf = (part: number, whole: number) => `${Math.min(100, part / Math.max(1, whole) * 100)}%`
 </script>
 
 <template>
@@ -17,7 +17,8 @@ const share = (part: number, whole: number) => `${Math.min(100, part / Math.max(
         <RouterLink v-for="line in data" :key="line.path" :to="line.path">
           <span :title="plainText(line.name)">{{ plainText(line.name) }}</span>
           <span class="bar" aria-hidden="true">
-            <i :style="{ width: share(line.done, line.total) }" /><u v-if="line.expected !== undefined" :style="{ left: share(line.expected, line.total) }" />
+            <i :style="{ width: percentOf(line.done, line.total) }" /><u v-if="line.expected !== undefined"
+              :style="{ left: percentOf(line.expected, line.total) }" />
           </span>
           <span class="count"><b>{{ line.done }}</b> / {{ line.total }}</span>
           <small :class="{ behind: line.done < (line.expected ?? 0) }">{{ line.say }}</small>

@@ -16,56 +16,56 @@ import { dayText, plainText, today } from '@/ui/format'
 
 type Trip = Schemas['ReadOwnVisitsTrip']
 
-/** Today's visits on the map. The oldest comes first and then always the nearest, unless the officer has put them in another order. */
+/** Today's visits on the map. The oldest comes first, then always the nearest remaining one, unless the officer has reordered them. */
 const props = defineProps<{ load: Load<Schemas['ReadOwnVisitsTrips']> }>()
 const [divisions, router] = [useDivisions(), useRouter()]
-const bases = useLoad(() => get('/api/base-maps'))
-const own = useRemembered<string[]>('workbench.route', [])
+const baseMaps = useLoad(() => get('/api/base-maps'))
+const savedOrder = useRemembered<string[]>('workbench.route', [])
 const ordering = ref(false)
 const placeOf = (trip: Trip): [number, number] => [trip.site!.longitude, trip.site!.latitude]
-const between = (one?: Trip, other?: Trip) => (one?.site && other?.site ? getDistance(placeOf(one), placeOf(other)) : Number.MAX_SAFE_INTEGER)
+const metresBetween = (one?: Trip, other?: Trip) => (one?.site && other?.site ? getDistance(placeOf(one), placeOf(other)) : Number.MAX_SAFE_INTEGER)
 
 const stops = computed(() => {
-  const all = props.load.data.value?.items.filter(trip => trip.on <= today()) ?? []
-  const route = own.value.flatMap(id => all.filter(trip => trip.id === id))
-  const left = all.filter(trip => !route.includes(trip))
-  while (left.length) {
+  const dueTrips = props.load.data.value?.items.filter(trip => trip.on <= today()) ?? []
+  const route = savedOrder.value.flatMap(id => dueTrips.filter(trip => trip.id === id))
+  const remaining = dueTrips.filter(trip => !route.includes(trip))
+  while (remaining.length) {
     const last = route[route.length - 1]
-    route.push(left.sort((a, b) => between(last, a) - between(last, b)).shift()!)
+    route.push(remaining.sort((a, b) => metresBetween(last, a) - metresBetween(last, b)).shift()!)
   }
   return route
 })
-const placed = computed(() => stops.value.filter(trip => trip.site))
-const points = computed(() => placed.value.map(trip => ({
+const locatedStops = computed(() => stops.value.filter(trip => trip.site))
+const points = computed(() => locatedStops.value.map(trip => ({
   id: trip.id, lon: trip.site!.longitude, lat: trip.site!.latitude, label: shortName(plainText(trip.target)),
   badge: { text: String(stops.value.indexOf(trip) + 1), background: toneColours[trip.on < today() ? 'bad' : 'accent'], color: '#fff', level: 1 },
 })))
-const lines = computed(() => (placed.value.length > 1 ? [{ name: '', corners: placed.value.map(placeOf), colour: toneColours.accent }] : []))
+const lines = computed(() => (locatedStops.value.length > 1 ? [{ name: '', corners: locatedStops.value.map(placeOf), colour: toneColours.accent }] : []))
 const hint = computed(() => {
-  const metres = placed.value.slice(1).reduce((sum, trip, at) => sum + between(placed.value[at], trip), 0)
+  const metres = locatedStops.value.slice(1).reduce((sum, trip, at) => sum + metresBetween(locatedStops.value[at], trip), 0)
   return stops.value.length ? `${stops.value.length} 处${metres >= 1000 ? `，直线约 ${Math.round(metres / 1000)} 公里` : ''}` : undefined
 })
-const next = computed(() => props.load.data.value?.items.find(trip => trip.on > today()))
+const nextTrip = computed(() => props.load.data.value?.items.find(trip => trip.on > today()))
 
-function earlier(at: number) {
+function moveUp(at: number) {
   const ids = stops.value.map(trip => trip.id)
   ids.splice(at - 1, 0, ...ids.splice(at, 1))
-  own.value = ids
+  savedOrder.value = ids
 }
 </script>
 
 <template>
-  <OverviewPanel title="今天的路线" :hint="hint" :load="load" :class="{ idle: !placed.length }">
+  <OverviewPanel title="今天的路线" :hint="hint" :load="load" :class="{ idle: !locatedStops.length }">
     <template #head>
       <button v-if="stops.length > 1" type="button" class="as-link order" @click="ordering = !ordering">{{ ordering ? '完成' : '调整顺序 ›' }}</button>
     </template>
-    <p v-if="!stops.length" class="hint none">今天没有安排现场检查。{{ next ? `下一处在${dayText(next.on)}：${shortName(plainText(next.target))}。` : '' }}</p>
+    <p v-if="!stops.length" class="hint none">今天没有安排现场检查。{{ nextTrip ? `下一处在${dayText(nextTrip.on)}：${shortName(plainText(nextTrip.target))}。` : '' }}</p>
     <template v-else>
-      <RegionMap v-if="points.length && divisions.area" class="map" :region="divisions.area" :points="points" :lines="lines" :base="bases.data.value?.[0]"
+      <RegionMap v-if="points.length && divisions.area" class="map" :region="divisions.area" :points="points" :lines="lines" :base="baseMaps.data.value?.[0]"
         fit-drawn label="今天的路线" @update:selected="id => id && router.push(`/tasks/${id}`)" />
       <ol :class="{ ordering }">
         <li v-for="(trip, at) in stops" :key="trip.id">
-          <button v-if="ordering" type="button" class="as-link" :disabled="at === 0" :aria-label="`先去${trip.target}`" @click="earlier(at)">
+          <button v-if="ordering" type="button" class="as-link" :disabled="at === 0" :aria-label="`先去${trip.target}`" @click="moveUp(at)">
             <el-icon><Top /></el-icon>
           </button>
           <RouterLink :to="`/tasks/${trip.id}`" :title="plainText(trip.place)">{{ at + 1 }} {{ shortName(plainText(trip.target)) }}</RouterLink>

@@ -4,14 +4,14 @@ import { asProblem } from '@/api/problem'
 import { plainText } from '@/ui/format'
 import { groupsOf, routineOf, type Signing } from './useSigning'
 
-/** 一次签批: what is ticked and what follows from it, the one password for all, and afterwards what was left out. */
+/** 一次签批: shows the ticked items and their consequences, asks for one password for all of them, and afterwards lists the items that were not signed. */
 const props = defineProps<{ signing: Signing }>()
 const [opinion, secret, fault] = [ref('同意'), ref(''), ref('')]
 const kinds = computed(() => groupsOf(props.signing.ticked, row => routineOf(row)!.paper).map(rows => ({ ...routineOf(rows[0]!)!, count: rows.length })))
-const withOpinion = computed(() => kinds.value.filter(kind => kind.takesOpinion).map(kind => kind.paper).join('、'))
+const opinionPapers = computed(() => kinds.value.filter(kind => kind.takesOpinion).map(kind => kind.paper).join('、'))
 
 async function sign() {
-  fault.value = withOpinion.value && !opinion.value.trim() ? '请填写意见。' : secret.value ? '' : '请输入您的登录口令或者动态码。'
+  fault.value = opinionPapers.value && !opinion.value.trim() ? '请填写意见。' : secret.value ? '' : '请输入您的登录口令或者动态码。'
   if (fault.value) return
   try { await props.signing.signTicked(secret.value, opinion.value.trim()) }
   catch (thrown) { fault.value = asProblem(thrown).title }
@@ -33,7 +33,7 @@ async function sign() {
       <li v-for="one in signing.leftOut" :key="one.id"><b>没有办理：{{ plainText(one.title) }}</b><small>{{ one.why }}</small></li>
     </ul>
     <form v-if="kinds.length" @submit.prevent="sign">
-      <label v-if="withOpinion" :title="`记入${withOpinion}`"><span>意见</span><el-input v-model="opinion" maxlength="500" /></label>
+      <label v-if="opinionPapers" :title="`记入${opinionPapers}`"><span>意见</span><el-input v-model="opinion" maxlength="500" /></label>
       <label><span>口令</span><el-input v-model="secret" type="password" autocomplete="off" placeholder="登录口令或者动态码" /></label>
       <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
       <el-button type="primary" native-type="submit" :loading="signing.running">批准并签名（{{ signing.ticked.length }} 件）</el-button>

@@ -8,28 +8,29 @@ import { dateText, dayText, plainText, shortText, today, toMillis } from '@/ui/f
 import { aboutOf, clockOf, leadOf } from './rows'
 import { routineOf, type Signing, type SigningRow } from './useSigning'
 
-/** One item to sign: who waits and until when, the paragraph to decide by, and the action. The title opens the item. */
+/** One item to sign: who is waiting and until when, the summary to decide on, and the action. The title opens the item. */
 const props = defineProps<{ row: SigningRow, signing: Signing }>()
 const now = useNow()
 const routine = computed(() => routineOf(props.row))
 const title = computed(() => plainText(props.row.brief?.title ?? `${props.row.item.step}：${leadOf(props.row.item)}`))
-const leftOut = computed(() => props.signing.leftOut.find(one => one.id === props.row.item.id)?.why)
+const skipReason = computed(() => props.signing.leftOut.find(one => one.id === props.row.item.id)?.why)
 const clock = computed(() => {
   const { item, brief } = props.row
-  const read = clockOf(item, now.value)
-  if (!item.dueAt) return read
-  const last = toMillis(item.dueAt) - 1000
-  if (!brief?.neededBy) return { ...read, until: `${dateText(last) === dateText(last + 2000) ? shortText(item.dueAt) : dayText(last)}前` }
-  if (read.state === 'overdue') return { ...read, word: `原定${dayText(last)}` }
-  const day = dateText(last)
-  return day === today() ? { state: 'near', word: '今天出发' } : { state: 'in-time', word: `${day === today(1) ? '明天' : dayText(last)}出发` }
+  const usualClock = clockOf(item, now.value)
+  if (!item.dueAt) return usualClock
+  const lastMoment = toMillis(item.dueAt) - 1000
+  if (!brief?.neededBy) return { ...usualClock,
+    until: `${dateText(lastMoment) === dateText(lastMoment + 2000) ? shortText(item.dueAt) : dayText(lastMoment)}前` }
+  if (usualClock.state === 'overdue') return { ...usualClock, word: `原定${dayText(lastMoment)}` }
+  const day = dateText(lastMoment)
+  return day === today() ? { state: 'near', word: '今天出发' } : { state: 'in-time', word: `${day === today(1) ? '明天' : dayText(lastMoment)}出发` }
 })
 
 async function sendBack() {
-  const asked = await ElMessageBox.prompt(`${title.value}。理由会告诉经办人，并留在办理记录里。`, '退回的理由', {
+  const answer = await ElMessageBox.prompt(`${title.value}。理由会告诉经办人，并留在办理记录里。`, '退回的理由', {
     confirmButtonText: '退回', cancelButtonText: '取消', inputValidator: value => Boolean(value?.trim()) || '请填写理由',
   }).catch(() => undefined)
-  if (asked) await perform(() => props.signing.sendBack(props.row, asked.value.trim()))
+  if (answer) await perform(() => props.signing.sendBack(props.row, answer.value.trim()))
 }
 </script>
 
@@ -52,7 +53,7 @@ async function sendBack() {
         {{ plainText(row.brief.why) }}<b :class="{ warned: row.brief.warning }">{{ plainText(row.brief.decisive) }}</b>{{ plainText(row.brief.rest) }}
       </p>
       <p v-else>{{ aboutOf(row.item) }}</p>
-      <p v-if="leftOut ?? row.barred" class="warned" role="status">{{ leftOut ?? row.barred }}</p>
+      <p v-if="skipReason ?? row.barred" class="warned" role="status">{{ skipReason ?? row.barred }}</p>
     </div>
     <span class="ends">
       <button v-if="routine?.back" type="button" class="as-link" :disabled="signing.running" @click="sendBack">退回</button>

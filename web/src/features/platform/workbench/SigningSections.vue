@@ -5,13 +5,13 @@ import { tally } from './rows'
 import SigningLine from './SigningLine.vue'
 import { groupsOf, routineOf, type Signing } from './useSigning'
 
-/** What waits for the head's signature, under the headings and in the order that the server gives. Only rows that he has been shown can be ticked. */
+/** The items awaiting the head's signature, under the headings and in the order that the server gives. Only rows that have been shown can be ticked. */
 const props = defineProps<{ signing: Signing }>()
-const MOST = 6
-const opened = ref<string[]>([])
+const MAX_ROWS = 6
+const expandedGroups = ref<string[]>([])
 const sections = computed(() => groupsOf(props.signing.rows, row => row.item.group).map((rows, at, all) => {
   const { group } = rows[0]!.item
-  const shown = opened.value.includes(group) || at === all.length - 1 ? rows : rows.filter((row, place) => place < MOST || props.signing.has(row))
+  const shown = expandedGroups.value.includes(group) || at === all.length - 1 ? rows : rows.filter((row, place) => place < MAX_ROWS || props.signing.has(row))
   const kinds = tally(rows.map(row => row.brief?.routine?.paper ?? row.item.kind), '件')
   return { group, title: words.WorkGroup[group].word, kinds, shown, rest: rows.length - shown.length, routine: shown.filter(routineOf) }
 }))
@@ -27,7 +27,7 @@ const sections = computed(() => groupsOf(props.signing.rows, row => row.item.gro
       </button>
     </h3>
     <ul><SigningLine v-for="row in section.shown" :key="row.item.id" :row="row" :signing="signing" /></ul>
-    <button v-if="section.rest" type="button" class="as-link rest" @click="opened.push(section.group)">其余 {{ section.rest }} 件</button>
+    <button v-if="section.rest" type="button" class="as-link rest" @click="expandedGroups.push(section.group)">其余 {{ section.rest }} 件</button>
   </section>
 </template>
 

@@ -17,11 +17,11 @@ const load = useLoad(() => Promise.all(props.parts.map(part => get('/api/workben
 useLive('turns', () => void load.reload())
 const inbox = useInbox()
 const isOwn = (item: Item) => inbox.todo.some(own => own.id === item.id && own.step === item.step)
-const section = (title: string, items: Item[], looks: boolean) => ({ title, count: items.length, rows: items.map(item => single(item)), looks })
+const makeSection = (title: string, items: Item[], looks: boolean) => ({ title, count: items.length, rows: items.map(item => single(item)), looks })
 const sections = computed(() => {
   const parts = (load.data.value ?? []).map(({ items }) => items)
-  const ofOthers = parts.map((items, at) => section(props.parts[at]!.title, items.filter(item => !isOwn(item)), true))
-  return [section('等您办理', parts.flat().filter(isOwn), false), ...ofOthers].filter(one => one.count > 0)
+  const otherSections = parts.map((items, at) => makeSection(props.parts[at]!.title, items.filter(item => !isOwn(item)), true))
+  return [makeSection('等您办理', parts.flat().filter(isOwn), false), ...otherSections].filter(one => one.count > 0)
 })
 </script>
 

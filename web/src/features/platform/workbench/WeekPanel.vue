@@ -5,9 +5,9 @@ import OverviewPanel from '@/features/platform/overview/OverviewPanel.vue'
 import type { Load } from '@/ui/useLoad'
 import { plainText, today, weekdayOf } from '@/ui/format'
 
-/** An officer's visits of the coming week, two a day; a third place says how many more. */
+/** An officer's visits in the coming week, up to two per day. A day with more shows one visit and a link counting the rest. */
 const props = defineProps<{ load: Load<Schemas['ReadOwnVisitsTrips']> }>()
-const days = computed(() => [1, 2, 3, 4, 5, 6, 7].map(later => today(later)).map(day => ({
+const days = computed(() => [1, 2, 3, 4, 5, 6, 7].map(dayOffset => today(dayOffset)).map(day => ({
   day, name: `${Number(day.slice(8))} ${'一二三四五六日'[weekdayOf(day) - 1]}`, trips: props.load.data.value?.items.filter(trip => trip.on === day) ?? [],
 })))
 </script>

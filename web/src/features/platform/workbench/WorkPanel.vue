@@ -18,7 +18,8 @@ import WorkSections from './WorkSections.vue'
 
 type Slice = Schemas['InboxSlice']
 
-/** What waits for the post, by what is to be done; behind it what waits for others, and what he has handled. A head first signs. */
+/** The post's pending items, grouped by the work to be done. Further tabs show items awaiting others and items already handled. A head's first tab is for
+ * signing. */
 const props = defineProps<{ todo: Load<Slice>, urged: readonly Item[], heads: boolean, visits?: ReadonlyMap<string, string>, signing?: Signing }>()
 const [session, now] = [useSession(), useNow()]
 const tab = ref<'sign' | 'todo' | 'going' | 'done'>(props.signing ? 'sign' : session.post?.role === 'superiorReader' ? 'going' : 'todo')
@@ -28,22 +29,23 @@ watch(tab, chosen => { if (chosen === 'done') void done.reload() })
 useLive(props.heads ? ['inbox', 'turns'] : 'inbox', () => void going.reload(), 5_000)
 
 const load = computed(() => ({ sign: props.todo, todo: props.todo, going, done })[tab.value])
-const plain = (title: string, items: readonly Item[]) =>
+const plainSection = (title: string, items: readonly Item[]) =>
   (items.length ? [{ title, count: items.length, rows: items.map(item => single(item)), looks: true }] : [])
 const sections = computed(() => {
   const items = load.value.data.value?.items ?? []
   if (tab.value === 'sign') return []
-  if (tab.value === 'done') return plain('最近办理', items)
+  if (tab.value === 'done') return plainSection('最近办理', items)
   if (tab.value === 'going') {
     const inTime = items.filter(item => !isLate(item, now.value))
     const kinds = [...new Set(inTime.map(item => item.kind))]
-    return [...plain('已经逾期', items.filter(item => !inTime.includes(item))), ...kinds.flatMap(kind => plain(kind, inTime.filter(item => item.kind === kind)))]
+    return [...plainSection('已经逾期', items.filter(item => !inTime.includes(item))),
+      ...kinds.flatMap(kind => plainSection(kind, inTime.filter(item => item.kind === kind)))]
   }
-  const own = gather(items, { now: now.value, today: today(), lateFirst: !session.may('inspect'), visits: props.visits })
-  const late = props.heads ? Number(own[0]?.key === 'late') : own.length
-  return [...own.slice(0, late), ...plain('请督办（别人在办，不计入待办）', props.urged), ...own.slice(late)]
+  const ownSections = gather(items, { now: now.value, today: today(), lateFirst: !session.may('inspect'), visits: props.visits })
+  const urgedIndex = props.heads ? Number(ownSections[0]?.key === 'late') : ownSections.length
+  return [...ownSections.slice(0, urgedIndex), ...plainSection('请督办（别人在办，不计入待办）', props.urged), ...ownSections.slice(urgedIndex)]
 })
-const beyond = computed(() => (load.value.data.value && tab.value !== 'sign' ? load.value.data.value.total - load.value.data.value.items.length : 0))
+const hiddenCount = computed(() => (load.value.data.value && tab.value !== 'sign' ? load.value.data.value.total - load.value.data.value.items.length : 0))
 const ownCount = computed(() => props.todo.data.value && props.todo.data.value.total - props.todo.data.value.items.filter(item => item.ofAnotherPost).length)
 const tabs = computed(() => [
   ...props.signing ? [{ key: 'sign' as const, word: '待签', count: props.todo.data.value && props.signing.rows.length }] : [],
@@ -53,7 +55,7 @@ const tabs = computed(() => [
 ])
 const functions = useFunctions()
 const firstStep = computed(() => (session.post?.role ? firstStepOf(session.post.role, functions.value) : undefined))
-const quiet = { sign: '没有等您签批的事项', todo: '暂无待办事项', going: '暂无他人在办的事项', done: '您尚未办理过事项' }
+const emptyTitles = { sign: '没有等您签批的事项', todo: '暂无待办事项', going: '暂无他人在办的事项', done: '您尚未办理过事项' }
 </script>
 
 <template>
@@ -73,7 +75,7 @@ const quiet = { sign: '没有等您签批的事项', todo: '暂无待办事项',
         <WorkSections :sections="sections" :past="tab === 'done'" @done="todo.reload()" />
         <SigningSections v-if="tab === 'sign' && signing?.rows.length" :signing="signing" />
         <div v-else-if="!sections.length" class="quiet">
-          <h3>{{ quiet[tab] }}</h3>
+          <h3>{{ emptyTitles[tab] }}</h3>
           <p v-if="tab === 'todo'" class="hint">有新的任务、工单或者审批时，最急的排在这里。</p>
           <p v-if="tab === 'sign' && ownCount" class="first-step"><el-button type="primary" @click="tab = 'todo'">查看其他待办</el-button></p>
           <template v-else-if="firstStep && tab !== 'done'">
@@ -81,8 +83,8 @@ const quiet = { sign: '没有等您签批的事项', todo: '暂无待办事项',
             <el-button type="primary" @click="$router.push(firstStep.path)">{{ firstStep.word }}</el-button>
           </template>
         </div>
-        <p v-if="beyond > 0" class="beyond hint">
-          另有 {{ beyond }} 件{{ tab === 'done' ? '更早的' : '期限较远的' }}。
+        <p v-if="hiddenCount > 0" class="beyond hint">
+          另有 {{ hiddenCount }} 件{{ tab === 'done' ? '更早的' : '期限较远的' }}。
           <RouterLink v-if="tab !== 'going' || !heads" :to="`/inbox?box=${tab === 'going' ? 'waiting' : tab}`">到待办事项查看 ›</RouterLink>
         </p>
       </LoadState>

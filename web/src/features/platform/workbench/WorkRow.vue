@@ -5,17 +5,18 @@ import { useNow } from '@/ui/useNow'
 import { dayText, shortText, today } from '@/ui/format'
 import { aboutOf, clockOf, leadOf, whoseOf, type Row } from './rows'
 
-/** One row: its time, what is wrong, and the action. `looks` is for matters that wait for others, `past` for those that the reader has handled. */
+/** One row: its time, the problem, and the action. `looks` is for matters that await others, `past` for those that the user has handled. */
 const props = defineProps<{ row: Row, first?: boolean, looks?: boolean, past?: boolean }>()
 defineEmits<{ done: [] }>()
 const now = useNow()
-const open = ref(false)
-const several = computed(() => props.row.items.length > 1)
+const isExpanded = ref(false)
+const hasSeveral = computed(() => props.row.items.length > 1)
 const clock = computed(() => {
-  const [item, on] = [props.row.items[0]!, props.row.on]
+  const [item, visitDay] = [props.row.items[0]!, props.row.on]
   if (props.past) return { state: 'none', word: shortText(item.arrivedAt) }
-  const read = clockOf(item, now.value)
-  return on && on >= today() && read.state !== 'overdue' ? { state: 'none', word: on === today() ? '今天' : dayText(on) } : read
+  const usualClock = clockOf(item, now.value)
+  return visitDay && visitDay >= today() && usualClock.state !== 'overdue' ? { state: 'none', word: visitDay === today() ? '今天' : dayText(visitDay) }
+    : usualClock
 })
 const things = computed(() => props.row.items.map(item => ({ id: item.id, name: `${whoseOf(item)}：${leadOf(item)}`, path: item.path })))
 </script>
@@ -23,16 +24,17 @@ const things = computed(() => props.row.items.map(item => ({ id: item.id, name: 
 <template>
   <li class="row" :class="clock.state">
     <span class="clock" :title="row.items[0]!.dueAt ? `“${row.items[0]!.step}”这一步的期限` : undefined">{{ clock.word }}</span>
-    <button v-if="several" type="button" class="what" :aria-expanded="open" @click="open = !open"><b>{{ row.lead }}</b><span>{{ row.about }}</span></button>
+    <button v-if="hasSeveral" type="button" class="what" :aria-expanded="isExpanded"
+      @click="isExpanded = !isExpanded"><b>{{ row.lead }}</b><span>{{ row.about }}</span></button>
     <RouterLink v-else :to="row.items[0]!.path" class="what" :title="`${row.lead}\n${row.about}`"><b>{{ row.lead }}</b><span>{{ row.about }}</span></RouterLink>
     <span class="ends">
       <span v-if="row.tag" class="tag" :class="{ hotline: /^\d/.test(row.tag) }">{{ row.tag }}</span>
-      <button v-if="several" type="button" class="as-link" @click="open = !open">{{ open ? '收起' : '逐件查看' }}</button>
+      <button v-if="hasSeveral" type="button" class="as-link" @click="isExpanded = !isExpanded">{{ isExpanded ? '收起' : '逐件查看' }}</button>
       <span v-if="past || looks" class="step">{{ past ? row.items[0]!.state : `待${row.items[0]!.step.replace(/^等?待/, '')}` }}</span>
       <BulkButton v-else-if="row.many !== undefined" class="act bundle" :things="things" :word="row.word" :act="row.many || undefined" @done="$emit('done')" />
-      <RouterLink v-else :to="row.path!" class="act" :class="{ filled: first, bundle: several && !first }">{{ row.word }}</RouterLink>
+      <RouterLink v-else :to="row.path!" class="act" :class="{ filled: first, bundle: hasSeveral && !first }">{{ row.word }}</RouterLink>
     </span>
-    <ul v-if="open && several" class="items">
+    <ul v-if="isExpanded && hasSeveral" class="items">
       <li v-for="item in row.items" :key="item.id" :class="clockOf(item, now).state">
         <span class="clock">{{ clockOf(item, now).word }}</span>
         <RouterLink :to="item.path">{{ leadOf(item) }}</RouterLink><span class="hint">{{ aboutOf(item) }}</span>

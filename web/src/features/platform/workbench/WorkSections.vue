@@ -3,23 +3,25 @@ import { computed, ref } from 'vue'
 import type { Section } from './rows'
 import WorkRow from './WorkRow.vue'
 
-/** Rows under their headings. A long section shows its first rows and those of many matters, so that it leaves room for the others. */
+/** Rows under their headings. A long section shows only its first rows and the rows that bundle several matters, to leave room for the other sections. */
 const props = defineProps<{ sections: readonly (Section & { looks?: boolean })[], past?: boolean }>()
 defineEmits<{ done: [] }>()
-const opened = ref<string[]>([])
-const most = computed(() => (props.sections.length > 3 ? 4 : props.sections.length > 1 ? 6 : 50))
-const shown = (section: Section) => section.rows.filter((row, at) => opened.value.includes(section.title) || at < most.value || row.items.length > 1)
-const rest = (section: Section) => section.count - shown(section).reduce((sum, row) => sum + row.items.length, 0)
-const first = computed(() => props.sections.find(section => !section.looks)?.rows[0]?.key)
+const expandedTitles = ref<string[]>([])
+const maxRows = computed(() => (props.sections.length > 3 ? 4 : props.sections.length > 1 ? 6 : 50))
+const shownRows = (section: Section) =>
+  section.rows.filter((row, at) => expandedTitles.value.includes(section.title) || at < maxRows.value || row.items.length > 1)
+const hiddenCount = (section: Section) => section.count - shownRows(section).reduce((sum, row) => sum + row.items.length, 0)
+const firstKey = computed(() => props.sections.find(section => !section.looks)?.rows[0]?.key)
 </script>
 
 <template>
   <section v-for="section in sections" :key="section.title" :aria-label="section.title">
     <h3>{{ section.title }} <small>{{ section.count }}</small></h3>
     <ul>
-      <WorkRow v-for="row in shown(section)" :key="row.key" :row="row" :first="row.key === first" :looks="section.looks" :past="past" @done="$emit('done')" />
+      <WorkRow v-for="row in shownRows(section)" :key="row.key" :row="row" :first="row.key === firstKey" :looks="section.looks" :past="past"
+        @done="$emit('done')" />
     </ul>
-    <button v-if="rest(section)" type="button" class="as-link rest" @click="opened.push(section.title)">其余 {{ rest(section) }} 件</button>
+    <button v-if="hiddenCount(section)" type="button" class="as-link rest" @click="expandedTitles.push(section.title)">其余 {{ hiddenCount(section) }} 件</button>
   </section>
 </template>
 

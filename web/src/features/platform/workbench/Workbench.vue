@@ -17,7 +17,7 @@ import { useSigning } from './useSigning'
 import WeekPanel from './WeekPanel.vue'
 import WorkPanel from './WorkPanel.vue'
 
-/** 工作台: at the left what waits for the post, at the right what that post has to keep in view. */
+/** 工作台: the post's pending work on the left, and the panels that the post has to monitor on the right. */
 const RoutePanel = defineAsyncComponent(() => import('./RoutePanel.vue'))
 const CrewsPanel = defineAsyncComponent(() => import('./CrewsPanel.vue'))
 const CrossPanel = defineAsyncComponent(() => import('@/features/matters/cross-checks/CrossPanel.vue'))
@@ -26,72 +26,72 @@ const NearLimits = defineAsyncComponent(() => import('@/features/platform/overvi
 
 const [session, choices, now] = [useSession(), useMenuChoices(), useNow()]
 const role = session.post?.role ?? ''
-const inspects = session.may('inspect')
-const heads = session.may('triageClues') || role === 'superiorReader'
+const isInspector = session.may('inspect')
+const isHead = session.may('triageClues') || role === 'superiorReader'
 const signs = session.may('approveFiling')
-const watches = computed(() => session.may('reviewData') && !choices.off.includes('monitoring'))
+const watchesData = computed(() => session.may('reviewData') && !choices.off.includes('monitoring'))
 
-const waiting = useLoad<Schemas['ListSigningAnswer']>(async () =>
+const workLoad = useLoad<Schemas['ListSigningAnswer']>(async () =>
   (signs ? await get('/api/workbench/signing') : { rows: [], rest: await get('/api/workbench/box') }))
-const todo: Load<Schemas['InboxSlice']> = { ...waiting, data: computed(() => waiting.data.value?.rest) }
-const signing = useSigning(computed(() => waiting.data.value?.rows ?? []), waiting.reload)
-const pressed = useLoad(() => get('/api/workbench/box', { box: 'urged' }))
-const trips = useLoad(() => get('/api/workbench/visits'), inspects)
-useLive('inbox', () => { void todo.reload(); void pressed.reload() })
-if (inspects) useLive(['inbox', 'tasks'], () => void trips.reload())
+const todo: Load<Schemas['InboxSlice']> = { ...workLoad, data: computed(() => workLoad.data.value?.rest) }
+const signing = useSigning(computed(() => workLoad.data.value?.rows ?? []), workLoad.reload)
+const urgedLoad = useLoad(() => get('/api/workbench/box', { box: 'urged' }))
+const trips = useLoad(() => get('/api/workbench/visits'), isInspector)
+useLive('inbox', () => { void todo.reload(); void urgedLoad.reload() })
+if (isInspector) useLive(['inbox', 'tasks'], () => void trips.reload())
 
 const items = computed(() => todo.data.value?.items ?? [])
-// What lies in his 待办 too stands there.
-const urged = computed(() => (todo.data.value ? pressed.data.value?.items ?? [] : [])
+// Urged items that are also in the user's 待办 are shown only there.
+const urged = computed(() => (todo.data.value ? urgedLoad.data.value?.items ?? [] : [])
   .filter(item => !items.value.some(own => own.id === item.id) && !signing.rows.some(row => row.item.id === item.id)))
 const visits = computed(() => new Map(trips.data.value?.items.map(trip => [trip.id, trip.on])))
-const todays = computed(() => trips.data.value?.items.filter(trip => trip.on <= today()) ?? [])
-const mine = computed(() => items.value.filter(item => !item.ofAnotherPost))
-const late = computed(() => (signing.rows.length ? signing.rows.map(row => row.item) : mine.value).filter(item => isLate(item, now.value)).length)
-const heldUp = computed(() => signing.rows.filter(row => row.item.group === 'depart').length)
-const outlook = computed(() => {
+const todaysTrips = computed(() => trips.data.value?.items.filter(trip => trip.on <= today()) ?? [])
+const ownItems = computed(() => items.value.filter(item => !item.ofAnotherPost))
+const lateCount = computed(() => (signing.rows.length ? signing.rows.map(row => row.item) : ownItems.value).filter(item => isLate(item, now.value)).length)
+const blockedVisits = computed(() => signing.rows.filter(row => row.item.group === 'depart').length)
+const headline = computed(() => {
   if (signing.rows.length) return `${signing.rows.length} 件等您签批`
-  const sites = todays.value.map(trip => whoseOf({ title: trip.target }))
+  const sites = todaysTrips.value.map(trip => whoseOf({ title: trip.target }))
   if (sites.length) return `今天要去 ${sites.length} 处现场${sites.length < 3 ? `：${sites.join('、')}` : ''}`
-  const due = mine.value.filter(item => item.dueAt && !isLate(item, now.value) && dateText(toMillis(item.dueAt) - 1) === today())
-  const orders = due.filter(item => item.tag === '12345').length
-  if (due.length) return orders === due.length ? `${orders} 件 12345 工单今天到期` : `${due.length} 件今天到期`
+  const dueToday = ownItems.value.filter(item => item.dueAt && !isLate(item, now.value) && dateText(toMillis(item.dueAt) - 1) === today())
+  const orders = dueToday.filter(item => item.tag === '12345').length
+  if (dueToday.length) return orders === dueToday.length ? `${orders} 件 12345 工单今天到期` : `${dueToday.length} 件今天到期`
   const total = todo.data.value?.total ?? 0
-  const own = mine.value.length
+  const own = ownItems.value.length
   if (own < items.value.length) return `本岗位${own ? `有 ${own} 件` : '没有'}待办，另有 ${total - own} 件${OF_OTHERS}`
-  return total === 0 ? '暂无待办事项' : late.value ? `共有 ${total} 件待办` : `${total} 件待办，都在期限内`
+  return total === 0 ? '暂无待办事项' : lateCount.value ? `共有 ${total} 件待办` : `${total} 件待办，都在期限内`
 })
-const partners = computed(() => [...new Set(todays.value.flatMap(trip => trip.partner ?? []))].slice(0, 3).join('、'))
+const partners = computed(() => [...new Set(todaysTrips.value.flatMap(trip => trip.partner ?? []))].slice(0, 3).join('、'))
 </script>
 
 <template>
   <div class="workbench" :class="{ alone: !session.may('readCases'), signs }">
     <header>
-      <h1 v-if="heldUp">{{ outlook }}，<strong>{{ heldUp }} 项检查签后才能出发</strong></h1>
-      <h1 v-else-if="todo.data.value"><em v-if="late">{{ late }} 件已逾期</em>{{ late ? '，' : '' }}{{ outlook }}</h1>
+      <h1 v-if="blockedVisits">{{ headline }}，<strong>{{ blockedVisits }} 项检查签后才能出发</strong></h1>
+      <h1 v-else-if="todo.data.value"><em v-if="lateCount">{{ lateCount }} 件已逾期</em>{{ lateCount ? '，' : '' }}{{ headline }}</h1>
       <h1 v-else>工作台</h1>
       <span class="stamp">
         {{ dayText(now) }} 周{{ '一二三四五六日'[weekdayOf(today()) - 1] }} {{ minuteText(now).slice(11) }} ·
         {{ partners ? `今日搭档 ${partners}` : `${session.post?.organisation ?? ''} ${session.post?.title ?? ''}` }}
       </span>
     </header>
-    <WorkPanel :todo="todo" :urged="urged" :heads="heads" :visits="visits" :signing="signs ? signing : undefined" />
+    <WorkPanel :todo="todo" :urged="urged" :heads="isHead" :visits="visits" :signing="signs ? signing : undefined" />
     <div v-if="session.may('readCases')" class="beside">
       <template v-if="signs">
         <SignTogether :signing="signing" />
-        <KnowPanel :items="[...mine.filter(item => item.group === 'watch'), ...urged]" />
+        <KnowPanel :items="[...ownItems.filter(item => item.group === 'watch'), ...urged]" />
       </template>
       <CrewsPanel v-if="session.may('dispatchTasks')" />
-      <template v-if="inspects">
+      <template v-if="isInspector">
         <RoutePanel :load="trips" />
         <WeekPanel :load="trips" />
         <CasesPanel mine :trips="trips.data.value" />
       </template>
-      <MorningPanel v-if="watches" />
+      <MorningPanel v-if="watchesData" />
       <CrossPanel v-else-if="session.may('dispatchTasks') && choices.off.includes('monitoring')" />
-      <NearLimits v-if="watches && !heads" class="near-limits" />
-      <CasesPanel v-if="!watches && (heads || !inspects)" :most="heads ? 4 : 12" />
-      <ProgressPanel v-if="heads" />
+      <NearLimits v-if="watchesData && !isHead" class="near-limits" />
+      <CasesPanel v-if="!watchesData && (isHead || !isInspector)" :most="isHead ? 4 : 12" />
+      <ProgressPanel v-if="isHead" />
     </div>
   </div>
 </template>

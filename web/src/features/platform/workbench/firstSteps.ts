@@ -8,7 +8,7 @@ const sources = step('/sources', '查看一源一档', '可以先核对辖区内
 const overview = step('/overview', '查看今日总览', '可以先了解辖区今天的情况。')
 const transfers = step('/transfers', '查看移送的案件', '可以查看生态环境部门已经移送的案件。')
 
-/** Enterprises, grid workers, third parties and guests have first pages of their own. */
+/** The suggested first step for each role. Enterprises, grid workers, third parties and guests have home pages of their own. */
 export const firstSteps: Partial<Record<Schemas['Role'], FirstStep>> = {
   enforcementOfficer: step('/clues/new', '登记线索', '巡查中发现了问题，可以先登记为线索。'),
   enforcementLead: step('/sources', '选择企业安排检查', '要安排日常检查，请打开一家企业的档案，点“派发检查”。'),
@@ -25,8 +25,8 @@ export const firstSteps: Partial<Record<Schemas['Role'], FirstStep>> = {
   prosecutor: transfers,
 }
 
-/** What a post can do while nothing waits for it. A function that is locked or switched off is never named. */
+/** Suggests what a post can do while it has no pending work. A function that is locked or switched off is never suggested. */
 export function firstStepOf(role: Schemas['Role'], functions: readonly OfficeFunction[]) {
-  const open = functions.filter(one => !one.off).map(one => ({ ...one, pages: one.pages.filter(page => page.may) }))
-  return [firstSteps[role], sources].find(one => one && functionAt(open, one.path))
+  const usableFunctions = functions.filter(one => !one.off).map(one => ({ ...one, pages: one.pages.filter(page => page.may) }))
+  return [firstSteps[role], sources].find(one => one && functionAt(usableFunctions, one.path))
 }

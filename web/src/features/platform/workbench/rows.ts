@@ -13,40 +13,40 @@ export interface Row {
   lead: string
   about: string
   tag?: string
-  /** The button's label, and where it leads; `many` takes that action on all at once, the usual action where it is empty. */
+  /** The button's label. `path` is its link; `many` names the action to take on all items at once, and an empty `many` means the usual action. */
   word: string
   path?: string
   many?: string
-  /** Day of the visit, where that says more than the step's time. */
+  /** Day of the visit, set where it is more informative than the step's deadline. */
   on?: string
 }
 export interface Section { key?: SectionKey, title: string, count: number, rows: Row[] }
 type Group = Schemas['WorkGroup']
 type SectionKey = Group | 'late' | 'ofOthers'
 
-// A space within brackets does not end a number.
-const numbered = /^(?!\S*（[^\s）]*\s)([^\s：]*[〔\d][^\s：]*)\s+(.*)$/s
+// Splits a title into its leading number and the rest. A space within brackets does not end the number.
+const numberedTitle = /^(?!\S*（[^\s）]*\s)([^\s：]*[〔\d][^\s：]*)\s+(.*)$/s
 
-/** Whom it is about: the title without its number. */
-export const whoseOf = (item: Pick<Item, 'title'>) => shortName(plainText(numbered.exec(item.title)?.[2] ?? item.title))
+/** The party that an item is about: its title without the number. */
+export const whoseOf = (item: Pick<Item, 'title'>) => shortName(plainText(numberedTitle.exec(item.title)?.[2] ?? item.title))
 
-/** What is wrong. A line that does not say leads with its title. */
+/** The first line of a row: the problem. An item that states no problem uses its title. */
 export const leadOf = (item: Item) => plainText(item.matter ?? whoseOf(item))
 
-/** The second line: whom it is about, from whom it came, its number. */
+/** The second line of a row: the party concerned, the sender and the item's number. */
 export function aboutOf(item: Item) {
   // Title and matter of a complaint both begin with its kind.
   const kind = /^[^：]+：/.exec(item.matter ?? '')?.[0] ?? ''
   const whose = whoseOf(item).startsWith(kind) ? whoseOf(item).slice(kind.length) : whoseOf(item)
-  const parts = [item.matter ? whose : item.kind, item.from, numbered.exec(item.title)?.[1]]
+  const parts = [item.matter ? whose : item.kind, item.from, numberedTitle.exec(item.title)?.[1]]
   return plainText(parts.filter(part => part && part !== item.matter && !part.startsWith(item.tag ?? '\0')).join(' · '))
 }
 
-/** What has no deadline says how long it has waited. */
+/** The deadline label of an item. An item without a deadline shows how long it has waited. */
 export function clockOf(item: Item, now: number) {
   if (!item.dueAt) {
     const since = toMillis(item.arrivedAt)
-    // Of some matters only the day is known; they come with its first instant.
+    // For some matters only the day of arrival is known; their time is the first instant of that day.
     const sameDay = dateText(since - 1) !== dateText(since) && dateText(since) === dateText(now)
     return { state: 'none' as const, word: sameDay ? '今天' : `已等 ${spanText(Math.max(60_000, now - since))}` }
   }
@@ -76,12 +76,12 @@ export function tally(names: string[], unit: string) {
 
 const LATER = 'later'
 
-// Of the side work, three or more that wait for the same step are one row too, or they would bury the matters of enforcement.
+// Outside enforcement work, three or more items awaiting the same step also share one row; otherwise they would crowd out the enforcement matters.
 const SAME_STEP = 'same-step'
-const FEWEST = 3
-const enforcement = ['task', 'clue', 'complaint', 'problem', 'case', 'order']
+const MIN_BUNDLE = 3
+const enforcementTypes = ['task', 'clue', 'complaint', 'problem', 'case', 'order']
 
-function together(items: Item[], alike: string, on?: string): Omit<Row, 'key' | 'items'> {
+function describeBundle(items: Item[], alike: string, on?: string): Omit<Row, 'key' | 'items'> {
   const [first, count] = [items[0]!, items.length]
   const tags = tally(items.map(item => item.tag ?? item.kind), '项')
   const names = `${[...new Set(items.map(whoseOf))].slice(0, 3).join('、')}${count > 3 ? '等' : ''}`
@@ -106,34 +106,35 @@ function together(items: Item[], alike: string, on?: string): Omit<Row, 'key' | 
   return { lead: `${leadOf(first)}，共 ${count} 件`, about: names, tag, word: `批量${buttonOf(first)}`, many: '' }
 }
 
-// The forms of these steps of a case show what is needed to fill them in.
+// Steps of a case whose forms show all the information needed to fill them in.
 const formsOfCases = ['签署机构意见', '案件审查', '制作并送达事先告知书', '复核陈述申辩', '通知听证', '登记听证笔录', '法制审核', '送达决定书']
 
-/** The button of a row opens the form that it names; the title of the row opens the matter. */
-function formOf({ type, step, path }: Item) {
+/** The path of the form that a row's button opens. The row's title opens the matter itself. */
+function formPathOf({ type, step, path }: Item) {
   if (type === 'task' && /^(重新)?派发$/.test(step)) return `${path}?act=dispatch`
   if (type === 'clue' && step === '提出立案') return `${path}/case`
   return type === 'case' && formsOfCases.includes(step) ? `${path}#next-step` : path
 }
 
 export function single(item: Item, on?: string): Row {
-  const path = formOf(item)
+  const path = formPathOf(item)
   const tag = /(^|\D)12345(?!\d)/.test(item.from) ? '12345' : item.tag ?? undefined
   return { key: `${item.kind}${item.id}`, items: [item], lead: leadOf(item), about: aboutOf(item), tag, word: buttonOf(item), path, on }
 }
 
-interface How {
+interface GatherOptions {
   now: number
   today: string
-  /** What is late stands in a section of its own. */
+  /** Whether overdue items get a section of their own. */
   lateFirst?: boolean
-  /** Days of the reader's own visits, by task. */
+  /** Days of the user's own visits, by task. */
   visits?: ReadonlyMap<string, string>
 }
 
-/** Sections by what is to be done; within one, matters of one cause are one row. Every item is in exactly one row, and their order is kept. */
-export function gather(items: readonly Item[], { now, today, lateFirst, visits }: How): Section[] {
-  // A site that he has to visit today stands under 到现场, also while the task still has to be accepted.
+/** Groups items into sections by the work to be done. Within a section, matters of one cause share a row. Every item is in exactly one row, and their order is
+ * kept. */
+export function gather(items: readonly Item[], { now, today, lateFirst, visits }: GatherOptions): Section[] {
+  // A site that the user has to visit today is listed under 到现场, even if the task has not been accepted yet.
   const goesToday = (item: Item) => item.type === 'task' && (visits?.get(item.id) ?? '~') <= today
   const dayOf = (item: Item) => (item.type === 'task' && (item.group === 'visit' || goesToday(item)) ? visits?.get(item.id) : undefined)
   function sectionOf(item: Item): SectionKey {
@@ -144,18 +145,18 @@ export function gather(items: readonly Item[], { now, today, lateFirst, visits }
   const sections: SectionKey[] = ['late', ...Object.keys(words.WorkGroup) as Group[], 'ofOthers']
   return sections.flatMap(section => {
     const title = titleOf(section)
-    const own = items.filter(item => sectionOf(item) === section).sort((a, b) => Number(goesToday(b)) - Number(goesToday(a)))
-    const crowds = (item: Item) => !enforcement.includes(item.type ?? '')
-      && own.filter(one => one.kind === item.kind && one.step === item.step).length >= FEWEST
-    const alikeOf = (item: Item) => ((dayOf(item) ?? '') > today && !isLate(item, now) ? LATER : item.alike ?? (crowds(item) ? SAME_STEP : undefined))
+    const sectionItems = items.filter(item => sectionOf(item) === section).sort((a, b) => Number(goesToday(b)) - Number(goesToday(a)))
+    const isCrowded = (item: Item) => !enforcementTypes.includes(item.type ?? '')
+      && sectionItems.filter(one => one.kind === item.kind && one.step === item.step).length >= MIN_BUNDLE
+    const bundleKindOf = (item: Item) => ((dayOf(item) ?? '') > today && !isLate(item, now) ? LATER : item.alike ?? (isCrowded(item) ? SAME_STEP : undefined))
     const bundles = new Map<string, Item[]>()
-    for (const item of own) {
-      const key = alikeOf(item) ? `${title} ${item.kind} ${item.step} ${alikeOf(item)}` : `${item.kind}${item.id}`
+    for (const item of sectionItems) {
+      const key = bundleKindOf(item) ? `${title} ${item.kind} ${item.step} ${bundleKindOf(item)}` : `${item.kind}${item.id}`
       bundles.set(key, [...bundles.get(key) ?? [], item])
     }
-    const rows = [...bundles].map(([key, some]): Row => (some.length === 1
-      ? single(some[0]!, dayOf(some[0]!))
-      : { key, items: some, ...together(some, alikeOf(some[0]!)!, some.map(dayOf).sort()[0]) }))
-    return own.length ? [{ key: section, title, count: own.length, rows }] : []
+    const rows = [...bundles].map(([key, bundle]): Row => (bundle.length === 1
+      ? single(bundle[0]!, dayOf(bundle[0]!))
+      : { key, items: bundle, ...describeBundle(bundle, bundleKindOf(bundle[0]!)!, bundle.map(dayOf).sort()[0]) }))
+    return sectionItems.length ? [{ key: section, title, count: sectionItems.length, rows }] : []
   })
 }

@@ -9,24 +9,24 @@ export type SigningRow = Schemas['ListSigningRow']
 /** The action by which a row is signed without opening it; undefined for a row that has to be opened. */
 export const routineOf = ({ brief, barred }: SigningRow) => (brief?.warning || barred ? undefined : brief?.routine ?? undefined)
 
-/** Rows that have something in common, in their order. */
+/** Groups rows by a key, keeping their order. */
 export function groupsOf(rows: readonly SigningRow[], keyOf: (row: SigningRow) => string) {
   return [...new Set(rows.map(keyOf))].map(key => rows.filter(row => keyOf(row) === key))
 }
 
-const CHANGED = '您勾选以后，这一件有了改动。请重新看过再签。'
+const CHANGED_TEXT = '您勾选以后，这一件有了改动。请重新看过再签。'
 
-/** The rows that the head has ticked, and signing them through the bulk actions. Each entity is sent with the version whose paragraph he was shown. */
+/** Tracks the rows that the head has ticked and signs them through the bulk actions. Each entity is sent with the version whose summary the head was shown. */
 export function useSigning(rows: Readonly<Ref<readonly SigningRow[]>>, reload: () => Promise<void>) {
   const ticked = shallowRef<readonly SigningRow[]>([])
-  /** What was not signed, and why. */
+  /** The items that were not signed, each with the reason. */
   const leftOut = shallowRef<readonly { id: string, title: string, why: string }[]>([])
   const running = ref(false)
   const has = (row: SigningRow) => ticked.value.some(one => one.item.id === row.item.id)
 
-  function tick(some: readonly SigningRow[], on: boolean) {
-    const ids = some.map(row => row.item.id)
-    ticked.value = [...ticked.value.filter(row => !ids.includes(row.item.id)), ...on ? some.filter(routineOf) : []]
+  function tick(targetRows: readonly SigningRow[], on: boolean) {
+    const ids = targetRows.map(row => row.item.id)
+    ticked.value = [...ticked.value.filter(row => !ids.includes(row.item.id)), ...on ? targetRows.filter(routineOf) : []]
     if (on) leftOut.value = leftOut.value.filter(one => !ids.includes(one.id))
   }
 
@@ -36,31 +36,31 @@ export function useSigning(rows: Readonly<Ref<readonly SigningRow[]>>, reload: (
   }
 
   watch(rows, now => {
-    // While he signs, the server says what has changed.
+    // During signing, the server reports which items have changed.
     if (running.value) return
     for (const row of ticked.value) {
-      const fresh = now.find(one => one.item.id === row.item.id)
-      if (!fresh) leaveOut(row, '这一件已经不在您的待签事项里。')
-      else if (!routineOf(fresh) || JSON.stringify(fresh.brief) !== JSON.stringify(row.brief)) leaveOut(row, CHANGED)
+      const freshRow = now.find(one => one.item.id === row.item.id)
+      if (!freshRow) leaveOut(row, '这一件已经不在您的待签事项里。')
+      else if (!routineOf(freshRow) || JSON.stringify(freshRow.brief) !== JSON.stringify(row.brief)) leaveOut(row, CHANGED_TEXT)
     }
   })
 
-  async function take(some: readonly SigningRow[], act: string, body: Record<string, string>, together: boolean) {
-    const queue = [...some]
+  async function takeAction(targetRows: readonly SigningRow[], act: string, body: Record<string, string>, together: boolean) {
+    const queue = [...targetRows]
     let done = 0
     while (queue.length > 0) {
-      const part = queue.splice(0, AT_ONCE)
-      const ask = { type: part[0]!.item.type!, act, things: part.map(row => ({ id: row.item.id, version: row.brief!.version })), body }
-      const answer = together ? await call('POST', '/api/many/sign', ask) : await call('POST', '/api/many/take', ask)
-      tick(part.filter(row => answer.done.includes(row.item.id)), false)
-      for (const one of answer.refused) leaveOut(part.find(row => row.item.id === one.id)!, one.why)
-      queue.unshift(...part.filter(row => answer.untried.includes(row.item.id)))
+      const batch = queue.splice(0, AT_ONCE)
+      const request = { type: batch[0]!.item.type!, act, things: batch.map(row => ({ id: row.item.id, version: row.brief!.version })), body }
+      const answer = together ? await call('POST', '/api/many/sign', request) : await call('POST', '/api/many/take', request)
+      tick(batch.filter(row => answer.done.includes(row.item.id)), false)
+      for (const one of answer.refused) leaveOut(batch.find(row => row.item.id === one.id)!, one.why)
+      queue.unshift(...batch.filter(row => answer.untried.includes(row.item.id)))
       done += answer.done.length
     }
     return done
   }
 
-  async function run(word: string, work: () => Promise<number>) {
+  async function runSigning(word: string, work: () => Promise<number>) {
     if (running.value) return
     ;[running.value, leftOut.value] = [true, []]
     try {
@@ -68,30 +68,30 @@ export function useSigning(rows: Readonly<Ref<readonly SigningRow[]>>, reload: (
       if (done) showSuccess(`已${word} ${done} 件${leftOut.value.length ? `，${leftOut.value.length} 件没有签` : ''}`)
     }
     finally {
-      // Until then the signed rows are still shown.
+      // The signed rows are still shown until the reload ends, so `running` stays true until then.
       await reload()
       running.value = false
     }
   }
 
-  /** Signs all that is ticked, after the server has taken his password or code. */
-  const signTicked = (secret: string, opinion: string) => run('签批', async () => {
-    const chosen = ticked.value
+  /** Signs all ticked rows, after the server has accepted the user's password or code. */
+  const signTicked = (secret: string, opinion: string) => runSigning('签批', async () => {
+    const tickedRows = ticked.value
     await call('POST', '/api/session/confirm', { secret })
     let done = 0
-    for (const some of groupsOf(chosen, row => `${row.item.type} ${routineOf(row)!.act}`)) {
-      const { act, takesOpinion } = routineOf(some[0]!)!
-      done += await take(some, act, takesOpinion ? { opinion } : {}, true)
+    for (const targetRows of groupsOf(tickedRows, row => `${row.item.type} ${routineOf(row)!.act}`)) {
+      const { act, takesOpinion } = routineOf(targetRows[0]!)!
+      done += await takeAction(targetRows, act, takesOpinion ? { opinion } : {}, true)
     }
     return done
   })
 
   function signOne(row: SigningRow) {
     const { act, word, takesOpinion } = routineOf(row)!
-    return run('签批', () => take([row], act, takesOpinion ? { opinion: word } : {}, false))
+    return runSigning('签批', () => takeAction([row], act, takesOpinion ? { opinion: word } : {}, false))
   }
 
-  const sendBack = (row: SigningRow, reason: string) => run('退回', () => take([row], routineOf(row)!.back!, { reason }, false))
+  const sendBack = (row: SigningRow, reason: string) => runSigning('退回', () => takeAction([row], routineOf(row)!.back!, { reason }, false))
 
   return reactive({ rows: computed(() => rows.value), ticked, leftOut, running, has, tick, signTicked, signOne, sendBack })
 }

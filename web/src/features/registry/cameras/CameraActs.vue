@@ -10,47 +10,48 @@ import FormField from '@/ui/FormField.vue'
 import { perform, confirmAction, showSuccess } from '@/ui/feedback'
 import { plainText } from '@/ui/format'
 
-/** What the monitoring centre does to one camera, or to all that are ticked. */
+/** The monitoring centre's actions on one camera or on all ticked cameras. */
 const props = defineProps<{ cameras: readonly RowOf<'/api/cameras'>[] }>()
 const emit = defineEmits<{ done: [] }>()
 const session = useSession()
 const ids = computed(() => props.cameras.map(camera => camera.id))
-const asking = ref(false)
-const noting = ref(false)
-const checking = ref(false)
+const isLoginOpen = ref(false)
+const isNoteOpen = ref(false)
+const isChecking = ref(false)
 const login = ref({ account: '', password: '', allowsPlain: false })
-/** The cameras as they were when the form opened: the password is for the addresses that it shows. */
-const shown = shallowRef(props.cameras)
-const hosts = computed(() => [...new Set(shown.value.flatMap(camera => [camera.address, camera.snapshot]).flatMap(address => address?.split('/')[2] ?? []))])
-const secure = computed(() => props.cameras.filter(camera => [camera.address, camera.snapshot].some(address => /^https:/i.test(address ?? ''))))
-const reading = ref(false)
-const trusting = ref(false)
+/** The cameras as they were when the form opened, because the password is meant for the addresses that the form shows. */
+const formCameras = shallowRef(props.cameras)
+const hosts = computed(() =>
+  [...new Set(formCameras.value.flatMap(camera => [camera.address, camera.snapshot]).flatMap(address => address?.split('/')[2] ?? []))])
+const httpsCameras = computed(() => props.cameras.filter(camera => [camera.address, camera.snapshot].some(address => /^https:/i.test(address ?? ''))))
+const isReading = ref(false)
+const isTrustOpen = ref(false)
 const trust = ref({ ids: [] as string[], certificates: [] as { host: string, fingerprint: string }[] })
 
-function ask() {
-  shown.value = [...props.cameras]
+function openLogin() {
+  formCameras.value = [...props.cameras]
   login.value = { account: props.cameras[0]?.account ?? '', password: '', allowsPlain: false }
-  asking.value = true
+  isLoginOpen.value = true
 }
 
 async function save() {
-  const { count } = await call('POST', '/api/cameras/account', { ...login.value, cameras: shown.value.map(({ id, stamp }) => ({ id, stamp })) })
+  const { count } = await call('POST', '/api/cameras/account', { ...login.value, cameras: formCameras.value.map(({ id, stamp }) => ({ id, stamp })) })
   showSuccess(`已${login.value.account ? '设置' : '清除'} ${count} 台摄像机的账号`)
   if (count === 1) void check()
 }
 
 async function readCertificates() {
-  const asked = secure.value.map(camera => camera.id)
-  reading.value = true
+  const cameraIds = httpsCameras.value.map(camera => camera.id)
+  isReading.value = true
   const certificates = await perform(async () => {
     const byHost = new Map<string, typeof trust.value.certificates[number]>()
-    for (const id of asked) for (const each of await get(`/api/cameras/${id}/certificates`)) byHost.set(each.host, each)
+    for (const id of cameraIds) for (const each of await get(`/api/cameras/${id}/certificates`)) byHost.set(each.host, each)
     return [...byHost.values()]
   })
-  reading.value = false
+  isReading.value = false
   if (!certificates) return
-  trust.value = { ids: asked, certificates }
-  if (certificates.length) trusting.value = true
+  trust.value = { ids: cameraIds, certificates }
+  if (certificates.length) isTrustOpen.value = true
   else ElMessage.warning('没有需要信任的证书：已经受信任，或者摄像机现在连接不上')
 }
 
@@ -66,36 +67,36 @@ async function distrust() {
 }
 
 async function check() {
-  checking.value = true
+  isChecking.value = true
   await perform(() => call('POST', `/api/cameras/${ids.value[0]!}/check`), '已检查')
-  checking.value = false
+  isChecking.value = false
   emit('done')
 }
 
-async function turn(switches: { records?: boolean, pictureIgnored?: boolean }) {
+async function setSwitches(switches: { records?: boolean, pictureIgnored?: boolean }) {
   if (switches.records === false && !await confirmAction('停止后，循环录像会被清除，超标时不再留存录像。已留存的录像不受影响。', '停止录像')) return
-  const asked = ids.value
-  const changed = await perform(() => call('POST', '/api/cameras/switches', { ids: asked, ...switches }))
-  if (!changed) return
-  showSuccess(`已设置 ${changed.count} 台${changed.count < asked.length ? `，另有 ${asked.length - changed.count} 台没有 rtsp 地址，不能录像` : ''}`)
+  const cameraIds = ids.value
+  const result = await perform(() => call('POST', '/api/cameras/switches', { ids: cameraIds, ...switches }))
+  if (!result) return
+  showSuccess(`已设置 ${result.count} 台${result.count < cameraIds.length ? `，另有 ${cameraIds.length - result.count} 台没有 rtsp 地址，不能录像` : ''}`)
   emit('done')
 }
 </script>
 
 <template>
   <div v-if="session.may('editSources')" class="camera-acts">
-    <el-button size="small" :type="cameras.some(camera => camera.condition === 'needsAccount') ? 'primary' : 'default'" @click="ask">设置账号</el-button>
-    <el-button v-if="secure.length" size="small" :loading="reading" @click="readCertificates">信任证书</el-button>
+    <el-button size="small" :type="cameras.some(camera => camera.condition === 'needsAccount') ? 'primary' : 'default'" @click="openLogin">设置账号</el-button>
+    <el-button v-if="httpsCameras.length" size="small" :loading="isReading" @click="readCertificates">信任证书</el-button>
     <el-button v-if="cameras.some(camera => camera.certificateTrusted)" size="small" @click="distrust">取消信任</el-button>
-    <el-button v-if="cameras.some(camera => camera.since)" size="small" @click="noting = true">登记处理情况</el-button>
-    <el-button v-if="cameras.some(camera => !camera.records)" size="small" @click="turn({ records: true })">开启录像</el-button>
-    <el-button v-if="cameras.some(camera => camera.records)" size="small" @click="turn({ records: false })">停止录像</el-button>
-    <el-button v-if="cameras.some(camera => !camera.pictureIgnored)" size="small" title="用于平时不开灯的室内点位" @click="turn({ pictureIgnored: true })">
+    <el-button v-if="cameras.some(camera => camera.since)" size="small" @click="isNoteOpen = true">登记处理情况</el-button>
+    <el-button v-if="cameras.some(camera => !camera.records)" size="small" @click="setSwitches({ records: true })">开启录像</el-button>
+    <el-button v-if="cameras.some(camera => camera.records)" size="small" @click="setSwitches({ records: false })">停止录像</el-button>
+    <el-button v-if="cameras.some(camera => !camera.pictureIgnored)" size="small" title="用于平时不开灯的室内点位" @click="setSwitches({ pictureIgnored: true })">
       不检查画面
     </el-button>
-    <el-button v-if="cameras.some(camera => camera.pictureIgnored)" size="small" @click="turn({ pictureIgnored: false })">恢复检查画面</el-button>
-    <el-button v-if="cameras.length === 1" size="small" :loading="checking" @click="check">立即检查</el-button>
-    <ActionDialog v-model="login" v-model:open="asking" :title="`设置 ${shown.length} 台摄像机的账号`" verb="保存" :save="save"
+    <el-button v-if="cameras.some(camera => camera.pictureIgnored)" size="small" @click="setSwitches({ pictureIgnored: false })">恢复检查画面</el-button>
+    <el-button v-if="cameras.length === 1" size="small" :loading="isChecking" @click="check">立即检查</el-button>
+    <ActionDialog v-model="login" v-model:open="isLoginOpen" :title="`设置 ${formCameras.length} 台摄像机的账号`" verb="保存" :save="save"
       next="密码加密保存，不再显示。地址改动后要重新设置。" @done="emit('done')">
       <p class="hosts">密码将用于：{{ plainText(hosts.join('、')) || '还没有填写地址' }}</p>
       <FormField v-slot="{ id }" field="account" label="账号" hint="建议用只能预览的账号。账号和密码都不填，就是清除。">
@@ -106,13 +107,13 @@ async function turn(switches: { records?: boolean, pictureIgnored?: boolean }) {
       </FormField>
       <el-checkbox v-model="login.allowsPlain">允许明文认证（只用于专网内的老式设备）</el-checkbox>
     </ActionDialog>
-    <ActionDialog v-model="trust" v-model:open="trusting" title="信任摄像机自带的证书" verb="信任" :save="saveTrust" next="以后如果换了证书，要重新信任。" @done="emit('done')">
+    <ActionDialog v-model="trust" v-model:open="isTrustOpen" title="信任摄像机自带的证书" verb="信任" :save="saveTrust" next="以后如果换了证书，要重新信任。" @done="emit('done')">
       <p>系统核实不了下面的证书。信任以后，摄像机的密码会发给出示它的设备，请先同运维单位核对指纹。</p>
       <p v-for="each in trust.certificates" :key="each.host" class="certificate">
         <strong>{{ each.host }}</strong> 的 SHA-256 指纹：<br><code>{{ each.fingerprint.replace(/.{8}/g, '$& ') }}</code>
       </p>
     </ActionDialog>
-    <RequestForm v-model:open="noting" path="/api/cameras/note" title="登记处理情况" verb="登记" next="登记后不再列入待办；恢复以后再出异常，会重新提醒。"
+    <RequestForm v-model:open="isNoteOpen" path="/api/cameras/note" title="登记处理情况" verb="登记" next="登记后不再列入待办；恢复以后再出异常，会重新提醒。"
       :along="{ ids }" @done="emit('done')" />
   </div>
 </template>

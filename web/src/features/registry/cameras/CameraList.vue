@@ -12,9 +12,9 @@ import CameraView from './CameraView.vue'
 
 const router = useRouter()
 const session = useSession()
-const all = useLoad(() => get('/api/cameras', { size: 1 }))
-useLive(['sources', 'settings'], () => void all.reload())
-const noneConnected = computed(() => Boolean(all.data.value?.total) && all.data.value?.counts?.unconnected === all.data.value?.total)
+const summary = useLoad(() => get('/api/cameras', { size: 1 }))
+useLive(['sources', 'settings'], () => void summary.reload())
+const noneConnected = computed(() => Boolean(summary.data.value?.total) && summary.data.value?.counts?.unconnected === summary.data.value?.total)
 </script>
 
 <template>

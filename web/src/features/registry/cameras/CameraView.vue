@@ -22,20 +22,20 @@ const session = useSession()
 const load = useLoad(() => get('/api/cameras', { enterpriseId: props.camera.enterpriseId, size: 100 }))
 useLive('sources', () => void load.reload())
 const row = computed(() => load.data.value?.items.find(each => each.id === props.camera.id) ?? props.camera)
-const still = ref<{ picture: string, at: string }>()
-const taking = ref(false)
-const keeping = ref(false)
+const snapshot = ref<{ picture: string, at: string }>()
+const isTaking = ref(false)
+const isClipOpen = ref(false)
 const clip = ref({ from: '', minutes: 2, reason: '' })
 
-async function take() {
-  taking.value = true
-  still.value = await perform(() => call('POST', `/api/cameras/${props.camera.id}/picture`))
-  taking.value = false
+async function takePicture() {
+  isTaking.value = true
+  snapshot.value = await perform(() => call('POST', `/api/cameras/${props.camera.id}/picture`))
+  isTaking.value = false
 }
 
-function keep() {
+function openClipForm() {
   clip.value = { from: fullText(props.about ?? Date.now() - 120_000), minutes: 2, reason: '' }
-  keeping.value = true
+  isClipOpen.value = true
 }
 const save = () => call('POST', `/api/cameras/${props.camera.id}/clips`, { ...clip.value, from: isoText(clip.value.from) })
 </script>
@@ -54,15 +54,15 @@ const save = () => call('POST', `/api/cameras/${props.camera.id}/clips`, { ...cl
         :signal="offer => call('POST', `/api/cameras/${camera.id}/watch`, offer)" />
     </MediaMissing>
     <div>
-      <el-button size="small" :loading="taking" @click="take">看当前图片</el-button>
-      <el-button v-if="row.records && session.may('standDuty')" size="small" @click="keep">留存一段录像</el-button>
+      <el-button size="small" :loading="isTaking" @click="takePicture">看当前图片</el-button>
+      <el-button v-if="row.records && session.may('standDuty')" size="small" @click="openClipForm">留存一段录像</el-button>
     </div>
-    <figure v-if="still">
-      <img :src="still.picture" :alt="`${plainText(row.name)}的图片`"><figcaption class="hint">{{ fullText(still.at) }} 的图片，没有留存</figcaption>
+    <figure v-if="snapshot">
+      <img :src="snapshot.picture" :alt="`${plainText(row.name)}的图片`"><figcaption class="hint">{{ fullText(snapshot.at) }} 的图片，没有留存</figcaption>
     </figure>
     <CameraActs :cameras="[row]" @done="load.reload()" />
     <ClipLines :of="{ cameraId: camera.id }" />
-    <ActionDialog v-model="clip" v-model:open="keeping" title="留存一段录像" verb="留存" next="从循环录像中截取，作为证据保存，不能删除。" :save="save">
+    <ActionDialog v-model="clip" v-model:open="isClipOpen" title="留存一段录像" verb="留存" next="从循环录像中截取，作为证据保存，不能删除。" :save="save">
       <FormField v-slot="{ id }" field="from" label="开始时间" required>
         <el-date-picker :id="id" v-model="clip.from" type="datetime" value-format="YYYY-MM-DD HH:mm:ss" :clearable="false" />
       </FormField>

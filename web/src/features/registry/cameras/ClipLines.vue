@@ -10,16 +10,16 @@ import ClipView from './ClipView.vue'
 const props = defineProps<{ of: { cameraId?: string, outletId?: string, since?: string, until?: string } }>()
 const load = useLoad(() => get('/api/cameras/clips', { ...props.of, size: 10 }))
 useLive('pictures', () => void load.reload())
-const opened = ref('')
+const openClipId = ref('')
 </script>
 
 <template>
   <ul v-if="load.data.value?.total" aria-label="留存录像">
     <li v-for="clip in load.data.value.items" :key="clip.id">
-      <button type="button" class="as-link" :aria-expanded="opened === clip.id" @click="opened = opened === clip.id ? '' : clip.id">
+      <button type="button" class="as-link" :aria-expanded="openClipId === clip.id" @click="openClipId = openClipId === clip.id ? '' : clip.id">
         {{ clip.fileId ? '录像' : '未留存' }} {{ shortText(clip.fromAt) }} {{ plainText(clip.camera) }}
       </button>
-      <ClipView v-if="opened === clip.id" :clip="clip" />
+      <ClipView v-if="openClipId === clip.id" :clip="clip" />
       <span v-else class="hint">{{ plainText(clip.fileId ? clip.reason : clip.remark) }}</span>
     </li>
     <li v-if="load.data.value.total > load.data.value.items.length">

@@ -12,21 +12,21 @@ const CameraView = defineAsyncComponent(() => import('./CameraView.vue'))
 
 /** On the page of a matter: the cameras at its outlet, and the clips of its period. It shows nothing where there are none. */
 const props = defineProps<{ outlet: string, from?: Instant | null, until?: Instant | null }>()
-const allowed = useSession().may('readDuty')
-const load = useLoad(async () => (allowed && props.outlet ? (await get('/api/cameras', { outletId: props.outlet })).items : []))
+const mayView = useSession().may('readDuty')
+const load = useLoad(async () => (mayView && props.outlet ? (await get('/api/cameras', { outletId: props.outlet })).items : []))
 const cameras = computed(() => load.data.value?.filter(camera => camera.condition !== 'unconnected') ?? [])
 const period = computed(() =>
-  (allowed && props.outlet && props.from && props.until ? { outletId: props.outlet, since: isoText(props.from), until: isoText(props.until) } : undefined))
-const opened = shallowRef<RowOf<'/api/cameras'>>()
+  (mayView && props.outlet && props.from && props.until ? { outletId: props.outlet, since: isoText(props.from), until: isoText(props.until) } : undefined))
+const openCamera = shallowRef<RowOf<'/api/cameras'>>()
 </script>
 
 <template>
   <p v-if="cameras.length" class="cameras no-print">
-    <el-button v-for="camera in cameras" :key="camera.id" size="small" @click="opened = camera">看画面：{{ plainText(camera.name) }}</el-button>
+    <el-button v-for="camera in cameras" :key="camera.id" size="small" @click="openCamera = camera">看画面：{{ plainText(camera.name) }}</el-button>
   </p>
   <ClipLines v-if="period" :key="period.since + period.until" :of="period" />
-  <FormDrawer v-if="opened" :model-value="true" :title="plainText(opened.name)" @update:model-value="opened = undefined">
-    <CameraView :camera="opened" :about="from" />
+  <FormDrawer v-if="openCamera" :model-value="true" :title="plainText(openCamera.name)" @update:model-value="openCamera = undefined">
+    <CameraView :camera="openCamera" :about="from" />
   </FormDrawer>
 </template>
 

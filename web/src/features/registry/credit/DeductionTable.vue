@@ -3,13 +3,13 @@ import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import { plainText } from '@/ui/format'
 
-/** 扣分情形: each with the matter that proves it; those that no longer count stay, with the reason. */
+/** 扣分情形: lists each deduction with the matter that proves it. Deductions that no longer count stay listed, with the reason. */
 const props = defineProps<{ deductions: readonly Schemas['Deduction'][], chosen?: readonly number[] }>()
 const emit = defineEmits<{ choose: [at: number] }>()
-const capped = computed(() => {
-  const standing = props.deductions.filter(one => !one.struckFor)
-  return [...new Map(standing.map(one => [one.code, one])).values()]
-    .map(({ code, name, points, most }) => ({ name, most: most ?? Infinity, sum: points * standing.filter(one => one.code === code).length }))
+const cappedGroups = computed(() => {
+  const validItems = props.deductions.filter(one => !one.struckFor)
+  return [...new Map(validItems.map(one => [one.code, one])).values()]
+    .map(({ code, name, points, most }) => ({ name, most: most ?? Infinity, sum: points * validItems.filter(one => one.code === code).length }))
     .filter(one => one.sum > one.most)
 })
 </script>
@@ -25,7 +25,7 @@ const capped = computed(() => {
       <small>{{ one.on }}</small>
       <small v-if="one.struckFor">已撤销：{{ plainText(one.struckFor) }}</small>
     </li>
-    <li v-for="one in capped" :key="one.name">“{{ one.name }}”小计 −{{ one.sum }} 分，按上限计 −{{ one.most }} 分</li>
+    <li v-for="one in cappedGroups" :key="one.name">“{{ one.name }}”小计 −{{ one.sum }} 分，按上限计 −{{ one.most }} 分</li>
   </ul>
   <p v-else class="hint">没有扣分情形。</p>
 </template>

@@ -15,20 +15,20 @@ const path = `/api/credit-ratings/${id}` as const
 type File = EntityDetails<EntityOf<typeof path>>
 
 const page = ref<{ reload: () => Promise<void> }>()
-const deciding = ref(false)
-const asked = shallowRef<{ act: string, word: string, file: File }>()
+const isDialogOpen = ref(false)
+const pendingAct = shallowRef<{ act: string, word: string, file: File }>()
 const model = ref({ reason: '', struck: [] as number[] })
 
-function decide(act: string, file: File) {
-  asked.value = { act, word: file.next.find(one => one.act === act)!.word, file }
+function openDialog(act: string, file: File) {
+  pendingAct.value = { act, word: file.next.find(one => one.act === act)!.word, file }
   model.value = { reason: '', struck: [] }
-  deciding.value = true
+  isDialogOpen.value = true
 }
-function choose(at: number) {
+function toggleStruck(at: number) {
   const { struck } = model.value
   model.value.struck = struck.includes(at) ? struck.filter(one => one !== at) : [...struck, at]
 }
-const save = () => post(pathOf(path, asked.value!.act), { version: asked.value!.file.version, ...model.value })
+const save = () => post(pathOf(path, pendingAct.value!.act), { version: pendingAct.value!.file.version, ...model.value })
 </script>
 
 <template>
@@ -36,7 +36,7 @@ const save = () => post(pathOf(path, asked.value!.act), { version: asked.value!.
     :state="rating => words.RatingState[rating.state]"
     :facts="rating => [['信用等级', words.CreditLevel[rating.level].word], ['得分', `${rating.points} 分`], ['异议截止', rating.objectionEnd],
       ['书面告知', rating.toldOn], ['公布日期', rating.publishedOn], ['企业提出', rating.objection], ['答复', rating.answer]]"
-    :looks="{ object: { primary: true }, publish: { primary: true }, review: { primary: true }, repair: { primary: true } }" @act="decide">
+    :looks="{ object: { primary: true }, publish: { primary: true }, review: { primary: true }, repair: { primary: true } }" @act="openDialog">
     <template #default="{ thing }">
       <p v-if="thing.state === 'told'" class="hint">异议期满后由执法负责人或者法制审核人员公布。企业没有账号的，由监管科室或者监控中心登记书面告知，异议期从告知之日起算。</p>
       <p v-else-if="thing.state === 'reviewed'" class="hint">等执法负责人或者法制审核人员公布。</p>
@@ -47,11 +47,11 @@ const save = () => post(pathOf(path, asked.value!.act), { version: asked.value!.
       <p class="hint">满分 100 分；同一项目扣分有上限，一票否决的直接评为环保不良企业。<RouterLink :to="`/sources/${thing.enterpriseId}`">企业档案</RouterLink></p>
     </template>
   </WorkflowPage>
-  <ActionDialog v-model="model" v-model:open="deciding" :title="asked?.word ?? ''" :verb="asked?.word ?? ''" next="撤销后重新计分，并答复企业。" :save="save"
+  <ActionDialog v-model="model" v-model:open="isDialogOpen" :title="pendingAct?.word ?? ''" :verb="pendingAct?.word ?? ''" next="撤销后重新计分，并答复企业。" :save="save"
     @done="page?.reload()">
-    <p v-if="asked?.file.thing.objection">企业提出：{{ asked.file.thing.objection }}</p>
+    <p v-if="pendingAct?.file.thing.objection">企业提出：{{ pendingAct.file.thing.objection }}</p>
     <FormField field="struck" label="撤销哪些扣分" hint="都不选则维持原结果。">
-      <DeductionTable :deductions="asked?.file.thing.deductions ?? []" :chosen="model.struck" @choose="choose" />
+      <DeductionTable :deductions="pendingAct?.file.thing.deductions ?? []" :chosen="model.struck" @choose="toggleStruck" />
     </FormField>
     <FormField v-slot="{ id: field }" field="reason" label="答复企业的理由" required>
       <el-input :id="field" v-model="model.reason" type="textarea" :rows="3" maxlength="500" />

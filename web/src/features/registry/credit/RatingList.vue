@@ -4,10 +4,10 @@ import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { plainText, today } from '@/ui/format'
 
-/** The latest that is over. */
+/** The latest year that has ended. */
 const lastYear = () => Number(today().slice(0, 4)) - 1
-const untold = ref<string[]>([])
-const noteUntold = (answer: unknown) => untold.value.push(...(answer as { withoutAccount: string[] }).withoutAccount)
+const firmsToNotify = ref<string[]>([])
+const addFirmsToNotify = (answer: unknown) => firmsToNotify.value.push(...(answer as { withoutAccount: string[] }).withoutAccount)
 </script>
 
 <template>
@@ -16,10 +16,11 @@ const noteUntold = (answer: unknown) => untold.value.push(...(answer as { withou
     :empty="{ title: '暂无信用评价', detail: '初评按处罚、超标和督办记录为重点排污单位计分；企业可以提出异议，期满后公布。' }">
     <template #actions="{ reload }">
       <RequestButton path="/api/credit-ratings" word="开展初评" permission="editSources" next="有账号的企业随即收到结果，异议期从今天起算；没有账号的，从书面告知之日起算。"
-        :given="() => ({ year: lastYear() })" @done="answer => { noteUntold(answer); reload() }" />
+        :given="() => ({ year: lastYear() })" @done="answer => { addFirmsToNotify(answer); reload() }" />
     </template>
     <template #above>
-      <p v-if="untold.length" class="note" role="status">这 {{ untold.length }} 家没有账号，请书面告知初评结果和异议期限，再在下表勾选，登记书面告知：{{ untold.map(plainText).join('、') }}</p>
+      <p v-if="firmsToNotify.length" class="note"
+        role="status">这 {{ firmsToNotify.length }} 家没有账号，请书面告知初评结果和异议期限，再在下表勾选，登记书面告知：{{ firmsToNotify.map(plainText).join('、') }}</p>
     </template>
   </ListPage>
 </template>

@@ -9,21 +9,21 @@ import { perform } from '@/ui/feedback'
 
 /** The outside departments that forms offer. A new bureau ticks the usual ones. */
 const session = useSession()
-const usual = ref<string[]>([])
-const ticked = ref({ names: [] as string[] })
-const offering = ref(false)
+const usualNames = ref<string[]>([])
+const selection = ref({ names: [] as string[] })
+const isDialogOpen = ref(false)
 
-async function offer() {
+async function openUsualDialog() {
   const offers = await get('/api/departments/offers')
-  usual.value = offers.usual.map(one => one.name)
-  ticked.value = { names: offers.usual.filter(one => one.division === offers.usual[0]?.division).map(one => one.name) }
-  offering.value = true
+  usualNames.value = offers.usual.map(one => one.name)
+  selection.value = { names: offers.usual.filter(one => one.division === offers.usual[0]?.division).map(one => one.name) }
+  isDialogOpen.value = true
 }
-async function add() {
-  for (const name of ticked.value.names) {
+async function addSelected() {
+  for (const name of selection.value.names) {
     await call('POST', '/api/departments', { name })
-    ticked.value = { names: ticked.value.names.filter(one => one !== name) }
-    usual.value = usual.value.filter(one => one !== name)
+    selection.value = { names: selection.value.names.filter(one => one !== name) }
+    usualNames.value = usualNames.value.filter(one => one !== name)
   }
 }
 </script>
@@ -33,14 +33,14 @@ async function add() {
     :empty="{ title: '尚未登记外部门', detail: '交办、移送和发函时从这里选单位。点“添加常见部门”，公安、住建、城管、水利和各乡镇一次加齐。' }">
     <template #actions="{ reload }">
       <template v-if="session.may('checkOrders')">
-        <el-button @click="perform(offer)">添加常见部门</el-button>
+        <el-button @click="perform(openUsualDialog)">添加常见部门</el-button>
         <el-button @click="$router.push('/departments/import')">导入</el-button>
       </template>
       <RequestButton path="/api/departments" word="登记部门" permission="checkOrders" @done="reload" />
-      <ActionDialog v-model="ticked" v-model:open="offering" title="添加常见部门" :verb="`添加 ${ticked.names.length} 个`" wide :save="add"
+      <ActionDialog v-model="selection" v-model:open="isDialogOpen" title="添加常见部门" :verb="`添加 ${selection.names.length} 个`" wide :save="addSelected"
         next="名称与当地不同的，添加后再修改。" @done="reload">
-        <el-checkbox-group v-if="usual.length" v-model="ticked.names" class="usual" aria-label="常见部门">
-          <el-checkbox v-for="name in usual" :key="name" :value="name">{{ name }}</el-checkbox>
+        <el-checkbox-group v-if="usualNames.length" v-model="selection.names" class="usual" aria-label="常见部门">
+          <el-checkbox v-for="name in usualNames" :key="name" :value="name">{{ name }}</el-checkbox>
         </el-checkbox-group>
         <p v-else class="hint">常见的部门都已经在名录里。</p>
       </ActionDialog>

@@ -7,16 +7,16 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { today } from '@/ui/format'
 
-/** 登记已披露的内容: by the enterprise for itself, or by the bureau for one it has seen. */
+/** 登记已披露的内容: entered by the enterprise for itself, or by the bureau for a disclosure that it has seen. */
 const props = defineProps<{ year: number, source?: { id: string, name: string } }>()
 const open = defineModel<boolean>('open', { required: true })
 const session = useSession()
 const items = shallowRef<Answer<'/api/disclosures/items'>['items']>([])
-const fresh = () => ({ items: [] as string[], publishedOn: today(), address: '' })
-const model = ref(fresh())
+const emptyForm = () => ({ items: [] as string[], publishedOn: today(), address: '' })
+const model = ref(emptyForm())
 watch(open, async now => {
   if (!now) return
-  model.value = fresh()
+  model.value = emptyForm()
   items.value = (await get('/api/disclosures/items', { year: props.year })).items
 })
 const save = () => call('POST', session.may('editSources') ? '/api/disclosures' : '/api/disclosures/own',

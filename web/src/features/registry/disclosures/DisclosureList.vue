@@ -16,9 +16,9 @@ const year = ref(Number(today().slice(0, 4)) - 1)
 const years = Array.from({ length: 5 }, (_, back) => Number(today().slice(0, 4)) - back)
 const rates = useLoad(() => get('/api/disclosures/rates', { year: year.value }))
 watch(year, () => void rates.reload())
-const opened = shallowRef<Row>()
-const open = ref(false)
-function edit(row: Row) { [opened.value, open.value] = [row, true] }
+const editedRow = shallowRef<Row>()
+const isFormOpen = ref(false)
+function edit(row: Row) { [editedRow.value, isFormOpen.value] = [row, true] }
 </script>
 
 <template>
@@ -44,7 +44,7 @@ function edit(row: Row) { [opened.value, open.value] = [row, true] }
     <template #row-actions="{ row }">
       <el-button v-if="session.may('editSources') || session.may('answerOrders')" text size="small" @click="edit(row)">登记披露</el-button>
     </template>
-    <template #foot><DisclosureForm v-model:open="open" :year="year" :source="opened" /></template>
+    <template #foot><DisclosureForm v-model:open="isFormOpen" :year="year" :source="editedRow" /></template>
   </ListPage>
 </template>
 

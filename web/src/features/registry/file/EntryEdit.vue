@@ -10,37 +10,37 @@ import { showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import type { Entry, EntryField, EntryKind, EntryTable } from './entries'
 
-/** One entry of the file: what is asked follows from its kind. */
+/** Form for one entry of the file. Its fields depend on the entry's kind. */
 const props = defineProps<{ source: string, kind: EntryKind, table: EntryTable, entry?: Entry, others?: readonly Entry[] }>()
 const emit = defineEmits<{ saved: [], cancel: [] }>()
-const now = props.entry
-/** The bureau says whose word it enters; an enterprise speaks for itself. */
-const office = useSession().may('editSources')
+const existing = props.entry
+/** Bureau staff choose the origin of the information that they enter; an enterprise is always its own origin. */
+const isBureau = useSession().may('editSources')
 const model = ref({
-  answers: Object.fromEntries(props.kind.fields.map(field => [field.code, now?.answers[field.code] ?? ''])) as Record<string, string | null>,
-  origin: now?.originCode ?? 'bureau', from: now?.from ?? null, until: now?.until ?? null,
-  files: (now?.files ?? []) as unknown as StoredFile[], note: now?.note ?? '',
+  answers: Object.fromEntries(props.kind.fields.map(field => [field.code, existing?.answers[field.code] ?? ''])) as Record<string, string | null>,
+  origin: existing?.originCode ?? 'bureau', from: existing?.from ?? null, until: existing?.until ?? null,
+  files: (existing?.files ?? []) as unknown as StoredFile[], note: existing?.note ?? '',
 })
 const controls = { text: 'text', phone: 'text', agency: 'body', url: 'text', number: 'text', long: 'long', day: 'day', choice: 'choice' } as const
-/** Outlets that the firm has: what is entered about another one belongs to nothing. */
+/** The firm's outlets. An entry about any other outlet would be linked to nothing. */
 const outlets = useLoad(async () => (props.kind.fields.some(field => field.code === 'outlet') ? (await get(`/api/sources/${props.source}`)).outlets : []))
-const codes = computed(() => (outlets.data.value ?? []).filter(outlet => !outlet.closed).map(outlet => outlet.code))
-/** A field that is named like a kind of entry holds the number of one, such as a treatment facility. */
+const outletCodes = computed(() => (outlets.data.value ?? []).filter(outlet => !outlet.closed).map(outlet => outlet.code))
+/** A field named after a kind of entry holds the number of such an entry, such as a treatment facility. */
 const offersOf = ({ code }: EntryField) =>
-  (code === 'outlet' ? codes.value : [...new Set((props.others ?? []).filter(one => one.kind === code).flatMap(one => one.answers.code ?? []))])
-const strange = (field: EntryField) => {
+  (code === 'outlet' ? outletCodes.value : [...new Set((props.others ?? []).filter(one => one.kind === code).flatMap(one => one.answers.code ?? []))])
+const isUnknownOutlet = (field: EntryField) => {
   const typed = model.value.answers[field.code]?.trim()
   return field.code === 'outlet' && typed && outlets.data.value && !outlets.data.value.some(outlet => outlet.code === typed)
 }
-const hintOf = (field: EntryField) => (strange(field) ? `这家企业没有登记排放口${model.value.answers[field.code]}，请核对编号，或者先新增排放口。` : field.hint ?? undefined)
-const missing = (filled: typeof model.value) =>
-  Object.fromEntries(props.kind.fields.filter(field => field.required && !filled.answers[field.code]?.trim()).map(field => [field.code, [`请填写${field.name}。`]]))
+const hintOf = (field: EntryField) => (isUnknownOutlet(field) ? `这家企业没有登记排放口${model.value.answers[field.code]}，请核对编号，或者先新增排放口。` : field.hint ?? undefined)
+const checkRequired = (values: typeof model.value) =>
+  Object.fromEntries(props.kind.fields.filter(field => field.required && !values.answers[field.code]?.trim()).map(field => [field.code, [`请填写${field.name}。`]]))
 
 async function save() {
   const answers = Object.fromEntries(Object.entries(model.value.answers).map(([code, text]) => [code, text ?? '']))
-  const form = { ...model.value, answers, kind: props.kind.code, files: model.value.files.map(file => file.id), version: now?.version ?? 0 }
-  if (!office) await (now ? call('PUT', `/api/entries/${now.id}/own`, form) : call('POST', `/api/sources/${props.source}/entries/own`, form))
-  else if (now) await call('PUT', `/api/entries/${now.id}`, form)
+  const form = { ...model.value, answers, kind: props.kind.code, files: model.value.files.map(file => file.id), version: existing?.version ?? 0 }
+  if (!isBureau) await (existing ? call('PUT', `/api/entries/${existing.id}/own`, form) : call('POST', `/api/sources/${props.source}/entries/own`, form))
+  else if (existing) await call('PUT', `/api/entries/${existing.id}`, form)
   else await call('POST', `/api/sources/${props.source}/entries`, form)
   showSuccess('已保存')
   emit('saved')
@@ -48,14 +48,14 @@ async function save() {
 </script>
 
 <template>
-  <FormPage v-model="model" :name="`entry.${entry?.id ?? `${source}.${kind.code}`}`" :save="save" :check="missing" @cancel="emit('cancel')">
+  <FormPage v-model="model" :name="`entry.${entry?.id ?? `${source}.${kind.code}`}`" :save="save" :check="checkRequired" @cancel="emit('cancel')">
     <FormField v-for="field in kind.fields" :key="field.code" v-slot="{ id }" :field="field.code" :label="field.name" :required="field.required"
       :hint="hintOf(field)">
       <RequestInput :id="id" v-model="model.answers[field.code]" :kind="controls[field.type]" :required="field.required" :unit="field.unit"
         :example="field.example ?? undefined" :choices="field.choices.map(word => [word, word] as const)"
         :offers="offersOf(field)" />
     </FormField>
-    <FormField v-if="office" v-slot="{ id }" field="origin" label="来源" hint="各来源说法不一时并列显示，按固定次序取一个为准。">
+    <FormField v-if="isBureau" v-slot="{ id }" field="origin" label="来源" hint="各来源说法不一时并列显示，按固定次序取一个为准。">
       <RequestInput :id="id" v-model="model.origin" kind="choice" required :choices="table.origins.map(origin => [origin.code, origin.name] as const)"
         :disabled="Boolean(entry)" />
     </FormField>

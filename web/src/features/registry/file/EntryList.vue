@@ -5,7 +5,7 @@ import ListPage from '@/ui/ListPage.vue'
 import type { Column } from '@/ui/list/columns'
 import { entryTable, type EntryTable } from './entries'
 
-/** All boilers, all permits that run out: the entries of all files. */
+/** Lists the entries of all files, for example all boilers or all expiring permits. */
 const table = shallowRef<EntryTable>()
 void entryTable().then(found => { table.value = found })
 const columns: Column<RowOf<'/api/entries'>>[] = [

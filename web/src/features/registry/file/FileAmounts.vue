@@ -5,22 +5,23 @@ import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { DAY, dateText, dayName, shortNumber, toMillis } from '@/ui/format'
 
-/** 许可排放量: what the year has used of the permit, against the place where time stands. */
+/** 许可排放量: the share of the permitted amount used this year, compared with the share of the year that has passed. */
 const props = defineProps<{ enterprise: string, day: string, past: boolean }>()
 const year = computed(() => Number(props.day.slice(0, 4)))
 const load = useLoad(() => get('/api/amounts', {
   level: 'enterprise', enterpriseId: props.enterprise, year: year.value, size: 50, until: props.past ? props.day : undefined,
 }))
 watch(() => props.day, () => void load.reload())
-const begin = computed(() => toMillis(`${year.value}-01-01T00:00:00+08:00`))
-const end = computed(() => toMillis(`${year.value + 1}-01-01T00:00:00+08:00`))
+const yearStart = computed(() => toMillis(`${year.value}-01-01T00:00:00+08:00`))
+const yearEnd = computed(() => toMillis(`${year.value + 1}-01-01T00:00:00+08:00`))
 const now = computed(() => toMillis(`${props.day}T12:00:00+08:00`))
-const gone = computed(() => (now.value - begin.value) / (end.value - begin.value))
+const yearElapsed = computed(() => (now.value - yearStart.value) / (yearEnd.value - yearStart.value))
 const rows = computed(() => (load.data.value?.items ?? []).filter(row => row.permitTonnes !== null).map(row => {
   const [total, permit] = [Number(row.total) / 1000, Number(row.permitTonnes)]
-  const aDay = (Number(row.expected) / 1000 - total) / ((end.value - now.value) / DAY)
-  return { name: row.factorName, total, permit, lost: row.unreplaced, share: total / permit, usedUp: total < permit && Number(row.expectedShare) > 1 && aDay > 0
-    ? dateText(now.value + (permit - total) / aDay * DAY) : '' }
+  const tonnesPerDay = (Number(row.expected) / 1000 - total) / ((yearEnd.value - now.value) / DAY)
+  return { name: row.factorName, total, permit, lost: row.unreplaced, share: total / permit, usedUp: total < permit && Number(row.expectedShare) > 1
+    && tonnesPerDay > 0
+    ? dateText(now.value + (permit - total) / tonnesPerDay * DAY) : '' }
 }))
 </script>
 
@@ -34,8 +35,8 @@ const rows = computed(() => (load.data.value?.items ?? []).filter(row => row.per
           <div v-for="row in rows" :key="row.name" class="row">
             <span>{{ row.name }}</span>
             <span class="bar" role="img" :aria-label="`已用 ${Math.round(row.share * 100)}%`">
-              <i :class="{ ahead: row.share > gone, over: row.share > 1 }" :style="{ width: `${Math.min(100, row.share * 100)}%` }" />
-              <b :style="{ left: `${gone * 100}%` }" />
+              <i :class="{ ahead: row.share > yearElapsed, over: row.share > 1 }" :style="{ width: `${Math.min(100, row.share * 100)}%` }" />
+              <b :style="{ left: `${yearElapsed * 100}%` }" />
             </span>
             <span class="figure"><b>{{ row.total === 0 && row.lost ? '无数据' : shortNumber(row.total) }}</b><small>/{{ shortNumber(row.permit) }}</small></span>
           </div>

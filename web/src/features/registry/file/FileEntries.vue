@@ -12,37 +12,37 @@ import { dayText, minuteText, plainText, today } from '@/ui/format'
 import EntryEdit from './EntryEdit.vue'
 import { answerText, entryTable, groupsOf, type Entry, type EntryKind } from './entries'
 
-/** What the file holds, part by part; where origins disagree, they stand side by side. */
+/** The file's entries, part by part. Where origins disagree, their entries are shown side by side. */
 const props = defineProps<{ source: string, sourceKind: string, entries: readonly Entry[], editable: boolean, past?: boolean }>()
 const emit = defineEmits<{ changed: [] }>()
 const session = useSession()
-/** An enterprise changes what it says itself. */
-const mine = (entry: Entry) => session.may('editSources') || entry.originCode === 'enterprise'
+/** An enterprise may edit only the entries that it supplied itself. */
+const mayEdit = (entry: Entry) => session.may('editSources') || entry.originCode === 'enterprise'
 const load = useLoad(entryTable)
-/** Whether a camera answers is known of today only. */
+/** A camera's status is known only for today, not for past days. */
 const cameras = useLoad(async () => (!props.past && props.entries.some(entry => entry.kind === 'camera') ? get(`/api/sources/${props.source}/cameras`) : []))
 watch(() => props.entries, () => void cameras.reload())
-function sight(entry: Entry) {
+function cameraTag(entry: Entry) {
   if (props.past || entry.kind !== 'camera' || !entry.counts || (entry.until !== null && entry.until < today())) return undefined
   const state = cameras.data.value?.find(camera => camera.id === entry.id)
   return !state ? { word: '未接入', tone: 'paused' as const, title: '没有填写地址，或者地址不在管理员设置的摄像机网段内' }
     : state.condition === 'silent' ? { word: `${minuteText(state.since)} 起无应答`, tone: 'bad' as const, title: state.fault }
     : { ...words.CameraCondition[state.condition], title: state.detail || `自 ${minuteText(state.since)}` }
 }
-const opened = shallowRef<{ kind: EntryKind, entry?: Entry }>()
-const removing = shallowRef<Entry>()
-const removes = computed({ get: () => removing.value !== undefined, set: on => { if (!on) removing.value = undefined } })
-const adding = ref('')
+const editTarget = shallowRef<{ kind: EntryKind, entry?: Entry }>()
+const entryToRemove = shallowRef<Entry>()
+const isRemoveOpen = computed({ get: () => entryToRemove.value !== undefined, set: on => { if (!on) entryToRemove.value = undefined } })
+const kindToAdd = ref('')
 
-const of = (kind: EntryKind) => props.entries.filter(entry => entry.kind === kind.code)
-const shownFields = (kind: EntryKind) => kind.fields.filter(field => of(kind).some(entry => entry.answers[field.code]))
-const due = (entry: Entry) => (entry.renewBy === null || (entry.until !== null && entry.until < today()) ? undefined
+const entriesOf = (kind: EntryKind) => props.entries.filter(entry => entry.kind === kind.code)
+const shownFields = (kind: EntryKind) => kind.fields.filter(field => entriesOf(kind).some(entry => entry.answers[field.code]))
+const renewalTag = (entry: Entry) => (entry.renewBy === null || (entry.until !== null && entry.until < today()) ? undefined
   : entry.renewBy < today() ? { word: `应在 ${entry.renewBy} 前续期`, tone: 'bad' as const }
   : entry.renewBy < today(90) ? { word: `${entry.renewBy} 前续期`, tone: 'near' as const }
   : undefined)
 
-function add(kind: EntryKind) { opened.value = { kind }; adding.value = '' }
-function saved() { opened.value = undefined; emit('changed') }
+function add(kind: EntryKind) { editTarget.value = { kind }; kindToAdd.value = '' }
+function onSaved() { editTarget.value = undefined; emit('changed') }
 </script>
 
 <template>
@@ -51,14 +51,14 @@ function saved() { opened.value = undefined; emit('changed') }
       <section v-for="[group, kinds] in groupsOf(data, sourceKind, entries)" :key="group" class="card" :aria-label="group">
         <header>
           <h2>{{ group }}</h2>
-          <el-select v-if="editable" v-model="adding" placeholder="新增" :aria-label="`新增${group}`" size="small"
+          <el-select v-if="editable" v-model="kindToAdd" placeholder="新增" :aria-label="`新增${group}`" size="small"
             @change="(code: string) => add(kinds.find(kind => kind.code === code)!)">
             <el-option v-for="kind in kinds" :key="kind.code" :value="kind.code" :label="kind.name" />
           </el-select>
         </header>
-        <p v-if="kinds.every(kind => !of(kind).length)" class="hint">尚未登记：{{ kinds.map(kind => kind.name).join('、') }}。</p>
+        <p v-if="kinds.every(kind => !entriesOf(kind).length)" class="hint">尚未登记：{{ kinds.map(kind => kind.name).join('、') }}。</p>
         <template v-for="kind in kinds" :key="kind.code">
-          <div v-if="of(kind).length" class="wide">
+          <div v-if="entriesOf(kind).length" class="wide">
             <h3>{{ kind.name }}</h3>
             <table class="plain">
               <thead>
@@ -68,7 +68,7 @@ function saved() { opened.value = undefined; emit('changed') }
                 </tr>
               </thead>
               <tbody>
-                <tr v-for="entry in of(kind)" :key="entry.id" :class="{ beside: !entry.counts, over: entry.until !== null && entry.until < today() }">
+                <tr v-for="entry in entriesOf(kind)" :key="entry.id" :class="{ beside: !entry.counts, over: entry.until !== null && entry.until < today() }">
                   <td v-for="field in shownFields(kind)" :key="field.code" :class="{ differs: entry.differs.includes(field.code) }">
                     <a v-if="field.type === 'url' && entry.answers[field.code]?.startsWith('http')" :href="entry.answers[field.code]" target="_blank"
                       rel="noreferrer">打开</a>
@@ -78,16 +78,16 @@ function saved() { opened.value = undefined; emit('changed') }
                   </td>
                   <td :title="`${entry.by} ${dayText(entry.since)} 登记`">{{ entry.origin }}<small v-if="!entry.counts">，未采用</small></td>
                   <td>
-                    <StateTag v-if="due(entry)" v-bind="due(entry)!" :title="entry.article ?? ''" />
-                    <StateTag v-else-if="sight(entry)" v-bind="sight(entry)!" />
+                    <StateTag v-if="renewalTag(entry)" v-bind="renewalTag(entry)!" :title="entry.article ?? ''" />
+                    <StateTag v-else-if="cameraTag(entry)" v-bind="cameraTag(entry)!" />
                     <template v-else>{{ entry.until ? `至 ${entry.until}` : entry.from ? `${entry.from} 起` : '现行' }}</template>
                   </td>
                   <td class="acts">
                     <a v-for="file in entry.files" :key="file.id" :href="`/api/files/${file.id}`" :download="file.name">{{ plainText(file.name) }}</a>
-                    <RouterLink v-if="sight(entry) && session.may('readDuty')" :to="`/cameras?enterpriseId=${source}`">看画面</RouterLink>
+                    <RouterLink v-if="cameraTag(entry) && session.may('readDuty')" :to="`/cameras?enterpriseId=${source}`">看画面</RouterLink>
                     <template v-if="editable">
-                      <button v-if="mine(entry)" type="button" class="as-link" @click="opened = { kind, entry }">修改</button>
-                      <button v-if="session.may('editSources')" type="button" class="as-link" @click="removing = entry">删除</button>
+                      <button v-if="mayEdit(entry)" type="button" class="as-link" @click="editTarget = { kind, entry }">修改</button>
+                      <button v-if="session.may('editSources')" type="button" class="as-link" @click="entryToRemove = entry">删除</button>
                     </template>
                   </td>
                 </tr>
@@ -96,13 +96,14 @@ function saved() { opened.value = undefined; emit('changed') }
           </div>
         </template>
       </section>
-      <FormDrawer v-slot="{ close }" :model-value="opened !== undefined" :title="`${opened?.entry ? '修改' : '新增'}${opened?.kind.name ?? ''}`"
-        @update:model-value="opened = undefined">
-        <EntryEdit v-if="opened" :key="opened.entry?.id ?? opened.kind.code" :source="source" :kind="opened.kind" :table="data" :entry="opened.entry"
-          :others="entries" @saved="saved" @cancel="close" />
+      <FormDrawer v-slot="{ close }" :model-value="editTarget !== undefined" :title="`${editTarget?.entry ? '修改' : '新增'}${editTarget?.kind.name ?? ''}`"
+        @update:model-value="editTarget = undefined">
+        <EntryEdit v-if="editTarget" :key="editTarget.entry?.id ?? editTarget.kind.code" :source="source" :kind="editTarget.kind" :table="data"
+          :entry="editTarget.entry"
+          :others="entries" @saved="onSaved" @cancel="close" />
       </FormDrawer>
-      <RequestForm v-model:open="removes" :path="`/api/entries/${removing?.id ?? ''}/remove`" title="删除登记有误的条目" verb="删除" next="不再有效的条目请填写截止日期，不要删除。"
-        :along="{ version: removing?.version }" @done="emit('changed')" />
+      <RequestForm v-model:open="isRemoveOpen" :path="`/api/entries/${entryToRemove?.id ?? ''}/remove`" title="删除登记有误的条目" verb="删除" next="不再有效的条目请填写截止日期，不要删除。"
+        :along="{ version: entryToRemove?.version }" @done="emit('changed')" />
     </template>
   </LoadState>
 </template>

@@ -8,17 +8,17 @@ const props = defineProps<{ lines: readonly Schemas['SourceHappening'][] }>()
 const groups: Record<string, readonly string[]> = {
   监测: ['判定', '监测'], 督办: ['督办', '黄红牌'], 检查: ['举报', '线索', '任务', '笔录', '现场责令改正', '非现场检查', '点位', '问题清单'], 案件: ['案件', '当场处罚', '联动措施'], 档案: [],
 }
-/** Lists, credit, services and whatever else no other group names belong to the file. */
+/** Lists, credit, services and any other kind that no group names belong to the 档案 group. */
 const groupOf = (kind: string) => Object.keys(groups).find(group => groups[group]!.includes(kind)) ?? '档案'
-const shown = ref('')
+const groupFilter = ref('')
 const countOf = (group: string) => props.lines.filter(line => groupOf(line.kind) === group).length
-// A reader who may not see a kind gets no lines of it, which is not the same as none.
-const told = computed(() => Object.keys(groups).filter(countOf))
+// Groups without lines are hidden, not shown as zero: a user who may not see a kind gets no lines of it even if some exist.
+const visibleGroups = computed(() => Object.keys(groups).filter(countOf))
 const days = computed(() => {
-  const found = new Map<string, typeof props.lines[number][]>()
+  const linesByDay = new Map<string, typeof props.lines[number][]>()
   for (const line of props.lines)
-    if (!shown.value || groupOf(line.kind) === shown.value) found.set(dateText(line.at), [...found.get(dateText(line.at)) ?? [], line])
-  return [...found]
+    if (!groupFilter.value || groupOf(line.kind) === groupFilter.value) linesByDay.set(dateText(line.at), [...linesByDay.get(dateText(line.at)) ?? [], line])
+  return [...linesByDay]
 })
 const dayWord = (day: string) => (day === today() ? '今天' : dayName(day))
 const looks: Record<string, string> = { 督办: 'order', 线索: 'visit', 任务: 'visit', 笔录: 'visit', 案件: 'case' }
@@ -28,8 +28,9 @@ const looks: Record<string, string> = { 督办: 'order', 线索: 'visit', 任务
   <aside class="card" aria-label="办理记录">
     <h2>办理记录</h2>
     <div class="chips" role="group" aria-label="记录种类">
-      <button type="button" :aria-pressed="!shown" @click="shown = ''">全部 {{ lines.length }}</button>
-      <button v-for="group in told" :key="group" type="button" :aria-pressed="shown === group" @click="shown = shown === group ? '' : group">
+      <button type="button" :aria-pressed="!groupFilter" @click="groupFilter = ''">全部 {{ lines.length }}</button>
+      <button v-for="group in visibleGroups" :key="group" type="button" :aria-pressed="groupFilter === group"
+        @click="groupFilter = groupFilter === group ? '' : group">
         {{ group }} {{ countOf(group) }}
       </button>
     </div>

@@ -3,9 +3,9 @@ import type { Schemas } from '@/api/served'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import { plainText, shortText } from '@/ui/format'
 
-/** 未办结: what waits for somebody, due first; of a past day, what was open when it ended. */
+/** 未办结: the matters that await somebody's action, the earliest deadline first. For a past day, those that were open at its end. */
 const props = defineProps<{ matters: readonly Schemas['OpenMatter'][], name: string, past?: string }>()
-// Whose file it is need not be said in each line.
+// Removes the source's name, which need not be repeated in each line.
 const titleOf = (title: string) => title.replace(props.name, '').trim() || title
 </script>
 

@@ -10,24 +10,24 @@ import { useLoad } from '@/ui/useLoad'
 import { DAY, isoText, minuteText, plainText, shortNumber, toMillis, unitText } from '@/ui/format'
 import type { Outlet } from '../sources/source'
 
-/** The outlets with the last 24 hours of what is limited: the worst with curves, the others in one line each. */
+/** The outlets with the last 24 hours of their limited factors. The worst outlet has curves; the others have one line each. */
 const props = defineProps<{ outlets: readonly Outlet[], day?: string }>()
 
 type Factor = Answer<'/api/readings/series'>['factors'][number]
-interface Held { series: Factor, last: number | null, limit: number | null, lower: number | null, share: number }
-interface Shown { outlet: Outlet, factors: Held[], at?: string, worst: number }
+interface FactorStatus { series: Factor, last: number | null, limit: number | null, lower: number | null, share: number }
+interface OutletStatus { outlet: Outlet, factors: FactorStatus[], at?: string, worst: number }
 
-const most = 12
-const held = computed(() => props.outlets.filter(outlet => !outlet.closed && outlet.inForce.some(limit => limit.binding)))
-const open = computed(() => held.value.slice(0, most))
+const maxShown = 12
+const limitedOutlets = computed(() => props.outlets.filter(outlet => !outlet.closed && outlet.inForce.some(limit => limit.binding)))
+const shownOutlets = computed(() => limitedOutlets.value.slice(0, maxShown))
 const load = useLoad(async () => {
   const until = props.day ? toMillis(`${props.day}T24:00:00+08:00`) : Date.now()
-  return (await Promise.all(open.value.map(outlet => read(outlet, until)))).sort((one, other) => other.worst - one.worst)
+  return (await Promise.all(shownOutlets.value.map(outlet => loadOutlet(outlet, until)))).sort((one, other) => other.worst - one.worst)
 })
 watch(() => [props.day, props.outlets], () => void load.reload())
 useLive('readings', () => { if (!props.day) void load.reload() }, 60_000)
 
-async function read(outlet: Outlet, until: number): Promise<Shown> {
+async function loadOutlet(outlet: Outlet, until: number): Promise<OutletStatus> {
   const codes = [...new Set(outlet.inForce.filter(limit => limit.binding).map(limit => limit.code))].join(',')
   const series = await get('/api/readings/series', { outlet: outlet.id, kind: 'hour', codes, from: isoText(until - DAY), to: isoText(until) })
   const factors = series.factors.filter(factor => factor.limits.length).map(factor => {
@@ -41,11 +41,11 @@ async function read(outlet: Outlet, until: number): Promise<Shown> {
     at: series.factors.flatMap(factor => factor.points.filter(point => point.value !== null).map(point => point.at)).sort().pop(),
   }
 }
-const stateOf = (one: Shown) => (one.worst < 0 ? { word: '没有数据', tone: 'paused' as const }
+const stateOf = (one: OutletStatus) => (one.worst < 0 ? { word: '没有数据', tone: 'paused' as const }
   : one.worst > 1 ? { word: '超限', tone: 'bad' as const }
   : one.worst >= 0.8 ? { word: '接近', tone: 'near' as const }
   : { word: '正常', tone: 'good' as const })
-const limitText = (factor: Held) => (factor.lower === null ? `/${factor.limit}` : `/${factor.lower}-${factor.limit}`)
+const limitText = (factor: FactorStatus) => (factor.lower === null ? `/${factor.limit}` : `/${factor.lower}-${factor.limit}`)
 const at = computed(() => load.data.value?.map(one => one.at).filter(Boolean).sort().pop())
 </script>
 
@@ -53,9 +53,9 @@ const at = computed(() => load.data.value?.map(one => one.at).filter(Boolean).so
   <section class="card outlets" aria-label="排放口">
     <header>
       <h2>排放口 <small v-if="at">{{ minuteText(at).slice(5) }} 小时值和前 24 小时</small></h2>
-      <RouterLink v-if="open.length" :to="`/readings?outlets=${open.map(outlet => outlet.id).slice(0, 6).join(',')}`">在图表中打开 ›</RouterLink>
+      <RouterLink v-if="shownOutlets.length" :to="`/readings?outlets=${shownOutlets.map(outlet => outlet.id).slice(0, 6).join(',')}`">在图表中打开 ›</RouterLink>
     </header>
-    <p v-if="!open.length" class="hint empty">没有受限值约束的排放口。登记排放口和限值后，这里显示最近 24 小时。</p>
+    <p v-if="!shownOutlets.length" class="hint empty">没有受限值约束的排放口。登记排放口和限值后，这里显示最近 24 小时。</p>
     <LoadState v-else :load="load" :rows="4">
       <template #default="{ data }">
         <div v-for="one in data.slice(0, 1)" :key="one.outlet.id" class="first">
@@ -77,7 +77,7 @@ const at = computed(() => load.data.value?.map(one => one.at).filter(Boolean).so
               <b>{{ one.factors[0].last === null ? '无数据' : shortNumber(one.factors[0].last) }}</b><small>{{ limitText(one.factors[0]) }}</small></span>
           </li>
         </ul>
-        <p v-if="held.length > most" class="hint empty">这里显示 {{ most }} 个排放口，另有 {{ held.length - most }} 个见“实时数据”。</p>
+        <p v-if="limitedOutlets.length > maxShown" class="hint empty">这里显示 {{ maxShown }} 个排放口，另有 {{ limitedOutlets.length - maxShown }} 个见“实时数据”。</p>
       </template>
     </LoadState>
   </section>

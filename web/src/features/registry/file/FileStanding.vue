@@ -8,7 +8,7 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import DeductionTable from '../credit/DeductionTable.vue'
 
-/** 信用和风险: the published level, what the record of the last twelve months would come to, and what makes the source risky. */
+/** 信用和风险: the published credit level, the score that the last twelve months' record would give, and the source's risk factors. */
 const props = defineProps<{ source: string, on?: string }>()
 const load = useLoad(() => get(`/api/sources/${props.source}/credit`, { on: props.on }))
 watch(() => props.on, () => void load.reload())

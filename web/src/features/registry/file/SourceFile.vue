@@ -38,125 +38,126 @@ import FileOutlets from './FileOutlets.vue'
 import YearStrip from './YearStrip.vue'
 import { entryTable } from './entries'
 
-/** 一源一档: what is wrong, what is open, whom to ring; today, or as it stood on a past day. Day and part stand in the address. */
-type Opened = { form: 'enterprise' } | { form: 'outlet', outlet?: Outlet } | { form: 'duties', outlet: Outlet } | { form: 'monitor', monitor?: Monitor }
+/** 一源一档: a source's problems, open matters and contacts, today or as of a past day. The day and the part are stored in the URL. */
+type OpenForm = { form: 'enterprise' } | { form: 'outlet', outlet?: Outlet } | { form: 'duties', outlet: Outlet } | { form: 'monitor', monitor?: Monitor }
 
 const session = useSession()
 const router = useRouter()
 const page = usePage(() => load.data.value?.name)
 const id = page.param('id')
-const on = computed(() => (typeof page.route.query.on === 'string' ? page.route.query.on : ''))
+const pastDay = computed(() => (typeof page.route.query.on === 'string' ? page.route.query.on : ''))
 const part = computed(() => (typeof page.route.query.part === 'string' ? page.route.query.part : ''))
-const asOf = computed(() => ({ on: on.value || undefined }))
-const day = computed(() => on.value || today())
+const asOf = computed(() => ({ on: pastDay.value || undefined }))
+const day = computed(() => pastDay.value || today())
 
 const load = useLoad(() => get(`/api/sources/${id}`, asOf.value))
 const history = useLoad(() => get(`/api/sources/${id}/history`, asOf.value))
-const open = useLoad(() => get(`/api/sources/${id}/open`, asOf.value))
+const openMatters = useLoad(() => get(`/api/sources/${id}/open`, asOf.value))
 const entries = useLoad(() => get(`/api/sources/${id}/entries`, asOf.value))
 const table = useLoad(entryTable)
 const kind = computed(() => table.data.value?.sources.find(one => one.code === load.data.value?.kind))
-/** A plot or a river reach is nobody's firm: nothing is scored, permitted or measured there. */
-const firm = computed(() => kind.value?.hasIndustry !== false)
-const discharges = computed(() => kind.value?.hasOutlets !== false || Boolean(load.data.value?.outlets.length))
-const mine = computed(() => open.data.value?.find(matter => matter.mine))
+/** A plot or a river reach is not a firm: it has no score, permit or measurements. */
+const isFirm = computed(() => kind.value?.hasIndustry !== false)
+const hasOutlets = computed(() => kind.value?.hasOutlets !== false || Boolean(load.data.value?.outlets.length))
+const ownMatter = computed(() => openMatters.data.value?.find(matter => matter.mine))
 const lastMonths = daysOfPeriod('twelveMonths').from
 const stripFrom = computed(() => (day.value >= lastMonths ? lastMonths : `${day.value.slice(0, 4)}-01-01`))
 const weeks = useLoad(async () => (session.may('readVerdicts') ? get('/api/verdicts/weeks', { enterpriseId: id, from: stripFrom.value }) : []))
-const all = [load, history, open, entries, weeks]
-watch(on, () => { for (const one of all) void one.reload() })
+const allLoads = [load, history, openMatters, entries, weeks]
+watch(pastDay, () => { for (const one of allLoads) void one.reload() })
 useLive('sources', () => { for (const one of [load, history, entries]) void one.reload() })
-useLiveFor([load, history, open], ['orders', 'verdicts', 'clues', 'tasks', 'cases'], () => { for (const one of [history, open, weeks]) void one.reload() })
+useLiveFor([load, history, openMatters], ['orders', 'verdicts', 'clues', 'tasks', 'cases'],
+  () => { for (const one of [history, openMatters, weeks]) void one.reload() })
 
-function go(change: Record<string, string>) {
-  const query = { on: on.value, part: part.value, ...change }
+function updateQuery(change: Record<string, string>) {
+  const query = { on: pastDay.value, part: part.value, ...change }
   void router.replace({ path: page.route.path, query: Object.fromEntries(Object.entries(query).filter(([, value]) => value)) })
 }
-function pick(chosen: string | null) {
+function pickDay(chosen: string | null) {
   const first = load.data.value?.knownFrom ?? ''
-  go({ on: !chosen || chosen >= today() ? '' : chosen < first ? first : chosen })
+  updateQuery({ on: !chosen || chosen >= today() ? '' : chosen < first ? first : chosen })
 }
-const outside = (cell: Date) => dayOfCell(cell) > today() || dayOfCell(cell) < (load.data.value?.knownFrom ?? '')
-const dayWord = computed(() => dayName(on.value))
+const isOutOfRange = (cell: Date) => dayOfCell(cell) > today() || dayOfCell(cell) < (load.data.value?.knownFrom ?? '')
+const dayWord = computed(() => dayName(pastDay.value))
 
-const opened = ref<Opened>()
-const proposing = ref(false)
-const merging = ref(false)
-const planning = ref(false)
-const saving = ref(false)
-async function save(form: 'pdf' | 'docx') {
-  saving.value = true
+const openForm = ref<OpenForm>()
+const isListingOpen = ref(false)
+const isMergeOpen = ref(false)
+const isPlanOpen = ref(false)
+const isExporting = ref(false)
+async function exportFile(form: 'pdf' | 'docx') {
+  isExporting.value = true
   await perform(() => (form === 'pdf' ? download(`/api/sources/${id}/dossier/pdf`, asOf.value) : download(`/api/sources/${id}/dossier`, asOf.value)))
-  saving.value = false
+  isExporting.value = false
 }
-/** What the source discharges, where that is a single element. */
+/** The environmental element (air or water) that the source discharges into, if there is only one. */
 const element = computed(() => {
   const media = new Set(load.data.value?.outlets.map(outlet => outlet.medium))
   return media.size === 1 ? [...media][0] : undefined
 })
 const title = computed(() => {
-  const now = opened.value
+  const now = openForm.value
   if (!now) return ''
   if (now.form === 'enterprise') return '修改基本信息'
   if (now.form === 'outlet') return now.outlet ? `修改排放口 ${now.outlet.code}` : '新增排放口'
   if (now.form === 'duties') return `${now.outlet.code} 的因子、标准与限值`
   return now.monitor ? `修改监测设备 ${now.monitor.mn}` : '新增监测设备'
 })
-// What is past is not changed any more, nor a file that went into another.
-const closed = computed(() => Boolean(on.value || load.data.value?.mergedInto))
-const mayEdit = computed(() => !closed.value && session.may('editSources'))
-const mayKeep = computed(() => !closed.value && session.may('keepSources'))
-const mayMonitor = computed(() => !closed.value && session.may('manageMonitors'))
-const permit = computed(() => entries.data.value?.find(entry => entry.kind === 'permit' && entry.counts)?.answers.valid_to)
-const renewal = computed(() => {
+// The file is read-only when it shows a past day or has been merged into another.
+const readOnly = computed(() => Boolean(pastDay.value || load.data.value?.mergedInto))
+const mayEdit = computed(() => !readOnly.value && session.may('editSources'))
+const mayKeep = computed(() => !readOnly.value && session.may('keepSources'))
+const mayMonitor = computed(() => !readOnly.value && session.may('manageMonitors'))
+const permitEnd = computed(() => entries.data.value?.find(entry => entry.kind === 'permit' && entry.counts)?.answers.valid_to)
+const renewalDue = computed(() => {
   const by = entries.data.value?.find(entry => entry.kind === 'permit' && entry.counts)?.renewBy
-  return by && by < day.value && (permit.value ?? '') >= day.value ? by : ''
+  return by && by < day.value && (permitEnd.value ?? '') >= day.value ? by : ''
 })
 const parts = computed(() => [
   { key: '', word: '概况' }, { key: 'entries', word: '档案内容', count: entries.data.value?.length },
-  ...(discharges.value ? [
+  ...(hasOutlets.value ? [
     { key: 'outlets', word: '排放口和限值', count: load.data.value?.outlets.length }, { key: 'monitors', word: '监测设备', count: load.data.value?.monitors.length },
   ] : []),
   { key: 'map', word: '附近地图' },
 ])
 
-// Other pages lead to a form: `edit=basic`, or the id of the outlet whose factors and limits are to be entered.
+// Other pages can open a form through the URL: `edit=basic`, or the id of the outlet whose factors and limits are to be entered.
 watch(() => [page.route.query.edit, load.data.value] as const, ([edit, file]) => {
   if (!edit || !file) return
   const outlet = file.outlets.find(one => one.id === edit)
-  if (outlet ? mayEdit.value : mayKeep.value) opened.value = outlet ? { form: 'duties', outlet } : { form: 'enterprise' }
-  go({})
+  if (outlet ? mayEdit.value : mayKeep.value) openForm.value = outlet ? { form: 'duties', outlet } : { form: 'enterprise' }
+  updateQuery({})
 })
 
-function saved() {
-  opened.value = undefined
+function onSaved() {
+  openForm.value = undefined
   for (const one of [load, history, entries]) void one.reload()
 }
 </script>
 
 <template>
   <LoadState :load="load" :rows="12">
-    <template v-if="on" #way><el-button @click="pick(null)">回到现在</el-button></template>
+    <template v-if="pastDay" #way><el-button @click="pickDay(null)">回到现在</el-button></template>
     <template #default="{ data }">
       <article class="file">
-        <header class="card head" :class="{ past: on }">
+        <header class="card head" :class="{ past: pastDay }">
           <div class="top">
             <div>
               <h1>
                 {{ plainText(data.name) }}
-                <StateTag v-if="discharges || data.state !== 'operating'" :word="data.condition" :tone="data.conditionTone" />
+                <StateTag v-if="hasOutlets || data.state !== 'operating'" :word="data.condition" :tone="data.conditionTone" />
                 <StateTag v-if="data.lists.some(list => list.exemptsFromVisit)" word="无线索免于现场检查" tone="good" />
               </h1>
-              <p v-if="data.mergedInto && !on"><RouterLink :to="`/sources/${data.mergedInto}`">这份档案已经并入另一家，打开留下的档案 ›</RouterLink></p>
+              <p v-if="data.mergedInto && !pastDay"><RouterLink :to="`/sources/${data.mergedInto}`">这份档案已经并入另一家，打开留下的档案 ›</RouterLink></p>
               <p class="sub">
                 <span v-if="kind && kind.code !== 'industry'">{{ kind.name }}</span>
                 <span>{{ data.divisionName }}</span><span v-if="data.industryName">{{ data.industryName }}</span>
                 <span v-for="tag in data.tags" :key="tag">{{ plainText(tag) }}</span>
                 <span v-for="label in data.labels" :key="label"><RouterLink :to="`/sources?tag=${encodeURIComponent(label)}`">{{ label }}</RouterLink></span>
                 <span v-for="list in data.lists" :key="list.id"><RouterLink :to="`/listings/${list.id}`">{{ list.name }}</RouterLink></span>
-                <span v-if="permit && permit < day" class="ended">排污许可已于 {{ permit }} 到期</span>
-                <span v-else-if="permit">排污许可有效至 {{ permit }}</span>
-                <span v-if="renewal" class="ended">应在 {{ renewal }} 前申请延续</span>
+                <span v-if="permitEnd && permitEnd < day" class="ended">排污许可已于 {{ permitEnd }} 到期</span>
+                <span v-else-if="permitEnd">排污许可有效至 {{ permitEnd }}</span>
+                <span v-if="renewalDue" class="ended">应在 {{ renewalDue }} 前申请延续</span>
               </p>
               <p v-if="data.sisters.length" class="sisters">
                 同一单位的其他厂区：
@@ -166,21 +167,22 @@ function saved() {
               </p>
               <p v-if="mayKeep && data.lacks.length" class="then no-print">
                 制作文书还缺：{{ data.lacks.join('、') }}
-                <button type="button" class="as-link" @click="opened = { form: 'enterprise' }">补全</button>
+                <button type="button" class="as-link" @click="openForm = { form: 'enterprise' }">补全</button>
               </p>
             </div>
-            <div v-if="on" class="acts"><b class="then">这是 {{ dayWord }} 24:00 的档案，之后的变化不显示</b><el-button @click="pick(null)">回到现在</el-button>
-              <el-button :loading="saving" @click="save('pdf')">导出当天档案</el-button></div>
+            <div v-if="pastDay" class="acts"><b class="then">这是 {{ dayWord }} 24:00 的档案，之后的变化不显示</b><el-button @click="pickDay(null)">回到现在</el-button>
+              <el-button :loading="isExporting" @click="exportFile('pdf')">导出当天档案</el-button></div>
             <div v-else class="acts no-print">
-              <el-button v-if="mine" type="primary" @click="router.push(mine.path)">{{ mine.kind }}：{{ mine.step }}</el-button>
-              <el-button v-if="!closed && session.may('registerClues')" @click="router.push({ path: '/clues/new', query: { enterprise: id } })">登记线索</el-button>
-              <el-button v-if="!closed && session.may('dispatchTasks')" @click="planning = true">派发检查</el-button>
-              <el-button v-if="!closed && data.industry && data.state !== 'closed' && session.may('readReports')"
+              <el-button v-if="ownMatter" type="primary" @click="router.push(ownMatter.path)">{{ ownMatter.kind }}：{{ ownMatter.step }}</el-button>
+              <el-button v-if="!readOnly && session.may('registerClues')"
+                @click="router.push({ path: '/clues/new', query: { enterprise: id } })">登记线索</el-button>
+              <el-button v-if="!readOnly && session.may('dispatchTasks')" @click="isPlanOpen = true">派发检查</el-button>
+              <el-button v-if="!readOnly && data.industry && data.state !== 'closed' && session.may('readReports')"
                 @click="router.push(`/portraits/enterprise/${id}`)">
                 画像
               </el-button>
-              <el-dropdown trigger="click" @command="save">
-                <el-button :loading="saving">导出档案</el-button>
+              <el-dropdown trigger="click" @command="exportFile">
+                <el-button :loading="isExporting">导出档案</el-button>
                 <template #dropdown>
                   <el-dropdown-menu>
                     <el-dropdown-item command="pdf">PDF，用于打印</el-dropdown-item>
@@ -192,11 +194,11 @@ function saved() {
                 <el-button>更多</el-button>
                 <template #dropdown>
                   <el-dropdown-menu>
-                    <el-dropdown-item v-if="mayKeep" @click="opened = { form: 'enterprise' }">修改基本信息</el-dropdown-item>
-                    <el-dropdown-item v-if="mayEdit && firm" @click="proposing = true">提出列入名单</el-dropdown-item>
-                    <el-dropdown-item v-if="mayKeep" @click="merging = true">并入另一家</el-dropdown-item>
-                    <el-dropdown-item v-if="mayEdit && discharges" @click="opened = { form: 'outlet' }">新增排放口</el-dropdown-item>
-                    <el-dropdown-item v-if="mayMonitor && discharges" @click="opened = { form: 'monitor' }">新增监测设备</el-dropdown-item>
+                    <el-dropdown-item v-if="mayKeep" @click="openForm = { form: 'enterprise' }">修改基本信息</el-dropdown-item>
+                    <el-dropdown-item v-if="mayEdit && isFirm" @click="isListingOpen = true">提出列入名单</el-dropdown-item>
+                    <el-dropdown-item v-if="mayKeep" @click="isMergeOpen = true">并入另一家</el-dropdown-item>
+                    <el-dropdown-item v-if="mayEdit && hasOutlets" @click="openForm = { form: 'outlet' }">新增排放口</el-dropdown-item>
+                    <el-dropdown-item v-if="mayMonitor && hasOutlets" @click="openForm = { form: 'monitor' }">新增监测设备</el-dropdown-item>
                   </el-dropdown-menu>
                 </template>
               </el-dropdown>
@@ -204,60 +206,60 @@ function saved() {
           </div>
           <div class="time no-print">
             <span class="switch">
-              <button type="button" :aria-pressed="!on" @click="pick(null)">现在</button>
-              <el-date-picker :model-value="on || null" value-format="YYYY-MM-DD" placeholder="某一天" aria-label="查看某一天的档案" :clearable="false"
-                :disabled-date="outside" @update:model-value="(chosen: string) => pick(chosen)" />
+              <button type="button" :aria-pressed="!pastDay" @click="pickDay(null)">现在</button>
+              <el-date-picker :model-value="pastDay || null" value-format="YYYY-MM-DD" placeholder="某一天" aria-label="查看某一天的档案" :clearable="false"
+                :disabled-date="isOutOfRange" @update:model-value="(chosen: string) => pickDay(chosen)" />
             </span>
-            <YearStrip :from="stripFrom" :weeks="weeks.data.value ?? []" :events="history.data.value ?? []" :day="day" @pick="pick" />
+            <YearStrip :from="stripFrom" :weeks="weeks.data.value ?? []" :events="history.data.value ?? []" :day="day" @pick="pickDay" />
           </div>
           <nav aria-label="本页各部分">
-            <button v-for="one in parts" :key="one.key" type="button" :aria-current="part === one.key" @click="go({ part: one.key })">
+            <button v-for="one in parts" :key="one.key" type="button" :aria-current="part === one.key" @click="updateQuery({ part: one.key })">
               {{ one.word }}<small v-if="one.count">{{ one.count }}</small>
             </button>
-            <button v-if="firm && !closed && session.may('readOrders')" type="button" @click="router.push(`/permits/${id}`)">排污许可 ›</button>
+            <button v-if="isFirm && !readOnly && session.may('readOrders')" type="button" @click="router.push(`/permits/${id}`)">排污许可 ›</button>
           </nav>
         </header>
         <ReturnedNotes :matter="id" />
-        <SourceDoubts v-if="!closed && session.may('readClues')" :enterprise-id="id" />
-        <UnjudgedNote v-if="data.monitors.length && !on" :enterprise-id="id" />
+        <SourceDoubts v-if="!readOnly && session.may('readClues')" :enterprise-id="id" />
+        <UnjudgedNote v-if="data.monitors.length && !pastDay" :enterprise-id="id" />
         <div v-if="part === ''" class="two">
           <div class="main">
-            <FileOutlets v-if="discharges && session.may('readReadings')" :outlets="data.outlets" :day="on || undefined" />
-            <FileOpen :name="data.name" :matters="open.data.value ?? []" :past="on ? dayWord : undefined" />
+            <FileOutlets v-if="hasOutlets && session.may('readReadings')" :outlets="data.outlets" :day="pastDay || undefined" />
+            <FileOpen :name="data.name" :matters="openMatters.data.value ?? []" :past="pastDay ? dayWord : undefined" />
             <div class="pair">
-              <FileAmounts v-if="firm && session.may('readReadings')" :enterprise="id" :day="day" :past="Boolean(on)" />
-              <FileContacts :source="data" :firm="firm" :entries="entries.data.value ?? []" />
+              <FileAmounts v-if="isFirm && session.may('readReadings')" :enterprise="id" :day="day" :past="Boolean(pastDay)" />
+              <FileContacts :source="data" :firm="isFirm" :entries="entries.data.value ?? []" />
             </div>
-            <FileStanding v-if="firm" :source="id" :on="on || undefined" />
-            <section class="card" aria-label="基本信息"><h2>基本信息</h2><BasicFacts :source="data" :firm="firm" /></section>
+            <FileStanding v-if="isFirm" :source="id" :on="pastDay || undefined" />
+            <section class="card" aria-label="基本信息"><h2>基本信息</h2><BasicFacts :source="data" :firm="isFirm" /></section>
           </div>
           <FileLine :lines="history.data.value ?? []" class="line" />
         </div>
         <FileEntries v-else-if="part === 'entries'" :source="id" :source-kind="data.kind" :entries="entries.data.value ?? []"
-          :past="Boolean(on)" :editable="mayEdit || (!closed && Boolean(session.post?.enterpriseId))" @changed="saved" />
+          :past="Boolean(pastDay)" :editable="mayEdit || (!readOnly && Boolean(session.post?.enterpriseId))" @changed="onSaved" />
         <template v-else-if="part === 'outlets'">
           <section class="card" aria-label="排放口">
-            <h2>排放口</h2><OutletTable :outlets="data.outlets" :editable="mayEdit" @edit="outlet => { opened = { form: 'outlet', outlet } }" />
+            <h2>排放口</h2><OutletTable :outlets="data.outlets" :editable="mayEdit" @edit="outlet => { openForm = { form: 'outlet', outlet } }" />
           </section>
           <section class="card" aria-label="因子与限值">
-            <h2>因子与限值</h2><FactorLimits :outlets="data.outlets" :editable="mayEdit" @edit="outlet => { opened = { form: 'duties', outlet } }" />
+            <h2>因子与限值</h2><FactorLimits :outlets="data.outlets" :editable="mayEdit" @edit="outlet => { openForm = { form: 'duties', outlet } }" />
           </section>
         </template>
         <section v-else-if="part === 'monitors'" class="card" aria-label="监测设备">
           <h2>监测设备</h2>
-          <MonitorTable :source="data" :editable="mayMonitor" @edit="monitor => { opened = { form: 'monitor', monitor } }" @changed="saved" />
+          <MonitorTable :source="data" :editable="mayMonitor" @edit="monitor => { openForm = { form: 'monitor', monitor } }" @changed="onSaved" />
         </section>
         <section v-else class="card" aria-label="附近地图"><NearbyMap :source="data" /></section>
       </article>
-      <PlanCheck v-if="session.may('dispatchTasks')" v-model:open="planning" :source="data" :element="element" />
-      <MergeForm v-model:open="merging" :source="data" @done="saved" />
-      <ListingForm v-model:open="proposing" :source="data" @done="saved" />
-      <FormDrawer v-slot="{ close }" :model-value="opened !== undefined" :title="title" :width="opened?.form === 'duties' ? 1080 : 760"
-        @update:model-value="opened = undefined">
-        <EnterpriseEdit v-if="opened?.form === 'enterprise'" :source="data" @saved="saved" @cancel="close" />
-        <OutletEdit v-else-if="opened?.form === 'outlet'" :enterprise="data.id" :outlet="opened.outlet" @saved="saved" @cancel="close" />
-        <DutiesEdit v-else-if="opened?.form === 'duties'" :outlet="opened.outlet" :permit="data.permitNo" @saved="saved" @cancel="close" />
-        <MonitorEdit v-else-if="opened?.form === 'monitor'" :source="data" :monitor="opened.monitor" @saved="saved" @cancel="close" />
+      <PlanCheck v-if="session.may('dispatchTasks')" v-model:open="isPlanOpen" :source="data" :element="element" />
+      <MergeForm v-model:open="isMergeOpen" :source="data" @done="onSaved" />
+      <ListingForm v-model:open="isListingOpen" :source="data" @done="onSaved" />
+      <FormDrawer v-slot="{ close }" :model-value="openForm !== undefined" :title="title" :width="openForm?.form === 'duties' ? 1080 : 760"
+        @update:model-value="openForm = undefined">
+        <EnterpriseEdit v-if="openForm?.form === 'enterprise'" :source="data" @saved="onSaved" @cancel="close" />
+        <OutletEdit v-else-if="openForm?.form === 'outlet'" :enterprise="data.id" :outlet="openForm.outlet" @saved="onSaved" @cancel="close" />
+        <DutiesEdit v-else-if="openForm?.form === 'duties'" :outlet="openForm.outlet" :permit="data.permitNo" @saved="onSaved" @cancel="close" />
+        <MonitorEdit v-else-if="openForm?.form === 'monitor'" :source="data" :monitor="openForm.monitor" @saved="onSaved" @cancel="close" />
       </FormDrawer>
     </template>
   </LoadState>

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import type { Schemas } from '@/api/served'
 import { dateText, dayName, today, toMillis } from '@/ui/format'
 
-/** A year at a glance: hours above a limit by week, and what the bureau did. Pointing and pulling chooses a day. */
+/** Overview of a year: hours above a limit by week, and the bureau's actions. Clicking or dragging chooses a day. */
 const props = defineProps<{
   /** The first day of the twelve months that are shown. */
   from: string
@@ -17,42 +17,42 @@ const emit = defineEmits<{ pick: [day: string] }>()
 const start = computed(() => toMillis(props.from))
 const length = computed(() => toMillis(`${Number(props.from.slice(0, 4)) + 1}${props.from.slice(4)}`) - start.value)
 const months = computed(() => Array.from({ length: 12 }, (_, at) => (Number(props.from.slice(5, 7)) - 1 + at) % 12 + 1))
-const place = (at: string) => (toMillis(at.length === 10 ? `${at}T12:00:00+08:00` : at) - start.value) / length.value * 100
-const most = computed(() => Math.max(12, ...props.weeks.map(week => week.exceeded + week.warned)))
-const high = (hours: number) => `${Math.round(hours / most.value * 26)}px`
+const positionOf = (at: string) => (toMillis(at.length === 10 ? `${at}T12:00:00+08:00` : at) - start.value) / length.value * 100
+const maxHours = computed(() => Math.max(12, ...props.weeks.map(week => week.exceeded + week.warned)))
+const barHeight = (hours: number) => `${Math.round(hours / maxHours.value * 26)}px`
 
 const marks: Record<string, string> = { 督办: 'order', 笔录: 'visit', 案件: 'case' }
-const shown = computed(() => props.events.filter(one => marks[one.kind] && one.at.length && place(one.at) >= 0 && place(one.at) <= 100))
+const shownEvents = computed(() => props.events.filter(one => marks[one.kind] && one.at.length && positionOf(one.at) >= 0 && positionOf(one.at) <= 100))
 
 const strip = ref<HTMLElement>()
-const pulled = ref('')
+const draggedDay = ref('')
 function dayAt(event: PointerEvent) {
   const box = strip.value!.getBoundingClientRect()
   const share = Math.min(0.9999, Math.max(0, (event.clientX - box.left) / box.width))
   const day = dateText(start.value + share * length.value)
   return day > today() ? today() : day
 }
-function pull(event: PointerEvent) { if (event.buttons === 1) pulled.value = dayAt(event) }
-function leave(event: PointerEvent) {
-  if (!pulled.value && event.type !== 'pointerup') return
+function dragTo(event: PointerEvent) { if (event.buttons === 1) draggedDay.value = dayAt(event) }
+function endDrag(event: PointerEvent) {
+  if (!draggedDay.value && event.type !== 'pointerup') return
   emit('pick', dayAt(event))
-  pulled.value = ''
+  draggedDay.value = ''
 }
-const flag = computed(() => pulled.value || props.day)
-const flagText = computed(() => (flag.value === today() ? '今天' : dayName(flag.value)))
+const flagDay = computed(() => draggedDay.value || props.day)
+const flagText = computed(() => (flagDay.value === today() ? '今天' : dayName(flagDay.value)))
 </script>
 
 <template>
   <div class="year">
-    <div ref="strip" class="strip" aria-hidden="true" @pointerdown="pull" @pointermove="pull" @pointerup="leave">
+    <div ref="strip" class="strip" aria-hidden="true" @pointerdown="dragTo" @pointermove="dragTo" @pointerup="endDrag">
       <i v-for="week in weeks" :key="week.from" class="bar" :class="{ later: week.from > day }"
-        :style="{ left: `${place(week.from)}%`, height: high(week.exceeded + week.warned) }"
+        :style="{ left: `${positionOf(week.from)}%`, height: barHeight(week.exceeded + week.warned) }"
         :title="`${week.from} 起一周：超标 ${week.exceeded} 小时，预警 ${week.warned} 小时`">
-        <b :style="{ height: high(week.exceeded) }" />
+        <b :style="{ height: barHeight(week.exceeded) }" />
       </i>
-      <i v-for="one in shown" :key="`${one.kind}${one.id}`" class="mark" :class="marks[one.kind]" :style="{ left: `${place(one.at)}%` }"
+      <i v-for="one in shownEvents" :key="`${one.kind}${one.id}`" class="mark" :class="marks[one.kind]" :style="{ left: `${positionOf(one.at)}%` }"
         :title="one.title" />
-      <span class="flag" :class="{ left: place(flag) > 92 }" :style="{ left: `${place(flag)}%` }"><em>{{ flagText }}</em></span>
+      <span class="flag" :class="{ left: positionOf(flagDay) > 92 }" :style="{ left: `${positionOf(flagDay)}%` }"><em>{{ flagText }}</em></span>
       <small v-for="(month, at) in months" :key="month" :style="{ left: `${at / 12 * 100}%` }">{{ month }}月</small>
     </div>
     <ul class="legend" aria-hidden="true">

@@ -6,15 +6,15 @@ export type EntryKind = Schemas['EntryKind']
 export type EntryField = Schemas['EntryField']
 export type Entry = Schemas['ReadEntriesView']
 
-let asked: Promise<EntryTable> | undefined
-/** What files hold, asked once. */
-export const entryTable = () => (asked ??= get('/api/entries/kinds').catch((thrown: unknown) => { asked = undefined; throw thrown }))
+let tablePromise: Promise<EntryTable> | undefined
+/** The table of entry kinds that files can hold, fetched only once. */
+export const entryTable = () => (tablePromise ??= get('/api/entries/kinds').catch((thrown: unknown) => { tablePromise = undefined; throw thrown }))
 
 export const answerText = (field: EntryField, answers: Record<string, string>) => {
   const text = answers[field.code]
   return text === undefined ? '' : `${text}${field.unit ? ` ${field.unit}` : ''}`
 }
-/** The kinds that a source of this kind has, by part of the file; and those that were entered all the same. */
+/** The entry kinds that apply to this kind of source, grouped by part of the file, plus any other kinds that already have entries. */
 export function groupsOf(table: EntryTable, source: string, entered: readonly { kind: string }[]) {
   const groups = new Map<string, EntryKind[]>()
   const parts = table.sources.find(one => one.code === source)?.groups ?? []

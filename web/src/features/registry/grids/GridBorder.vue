@@ -21,52 +21,52 @@ type Shape = { type: string, coordinates?: unknown }
 const model = ref<{ shape: Shape | null, datum: Schemas['Datum'] }>({ shape: null, datum: 'cgcs2000' })
 const drawing = ref(false)
 const fault = ref('')
-const before = ref<Schemas['GridBordersBorder'][]>([])
-const found = shallowRef<Schemas['ReadGridFileFound'][]>([])
+const savedBorders = ref<Schemas['GridBordersBorder'][]>([])
+const fileShapes = shallowRef<Schemas['ReadGridFileFound'][]>([])
 watch(open, async now => {
   if (!now) return
-  found.value = []
+  fileShapes.value = []
   model.value = { shape: null, datum: 'cgcs2000' }
   fault.value = ''
-  before.value = await get('/api/grids/borders')
-  drawing.value = !before.value.some(one => one.id === props.grid.id)
+  savedBorders.value = await get('/api/grids/borders')
+  drawing.value = !savedBorders.value.some(one => one.id === props.grid.id)
 }, { immediate: true })
 
-const drawn = ref<Place[]>()
-// Its own border until another is drawn, those beside it, and what is chosen from a file.
+const drawnRing = ref<Place[]>()
+// The areas on the map: the grid's own border until a new one is drawn, the other grids' borders, and the shapes chosen from a file.
 const areas = computed<MapArea[]>(() => [
-  ...before.value.filter(one => one.id !== props.grid.id || !model.value.shape).map(({ id, name, rings }) => ({ id, name, rings: rings as Place[][] })),
-  ...chosen.value.map(({ name, polygons }, at): MapArea => ({ id: `file ${at}`, name, rings: polygons.flat() as Place[][], tone: 'blue' })),
+  ...savedBorders.value.filter(one => one.id !== props.grid.id || !model.value.shape).map(({ id, name, rings }) => ({ id, name, rings: rings as Place[][] })),
+  ...chosenShapes.value.map(({ name, polygons }, at): MapArea => ({ id: `file ${at}`, name, rings: polygons.flat() as Place[][], tone: 'blue' })),
 ])
 
-function enclose(corners: Place[]) {
+function closeRing(corners: Place[]) {
   drawing.value = false
-  drawn.value = [...corners, corners[0]!]
-  model.value = { shape: { type: 'Polygon', coordinates: [drawn.value] }, datum: 'cgcs2000' }
+  drawnRing.value = [...corners, corners[0]!]
+  model.value = { shape: { type: 'Polygon', coordinates: [drawnRing.value] }, datum: 'cgcs2000' }
 }
-const picked = ref<number[]>([])
-const chosen = computed(() => found.value.filter((_, at) => picked.value.includes(at)))
-function pick(numbers: number[]) {
-  picked.value = numbers
-  const coordinates = chosen.value.flatMap(one => one.polygons)
-  fault.value = chosen.value.find(one => !one.polygons.length)?.words ?? ''
+const pickedIndexes = ref<number[]>([])
+const chosenShapes = computed(() => fileShapes.value.filter((_, at) => pickedIndexes.value.includes(at)))
+function pickShapes(numbers: number[]) {
+  pickedIndexes.value = numbers
+  const coordinates = chosenShapes.value.flatMap(one => one.polygons)
+  fault.value = chosenShapes.value.find(one => !one.polygons.length)?.words ?? ''
   model.value.shape = coordinates.length ? { type: 'MultiPolygon', coordinates } : null
 }
-async function take(file: File) {
-  again()
+async function readFile(file: File) {
+  restartDrawing()
   drawing.value = false
   const body = new FormData()
   body.append('file', file, file.name)
   try {
-    found.value = await call('POST', '/api/grids/borders/read', body)
+    fileShapes.value = await call('POST', '/api/grids/borders/read', body)
     // A file may hold the grids of a whole county.
-    pick(found.value.flatMap((one, at) => (found.value.length === 1 || one.name === props.grid.name ? [at] : [])))
+    pickShapes(fileShapes.value.flatMap((one, at) => (fileShapes.value.length === 1 || one.name === props.grid.name ? [at] : [])))
   }
   catch (thrown) { fault.value = asProblem(thrown).detail || asProblem(thrown).title }
 }
-function again() { [drawn.value, model.value.shape, drawing.value, found.value, fault.value] = [undefined, null, true, [], ''] }
+function restartDrawing() { [drawnRing.value, model.value.shape, drawing.value, fileShapes.value, fault.value] = [undefined, null, true, [], ''] }
 const save = () => call('PUT', `/api/grids/${props.grid.id}/border`, {
-  ...model.value, version: before.value.find(one => one.id === props.grid.id)?.version ?? 0,
+  ...model.value, version: savedBorders.value.find(one => one.id === props.grid.id)?.version ?? 0,
 })
 const check = () => ({ shape: model.value.shape && !fault.value ? undefined : ['请在地图上画出边界，或者选择文件。'] })
 </script>
@@ -74,20 +74,20 @@ const check = () => ({ shape: model.value.shape && !fault.value ? undefined : ['
 <template>
   <ActionDialog v-model="model" v-model:open="open" :title="`划定${grid.name}的边界`" verb="保存" :save="save" :check="check" @done="emit('done')">
     <FormField field="shape" label="边界" required>
-      <RegionMap :region="grid.division.slice(0, 6)" :areas="areas" :reach="drawn && [drawn]" :drawing="drawing" label="网格边界" class="border-map"
-        @drawn="enclose" />
-      <p class="hint">{{ drawing ? '沿边界逐点点击，双击结束。' : '' }}<button v-if="!drawing" type="button" class="as-link" @click="again">重新画</button></p>
+      <RegionMap :region="grid.division.slice(0, 6)" :areas="areas" :reach="drawnRing && [drawnRing]" :drawing="drawing" label="网格边界" class="border-map"
+        @drawn="closeRing" />
+      <p class="hint">{{ drawing ? '沿边界逐点点击，双击结束。' : '' }}<button v-if="!drawing" type="button" class="as-link" @click="restartDrawing">重新画</button></p>
     </FormField>
     <FormField v-slot="{ id }" field="file" label="或者导入文件" hint="地图文件，或者每个拐点一行的坐标表">
-      <FileChoice :id="id" accept=".geojson,.json,.topojson,.kml,.ovkml,.kmz,.gpx,.zip,.xlsx,.xls,.csv" @chosen="take" />
-      <el-select v-if="found.length > 1" :model-value="picked" multiple filterable placeholder="文件里有几个图形，请选出属于这个网格的" aria-label="属于这个网格的图形"
-        @update:model-value="pick">
-        <el-option v-for="(one, at) in found" :key="at" :value="at" :label="plainText(one.name)" />
+      <FileChoice :id="id" accept=".geojson,.json,.topojson,.kml,.ovkml,.kmz,.gpx,.zip,.xlsx,.xls,.csv" @chosen="readFile" />
+      <el-select v-if="fileShapes.length > 1" :model-value="pickedIndexes" multiple filterable placeholder="文件里有几个图形，请选出属于这个网格的" aria-label="属于这个网格的图形"
+        @update:model-value="pickShapes">
+        <el-option v-for="(one, at) in fileShapes" :key="at" :value="at" :label="plainText(one.name)" />
       </el-select>
       <p v-if="fault" class="fault" role="alert">{{ plainText(fault) }}</p>
-      <template v-else><p v-for="(one, at) in chosen" :key="at" class="hint">{{ plainText(`${one.name}：${one.words}`) }}</p></template>
+      <template v-else><p v-for="(one, at) in chosenShapes" :key="at" class="hint">{{ plainText(`${one.name}：${one.words}`) }}</p></template>
     </FormField>
-    <FormField v-if="model.shape && !drawn" v-slot="{ id }" field="datum" label="文件的坐标系" required>
+    <FormField v-if="model.shape && !drawnRing" v-slot="{ id }" field="datum" label="文件的坐标系" required>
       <el-select :id="id" v-model="model.datum">
         <el-option v-for="(word, key) in datumWord" :key="key" :value="key" :label="key === 'cgcs2000' ? `${word}、WGS-84` : word" />
       </el-select>

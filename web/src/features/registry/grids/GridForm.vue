@@ -11,19 +11,19 @@ import NamePicker from '@/ui/NamePicker.vue'
 const props = defineProps<{ grid?: RowOf<'/api/grids'> }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
-const fresh = () => ({
+const initialForm = () => ({
   name: props.grid?.name ?? '', division: props.grid?.division ?? '', keeper: props.grid?.keeper ?? '', phone: props.grid?.phone ?? '',
   workers: props.grid?.workers ?? '', everyDays: props.grid?.everyDays ?? 7, parentId: props.grid?.parentId ?? null, version: props.grid?.version ?? 0,
 })
-const model = ref(fresh())
-const others = shallowRef<Schemas['GridTreeNode'][]>([])
-/** Only a grid of a higher level that holds the chosen division can stand above. */
-const above = computed(() => others.value.filter(({ division, level }) =>
+const model = ref(initialForm())
+const allGrids = shallowRef<Schemas['GridTreeNode'][]>([])
+/** The parent must be a higher-level grid that contains the chosen division. */
+const parentChoices = computed(() => allGrids.value.filter(({ division, level }) =>
   level < 3 && division !== model.value.division && model.value.division.startsWith(division.replace(/(00)+$/, ''))))
 watch(open, async now => {
   if (!now) return
-  model.value = fresh()
-  others.value = await get('/api/grids/tree')
+  model.value = initialForm()
+  allGrids.value = await get('/api/grids/tree')
 })
 const save = () => (props.grid ? call('PUT', `/api/grids/${props.grid.id}`, model.value) : call('POST', '/api/grids', model.value))
 </script>
@@ -36,7 +36,7 @@ const save = () => (props.grid ? call('PUT', `/api/grids/${props.grid.id}`, mode
     </FormField>
     <FormField v-slot="{ id }" field="parentId" label="上级网格">
       <el-select :id="id" v-model="model.parentId" clearable placeholder="不选就按区划归属">
-        <el-option v-for="one in above" :key="one.id" :value="one.id" :label="one.name" />
+        <el-option v-for="one in parentChoices" :key="one.id" :value="one.id" :label="one.name" />
       </el-select>
     </FormField>
     <FormField v-slot="{ id }" field="keeper" label="网格长" required><NamePicker :id="id" v-model="model.keeper" picks="person" /></FormField>

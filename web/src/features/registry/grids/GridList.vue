@@ -16,17 +16,17 @@ import GridWalks from './GridWalks.vue'
 type Row = RowOf<'/api/grids'>
 const session = useSession()
 const router = useRouter()
-const editing = ref(false)
-const walking = ref(false)
-const bordering = ref(false)
-const chosen = shallowRef<Row>()
-function edit(row?: Row) { [chosen.value, editing.value] = [row, true] }
-function border(row: Row) { [chosen.value, bordering.value] = [row, true] }
-function enter(row: Row) { [chosen.value, walking.value] = [row, true] }
-const open = (round: { id: string }) => router.push(`/grids/patrols/${round.id}`)
-async function walk(row: Row) {
+const isEditOpen = ref(false)
+const isEntryOpen = ref(false)
+const isBorderOpen = ref(false)
+const chosenGrid = shallowRef<Row>()
+function edit(row?: Row) { [chosenGrid.value, isEditOpen.value] = [row, true] }
+function editBorder(row: Row) { [chosenGrid.value, isBorderOpen.value] = [row, true] }
+function enterPastPatrol(row: Row) { [chosenGrid.value, isEntryOpen.value] = [row, true] }
+const openPatrol = (round: { id: string }) => router.push(`/grids/patrols/${round.id}`)
+async function startPatrol(row: Row) {
   const round = row.underWay ? { id: row.underWay } : await perform(() => call('POST', `/api/grids/${row.id}/patrols/start`))
-  if (round) await open(round)
+  if (round) await openPatrol(round)
 }
 </script>
 
@@ -39,13 +39,14 @@ async function walk(row: Row) {
       <el-button v-if="session.may('editSources')" type="primary" @click="edit()">划定网格</el-button>
     </template>
     <template #row-actions="{ row }">
-      <el-button v-if="session.may('registerClues')" type="primary" plain size="small" @click.stop="walk(row)">{{ row.underWay ? '继续巡查' : '巡查' }}</el-button>
+      <el-button v-if="session.may('registerClues')" type="primary" plain size="small"
+        @click.stop="startPatrol(row)">{{ row.underWay ? '继续巡查' : '巡查' }}</el-button>
       <el-button v-if="session.may('editSources')" text size="small" @click.stop="edit(row)">修改</el-button>
     </template>
     <template #drawer="{ row }">
       <p>
-        <el-button v-if="session.may('registerClues')" size="small" @click="enter(row)">补登巡查</el-button>
-        <el-button v-if="session.may('editSources')" size="small" @click="border(row)">划定边界</el-button>
+        <el-button v-if="session.may('registerClues')" size="small" @click="enterPastPatrol(row)">补登巡查</el-button>
+        <el-button v-if="session.may('editSources')" size="small" @click="editBorder(row)">划定边界</el-button>
       </p>
       <p>
         网格长 {{ plainText(row.keeper) }}
@@ -55,10 +56,10 @@ async function walk(row: Row) {
       <GridWalks :id="row.id" />
     </template>
     <template #foot>
-      <GridForm v-model:open="editing" :grid="chosen" />
-      <GridBorder v-if="chosen" :key="chosen.id" v-model:open="bordering" :grid="chosen" />
-      <RequestForm v-model:open="walking" :path="`/api/grids/${chosen?.id ?? ''}/patrols`" :title="`补登巡查${chosen?.name ?? ''}`" verb="登记"
-        next="登记后可以上报发现的问题。" :given="{ at: isoText() }" @done="round => open(round as { id: string })" />
+      <GridForm v-model:open="isEditOpen" :grid="chosenGrid" />
+      <GridBorder v-if="chosenGrid" :key="chosenGrid.id" v-model:open="isBorderOpen" :grid="chosenGrid" />
+      <RequestForm v-model:open="isEntryOpen" :path="`/api/grids/${chosenGrid?.id ?? ''}/patrols`" :title="`补登巡查${chosenGrid?.name ?? ''}`" verb="登记"
+        next="登记后可以上报发现的问题。" :given="{ at: isoText() }" @done="round => openPatrol(round as { id: string })" />
     </template>
   </ListPage>
 </template>

@@ -18,29 +18,29 @@ import GridForm from './GridForm.vue'
 
 type Node = Schemas['GridTreeNode']
 
-/** 三级网格: the tree, and on the map the chosen grid with those below it and who keeps each. */
+/** 三级网格: the tree of grids, and a map of the chosen grid with its sub-grids and the keeper of each. */
 const [session, divisions] = [useSession(), useDivisions()]
 const load = useLoad(() => get('/api/grids/tree'))
 useLive('grids', () => void load.reload())
 const levels = ['', '市级', '县级', '乡镇级']
-const all = computed(() => load.data.value ?? [])
-const below = (id: string | null) => all.value.filter(one => one.parentId === id)
-const within = (node: Node): Node[] => [node, ...below(node.id).flatMap(within)]
-const picked = ref('')
-const chosen = computed(() => all.value.find(one => one.id === picked.value) ?? below(null)[0])
-const holds = (node: Node) => within(node).some(one => one.id === chosen.value?.id)
+const allGrids = computed(() => load.data.value ?? [])
+const childrenOf = (id: string | null) => allGrids.value.filter(one => one.parentId === id)
+const subtreeOf = (node: Node): Node[] => [node, ...childrenOf(node.id).flatMap(subtreeOf)]
+const pickedId = ref('')
+const chosenGrid = computed(() => allGrids.value.find(one => one.id === pickedId.value) ?? childrenOf(null)[0])
+const containsChosen = (node: Node) => subtreeOf(node).some(one => one.id === chosenGrid.value?.id)
 const lines = computed(() => {
-  const from = (node: Node, depth: number): { node: Node, depth: number }[] =>
-    [{ node, depth }, ...depth === 0 || holds(node) ? below(node.id).flatMap(one => from(one, depth + 1)) : []]
-  return below(null).flatMap(node => from(node, 0))
+  const linesFrom = (node: Node, depth: number): { node: Node, depth: number }[] =>
+    [{ node, depth }, ...depth === 0 || containsChosen(node) ? childrenOf(node.id).flatMap(one => linesFrom(one, depth + 1)) : []]
+  return childrenOf(null).flatMap(node => linesFrom(node, 0))
 })
-const staffOf = (node: Node) => new Set(within(node).flatMap(one => [one.keeper, ...one.workers].map(name => `${one.id}${name}`))).size
+const countStaff = (node: Node) => new Set(subtreeOf(node).flatMap(one => [one.keeper, ...one.workers].map(name => `${one.id}${name}`))).size
 const areas = computed((): MapArea[] => {
-  const node = chosen.value
+  const node = chosenGrid.value
   if (!node) return []
-  const parts = below(node.id).filter(one => one.rings.length)
-  const shown = parts.length ? parts : below(node.parentId).filter(one => one.rings.length)
-  return shown.map(one => ({
+  const parts = childrenOf(node.id).filter(one => one.rings.length)
+  const shownGrids = parts.length ? parts : childrenOf(node.parentId).filter(one => one.rings.length)
+  return shownGrids.map(one => ({
     id: one.id, name: plainText(`${one.name}\n${one.keeper}${one.workers.length ? ` 等 ${one.workers.length + 1} 人` : ''}`),
     rings: one.rings as unknown as MapArea['rings'], tone: parts.length || one.id === node.id ? 'accent' : undefined,
   }))
@@ -49,7 +49,7 @@ const areas = computed((): MapArea[] => {
 const row = shallowRef<RowOf<'/api/grids'>>()
 const [editing, bordering, removing] = [ref(false), ref(false), ref(false)]
 const dialogs = { editing, bordering, removing }
-async function open(dialog: keyof typeof dialogs, node?: Node) {
+async function openDialog(dialog: keyof typeof dialogs, node?: Node) {
   row.value = node && (await perform(() => get('/api/grids', { q: node.name, division: node.division, size: 200 })))?.items.find(one => one.id === node.id)
   if (row.value || !node) dialogs[dialog].value = true
 }
@@ -59,36 +59,36 @@ async function open(dialog: keyof typeof dialogs, node?: Node) {
   <div class="grids">
     <header>
       <PageTitle />
-      <span class="hint">{{ [1, 2, 3].map(level => `${levels[level]} ${all.filter(one => one.level === level).length} 个`).join('，') }}</span>
-      <el-button v-if="session.may('editSources')" type="primary" @click="open('editing')">划定网格</el-button>
+      <span class="hint">{{ [1, 2, 3].map(level => `${levels[level]} ${allGrids.filter(one => one.level === level).length} 个`).join('，') }}</span>
+      <el-button v-if="session.may('editSources')" type="primary" @click="openDialog('editing')">划定网格</el-button>
     </header>
     <LoadState :load="load">
-      <p v-if="!chosen" class="card hint">暂无网格。由监管科室或者监控中心岗位先划定市级、县级网格，再划定各乡镇的；没有画边界的，用行政区划的边界。</p>
+      <p v-if="!chosenGrid" class="card hint">暂无网格。由监管科室或者监控中心岗位先划定市级、县级网格，再划定各乡镇的；没有画边界的，用行政区划的边界。</p>
       <div v-else class="both">
         <nav class="card" aria-label="网格">
-          <button v-for="{ node, depth } in lines" :key="node.id" type="button" :aria-current="node.id === chosen.id"
-            :style="{ paddingLeft: `${12 + depth * 20}px` }" @click="picked = node.id">
-            <span>{{ plainText(node.name) }}<small v-if="below(node.id).length">（{{ below(node.id).length }}）</small></span>
+          <button v-for="{ node, depth } in lines" :key="node.id" type="button" :aria-current="node.id === chosenGrid.id"
+            :style="{ paddingLeft: `${12 + depth * 20}px` }" @click="pickedId = node.id">
+            <span>{{ plainText(node.name) }}<small v-if="childrenOf(node.id).length">（{{ childrenOf(node.id).length }}）</small></span>
             <small>{{ plainText(node.keeper) }}</small>
           </button>
         </nav>
         <section class="card">
           <header>
-            <h2>{{ plainText(chosen.name) }}</h2><span class="hint">{{ levels[chosen.level] }}，{{ chosen.divisionName }}</span>
+            <h2>{{ plainText(chosenGrid.name) }}</h2><span class="hint">{{ levels[chosenGrid.level] }}，{{ chosenGrid.divisionName }}</span>
             <template v-if="session.may('editSources')">
-              <el-button size="small" @click="open('editing', chosen)">修改</el-button>
-              <el-button size="small" @click="open('bordering', chosen)">划定边界</el-button>
-              <el-button size="small" @click="open('removing', chosen)">删除</el-button>
+              <el-button size="small" @click="openDialog('editing', chosenGrid)">修改</el-button>
+              <el-button size="small" @click="openDialog('bordering', chosenGrid)">划定边界</el-button>
+              <el-button size="small" @click="openDialog('removing', chosenGrid)">删除</el-button>
             </template>
           </header>
           <dl>
-            <div><dt>网格长</dt><dd>{{ plainText(chosen.keeper) }}</dd></div>
-            <div><dt>网格员</dt><dd>{{ plainText(chosen.workers.join('、')) || '未登记' }}</dd></div>
-            <div v-if="below(chosen.id).length"><dt>连同下级</dt><dd>{{ staffOf(chosen) }} 人</dd></div>
-            <div><dt>范围</dt><dd>{{ chosen.drawn ? '已划定边界' : chosen.rings.length ? '同行政区划' : '暂无边界' }}</dd></div>
-            <div v-if="chosen.sources !== null"><dt>范围内的污染源</dt><dd>{{ chosen.sources }} 家</dd></div>
+            <div><dt>网格长</dt><dd>{{ plainText(chosenGrid.keeper) }}</dd></div>
+            <div><dt>网格员</dt><dd>{{ plainText(chosenGrid.workers.join('、')) || '未登记' }}</dd></div>
+            <div v-if="childrenOf(chosenGrid.id).length"><dt>连同下级</dt><dd>{{ countStaff(chosenGrid) }} 人</dd></div>
+            <div><dt>范围</dt><dd>{{ chosenGrid.drawn ? '已划定边界' : chosenGrid.rings.length ? '同行政区划' : '暂无边界' }}</dd></div>
+            <div v-if="chosenGrid.sources !== null"><dt>范围内的污染源</dt><dd>{{ chosenGrid.sources }} 家</dd></div>
           </dl>
-          <RegionMap :key="chosen.id" class="map" :region="divisions.area || chosen.division.slice(0, 6)" :areas="areas" fit-drawn label="网格的范围和人员" />
+          <RegionMap :key="chosenGrid.id" class="map" :region="divisions.area || chosenGrid.division.slice(0, 6)" :areas="areas" fit-drawn label="网格的范围和人员" />
         </section>
       </div>
     </LoadState>

@@ -13,7 +13,7 @@ import { useNow } from '@/ui/useNow'
 import { fullText, plainText, toMillis } from '@/ui/format'
 import ProblemReport from './ProblemReport.vue'
 
-/** 一次巡查: report what is wrong on the way, and end the round. Made for a telephone. */
+/** 一次巡查: lets the user report problems during a patrol and end the patrol. Designed for a phone. */
 const session = useSession()
 const page = usePage(() => load.data.value && `巡查${load.data.value.gridName}`)
 const id = page.param('id')
@@ -21,9 +21,9 @@ const load = useLoad(() => get(`/api/grids/patrols/${id}`))
 const found = useLoad(() => get('/api/clues', { patrolId: id, size: 100 }))
 useLive('clues', () => void found.reload())
 const now = useNow()
-const walked = computed(() => Math.max(0, Math.floor((now.value - toMillis(load.data.value!.patrol.at)) / 60_000)))
-const reporting = ref(false)
-const ending = ref(false)
+const minutesElapsed = computed(() => Math.max(0, Math.floor((now.value - toMillis(load.data.value!.patrol.at)) / 60_000)))
+const isReportOpen = ref(false)
+const isEndOpen = ref(false)
 </script>
 
 <template>
@@ -31,10 +31,10 @@ const ending = ref(false)
     <template #default="{ data: { gridName, patrol, mine } }">
       <section class="card">
         <h1>{{ plainText(gridName) }} <StateTag v-bind="patrol.minutes ? { word: '已结束', tone: 'good' } : { word: '巡查中', tone: 'accent' }" /></h1>
-        <p>{{ plainText(patrol.by) }}，{{ fullText(patrol.at) }} 开始，{{ patrol.minutes ? `用时 ${patrol.minutes} 分钟` : `已 ${walked} 分钟` }}</p>
+        <p>{{ plainText(patrol.by) }}，{{ fullText(patrol.at) }} 开始，{{ patrol.minutes ? `用时 ${patrol.minutes} 分钟` : `已 ${minutesElapsed} 分钟` }}</p>
         <div v-if="session.may('registerClues')" class="acts">
-          <el-button type="primary" size="large" @click="reporting = true">上报问题</el-button>
-          <el-button v-if="!patrol.minutes && mine" size="large" @click="ending = true">结束巡查</el-button>
+          <el-button type="primary" size="large" @click="isReportOpen = true">上报问题</el-button>
+          <el-button v-if="!patrol.minutes && mine" size="large" @click="isEndOpen = true">结束巡查</el-button>
         </div>
         <template v-if="patrol.minutes">
           <h2>巡查情况</h2>
@@ -54,8 +54,8 @@ const ending = ref(false)
           </template>
         </LoadState>
       </section>
-      <ProblemReport v-model:open="reporting" :patrol="id" @done="found.reload()" />
-      <RequestForm v-model:open="ending" :path="`/api/grids/patrols/${id}/end`" :title="`结束巡查${gridName}`" verb="结束巡查" @done="load.reload()" />
+      <ProblemReport v-model:open="isReportOpen" :patrol="id" @done="found.reload()" />
+      <RequestForm v-model:open="isEndOpen" :path="`/api/grids/patrols/${id}/end`" :title="`结束巡查${gridName}`" verb="结束巡查" @done="load.reload()" />
     </template>
   </LoadState>
 </template>

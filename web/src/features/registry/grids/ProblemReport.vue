@@ -12,36 +12,36 @@ import { showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import { isoText } from '@/ui/format'
 
-/** 上报问题 from a round: photo, place and what it is; grid, time and source of the clue are known. */
+/** 上报问题 during a patrol: a photo, the place and a description. The clue's grid, time and source are already known. */
 const props = defineProps<{ patrol: string }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
 
-const fresh = () => ({ files: [] as StoredFile[], content: '', element: '', place: '', enterpriseId: '' })
-const model = ref(fresh())
+const emptyForm = () => ({ files: [] as StoredFile[], content: '', element: '', place: '', enterpriseId: '' })
+const model = ref(emptyForm())
 const position = ref<{ longitude: number | null, latitude: number | null }>()
-const law = useLoad(() => get('/api/clues/sources'))
+const clueChoices = useLoad(() => get('/api/clues/sources'))
 
 watch(open, async now => {
   if (!now) return
-  model.value = fresh()
+  model.value = emptyForm()
   const { longitude, latitude, accuracy } = await whereAmI()
   position.value = { longitude, latitude }
-  // Whoever was quicker has typed it.
+  // Keeps a place that the user typed before the position arrived.
   if (longitude !== null && latitude !== null && !model.value.place)
     model.value.place = `东经 ${longitude.toFixed(5)}，北纬 ${latitude.toFixed(5)}（误差约 ${Math.ceil(accuracy ?? 0)} 米）`
 })
 
 async function save() {
-  const { files, enterpriseId, ...said } = model.value
-  const made = await call('POST', '/api/clues', {
-    ...said, ...position.value,
+  const { files, enterpriseId, ...fields } = model.value
+  const clue = await call('POST', '/api/clues', {
+    ...fields, ...position.value,
     patrolId: props.patrol, sourceCode: 'routine_inspection', sourceSubcode: 'grid', foundAt: isoText(), fileIds: files.map(file => file.id),
     enterpriseId: enterpriseId || null, outletId: null, target: null, division: null,
   })
-  showSuccess(`已上报，线索 ${made.number}`)
+  showSuccess(`已上报，线索 ${clue.number}`)
 }
-const check = (now: ReturnType<typeof fresh>) => ({
+const check = (now: ReturnType<typeof emptyForm>) => ({
   content: now.content.trim() ? undefined : ['请写明看到的情况。'], element: now.element ? undefined : ['请选择环境要素。'],
   place: now.place.trim() || now.enterpriseId ? undefined : ['请填写地点。'],
 })
@@ -56,7 +56,7 @@ const check = (now: ReturnType<typeof fresh>) => ({
     </FormField>
     <FormField field="element" label="环境要素" required>
       <el-radio-group v-model="model.element" aria-label="环境要素">
-        <el-radio v-for="one in law.data.value?.elements ?? []" :key="one.code" :value="one.code">{{ one.name }}</el-radio>
+        <el-radio v-for="one in clueChoices.data.value?.elements ?? []" :key="one.code" :value="one.code">{{ one.name }}</el-radio>
       </el-radio-group>
     </FormField>
     <FormField v-slot="{ id }" field="place" label="地点" :required="!model.enterpriseId" hint="已取手机定位的，可以补充路名和门牌。">

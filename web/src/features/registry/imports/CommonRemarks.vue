@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { plainText } from '@/ui/format'
 
-/** What is remarked of many rows, said once. The column is its title, empty for the whole row. */
+/** Remarks shared by many rows, each shown once. `column` is the column's title, or empty if the remark concerns the whole row. */
 defineProps<{ remarks: readonly { column: string, message: string, count: number }[] }>()
 </script>
 

@@ -4,19 +4,19 @@ import { outcomes, type Batch, type Row, type Tab } from './batch'
 import JudgingProgress from './JudgingProgress.vue'
 import UndoImport from './UndoImport.vue'
 
-/** What taking the batch will do, counted over all its rows, and the button that does it. */
+/** Shows what importing the batch will change, counted over all its rows, and the button that imports it. */
 const props = defineProps<{ batch: Batch, busy: boolean }>()
 const emit = defineEmits<{ take: [judge: boolean], download: [], undone: [], tab: [tab: Tab] }>()
 const judge = ref(true)
-const judges = computed(() => Boolean(props.batch.verdicts) && judge.value)
+const willJudge = computed(() => Boolean(props.batch.verdicts) && judge.value)
 const counts = computed(() => props.batch.counts)
 const parts = computed(() => (Object.keys(outcomes) as Row['outcome'][]).map(key => ({ key, word: outcomes[key], rows: counts.value[key] })))
-const written = computed(() => props.batch.whole && props.batch.bad ? 0 : counts.value.added + counts.value.changed)
-const afterwards = computed(() => {
+const rowsToWrite = computed(() => props.batch.whole && props.batch.bad ? 0 : counts.value.added + counts.value.changed)
+const footerHint = computed(() => {
   if (props.batch.whole) return props.batch.bad ? '这种表格只能整份导入：请定好写法，退回的行在原文件里改好后再上传整份' : '导入后是草案，经另一人核对原文才生效'
   return [
     counts.value.waiting && `没定的 ${counts.value.waiting} 行先留着`,
-    written.value && (props.batch.canBeUndone ? '导入后可整批撤销' : '导入后不能整批撤销，请先核对'),
+    rowsToWrite.value && (props.batch.canBeUndone ? '导入后可整批撤销' : '导入后不能整批撤销，请先核对'),
   ].filter(Boolean).join('；')
 })
 </script>
@@ -42,13 +42,13 @@ const afterwards = computed(() => {
       </p>
       <p v-if="counts.known && batch.verdicts" class="hint">{{ counts.known }} 行已有或者没有数值，跳过</p>
       <slot />
-      <el-checkbox v-if="batch.verdicts && written" v-model="judge" :disabled="busy">导入后判定；近两天的超标下发督办单</el-checkbox>
+      <el-checkbox v-if="batch.verdicts && rowsToWrite" v-model="judge" :disabled="busy">导入后判定；近两天的超标下发督办单</el-checkbox>
       <JudgingProgress v-if="batch.verdicts && batch.taken" :id="batch.id" :key="batch.taken" />
       <footer>
-        <span class="hint">{{ batch.total ? afterwards : '全部导入，没有剩余的行' }}</span>
+        <span class="hint">{{ batch.total ? footerHint : '全部导入，没有剩余的行' }}</span>
         <UndoImport v-if="batch.taken && batch.canBeUndone" :id="batch.id" :kind="batch.kind" @done="emit('undone')" />
-        <el-button v-if="written" type="primary" :loading="busy" @click="emit('take', judges)">
-          导入{{ judges ? '并判定' : '' }}{{ counts.waiting ? '已定的' : '' }} {{ written }} 行
+        <el-button v-if="rowsToWrite" type="primary" :loading="busy" @click="emit('take', willJudge)">
+          导入{{ willJudge ? '并判定' : '' }}{{ counts.waiting ? '已定的' : '' }} {{ rowsToWrite }} 行
         </el-button>
       </footer>
     </div>

@@ -7,49 +7,50 @@ import ImportDoubts from './ImportDoubts.vue'
 import ImportRows from './ImportRows.vue'
 import VerdictSums from './VerdictSums.vue'
 
-/** A checked batch: first what must be settled, beside it what taking it will change, below its rows. */
+/** A checked batch: first the doubts to be settled, beside them the changes that the import will make, and below them the rows. */
 const props = defineProps<{ batch: Batch, busy: boolean }>()
 const emit = defineEmits<{ settle: [answers: Answer[], remember: boolean | null], take: [judge: boolean], download: [], undone: [] }>()
 const counts = computed(() => props.batch.counts)
 const names = { toCheck: '要核对的', differing: '与原表不同', ...outcomes, all: '全部' }
 const count = (key: Tab) => key === 'all' ? props.batch.total : counts.value[key]
 
-const asked = ref<Tab>()
-const word = shallowRef<Doubt>()
-const tab = computed<Tab>(() => asked.value && count(asked.value) ? asked.value : counts.value.toCheck ? 'toCheck' : 'all')
+const chosenTab = ref<Tab>()
+const chosenDoubt = shallowRef<Doubt>()
+const tab = computed<Tab>(() => chosenTab.value && count(chosenTab.value) ? chosenTab.value : counts.value.toCheck ? 'toCheck' : 'all')
 const tabs = computed(() => [...new Set<Tab>(['toCheck', 'differing', 'waiting', 'changed', 'refused', 'all', tab.value])])
-function open(key?: Tab) {
-  asked.value = key
-  word.value = undefined
+function openTab(key?: Tab) {
+  chosenTab.value = key
+  chosenDoubt.value = undefined
 }
-watch(() => [props.batch.id, props.batch.taken].join(), () => open())
+watch(() => [props.batch.id, props.batch.taken].join(), () => openTab())
 
-// What matters most stands first; rows of equal weight keep the order of the file.
+// The most important rows come first; rows of equal weight keep the order of the file.
 const weights: ((row: Row) => unknown)[] = [
   row => row.effect && !row.faults.length, row => row.outcome === 'changed', row => row.faults.length,
   row => row.stored.some(one => one.why && row.cells[one.column]), row => row.notes.length, () => true,
 ]
 const weightOf = (row: Row) => weights.findIndex(has => has(row))
-const choosing = computed(() => word.value && keyOf(word.value))
+const doubtKey = computed(() => chosenDoubt.value && keyOf(chosenDoubt.value))
 const rows = computed(() => {
-  if (choosing.value) return props.batch.rows.filter(row => row.doubts.some(doubt => keyOf(doubt) === choosing.value))
-  const found = props.batch.rows.filter(row => isIn(tab.value, row))
-  return tab.value === 'all' ? found : found.sort((one, other) => weightOf(one) - weightOf(other))
+  if (doubtKey.value) return props.batch.rows.filter(row => row.doubts.some(doubt => keyOf(doubt) === doubtKey.value))
+  const tabRows = props.batch.rows.filter(row => isIn(tab.value, row))
+  return tab.value === 'all' ? tabRows : tabRows.sort((one, other) => weightOf(one) - weightOf(other))
 })
-const wanted = computed(() => word.value?.rows ?? count(tab.value))
+const totalRows = computed(() => chosenDoubt.value?.rows ?? count(tab.value))
 
 const headline = computed(() => {
   const { openWords, waiting, refused, added, changed, toCheck, differing } = counts.value
-  const stored = props.batch.verdicts ? '' : differing ? '，空格补上的值见“与原表不同”' : '，都照原表存'
-  const judged = props.batch.verdicts?.counts
-  const over = [judged?.exceeded && `${judged.exceeded} 个小时值`, judged?.daysExceeded && `${judged.daysExceeded} 个日均值`].filter(Boolean).join('、')
-  const back = refused ? `，退回 ${refused} 行` : ''
-  if (over) return { look: 'bad', lead: `${over}超标`, rest: `，读出 ${props.batch.total} 行${openWords ? `，${openWords} 个问题要您定` : back}` }
+  const storedNote = props.batch.verdicts ? '' : differing ? '，空格补上的值见“与原表不同”' : '，都照原表存'
+  const verdictCounts = props.batch.verdicts?.counts
+  const exceededText = [verdictCounts?.exceeded && `${verdictCounts.exceeded} 个小时值`, verdictCounts?.daysExceeded
+    && `${verdictCounts.daysExceeded} 个日均值`].filter(Boolean).join('、')
+  const refusedText = refused ? `，退回 ${refused} 行` : ''
+  if (exceededText) return { look: 'bad', lead: `${exceededText}超标`, rest: `，读出 ${props.batch.total} 行${openWords ? `，${openWords} 个问题要您定` : refusedText}` }
   if (openWords) return { look: 'open', lead: `还有 ${openWords} 种写法要您定`, rest: `，关系到 ${waiting} 行` }
   if (props.batch.whole && refused) return { look: 'bad', lead: `有 ${refused} 行要改正`, rest: '，改好后整份导入' }
-  if (added + changed) return { look: '', lead: `可以导入 ${added + changed} 行`, rest: back || (toCheck ? `，其中 ${toCheck} 行请先核对` : stored) }
-  if (props.batch.taken) return { look: 'good', lead: `已导入 ${props.batch.taken} 行`, rest: back }
-  return refused ? { look: 'bad', lead: '没有可以导入的行', rest: back } : { look: '', lead: '表里的内容都已经登记', rest: '，不需要导入' }
+  if (added + changed) return { look: '', lead: `可以导入 ${added + changed} 行`, rest: refusedText || (toCheck ? `，其中 ${toCheck} 行请先核对` : storedNote) }
+  if (props.batch.taken) return { look: 'good', lead: `已导入 ${props.batch.taken} 行`, rest: refusedText }
+  return refused ? { look: 'bad', lead: '没有可以导入的行', rest: refusedText } : { look: '', lead: '表里的内容都已经登记', rest: '，不需要导入' }
 })
 const step = computed(() => props.batch.taken && !props.batch.good && !counts.value.waiting ? 4 : 2)
 </script>
@@ -74,25 +75,25 @@ const step = computed(() => props.batch.taken && !props.batch.good && !counts.va
       <slot name="sheet" />
       <div class="panels">
         <ImportDoubts v-if="batch.doubts.length" :batch="batch" :busy="busy" @settle="(answers, remember) => emit('settle', answers, remember)"
-          @rows="word = $event" />
+          @rows="chosenDoubt = $event" />
         <VerdictSums v-if="batch.verdicts && batch.total" v-bind="{ counts: batch.verdicts.counts, remarks: batch.verdicts.remarks }"
           :sentences="batch.verdicts.sentences" :chart="batch.verdicts.chart" />
-        <ImportChanges :batch="batch" :busy="busy" @take="emit('take', $event)" @download="emit('download')" @undone="emit('undone')" @tab="open">
+        <ImportChanges :batch="batch" :busy="busy" @take="emit('take', $event)" @download="emit('download')" @undone="emit('undone')" @tab="openTab">
           <slot name="remarks" />
         </ImportChanges>
       </div>
     </div>
     <slot />
-    <div v-if="batch.total && (!$slots.sheet || counts.toCheck || word)" class="card rows">
+    <div v-if="batch.total && (!$slots.sheet || counts.toCheck || chosenDoubt)" class="card rows">
       <div class="tabs" role="group" aria-label="显示范围">
-        <button v-for="key in tabs" :key="key" type="button" :aria-pressed="!word && key === tab" :disabled="!count(key)" @click="open(key)">
+        <button v-for="key in tabs" :key="key" type="button" :aria-pressed="!chosenDoubt && key === tab" :disabled="!count(key)" @click="openTab(key)">
           {{ names[key] }} {{ count(key) }}
         </button>
-        <button v-if="word" type="button" aria-pressed="true">写着“{{ plainText(word.typed) }}”的 {{ word.rows }}</button>
+        <button v-if="chosenDoubt" type="button" aria-pressed="true">写着“{{ plainText(chosenDoubt.typed) }}”的 {{ chosenDoubt.rows }}</button>
         <span class="hint"><i />粗体是将要存入的值，小字是原表的写法</span>
       </div>
-      <p v-if="rows.length < wanted" class="hint cut">共 {{ wanted }} 行，这里列出 {{ rows.length }} 行：每种情况都先列出一些；上面的数字和所作的选定包括全部的行。</p>
-      <ImportRows :key="choosing ?? tab" :columns="batch.columns" :rows="rows" :choosing="choosing" :busy="busy" @settle="emit('settle', [$event], null)" />
+      <p v-if="rows.length < totalRows" class="hint cut">共 {{ totalRows }} 行，这里列出 {{ rows.length }} 行：每种情况都先列出一些；上面的数字和所作的选定包括全部的行。</p>
+      <ImportRows :key="doubtKey ?? tab" :columns="batch.columns" :rows="rows" :choosing="doubtKey" :busy="busy" @settle="emit('settle', [$event], null)" />
     </div>
   </section>
 </template>

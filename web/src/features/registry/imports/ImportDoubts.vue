@@ -3,21 +3,21 @@ import { computed, ref, watch } from 'vue'
 import { plainText } from '@/ui/format'
 import { answerTo, keyOf, type Answer, type Batch, type Doubt } from './batch'
 
-/** The words that may mean several things. A choice holds for all rows that have the word, and can be changed again. */
+/** Lists the ambiguous words. A choice applies to all rows that contain the word, and can be changed again. */
 const props = defineProps<{ batch: Batch, busy: boolean }>()
 const emit = defineEmits<{ settle: [answers: Answer[], remember: boolean | null], rows: [doubt: Doubt] }>()
 const remember = ref(false)
 watch(() => props.batch.id, () => { remember.value = props.batch.doubts.some(doubt => doubt.remembered && doubt.column >= 0) }, { immediate: true })
-const unlisted = computed(() => props.batch.counts.openWords - props.batch.doubts.filter(doubt => doubt.waiting).length)
+const unlistedCount = computed(() => props.batch.counts.openWords - props.batch.doubts.filter(doubt => doubt.waiting).length)
 const MOST_BUTTONS = 8
 const isLong = (doubt: Doubt) => doubt.options.join('').length + doubt.options.length * 2 > 20
 const choose = (doubt: Doubt, option: string) => emit('settle', [answerTo(doubt, option === doubt.chosen ? null : option)], remember.value || null)
 const leaveOpen = '先空着'
-const mayWait = computed(() => props.batch.doubts.filter(doubt => doubt.waiting && doubt.options.includes(leaveOpen)))
-const leaveRest = () => emit('settle', mayWait.value.map(doubt => answerTo(doubt, leaveOpen)), null)
-// What hangs on the answer to an unknown flag.
-const over = (doubt: Doubt) => doubt.waiting ? props.batch.verdicts?.overIfValid[doubt.typed] : undefined
-const state = (doubt: Doubt) => doubt.waiting ? '待您确认' : doubt.remembered ? '已记住' : doubt.chosen ? '已定' : '逐行确认'
+const deferrable = computed(() => props.batch.doubts.filter(doubt => doubt.waiting && doubt.options.includes(leaveOpen)))
+const leaveRestBlank = () => emit('settle', deferrable.value.map(doubt => answerTo(doubt, leaveOpen)), null)
+// How many values would exceed a limit if an unknown flag were taken as valid.
+const countOver = (doubt: Doubt) => doubt.waiting ? props.batch.verdicts?.overIfValid[doubt.typed] : undefined
+const stateText = (doubt: Doubt) => doubt.waiting ? '待您确认' : doubt.remembered ? '已记住' : doubt.chosen ? '已定' : '逐行确认'
 </script>
 
 <template>
@@ -25,7 +25,7 @@ const state = (doubt: Doubt) => doubt.waiting ? '待您确认' : doubt.remembere
     <header><h3>待确认的写法</h3><span class="hint">定一次，写法相同的行都照此存</span></header>
     <ul>
       <li v-for="doubt in batch.doubts" :key="keyOf(doubt)" :class="{ open: doubt.waiting, long: isLong(doubt) }">
-        <b class="state">{{ state(doubt) }}</b>
+        <b class="state">{{ stateText(doubt) }}</b>
         <div>
           <b class="word">{{ doubt.typed ? `“${plainText(doubt.typed)}”` : '空着的格' }}</b>
           <p class="hint">
@@ -33,7 +33,7 @@ const state = (doubt: Doubt) => doubt.waiting ? '待您确认' : doubt.remembere
           </p>
         </div>
         <p class="why">
-          {{ plainText(doubt.why) }}<b v-if="over(doubt) !== undefined">{{ over(doubt) ? `按正常算，其中 ${over(doubt)} 个值超标。` : '按正常算也没有小时值超标。' }}</b>
+          {{ plainText(doubt.why) }}<b v-if="countOver(doubt) !== undefined">{{ countOver(doubt) ? `按正常算，其中 ${countOver(doubt)} 个值超标。` : '按正常算也没有小时值超标。' }}</b>
         </p>
         <el-select v-if="doubt.options.length > MOST_BUTTONS" :model-value="doubt.chosen ?? undefined" filterable placeholder="请选择" :disabled="busy"
           :aria-label="`“${plainText(doubt.typed)}”是什么`" @change="(option: string) => choose(doubt, option)">
@@ -50,8 +50,8 @@ const state = (doubt: Doubt) => doubt.waiting ? '待您确认' : doubt.remembere
       <el-checkbox v-model="remember" :disabled="busy" @change="emit('settle', [], remember)">
         记住这些写法，本单位下次导入{{ batch.kindName }}时先替我选好
       </el-checkbox>
-      <el-button v-if="mayWait.length > 1" size="small" :disabled="busy" @click="leaveRest">没定的 {{ mayWait.length }} 种都先空着</el-button>
-      <span v-if="unlisted > 0" class="hint">还有 {{ unlisted }} 种，定完这些再列出</span>
+      <el-button v-if="deferrable.length > 1" size="small" :disabled="busy" @click="leaveRestBlank">没定的 {{ deferrable.length }} 种都先空着</el-button>
+      <span v-if="unlistedCount > 0" class="hint">还有 {{ unlistedCount }} 种，定完这些再列出</span>
     </footer>
   </section>
 </template>

@@ -9,93 +9,96 @@ import JudgingProgress from './JudgingProgress.vue'
 import UndoImport from './UndoImport.vue'
 import VerdictSums from './VerdictSums.vue'
 
-/** Many files as one batch: they are sent one by one, checked in the background, asked about once for all, and taken together. */
+/** Imports many files as one batch: they are uploaded one by one and checked in the background, doubts are settled once for all files, and all are imported
+ * together. */
 const props = defineProps<{
   kind: string
-  /** Files to send; none where the batch is there already. */
+  /** Files to upload; empty if the batch already exists. */
   files: readonly File[]
   id?: string
-  /** One of its files was looked at meanwhile, so what waits is checked again. */
+  /** True if one of the batch's files was opened in the meantime, so that the waiting files are checked again. */
   again: boolean
 }>()
 const emit = defineEmits<{ begun: [id: string], open: [file: File], leave: [] }>()
 const view = shallowRef<Schemas['ManyFilesView']>()
-const sent = ref(0)
-const sending = ref(!props.id)
-const unsent = ref<string[]>([])
+const sentCount = ref(0)
+const isUploading = ref(!props.id)
+const unsentNames = ref<string[]>([])
 const judge = ref(true)
-const taking = ref(false)
+const isImporting = ref(false)
 const answers = ref<Record<number, string | undefined>>({})
-const batch = ref(props.id ?? '')
-const show = (now?: Schemas['ManyFilesView']) => { view.value = now ?? view.value }
-const look = async () => show(await perform(() => get(`/api/imports/batches/${batch.value}/files`)))
+const batchId = ref(props.id ?? '')
+const setView = (now?: Schemas['ManyFilesView']) => { view.value = now ?? view.value }
+const reloadView = async () => setView(await perform(() => get(`/api/imports/batches/${batchId.value}/files`)))
 
-async function send() {
+async function uploadFiles() {
   for (const file of props.files) {
     const body = new FormData()
     body.append('file', file, file.name)
     body.append('path', file.webkitRelativePath || file.name)
-    if (batch.value) body.append('batchId', batch.value)
+    if (batchId.value) body.append('batchId', batchId.value)
     const added = await perform(() => call('POST', `/api/imports/${props.kind}/files`, body))
-    if (added) batch.value = added.id
-    else if (unsent.value.push(file.name) > 4) break
-    sent.value++
+    if (added) batchId.value = added.id
+    else if (unsentNames.value.push(file.name) > 4) break
+    sentCount.value++
   }
-  unsent.value.push(...props.files.slice(sent.value + 1).map(file => file.name))
-  sending.value = false
-  if (!batch.value) return emit('leave')
-  emit('begun', batch.value)
+  unsentNames.value.push(...props.files.slice(sentCount.value + 1).map(file => file.name))
+  isUploading.value = false
+  if (!batchId.value) return emit('leave')
+  emit('begun', batchId.value)
   await check()
 }
 
 async function check() {
-  const said = (view.value?.sum.doubts ?? []).flatMap(({ title, typed, options }, at) =>
+  const givenAnswers = (view.value?.sum.doubts ?? []).flatMap(({ title, typed, options }, at) =>
     answers.value[at] ? [{ title, typed, options, chosen: answers.value[at] }] : [])
   answers.value = {}
-  taking.value = false
-  await perform(() => call('POST', `/api/imports/batches/${batch.value}/files/check`, { answers: said }))
-  await look()
+  isImporting.value = false
+  await perform(() => call('POST', `/api/imports/batches/${batchId.value}/files/check`, { answers: givenAnswers }))
+  await reloadView()
 }
 
-async function take() {
-  taking.value = true
-  await perform(() => callWith(`/api/imports/batches/${batch.value}/files/take`, { judge: judge.value }))
-  await look()
+async function importFiles() {
+  isImporting.value = true
+  await perform(() => callWith(`/api/imports/batches/${batchId.value}/files/take`, { judge: judge.value }))
+  await reloadView()
 }
 
-async function open(number: number) {
-  const file = await perform(() => fetchFile(`/api/imports/batches/${batch.value}/files/${number}`))
+async function openFile(number: number) {
+  const file = await perform(() => fetchFile(`/api/imports/batches/${batchId.value}/files/${number}`))
   if (file) emit('open', file)
 }
-const leaveOut = async (number: number) => show(await perform(() => call('POST', `/api/imports/batches/${batch.value}/files/${number}/leave`)))
+const leaveOut = async (number: number) => setView(await perform(() => call('POST', `/api/imports/batches/${batchId.value}/files/${number}/leave`)))
 
-void (sending.value ? send() : props.again ? check() : look())
-useLive('imports', () => { if (view.value?.working) void look() })
+void (isUploading.value ? uploadFiles() : props.again ? check() : reloadView())
+useLive('imports', () => { if (view.value?.working) void reloadView() })
 
 const sum = computed(() => view.value!.sum)
-const over = (check: Schemas['FileCheck']) => (check.verdicts.exceeded ?? 0) + (check.verdicts.daysExceeded ?? 0)
-const answered = computed(() => Object.values(answers.value).filter(Boolean).length)
+const countOver = (check: Schemas['FileCheck']) => (check.verdicts.exceeded ?? 0) + (check.verdicts.daysExceeded ?? 0)
+const answerCount = computed(() => Object.values(answers.value).filter(Boolean).length)
 </script>
 
 <template>
-  <section v-if="sending || !view || view.working" class="card" aria-label="进度">
-    <h2>{{ sending ? '正在上传' : taking ? '正在导入' : '正在读取和检查' }}</h2>
-    <el-progress :percentage="Math.floor(sending ? sent / files.length * 100 : view ? 100 - view.filesLeft / view.files * 100 : 0)" :stroke-width="10" />
-    <p v-if="sending" class="hint">已上传 {{ sent }} 个，共 {{ files.length }} 个文件。请不要关闭此页。</p>
+  <section v-if="isUploading || !view || view.working" class="card" aria-label="进度">
+    <h2>{{ isUploading ? '正在上传' : isImporting ? '正在导入' : '正在读取和检查' }}</h2>
+    <el-progress :percentage="Math.floor(isUploading ? sentCount / files.length * 100 : view ? 100 - view.filesLeft / view.files * 100 : 0)"
+      :stroke-width="10" />
+    <p v-if="isUploading" class="hint">已上传 {{ sentCount }} 个，共 {{ files.length }} 个文件。请不要关闭此页。</p>
     <p v-else-if="view" class="hint">共 {{ view.files }} 个文件，还剩 {{ view.filesLeft }} 个；已写入 {{ numberText(view.taken, 0) }} 行。可以离开此页，之后在导入页接着办。</p>
   </section>
   <section v-else class="files" aria-label="一批文件">
     <header>
       <h2>
         {{ view.files }} 个文件，{{ sum.good || !view.taken ? `可以导入 ${numberText(sum.good, 0)} 行` : `已导入 ${numberText(view.taken, 0)} 行` }}<template
-          v-if="over(sum)">：<span class="over">{{ over(sum) }} 项超标</span></template><template
+          v-if="countOver(sum)">：<span class="over">{{ countOver(sum) }} 项超标</span></template><template
           v-if="view.filesWaiting">，<span class="open">{{ view.filesWaiting }} 个文件要您看</span></template>
       </h2>
       <p class="hint">
         {{ plainText(view.name) }} · {{ view.taken ? `已写入 ${view.taken} 行` : '尚未写入' }} ·
         <button type="button" class="as-link" @click="emit('leave')">换别的文件</button>
       </p>
-      <p v-if="unsent.length" class="over" role="alert">没有传上去：{{ unsent.slice(0, 10).map(plainText).join('、') }}，共 {{ unsent.length }} 个。请另作一批再传。</p>
+      <p v-if="unsentNames.length" class="over"
+        role="alert">没有传上去：{{ unsentNames.slice(0, 10).map(plainText).join('、') }}，共 {{ unsentNames.length }} 个。请另作一批再传。</p>
     </header>
     <div class="beside">
       <div class="card list">
@@ -105,10 +108,10 @@ const answered = computed(() => Object.values(answers.value).filter(Boolean).len
             <tr v-for="{ number, name, kept, waits, check: one } in view.shown" :key="number" :class="{ waits }">
               <td>{{ plainText(name) }}</td>
               <td>{{ one.good || '' }}</td><td>{{ one.known || '' }}</td><td>{{ one.waiting || '' }}</td><td>{{ one.refused || '' }}</td>
-              <td class="over">{{ over(one) || '' }}</td>
+              <td class="over">{{ countOver(one) || '' }}</td>
               <td>{{ plainText(one.problem ?? (one.waiting ? '等右边的问题' : one.remarks[0] ?? '')) }}</td>
               <td>
-                <button v-if="kept" type="button" class="as-link" @click="open(number)">看原表</button>
+                <button v-if="kept" type="button" class="as-link" @click="openFile(number)">看原表</button>
                 <button v-if="waits" type="button" class="as-link" @click="leaveOut(number)">其余不导入</button>
               </td>
             </tr>
@@ -128,13 +131,13 @@ const answered = computed(() => Object.values(answers.value).filter(Boolean).len
               </el-select>
             </label>
           </div>
-          <el-button :disabled="!answered" @click="check">{{ answered ? `按这 ${answered} 个回答重新检查` : '请先选定答案' }}</el-button>
+          <el-button :disabled="!answerCount" @click="check">{{ answerCount ? `按这 ${answerCount} 个回答重新检查` : '请先选定答案' }}</el-button>
         </section>
         <VerdictSums :counts="sum.verdicts" :remarks="sum.remarks" />
         <section class="card take" aria-label="导入">
           <template v-if="sum.good || view.filesLeft">
             <el-checkbox v-model="judge">导入后判定</el-checkbox>
-            <el-button type="primary" @click="take">
+            <el-button type="primary" @click="importFiles">
               {{ view.filesLeft ? `接着导入剩下的 ${view.filesLeft} 个文件` : `导入${judge ? '并判定' : ''} ${numberText(sum.good, 0)} 行` }}
             </el-button>
             <span class="hint">没定的行先留着；导入后可整批撤销</span>

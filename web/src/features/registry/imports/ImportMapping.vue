@@ -4,56 +4,56 @@ import { plainText } from '@/ui/format'
 import type { Reading, RowNote, SheetView } from './sheet'
 import SheetGrid from './SheetGrid.vue'
 
-/** A sheet with its reading, which a person confirms or corrects. What he confirms is remembered for sheets with the same headings. */
+/** Shows a sheet with its column mapping, which a person confirms or corrects. A confirmed mapping is remembered for sheets with the same headings. */
 const props = defineProps<{
   view: SheetView
   busy: boolean
-  /** By the title of a column: what the page that led here knows of all rows. */
+  /** Values for all rows supplied by the referring page, by column title. */
   known: Record<string, unknown>
-  /** What he has confirmed for this sheet a moment ago. */
+  /** The mapping that the user has just confirmed for this sheet. */
   before?: Reading
-  /** What the rows came to. With these, each correction is checked at once. */
+  /** The check result of each row. When these are given, each correction is checked immediately. */
   notes?: ReadonlyMap<number, RowNote>
 }>()
 const emit = defineEmits<{ confirm: [reading: Reading], look: [where: { head?: number, sheet?: string }], cancel: [] }>()
 
 const chosen = ref<Record<number, string | undefined>>({})
 const units = ref<Record<number, string | undefined>>({})
-// What the list itself lacks may be the same for all its rows.
+// Values entered once for all rows, for columns that the sheet lacks.
 const given = ref<Record<string, string>>({})
 const remember = ref(props.before?.remember ?? true)
 watch(() => props.view, (now) => {
   const choices = props.before?.choices ?? now.headings.map(one => ({ at: one.at, column: one.column, skip: one.how === 'skipped', unit: undefined }))
   chosen.value = Object.fromEntries(choices.map(one => [one.at, one.column ?? (one.skip ? '' : undefined)]))
   units.value = Object.fromEntries(choices.map(one => [one.at, one.unit]))
-  const led = now.columns.flatMap(one => one.choices.filter(choice => choice === props.known[one.title]).map(choice => [one.title, choice] as const))
-  given.value = { ...now.facts, ...Object.fromEntries(led), ...props.before?.given }
+  const presetValues = now.columns.flatMap(one => one.choices.filter(choice => choice === props.known[one.title]).map(choice => [one.title, choice] as const))
+  given.value = { ...now.facts, ...Object.fromEntries(presetValues), ...props.before?.given }
 }, { immediate: true })
 
-const taken = computed(() => new Set(Object.values(chosen.value)))
+const usedTitles = computed(() => new Set(Object.values(chosen.value)))
 const isOffered = (one: SheetView['columns'][number]) => one.choices.length + one.offers.length > 0 || one.title === '报表日期'
-const absent = computed(() =>
-  props.view.columns.filter(one => !taken.value.has(one.title) && (one.required || one.title in props.view.facts || isOffered(one))))
-const more = ref(false)
-const asked = computed(() => absent.value.filter(one => more.value || !props.notes && !one.rare || one.required || given.value[one.title]))
-const missing = computed(() => absent.value.filter(one => one.required && !one.asked && !given.value[one.title]).map(one => one.title))
-const likely = computed(() => props.view.headings.filter(one => one.likely && chosen.value[one.at] === undefined && !taken.value.has(one.likely)))
+const absentColumns = computed(() =>
+  props.view.columns.filter(one => !usedTitles.value.has(one.title) && (one.required || one.title in props.view.facts || isOffered(one))))
+const showsMore = ref(false)
+const askedColumns = computed(() => absentColumns.value.filter(one => showsMore.value || !props.notes && !one.rare || one.required || given.value[one.title]))
+const missingTitles = computed(() => absentColumns.value.filter(one => one.required && !one.asked && !given.value[one.title]).map(one => one.title))
+const likelyMatches = computed(() => props.view.headings.filter(one => one.likely && chosen.value[one.at] === undefined && !usedTitles.value.has(one.likely)))
 const unitsOf = (heading: SheetView['headings'][number]) =>
   (heading.hasUnit ? [] : props.view.columns.find(one => one.title === chosen.value[heading.at])?.units ?? [])
-const withUnits = computed(() => props.view.headings.filter(one => unitsOf(one).length > 1))
+const unitHeadings = computed(() => props.view.headings.filter(one => unitsOf(one).length > 1))
 
 // A detected value that the user leaves unchanged is detected anew for each sheet.
 const confirm = () => emit('confirm', {
   choices: props.view.headings.map(one =>
     ({ at: one.at, column: chosen.value[one.at] || null, unit: unitsOf(one).find(unit => unit === units.value[one.at]), skip: chosen.value[one.at] === '' })),
-  given: Object.fromEntries(absent.value.flatMap(({ title }) =>
+  given: Object.fromEntries(absentColumns.value.flatMap(({ title }) =>
     given.value[title] && given.value[title] !== props.view.facts[title] ? [[title, given.value[title]]] : [])),
   remember: remember.value,
 })
-const changed = () => { if (props.notes && !missing.value.length) confirm() }
+const recheck = () => { if (props.notes && !missingTitles.value.length) confirm() }
 function choose(at: number, column: string) {
   chosen.value = { ...chosen.value, [at]: column }
-  changed()
+  recheck()
 }
 </script>
 
@@ -63,14 +63,14 @@ function choose(at: number, column: string) {
       <h2>原表和读法</h2>
       <span class="hint">白底是原表，蓝底是读法；读错了，点蓝底改。{{ view.remembered ? '按上次核对过的表式读。' : '' }}</span>
       <span class="grow" />
-      <span v-if="missing.length" class="bad">还缺必填列：{{ missing.join('、') }}</span>
+      <span v-if="missingTitles.length" class="bad">还缺必填列：{{ missingTitles.join('、') }}</span>
       <template v-if="!notes">
-        <el-button type="primary" :disabled="missing.length + likely.length > 0" :loading="busy" @click="confirm">按此读取并检查</el-button>
+        <el-button type="primary" :disabled="missingTitles.length + likelyMatches.length > 0" :loading="busy" @click="confirm">按此读取并检查</el-button>
         <el-button @click="emit('cancel')">取消</el-button>
       </template>
     </div>
-    <ul v-if="likely.length" class="likely" aria-label="名称相近的列">
-      <li v-for="one in likely" :key="one.at">
+    <ul v-if="likelyMatches.length" class="likely" aria-label="名称相近的列">
+      <li v-for="one in likelyMatches" :key="one.at">
         {{ one.letters }} 列“{{ plainText(one.title) }}”与“{{ one.likely }}”名称相近，是同一项吗？
         <el-button size="small" @click="choose(one.at, one.likely!)">是</el-button><el-button size="small" @click="choose(one.at, '')">不是，不读</el-button>
       </li>
@@ -81,27 +81,27 @@ function choose(at: number, column: string) {
           <el-option v-for="one in view.sheets" :key="one" :value="one" :label="plainText(one) + (view.unread.includes(one) ? '（未读取）' : '')" />
         </el-select>
       </label>
-      <label v-if="!notes || more" class="short"><span>表头到第几行</span>
+      <label v-if="!notes || showsMore" class="short"><span>表头到第几行</span>
         <el-select :model-value="view.head" size="small" aria-label="表头所在行" @change="(head: number) => emit('look', { head, sheet: view.sheet.name })">
           <el-option v-for="one in view.firstRows" :key="one.number" :value="one.number" :label="`${one.number} 行`">
             <span class="option">{{ one.number }} 行：{{ plainText(one.text) }}</span>
           </el-option>
         </el-select>
       </label>
-      <label v-for="one in asked" :key="one.title" :class="{ wide: one.required && !one.asked }">
+      <label v-for="one in askedColumns" :key="one.title" :class="{ wide: one.required && !one.asked }">
         <span>{{ one.title }}<i v-if="one.required && !one.asked" aria-hidden="true">*</i></span>
         <el-select-v2 v-if="one.choices.length || one.offers.length" v-model="given[one.title]" size="small" clearable filterable :aria-label="one.title"
           :allow-create="!one.choices.length" :options="[...one.choices, ...one.offers].map(choice => ({ value: choice, label: choice }))"
-          :placeholder="one.required ? '必填' : '各行一样的可以统一填'" @change="changed" />
-        <el-input v-else v-model="given[one.title]" size="small" :aria-label="one.title" :placeholder="one.hint" clearable @change="changed" />
+          :placeholder="one.required ? '必填' : '各行一样的可以统一填'" @change="recheck" />
+        <el-input v-else v-model="given[one.title]" size="small" :aria-label="one.title" :placeholder="one.hint" clearable @change="recheck" />
       </label>
-      <label v-for="one in withUnits" :key="one.at"><span>{{ one.letters }} 列“{{ plainText(one.title) }}”的单位</span>
-        <el-select v-model="units[one.at]" size="small" clearable placeholder="单位不同的请选择" :aria-label="`${one.letters}列${one.title}的单位`" @change="changed">
+      <label v-for="one in unitHeadings" :key="one.at"><span>{{ one.letters }} 列“{{ plainText(one.title) }}”的单位</span>
+        <el-select v-model="units[one.at]" size="small" clearable placeholder="单位不同的请选择" :aria-label="`${one.letters}列${one.title}的单位`" @change="recheck">
           <el-option v-for="unit in unitsOf(one)" :key="unit" :value="unit" :label="`文件里是 ${unit}`" />
         </el-select>
       </label>
-      <el-checkbox v-if="!notes || more" v-model="remember" size="small">记住这种表式，表头相同的下次直接读</el-checkbox>
-      <button v-if="!more && (notes || asked.length < absent.length)" type="button" class="as-link" @click="more = true">更多读法</button>
+      <el-checkbox v-if="!notes || showsMore" v-model="remember" size="small">记住这种表式，表头相同的下次直接读</el-checkbox>
+      <button v-if="!showsMore && (notes || askedColumns.length < absentColumns.length)" type="button" class="as-link" @click="showsMore = true">更多读法</button>
     </div>
     <SheetGrid :view="view" :chosen="chosen" :notes="notes" :busy="busy" @choose="choose" />
   </section>

@@ -21,33 +21,33 @@ import { fieldsOf, notesOf, placeFields, type Reading, type SheetView } from './
 import WatchedFolder from './WatchedFolder.vue'
 
 const props = defineProps<{
-  /** Key of the kind that the page opens on, unless its address names another. */
+  /** Key of the import kind that the page opens with, unless the URL names another. */
   opens?: string
-  /** A table that another page has at hand: it is checked at once, and no other is asked for. */
+  /** A table supplied by another page. It is checked immediately, and no other file is requested. */
   brought?: File
   /** Only the kinds of this group are offered. */
   only?: string
-  /** Only the kind that it opens on is offered. */
+  /** Only the kind named by `opens` is offered. */
   alone?: boolean
 }>()
 const [route, router] = [useRoute(), useRouter()]
 const kinds = shallowRef<Schemas['ImportEndpointsKindView'][]>([])
 const kind = ref('')
 const menu = useMenuChoices()
-const offer = (found: readonly Schemas['ImportEndpointsKindView'][]) => {
+const setKinds = (found: readonly Schemas['ImportEndpointsKindView'][]) => {
   kinds.value = found.filter(one => props.alone ? one.key === props.opens : !props.only || one.group === props.only)
 }
 void get('/api/imports').then(found => {
-  offer(found)
+  setKinds(found)
   kind.value = kinds.value.find(one => one.key === (route.query.kind ?? props.opens))?.key ?? kinds.value[0]?.key ?? ''
-  choose(props.brought ? [props.brought] : [])
+  chooseFiles(props.brought ? [props.brought] : [])
 })
 const measurements = computed(() => kinds.value.find(one => one.key === kind.value)?.measurements)
 const groups = computed(() => [...new Set(kinds.value.map(one => one.group).filter(group => group && group !== props.only))])
 watch(() => route.query.kind, (asked) => {
   if (busy.value || !kinds.value.some(one => one.key === asked)) return
   kind.value = String(asked)
-  forget()
+  clearBatch()
 })
 const hints: Record<string, string> = {
   enterprises: '本单位现有的名单可以直接上传，行业可以写平常的叫法。',
@@ -65,75 +65,78 @@ const batch = shallowRef<Batch>()
 const problem = shallowRef<Problem>()
 const slips = shallowRef<Schemas['PasswordSlip'][]>([])
 const busy = ref(false)
-// A list exported here, edited and brought back, changes what is registered: shown before it is taken.
-const changes = ref(true)
+// Whether a list that was exported, edited and uploaded again changes the registered data. The changes are shown before the import.
+const allowsChanges = ref(true)
 const [input, folderInput] = [ref<HTMLInputElement>(), ref<HTMLInputElement>()]
-// While there is something to settle or to take, the batch has the page to itself.
-const inHand = computed(() => many.value ?? (batch.value && (batch.value.working || !batch.value.taken || batch.value.good + batch.value.counts.waiting > 0)))
+// While there are doubts to settle or rows to import, the batch takes up the whole page.
+const isBatchOpen = computed(() => multiBatch.value
+  ?? (batch.value && (batch.value.working || !batch.value.taken || batch.value.good + batch.value.counts.waiting > 0)))
 
-const past = shallowRef<Schemas['ImportEndpointsPast'][]>([])
-const begun = shallowRef<Schemas['ImportEndpointsUnfinished'][]>([])
-const unfinished = computed(() => begun.value.find(one => one.kind === kind.value))
-const lookBack = async () => { [past.value, begun.value] = await Promise.all([get('/api/imports/batches'), get('/api/imports/batches/unfinished')]) }
-void lookBack()
+const pastImports = shallowRef<Schemas['ImportEndpointsPast'][]>([])
+const openBatches = shallowRef<Schemas['ImportEndpointsUnfinished'][]>([])
+const unfinished = computed(() => openBatches.value.find(one => one.kind === kind.value))
+const loadHistory = async () => { [pastImports.value,
+  openBatches.value] = await Promise.all([get('/api/imports/batches'), get('/api/imports/batches/unfinished')]) }
+void loadHistory()
 
-// The files stay at hand: with another reading they go up again.
-const sent = shallowRef<readonly File[]>([])
+// The files are kept, so that they can be uploaded again with another mapping.
+const sentFiles = shallowRef<readonly File[]>([])
 const columns = shallowRef<SheetView>()
 const reading = shallowRef<Reading>()
 const notes = computed(() => batch.value && columns.value && measurements.value && !batch.value.taken ? notesOf(batch.value, columns.value) : undefined)
-// Many files of measurements are a batch of their own. One of them may be opened by itself meanwhile.
-const many = shallowRef<{ files: readonly File[], id?: string, again: boolean }>()
-const openMany = (id: string) => { many.value = { files: [], id, again: false } }
+// Several files of measurements form a batch of their own. One of them can be opened separately in the meantime.
+const multiBatch = shallowRef<{ files: readonly File[], id?: string, again: boolean }>()
+const openMany = (id: string) => { multiBatch.value = { files: [], id, again: false } }
 watch(() => route.query.batch, (id) => { if (typeof id === 'string') openMany(id) }, { immediate: true })
 
-// What was settled holds when the same file goes up again, or the rows that were handed back.
-let settled: readonly Doubt[] = []
-let handedBack = false
+// Settled doubts still apply when the same file, or the downloaded rejected rows, are uploaded again.
+let settledDoubts: readonly Doubt[] = []
+let gotRefusedRows = false
 
-function picked(event: Event) {
+function onFilesPicked(event: Event) {
   const picker = event.target as HTMLInputElement
   const files = [...picker.files ?? []].filter(file => !/^(\.|~\$|Thumbs\.db$|desktop\.ini$)/.test(file.name))
   picker.value = ''
-  if (!measurements.value || (files.length < 2 && !files[0]?.name.toLowerCase().endsWith('.zip'))) return choose(files)
-  forget()
-  many.value = { files, again: false }
+  if (!measurements.value || (files.length < 2 && !files[0]?.name.toLowerCase().endsWith('.zip'))) return chooseFiles(files)
+  clearBatch()
+  multiBatch.value = { files, again: false }
 }
 
-function choose(files: readonly File[]) {
+function chooseFiles(files: readonly File[]) {
   if (!files.length) return
-  if (!handedBack) settled = []
-  handedBack = false
-  sent.value = files
+  if (!gotRefusedRows) settledDoubts = []
+  gotRefusedRows = false
+  sentFiles.value = files
   batch.value = undefined
-  void look()
+  void readHeadings()
 }
 
-/** Reads the headings. A table whose reading needs nobody is checked at once, and so are measurements, whose reading stays on the page. */
-async function look(where?: { head?: number, sheet?: string }) {
-  const seen = await send(body => call('POST', `/api/imports/${kind.value}/columns`, body), placeFields(where))
-  if (!seen) return
-  // The address may name a value for all rows, which only the step with the columns takes.
-  const preset = seen.columns.some(one => one.title in route.query)
-  const lacking = seen.columns.some(one => one.required && !one.asked && !(one.title in seen.facts) && seen.headings.every(each => each.column !== one.title))
+/** Reads the headings. A table whose mapping needs no confirmation is checked immediately, and so are measurements, whose mapping stays on the page. */
+async function readHeadings(where?: { head?: number, sheet?: string }) {
+  const response = await send(body => call('POST', `/api/imports/${kind.value}/columns`, body), placeFields(where))
+  if (!response) return
+  // The URL may give a value for all rows, which only the column mapping step applies.
+  const preset = response.columns.some(one => one.title in route.query)
+  const lacksRequired = response.columns.some(one => one.required && !one.asked && !(one.title in response.facts)
+    && response.headings.every(each => each.column !== one.title))
   reading.value = batch.value = undefined
   asked = placeFields(where)
-  if (!preset && (measurements.value ? !lacking : seen.fits && !where)) await again()
-  columns.value = seen
+  if (!preset && (measurements.value ? !lacksRequired : response.fits && !where)) await checkRows()
+  columns.value = response
 }
 
 let asked: Record<string, string> = {}
 async function check(chosen: Reading) {
   reading.value = chosen
   asked = fieldsOf(columns.value!, chosen)
-  await again()
+  await checkRows()
 }
 
-async function again() {
-  const checked = await send(body => call('POST', `/api/imports/${kind.value}`, body), { ...asked, changes: String(changes.value) })
+async function checkRows() {
+  const checked = await send(body => call('POST', `/api/imports/${kind.value}`, body), { ...asked, changes: String(allowsChanges.value) })
   if (!checked) return
   batch.value = checked
-  const answers = carriedOver(settled, checked.doubts)
+  const answers = carriedOver(settledDoubts, checked.doubts)
   if (answers.length) await settle(answers, null)
 }
 
@@ -144,83 +147,83 @@ async function settle(answers: Answer[], remember: boolean | null) {
   busy.value = false
   if (!now || batch.value?.id !== id) return
   batch.value = { ...now, strange, left }
-  settled = [...settled, ...now.doubts]
+  settledDoubts = [...settledDoubts, ...now.doubts]
 }
 
-async function handBack() {
-  handedBack = true
+async function downloadRefused() {
+  gotRefusedRows = true
   await perform(() => download(`/api/imports/batches/${batch.value!.id}/bad`))
 }
 
 async function resume(id: string) {
-  sent.value = []
+  sentFiles.value = []
   columns.value = undefined
   batch.value = await perform(() => get(`/api/imports/batches/${id}`))
-  settled = batch.value?.doubts ?? []
+  settledDoubts = batch.value?.doubts ?? []
 }
 
 async function send<T>(post: (body: FormData) => Promise<T>, fields: Record<string, string>): Promise<T | undefined> {
   busy.value = true
   problem.value = undefined
   const body = new FormData()
-  for (const file of sent.value) body.append('file', file, file.name)
+  for (const file of sentFiles.value) body.append('file', file, file.name)
   for (const [name, value] of Object.entries(fields)) body.append(name, value)
   try { return await post(body) }
   catch (thrown) { problem.value = asProblem(thrown); return undefined }
   finally { busy.value = false }
 }
 
-function forget() {
+function clearBatch() {
   batch.value = undefined
   columns.value = undefined
   problem.value = undefined
-  many.value &&= { ...many.value, again: true }
-  void lookBack()
+  multiBatch.value &&= { ...multiBatch.value, again: true }
+  void loadHistory()
 }
 
 function leaveMany() {
-  many.value = undefined
-  forget()
+  multiBatch.value = undefined
+  clearBatch()
 }
 
-async function take(judge: boolean) {
+async function importBatch(judge: boolean) {
   busy.value = true
   const now = batch.value!
   batch.value = { ...now, working: true }
   const left = await perform(() => callWith(`/api/imports/batches/${now.id}/take`, { judge }))
   slips.value = [...left?.slips ?? []]
-  // A taking that failed may have brought some rows in.
+  // A failed import may still have written some rows.
   batch.value = left ?? await get(`/api/imports/batches/${now.id}`).catch(() => now)
   busy.value = false
-  void lookBack()
-  // The first outlet brings the functions of loggers back.
-  if (menu.noLoggers && now.kind === 'outlets') await Promise.all([menu.load(), get('/api/imports').then(offer)])
+  void loadHistory()
+  // Importing the first outlet re-enables the logger functions.
+  if (menu.noLoggers && now.kind === 'outlets') await Promise.all([menu.load(), get('/api/imports').then(setKinds)])
   if (!left?.madePath) return
-  forget()
+  clearBatch()
   await router.push(left.madePath)
 }
 
-/** Each news of a list that is being taken shows how far it is. */
-async function follow() {
+/** Refreshes the progress of a running import on each live notification. */
+async function refreshProgress() {
   if (!batch.value?.working) return
-  const seen = await get(`/api/imports/batches/${batch.value.id}`)
-  // While the taking itself is still to answer, that answer tells the end.
-  if (batch.value?.working && (seen.working || !busy.value)) batch.value = seen
+  const response = await get(`/api/imports/batches/${batch.value.id}`)
+  // While the import request is still pending, only its response marks the end.
+  if (batch.value?.working && (response.working || !busy.value)) batch.value = response
 }
-useLive('imports', () => void follow())
+useLive('imports', () => void refreshProgress())
 </script>
 
 <template>
-  <article :class="['import', { card: !batch && !many }]">
-    <PageTitle v-if="!brought" :class="{ 'only-read': batch ?? many }" />
-    <ol v-if="!brought" v-show="!inHand" :class="['steps', { card: batch }]">
+  <article :class="['import', { card: !batch && !multiBatch }]">
+    <PageTitle v-if="!brought" :class="{ 'only-read': batch ?? multiBatch }" />
+    <ol v-if="!brought" v-show="!isBatchOpen" :class="['steps', { card: batch }]">
       <li v-if="!alone">
         <b>选种类，下载模板</b>
-        <el-radio-group aria-label="导入内容" v-model="kind" :disabled="busy" @change="forget">
+        <el-radio-group aria-label="导入内容" v-model="kind" :disabled="busy" @change="clearBatch">
           <el-radio-button v-for="one in kinds.filter(one => !one.group || one.group === only)" :key="one.key" :value="one.key">{{ one.name }}</el-radio-button>
         </el-radio-group>
         <el-select v-if="groups.length" :model-value="kinds.find(one => one.key === kind)?.group ? kind : ''" filterable placeholder="档案条目" aria-label="档案条目的种类"
-          :disabled="busy" class="entries" @update:model-value="(key: string) => { kind = key; forget() }">
+          :disabled="busy" class="entries" @update:model-value="(key: string) => { kind = key; clearBatch() }">
           <el-option-group v-for="group in groups" :key="group" :label="group">
             <el-option v-for="one in kinds.filter(one => one.group === group)" :key="one.key" :value="one.key" :label="one.name" />
           </el-option-group>
@@ -231,10 +234,10 @@ useLive('imports', () => void follow())
       <li>
         <b>{{ measurements ? '上传平台导出的表' : '填好后上传' }}</b>
         <input v-if="kind" ref="input" type="file" multiple accept=".xlsx,.xls,.csv,.txt,.htm,.html,.xml,.geojson,.json,.kml,.ovkml,.kmz,.gpx,.zip"
-          class="only-read" tabindex="-1" aria-hidden="true" @change="picked">
+          class="only-read" tabindex="-1" aria-hidden="true" @change="onFilesPicked">
         <el-button type="primary" :disabled="!kind" :loading="busy && !batch && !columns" @click="input?.click()">选择文件</el-button>
         <template v-if="measurements">
-          <input ref="folderInput" type="file" webkitdirectory class="only-read" tabindex="-1" aria-hidden="true" @change="picked">
+          <input ref="folderInput" type="file" webkitdirectory class="only-read" tabindex="-1" aria-hidden="true" @change="onFilesPicked">
           <el-button @click="folderInput?.click()">选择文件夹</el-button>
           <el-button v-if="alone" @click="perform(() => download(`/api/imports/${kind}/template`))">下载模板</el-button>
           <span class="hint">可以选多个文件或者压缩包，每个文件最多 5 万行。排放口不必有数采仪。先看到判定结果，再决定是否写入。</span>
@@ -243,28 +246,28 @@ useLive('imports', () => void follow())
         <span v-else-if="alone" class="hint">还没有排放口。请先<RouterLink to="/sources/import?kind=outlets">导入排放口</RouterLink>和它的限值。</span>
       </li>
     </ol>
-    <p v-if="unfinished && !brought && !batch && !columns && !many" class="hint">
+    <p v-if="unfinished && !brought && !batch && !columns && !multiBatch" class="hint">
       {{ minuteText(unfinished.at) }} 上传的“{{ plainText(unfinished.fileName) }}”还有 {{ unfinished.rows }} 行没有导入。
       <button type="button" class="as-link" @click="resume(unfinished.id)">接着核对</button>
     </p>
     <p v-if="problem" class="refused" role="alert">
       <b>{{ problem.title }}</b><template v-if="problem.detail">；{{ problem.detail }}</template> <CodeLink :code="problem.code" />
     </p>
-    <ImportFiles v-if="many && kind && !batch && !columns" :id="many.id" :kind="kind" :files="many.files" :again="many.again"
-      @begun="openMany" @open="choose([$event])" @leave="leaveMany" />
+    <ImportFiles v-if="multiBatch && kind && !batch && !columns" :id="multiBatch.id" :kind="kind" :files="multiBatch.files" :again="multiBatch.again"
+      @begun="openMany" @open="chooseFiles([$event])" @leave="leaveMany" />
     <ImportMapping v-if="columns && !batch" :view="columns" :busy="busy" :known="route.query" :before="reading"
-      @confirm="check" @look="look" @cancel="forget" />
+      @confirm="check" @look="readHeadings" @cancel="clearBatch" />
     <section v-if="batch?.working" aria-label="导入进度" class="card">
       <h2>{{ plainText(batch.fileName) }}</h2>
       <el-progress :percentage="Math.min(100, Math.round(batch.taken / Math.max(1, batch.total) * 100))" :stroke-width="10" />
       <p class="hint">正在导入：已写入 {{ batch.taken }} 行，共 {{ batch.total }} 行。{{ busy ? '请不要关闭此页。' : '可以离开此页，导入会继续。' }}</p>
     </section>
-    <ImportCheck v-else-if="batch" :batch="batch" :busy="busy" @settle="settle" @take="take" @download="handBack" @undone="forget">
-      <template v-if="!brought && inHand" #file>
-        · <button type="button" class="as-link" :disabled="busy" @click="forget">{{ many ? '回到这一批' : '换一个文件' }}</button>
+    <ImportCheck v-else-if="batch" :batch="batch" :busy="busy" @settle="settle" @take="importBatch" @download="downloadRefused" @undone="clearBatch">
+      <template v-if="!brought && isBatchOpen" #file>
+        · <button type="button" class="as-link" :disabled="busy" @click="clearBatch">{{ multiBatch ? '回到这一批' : '换一个文件' }}</button>
       </template>
       <template v-if="notes && columns" #sheet>
-        <ImportMapping :view="columns" :busy="busy" :known="route.query" :before="reading" :notes="notes" @confirm="check" @look="look" />
+        <ImportMapping :view="columns" :busy="busy" :known="route.query" :before="reading" :notes="notes" @confirm="check" @look="readHeadings" />
       </template>
       <template #remarks>
         <template v-if="!notes">
@@ -273,15 +276,16 @@ useLive('imports', () => void follow())
           <p v-if="columns && !batch.taken"><button type="button" class="as-link" @click="batch = undefined">看原表，改读法</button></p>
         </template>
         <p v-for="one in notes ? batch.left.filter(what => !what.startsWith('第')) : []" :key="one" class="hint">未读取：{{ plainText(one) }}。</p>
-        <el-checkbox v-if="(batch.counts.changed || !changes) && sent.length && !batch.taken" v-model="changes" :disabled="busy" @change="again">
+        <el-checkbox v-if="(batch.counts.changed || !allowsChanges) && sentFiles.length && !batch.taken" v-model="allowsChanges" :disabled="busy"
+          @change="checkRows">
           更改已登记的内容
         </el-checkbox>
       </template>
       <ImportShapes v-if="batch.total && !measurements" :id="batch.id" :edition="`${batch.version} ${batch.good} ${batch.total}`" />
     </ImportCheck>
-    <template v-if="!brought && !batch && !columns && !many">
+    <template v-if="!brought && !batch && !columns && !multiBatch">
       <WatchedFolder v-if="measurements" :kind="kind" @open="openMany" />
-      <RecentImports :past="past" @undone="forget" />
+      <RecentImports :past="pastImports" @undone="clearBatch" />
     </template>
     <PasswordSlips v-model="slips" />
   </article>

@@ -5,7 +5,7 @@ import { answerTo, keyOf, outcomes, type Answer, type Row } from './batch'
 import { commonRemarks } from './repeatedRemarks'
 import CommonRemarks from './CommonRemarks.vue'
 
-/** The checked rows. A cell shows in bold what will be stored and below it what the file says; the reasons stand at the end of the row. */
+/** The checked rows. A cell shows the value to be stored in bold, with the file's text below it. The reasons are at the end of the row. */
 const props = defineProps<{
   columns: readonly string[]
   rows: readonly Row[]
@@ -15,14 +15,14 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ settle: [answer: Answer] }>()
 const size = 50
-const asked = ref(1)
-const page = computed(() => Math.min(asked.value, Math.ceil(props.rows.length / size) || 1))
+const chosenPage = ref(1)
+const page = computed(() => Math.min(chosenPage.value, Math.ceil(props.rows.length / size) || 1))
 
 const isEmpty = (row: Row, at: number) => !row.cells[at]?.trim()
-// What is put into an empty cell is the same in many rows, and so is said with the remarks that they share.
+// The value filled into an empty cell is the same in many rows, so it is reported with the shared remarks.
 const remarksOf = (row: Row) =>
   [...row.notes, ...row.stored.flatMap(({ column, why }) => why && isEmpty(row, column) ? [{ column, message: why }] : [])]
-const common = computed(() => commonRemarks(props.rows.map(remarksOf)))
+const sharedRemarks = computed(() => commonRemarks(props.rows.map(remarksOf)))
 const isOpen = (row: Row, at: number) => row.doubts.some(doubt => doubt.column === at && doubt.chosen === null)
 
 function cellOf(row: Row, at: number) {
@@ -39,47 +39,47 @@ function cellOf(row: Row, at: number) {
 }
 
 function reasonsOf(row: Row) {
-  const said = (look: string, column: number, message: string) => ({ look, column: props.columns[column], message: plainText(message) })
+  const toReason = (look: string, column: number, message: string) => ({ look, column: props.columns[column], message: plainText(message) })
   return [
-    ...row.effect && row.faults.length === 0 ? [said('effect', -1, row.effect)] : [],
-    ...row.doubts.filter(one => one.chosen === null && row.outcome === 'waiting').map(one => said('note', one.column, one.why)),
-    ...row.faults.filter(one => !isOpen(row, one.column)).map(one => said(row.outcome === 'known' ? '' : 'why', one.column, one.message)),
-    ...row.stored.flatMap(one => one.why && !isEmpty(row, one.column) ? [said('', one.column, one.why)] : []),
-    ...remarksOf(row).filter(one => !common.value.has(one)).map(one => said('note', one.column, one.message)),
+    ...row.effect && row.faults.length === 0 ? [toReason('effect', -1, row.effect)] : [],
+    ...row.doubts.filter(one => one.chosen === null && row.outcome === 'waiting').map(one => toReason('note', one.column, one.why)),
+    ...row.faults.filter(one => !isOpen(row, one.column)).map(one => toReason(row.outcome === 'known' ? '' : 'why', one.column, one.message)),
+    ...row.stored.flatMap(one => one.why && !isEmpty(row, one.column) ? [toReason('', one.column, one.why)] : []),
+    ...remarksOf(row).filter(one => !sharedRemarks.value.has(one)).map(one => toReason('note', one.column, one.message)),
   ]
 }
 
-// The cell that differs may lie far to the right.
+// Default explanation of a row. It names the differing columns, because they may be far to the right.
 function plainReason(row: Row) {
   if (row.outcome === 'known') return '与登记的一致'
   const differing = new Set([...row.stored, ...row.changes ?? []].map(one => props.columns[one.column]))
   return differing.size ? `见${[...differing].join('、')}` : '照原表'
 }
 
-// Columns that nobody filled in only take room.
-const filled = computed(() => props.columns.map((title, at) => ({ title, at })).filter(({ at }) =>
+// Columns that are empty in every row are hidden to save space.
+const filledCols = computed(() => props.columns.map((title, at) => ({ title, at })).filter(({ at }) =>
   props.rows.some(row => !isEmpty(row, at) || [row.faults, row.stored, row.changes ?? []].some(list => list.some(one => one.column === at)))))
-// A column that is asked about follows the first, where the fixed columns at the right cannot cover it.
-const used = computed(() => {
-  const ahead = new Set([filled.value[0]?.at, ...props.rows.flatMap(row => row.doubts.map(one => one.column))])
-  return [...filled.value.filter(({ at }) => ahead.has(at)), ...filled.value.filter(({ at }) => !ahead.has(at))]
+// Columns with a doubt are moved directly after the first, where the fixed columns on the right cannot cover them.
+const orderedColumns = computed(() => {
+  const leading = new Set([filledCols.value[0]?.at, ...props.rows.flatMap(row => row.doubts.map(one => one.column))])
+  return [...filledCols.value.filter(({ at }) => leading.has(at)), ...filledCols.value.filter(({ at }) => !leading.has(at))]
 })
-const shown = computed(() => props.rows.slice((page.value - 1) * size, page.value * size)
-  .map(row => ({ row, cells: used.value.map(({ at }) => cellOf(row, at)), reasons: reasonsOf(row) })))
+const pageRows = computed(() => props.rows.slice((page.value - 1) * size, page.value * size)
+  .map(row => ({ row, cells: orderedColumns.value.map(({ at }) => cellOf(row, at)), reasons: reasonsOf(row) })))
 </script>
 
 <template>
-  <CommonRemarks :remarks="common.list.map(one => ({ ...one, column: columns[one.column] ?? '' }))" />
+  <CommonRemarks :remarks="sharedRemarks.list.map(one => ({ ...one, column: columns[one.column] ?? '' }))" />
   <div class="frame" tabindex="0" role="group" aria-label="各行将怎样存入">
     <table>
       <thead>
         <tr>
-          <th scope="col">行</th><th v-for="column in used" :key="column.at" scope="col">{{ column.title }}</th>
+          <th scope="col">行</th><th v-for="column in orderedColumns" :key="column.at" scope="col">{{ column.title }}</th>
           <th scope="col" class="outcome">处理</th><th scope="col" class="reasons">处理说明</th>
         </tr>
       </thead>
       <tbody>
-        <tr v-for="({ row, cells, reasons }, place) in shown" :key="`${place} ${row.sheet} ${row.number}`">
+        <tr v-for="({ row, cells, reasons }, place) in pageRows" :key="`${place} ${row.sheet} ${row.number}`">
           <td class="hint">{{ row.number }}<small v-if="row.sheet">{{ plainText(row.sheet) }}</small></td>
           <td v-for="({ look, value, below, doubt }, at) in cells" :key="at" :class="['cell', look, { long: `${value}${below[0] ?? ''}`.length > 26 }]">
             <el-select v-if="doubt" :model-value="doubt.chosen ?? undefined" size="small" placeholder="待您确认" :disabled="busy"
@@ -99,7 +99,7 @@ const shown = computed(() => props.rows.slice((page.value - 1) * size, page.valu
     </table>
   </div>
   <el-pagination v-if="rows.length > size" :current-page="page" :total="rows.length" :page-size="size" layout="total, prev, pager, next" size="small"
-    background @update:current-page="asked = $event" />
+    background @update:current-page="chosenPage = $event" />
 </template>
 
 <style scoped>

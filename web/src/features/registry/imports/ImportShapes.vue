@@ -7,7 +7,7 @@ import RegionMap from '@/ui/RegionMap.vue'
 import { useLoad } from '@/ui/useLoad'
 import { numberText, plainText } from '@/ui/format'
 
-/** The areas, lines and points of the rows that wait in a batch, as they will be stored. A list without any shows nothing. */
+/** Map of the areas, lines and points of a batch's pending rows, as they will be stored. Renders nothing if the rows have no shapes. */
 const props = defineProps<{
   id: string
   /** Changes when the rows do. */
@@ -16,30 +16,30 @@ const props = defineProps<{
 const load = useLoad(() => get(`/api/imports/batches/${props.id}/shapes`))
 watch(() => [props.id, props.edition], () => void load.reload())
 const shapes = computed(() => load.data.value?.shapes ?? [])
-const bases = useLoad(() => get('/api/base-maps'), false)
-watch(() => shapes.value.length > 0, some => { if (some) void bases.reload() })
+const baseMaps = useLoad(() => get('/api/base-maps'), false)
+watch(() => shapes.value.length > 0, some => { if (some) void baseMaps.reload() })
 
 const toneOf = (good: boolean) => (good ? 'accent' : 'bad')
 const areas = computed(() => shapes.value.flatMap(({ name, good, rings }, at): MapArea[] =>
   (rings ? [{ id: String(at), name: plainText(name), rings: rings as Place[][], tone: toneOf(good) }] : [])))
-// The thin line bears the name.
+// The thin line carries the name label.
 const lines = computed(() => shapes.value.flatMap(({ name, good, line }): MapLine[] => (line
   ? [{ name: '', corners: line as Place[], strong: true, colour: toneColours[toneOf(good)] }, { name: plainText(name), corners: line as Place[] }]
   : [])))
 const points = computed(() => shapes.value.flatMap(({ name, good, place, point }, at): MapPoint[] =>
   (point ? [{ id: String(at), lon: point[0]!, lat: point[1]!, label: plainText(name), word: plainText(place), tone: toneOf(good) }] : [])))
-const bad = computed(() => shapes.value.filter(one => !one.good).length)
+const badCount = computed(() => shapes.value.filter(one => !one.good).length)
 const selected = ref<string>()
 </script>
 
 <template>
   <p v-if="load.problem.value" class="hint">地图未能加载：{{ load.problem.value.title }}</p>
   <RegionMap v-else-if="load.data.value && shapes.length" v-model:selected="selected" :region="load.data.value.region" :areas="areas" :lines="lines"
-    :points="points" :base="bases.data.value?.[0]" fit-drawn label="将要存入的位置" class="shapes">
+    :points="points" :base="baseMaps.data.value?.[0]" fit-drawn label="将要存入的位置" class="shapes">
     <p class="legend">
       <b>将要存入的位置</b>
-      <span v-if="shapes.length > bad"><i :style="{ background: toneColours.accent }" />可以导入 {{ numberText(shapes.length - bad) }} 行</span>
-      <span v-if="bad"><i :style="{ background: toneColours.bad }" />还不能导入 {{ numberText(bad) }} 行</span>
+      <span v-if="shapes.length > badCount"><i :style="{ background: toneColours.accent }" />可以导入 {{ numberText(shapes.length - badCount) }} 行</span>
+      <span v-if="badCount"><i :style="{ background: toneColours.bad }" />还不能导入 {{ numberText(badCount) }} 行</span>
       <span v-if="load.data.value.lacking">另有 {{ numberText(load.data.value.lacking) }} 行没有可画的位置</span>
       <span v-if="load.data.value.looked >= 5000">只画出前 {{ numberText(load.data.value.looked) }} 行</span>
     </p>

@@ -5,24 +5,24 @@ import type { Schemas } from '@/api/served'
 import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 
-/** Whether the measurements of an import are judged: a button that asks for it, how far it is, or the way to the verdicts. */
+/** Shows the judging state of an import's measurements: a button to start judging, the progress, or a link to the verdicts. */
 const props = defineProps<{ id: string, known?: Schemas['ImportJudging'] }>()
 const judging = ref(props.known)
-const look = async () => { judging.value = await get(`/api/imports/batches/${props.id}/judging`) }
-const ask = async () => { judging.value = await perform(() => call('POST', `/api/imports/batches/${props.id}/judge`)) ?? judging.value }
-watch(() => props.known, (now) => { if (now) judging.value = now; else void look() }, { immediate: true })
-useLive('imports', () => { if (!props.known || judging.value?.daysLeft) void look() })
+const loadProgress = async () => { judging.value = await get(`/api/imports/batches/${props.id}/judging`) }
+const requestJudging = async () => { judging.value = await perform(() => call('POST', `/api/imports/batches/${props.id}/judge`)) ?? judging.value }
+watch(() => props.known, (now) => { if (now) judging.value = now; else void loadProgress() }, { immediate: true })
+useLive('imports', () => { if (!props.known || judging.value?.daysLeft) void loadProgress() })
 </script>
 
 <template>
   <span v-if="judging?.path" class="judging">
-    <el-button v-if="!judging.asked" size="small" @click="ask">判定这次导入</el-button>
+    <el-button v-if="!judging.asked" size="small" @click="requestJudging">判定这次导入</el-button>
     <template v-else-if="judging.daysLeft">
       正在判定 <el-progress :percentage="Math.floor(100 - judging.daysLeft / judging.days * 100)" :stroke-width="8" />
     </template>
     <template v-else>
       <RouterLink :to="judging.path">已判定，查看超标和预警 ›</RouterLink>
-      <el-button link size="small" title="改过因子或者限值以后用" @click="ask">重新判定</el-button>
+      <el-button link size="small" title="改过因子或者限值以后用" @click="requestJudging">重新判定</el-button>
     </template>
   </span>
 </template>

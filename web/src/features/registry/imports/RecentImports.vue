@@ -9,19 +9,19 @@ import UndoImport from './UndoImport.vue'
 
 const pageSize = 10
 
-/** The caller's last imports; on request all of his area that he could have made, to be searched. */
+/** The user's recent imports. On request, a searchable list of all imports in the user's area that the user could have made. */
 const props = defineProps<{ past: readonly Schemas['ImportEndpointsPast'][] }>()
 const emit = defineEmits<{ undone: [] }>()
-const all = ref(false)
-const words = ref('')
+const showsAll = ref(false)
+const searchText = ref('')
 const page = ref(1)
-const found = useLoad(() => get('/api/imports/batches', { all: true, q: words.value, page: page.value }), false)
-const rows = computed(() => (all.value ? found.data.value ?? [] : props.past))
-watch(words, () => { page.value = 1 })
-watch([all, words, page], () => { if (all.value) void found.reload() })
+const searchLoad = useLoad(() => get('/api/imports/batches', { all: true, q: searchText.value, page: page.value }), false)
+const rows = computed(() => (showsAll.value ? searchLoad.data.value ?? [] : props.past))
+watch(searchText, () => { page.value = 1 })
+watch([showsAll, searchText, page], () => { if (showsAll.value) void searchLoad.reload() })
 
-function undone() {
-  if (all.value) void found.reload()
+function onUndone() {
+  if (showsAll.value) void searchLoad.reload()
   emit('undone')
 }
 </script>
@@ -30,24 +30,24 @@ function undone() {
   <section aria-label="导入记录">
     <header>
       <h2>导入记录</h2>
-      <el-checkbox v-model="all">包括更早的和同事导入的</el-checkbox>
-      <el-input v-if="all" v-model="words" class="words" size="small" clearable placeholder="文件名或者种类" aria-label="查找导入记录" />
+      <el-checkbox v-model="showsAll">包括更早的和同事导入的</el-checkbox>
+      <el-input v-if="showsAll" v-model="searchText" class="words" size="small" clearable placeholder="文件名或者种类" aria-label="查找导入记录" />
     </header>
-    <p v-if="all && found.problem.value" class="hint" role="alert">{{ found.problem.value.title }}</p>
-    <p v-else-if="!rows.length && !found.loading.value" class="hint">{{ all ? '没有找到导入记录。' : '您尚未导入过。' }}</p>
+    <p v-if="showsAll && searchLoad.problem.value" class="hint" role="alert">{{ searchLoad.problem.value.title }}</p>
+    <p v-else-if="!rows.length && !searchLoad.loading.value" class="hint">{{ showsAll ? '没有找到导入记录。' : '您尚未导入过。' }}</p>
     <ul class="past">
       <li v-for="one in rows" :key="one.id">
         <span>{{ fullText(one.takenAt) }}</span> <b>{{ one.kindName }}</b>
-        <span>{{ plainText(one.fileName) }}，{{ all ? plainText(one.by ?? '') : '' }}导入 {{ one.taken }} 行</span>
+        <span>{{ plainText(one.fileName) }}，{{ showsAll ? plainText(one.by ?? '') : '' }}导入 {{ one.taken }} 行</span>
         <span v-if="one.undoneAt" class="hint">{{ plainText(one.undoneBy ?? '') }}已于 {{ fullText(one.undoneAt) }} 撤销</span>
         <span v-else-if="one.undoUnfinished" class="unfinished">撤销未完成，其余的行仍在使用</span>
         <span v-else-if="one.importUnfinished" class="unfinished">导入未完成，已导入的行正在使用</span>
         <span v-else-if="!one.canBeUndone" class="hint">没有可以撤销的内容</span>
         <JudgingProgress v-if="one.judging" :id="one.id" :known="one.judging" />
-        <UndoImport v-if="one.canBeUndone" :id="one.id" :kind="one.kind" :again="Boolean(one.undoneAt)" @done="undone" />
+        <UndoImport v-if="one.canBeUndone" :id="one.id" :kind="one.kind" :again="Boolean(one.undoneAt)" @done="onUndone" />
       </li>
     </ul>
-    <p v-if="all && (page > 1 || rows.length === pageSize)">
+    <p v-if="showsAll && (page > 1 || rows.length === pageSize)">
       <el-button size="small" :disabled="page === 1" @click="page--">较新的</el-button>
       <el-button size="small" :disabled="rows.length < pageSize" @click="page++">更早的</el-button>
     </p>

@@ -3,10 +3,10 @@ import { computed, ref, watch } from 'vue'
 import { plainText } from '@/ui/format'
 import { folded, lettersOf, partOf, type RowNote, type SheetView, type ShownRow } from './sheet'
 
-/** The sheet as it came, on white; how it is read, on blue above its columns and beside its rows. */
+/** Shows the original sheet on white, and its interpretation on blue above the columns and beside the rows. */
 const props = defineProps<{
   view: SheetView
-  /** By column of the file: the title in the template, empty where a person has said that it is not read. */
+  /** For each column of the file, its title in the template; empty if a person has chosen to skip the column. */
   chosen: Record<number, string | undefined>
   notes?: ReadonlyMap<number, RowNote>
   busy: boolean
@@ -14,26 +14,26 @@ const props = defineProps<{
 const emit = defineEmits<{ choose: [at: number, column: string] }>()
 
 const width = computed(() => Math.max(...props.view.sheet.rows.map(row => row.cells.length)))
-const taken = computed(() => new Set(Object.values(props.chosen)))
+const usedTitles = computed(() => new Set(Object.values(props.chosen)))
 const places = computed(() => Array.from({ length: width.value }, (_, at) => {
   const [heading, title] = [props.view.headings.find(one => one.at === at), props.chosen[at]]
   const word = title === '' ? '不读' : heading?.likely ? `是${heading.likely}吗？` : heading ? '未读' : ''
   const unsure = title === undefined ? Boolean(heading) : heading?.how === 'similar' && title === heading.column
   return { at, heading, title, unsure, ...title ? partOf(title, props.view) : { factor: word, part: '' } }
 }))
-// The columns of one factor stand below its name.
+// The columns of one factor are grouped under its name.
 const groups = computed(() => places.value.reduce<(typeof places.value)[]>((all, place) => {
   const last = all[all.length - 1]
   if (last && place.title && last[0]!.title && last[0]!.factor === place.factor) last.push(place)
   else all.push([place])
   return all
 }, []).map(members => ({ members, split: members.length > 1 || Boolean(members[0]!.part) })))
-const offered = computed(() => [false, true].map(rare => props.view.columns.filter(one => one.rare === rare)).filter(some => some.length))
+const optionGroups = computed(() => [false, true].map(rare => props.view.columns.filter(one => one.rare === rare)).filter(some => some.length))
 
-const opened = ref(new Set<number>())
-watch(() => props.view, () => { opened.value = new Set() })
+const openedFolds = ref(new Set<number>())
+watch(() => props.view, () => { openedFolds.value = new Set() })
 const isPlain = (row: ShownRow) => row.part === 'row' && (props.notes?.get(row.number)?.look ?? 'compliant') === 'compliant'
-const lines = computed(() => folded(props.view.sheet.rows, isPlain, opened.value))
+const lines = computed(() => folded(props.view.sheet.rows, isPlain, openedFolds.value))
 
 function cellsOf(row: ShownRow) {
   const merged = props.view.sheet.merged.filter(one => one.row <= row.number && row.number < one.row + one.rows)
@@ -42,9 +42,9 @@ function cellsOf(row: ShownRow) {
     const span = merged.find(one => one.column <= at && at < one.column + one.columns)
     if (span && (span.row !== row.number || span.column !== at)) return []
     const rows = span ? props.view.sheet.rows.filter(one => one.number >= span.row && one.number < span.row + span.rows).length : 1
-    // Of the columns of a factor, that which is compared with the limit shows an exceedance.
-    const compared = part === (taken.value.has(`${factor}折算`) ? '折算' : '')
-    const look = compared || (part !== '排放量' && (marks[factor] === 'invalid' || marks[factor] === 'waiting')) ? marks[factor] : undefined
+    // Among a factor's columns, an exceedance is shown in the one that is compared with the limit.
+    const isCompared = part === (usedTitles.value.has(`${factor}折算`) ? '折算' : '')
+    const look = isCompared || (part !== '排放量' && (marks[factor] === 'invalid' || marks[factor] === 'waiting')) ? marks[factor] : undefined
     return [{ at, text: plainText(row.cells[at] ?? ''), rows, columns: span ? Math.min(span.columns, width.value - at) : 1, look }]
   })
 }
@@ -67,10 +67,11 @@ const choose = (at: number, event: Event) => emit('choose', at, (event.target as
                 <i aria-hidden="true">▾</i>
                 <select :value="one.title ?? '?'" :disabled="busy" :aria-label="`${lettersOf(one.at)}列${one.heading.title}对应`" @change="choose(one.at, $event)">
                   <option value="?" disabled>请选择</option>
-                  <option v-if="one.heading.likely && !taken.has(one.heading.likely)" :value="one.heading.likely">是{{ one.heading.likely }}</option>
+                  <option v-if="one.heading.likely && !usedTitles.has(one.heading.likely)" :value="one.heading.likely">是{{ one.heading.likely }}</option>
                   <option value="">不读，它不影响各行的意思</option>
-                  <optgroup v-for="(some, at) in offered" :key="at" :label="at ? '其他' : '读作'">
-                    <option v-for="column in some" :key="column.title" :value="column.title" :disabled="taken.has(column.title) && one.title !== column.title">
+                  <optgroup v-for="(some, at) in optionGroups" :key="at" :label="at ? '其他' : '读作'">
+                    <option v-for="column in some" :key="column.title" :value="column.title"
+                      :disabled="usedTitles.has(column.title) && one.title !== column.title">
                       {{ column.title }}{{ column.required ? '（必填）' : '' }}
                     </option>
                   </optgroup>
@@ -96,7 +97,7 @@ const choose = (at: number, event: Event) => emit('choose', at, (event.target as
           <tr v-else>
             <th scope="row">⋮</th>
             <td :colspan="width" class="fold">
-              <button type="button" class="as-link" @click="opened.add(line.from)">展开第 {{ line.from }} 至 {{ line.to }} 行</button>
+              <button type="button" class="as-link" @click="openedFolds.add(line.from)">展开第 {{ line.from }} 至 {{ line.to }} 行</button>
             </td>
             <td class="note">{{ line.count }} 行{{ notes ? '，都没有问题' : '' }}</td>
           </tr>

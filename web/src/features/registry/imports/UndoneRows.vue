@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import type { Schemas } from '@/api/served'
 import { fullText, plainText } from '@/ui/format'
 
-/** What taking an import back will do, or has done: the rows that stay first, each with its reason. */
+/** Shows what undoing an import will do or has done. The rows that are kept come first, each with its reason. */
 const props = defineProps<{ undone: Schemas['UndoImportUndone'], ofPeople: boolean, done?: boolean }>()
 const unit = computed(() => (props.ofPeople ? '人' : '行'))
 const fates = computed(() => [
@@ -11,7 +11,7 @@ const fates = computed(() => [
   { word: props.done ? '已删除' : '将删除', about: '这次导入新增的', rows: props.undone.removedRows, stays: false },
   { word: props.done ? '已恢复' : '将恢复', about: '这次导入更改的，回到导入前的样子', rows: props.undone.restoredRows, stays: false },
 ].filter(fate => fate.rows.count > 0))
-const shown = ref(200)
+const rowLimit = ref(200)
 </script>
 
 <template>
@@ -20,7 +20,7 @@ const shown = ref(200)
     <details v-for="fate in fates" :key="fate.word" :open="fate.stays || fate.rows.count <= 5">
       <summary><b :class="{ stays: fate.stays }">{{ fate.word }} {{ fate.rows.count }} {{ unit }}</b> <span class="hint">{{ fate.about }}</span></summary>
       <ul>
-        <li v-for="(row, at) in fate.rows.named.slice(0, shown)" :key="at">
+        <li v-for="(row, at) in fate.rows.named.slice(0, rowLimit)" :key="at">
           <span v-if="row.place" class="place">{{ plainText(row.place) }}</span>
           <a v-if="row.path && (fate.stays || !done)" :href="row.path" target="_blank" rel="noopener">{{ plainText(row.name) || '查看' }}</a>
           <span v-else>{{ plainText(row.name) }}</span>
@@ -28,7 +28,7 @@ const shown = ref(200)
             {{ plainText(row.why) }}<template v-if="row.by && row.at">最后经手：{{ plainText(row.by) }}，{{ fullText(row.at) }}。</template>
           </div>
         </li>
-        <li v-if="fate.rows.named.length > shown"><button type="button" class="as-link" @click="shown += 500">列出更多</button></li>
+        <li v-if="fate.rows.named.length > rowLimit"><button type="button" class="as-link" @click="rowLimit += 500">列出更多</button></li>
         <li v-else-if="fate.rows.count > fate.rows.named.length" class="hint">另有 {{ fate.rows.count - fate.rows.named.length }} {{ unit }}没有列出。</li>
       </ul>
     </details>

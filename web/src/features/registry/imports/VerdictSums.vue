@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import { numberText, plainText } from '@/ui/format'
 
-/** What measurements will be judged as, before anything is written. */
+/** Preview of the verdicts on measurements, before anything is written. */
 const props = defineProps<{
   counts: Schemas['VerdictCounts']
   remarks: readonly string[]
@@ -12,15 +12,15 @@ const props = defineProps<{
 }>()
 const words = { compliant: '达标', exceeded: '超标', warned: '预警', invalid: '故障、停运等', waiting: '待定' } as const
 const parts = computed(() => (Object.keys(words) as (keyof typeof words)[]).map(key => ({ key, word: words[key], count: props.counts[key] ?? 0 })))
-const hours = computed(() => parts.value.reduce((sum, part) => sum + part.count, 0))
-const top = computed(() => 1.05 * Math.max(props.chart?.limit ?? 0, ...props.chart?.hours.map(one => one.value) ?? []) || 1)
-const share = (value: number) => `${Math.max(0, value) / top.value * 100}%`
+const hourCount = computed(() => parts.value.reduce((sum, part) => sum + part.count, 0))
+const axisMax = computed(() => 1.05 * Math.max(props.chart?.limit ?? 0, ...props.chart?.hours.map(one => one.value) ?? []) || 1)
+const percentOf = (value: number) => `${Math.max(0, value) / axisMax.value * 100}%`
 </script>
 
 <template>
   <section class="card verdicts" aria-label="导入后的判定">
-    <header><h3>导入后的判定</h3><span v-if="hours" class="hint">{{ numberText(hours, 0) }} 个小时值</span></header>
-    <template v-if="hours">
+    <header><h3>导入后的判定</h3><span v-if="hourCount" class="hint">{{ numberText(hourCount, 0) }} 个小时值</span></header>
+    <template v-if="hourCount">
       <div class="bar" aria-hidden="true">
         <i v-for="part in parts.filter(one => one.count)" :key="part.key" :class="part.key" :style="{ flexGrow: part.count }" />
       </div>
@@ -31,13 +31,13 @@ const share = (value: number) => `${Math.max(0, value) / top.value * 100}%`
       </div>
     </template>
     <p v-if="counts.days" :class="{ over: counts.daysExceeded }">{{ counts.days }} 个日均值，{{ counts.daysExceeded ? `${counts.daysExceeded} 个超标` : '都达标' }}</p>
-    <p v-else-if="!hours" class="hint">没有可以判定的数值。</p>
+    <p v-else-if="!hourCount" class="hint">没有可以判定的数值。</p>
     <figure v-if="chart">
       <figcaption>{{ plainText(chart.title) }}</figcaption>
       <div class="plot" role="img" :aria-label="`${plainText(chart.title)}的各小时值`">
-        <i v-for="one in chart.hours" :key="one.hour" :class="one.verdict" :style="{ left: `${one.hour / 24 * 100}%`, height: share(one.value) }"
+        <i v-for="one in chart.hours" :key="one.hour" :class="one.verdict" :style="{ left: `${one.hour / 24 * 100}%`, height: percentOf(one.value) }"
           :title="`${one.hour}时 ${one.value} ${chart.unit}，${words[one.verdict]}`" />
-        <span v-if="chart.limit !== null" class="limit" :style="{ bottom: share(chart.limit) }">限值 {{ chart.limit }} {{ chart.unit }}</span>
+        <span v-if="chart.limit !== null" class="limit" :style="{ bottom: percentOf(chart.limit) }">限值 {{ chart.limit }} {{ chart.unit }}</span>
       </div>
       <div class="hours" aria-hidden="true"><span v-for="at in 6" :key="at">{{ (at - 1) * 4 }}时</span></div>
     </figure>

@@ -5,13 +5,13 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { minuteText, plainText } from '@/ui/format'
 
-/** What waits from earlier batches of files, what earlier versions may have stored wrongly, and the folder whose files are imported unattended. */
+/** Shows unfinished batches of files, data that earlier versions may have stored wrongly, and the folder whose files are imported automatically. */
 const props = defineProps<{ kind: string }>()
 const emit = defineEmits<{ open: [id: string] }>()
 const folder = useLoad(() => get(`/api/imports/${props.kind}/folder`))
 const suspects = useLoad(() => get(`/api/imports/${props.kind}/suspects`))
 useLive('imports', () => void folder.reload())
-async function set(watched: boolean, judges: boolean) {
+async function saveFolder(watched: boolean, judges: boolean) {
   folder.data.value = await perform(() => call('POST', `/api/imports/${props.kind}/folder`, { watched, judges })) ?? folder.data.value
 }
 </script>
@@ -28,8 +28,8 @@ async function set(watched: boolean, judges: boolean) {
     <section aria-label="自动导入">
       <h2>每天自动导入</h2>
       <p>
-        <el-checkbox :model-value="Boolean(folder.data.value.by)" @change="set(Boolean($event), folder.data.value.judges)">自动导入服务器文件夹里的文件</el-checkbox>
-        <el-checkbox v-if="folder.data.value.by" :model-value="folder.data.value.judges" @change="set(true, Boolean($event))">导入后判定</el-checkbox>
+        <el-checkbox :model-value="Boolean(folder.data.value.by)" @change="saveFolder(Boolean($event), folder.data.value.judges)">自动导入服务器文件夹里的文件</el-checkbox>
+        <el-checkbox v-if="folder.data.value.by" :model-value="folder.data.value.judges" @change="saveFolder(true, Boolean($event))">导入后判定</el-checkbox>
       </p>
       <p class="hint">
         放进 <code>{{ folder.data.value.path }}</code> 的表格和压缩包，几分钟内{{ folder.data.value.by ? `以${plainText(folder.data.value.by)}的名义` : '' }}导入，原表存档后从文件夹移走。

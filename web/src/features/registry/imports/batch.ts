@@ -11,7 +11,7 @@ export const outcomes = { added: '新增', changed: '更正', known: '已有，�
 
 export const keyOf = (word: Word) => [word.column, word.typed, ...word.options].join('\n')
 
-/** Holds for all rows that have the word, unless one is named. */
+/** Builds the answer to a doubt. It applies to all rows that contain the word, unless a row is given. */
 export const answerTo = ({ column, typed, options }: Word, chosen: string | null, row?: Row): Answer =>
   ({ column, typed, options, chosen, row: row?.number ?? null, sheet: row?.sheet ?? null })
 
@@ -20,11 +20,11 @@ export function isIn(tab: Tab, row: Row) {
   return tab === 'toCheck' ? row.toCheck : tab === 'all' || row.outcome === tab
 }
 
-/** What was settled in an earlier upload and is asked again in this one. */
+/** The answers from an earlier upload to doubts that come up again in this one. */
 export function carriedOver(before: readonly Doubt[], now: readonly Doubt[]) {
   const chosen = new Map(before.map(doubt => [keyOf(doubt), doubt.chosen]))
   return now.flatMap(doubt => {
-    const was = chosen.get(keyOf(doubt))
-    return was && was !== doubt.chosen ? [answerTo(doubt, was)] : []
+    const earlierChoice = chosen.get(keyOf(doubt))
+    return earlierChoice && earlierChoice !== doubt.chosen ? [answerTo(doubt, earlierChoice)] : []
   })
 }

@@ -5,7 +5,7 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { sayRule, type LabelRule } from './rule'
 
-/** 存为标签: the filters of the list of sources under a name. */
+/** 存为标签: saves the filters of the source list under a name. */
 const props = defineProps<{ rule: LabelRule }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()

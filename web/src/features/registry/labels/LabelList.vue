@@ -15,10 +15,10 @@ const router = useRouter()
 const rule = { key: 'rule', label: '条件', minWidth: 320, text: (row: Row) => sayRule(row.rule) }
 
 async function remove(row: Row, reload: () => Promise<void>) {
-  const sure = await ElMessageBox.confirm(`标签“${row.name}”从 ${row.sources} 家污染源上移除，企业档案不受影响。`, '删除标签', {
+  const isConfirmed = await ElMessageBox.confirm(`标签“${row.name}”从 ${row.sources} 家污染源上移除，企业档案不受影响。`, '删除标签', {
     confirmButtonText: '删除', cancelButtonText: '取消', type: 'warning',
   }).then(() => true, () => false)
-  if (!sure) return
+  if (!isConfirmed) return
   await perform(() => call('DELETE', `/api/labels/${row.id}`), '已删除')
   await reload()
 }

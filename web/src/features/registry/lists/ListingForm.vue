@@ -6,19 +6,19 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { groundText } from './ground'
 
-/** Proposes a source for a list; what keeps it off is said at once. */
+/** Proposes a source for a list. The grounds that would exclude it are shown immediately. */
 const props = defineProps<{ source?: { id: string, name: string } }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
 
 const lists = shallowRef<Schemas['SourceList'][]>([])
 const firms = shallowRef<Pick<RowOf<'/api/sources'>, 'id' | 'name'>[]>([])
-const fresh = () => ({ enterpriseId: props.source?.id ?? '', list: 'positive', category: '', reason: '' })
-const model = ref(fresh())
-const chosen = computed(() => lists.value.find(list => list.code === model.value.list))
+const emptyForm = () => ({ enterpriseId: props.source?.id ?? '', list: 'positive', category: '', reason: '' })
+const model = ref(emptyForm())
+const chosenList = computed(() => lists.value.find(list => list.code === model.value.list))
 watch(open, async now => {
   if (!now) return
-  model.value = fresh()
+  model.value = emptyForm()
   firms.value = props.source ? [props.source] : []
   lists.value = await get('/api/listings/lists')
 })
@@ -33,14 +33,14 @@ const save = () => call('POST', '/api/listings', { ...model.value, category: mod
         <el-option v-for="firm in firms" :key="firm.id" :value="firm.id" :label="firm.name" />
       </el-select>
     </FormField>
-    <FormField v-slot="{ id }" field="list" label="名单" required :hint="chosen?.grounds.length
-      ? `不能列入的情形：${chosen.grounds.map(groundText).join('；')}。` : undefined">
+    <FormField v-slot="{ id }" field="list" label="名单" required :hint="chosenList?.grounds.length
+      ? `不能列入的情形：${chosenList.grounds.map(groundText).join('；')}。` : undefined">
       <el-select :id="id" v-model="model.list" @change="model.category = ''">
         <el-option v-for="list in lists" :key="list.code" :value="list.code" :label="list.name" />
       </el-select>
     </FormField>
-    <FormField v-if="chosen?.categories.length" v-slot="{ id }" field="category" label="类别" required>
-      <el-select :id="id" v-model="model.category"><el-option v-for="word in chosen.categories" :key="word" :value="word" :label="word" /></el-select>
+    <FormField v-if="chosenList?.categories.length" v-slot="{ id }" field="category" label="类别" required>
+      <el-select :id="id" v-model="model.category"><el-option v-for="word in chosenList.categories" :key="word" :value="word" :label="word" /></el-select>
     </FormField>
     <FormField v-slot="{ id }" field="reason" label="列入理由" required hint="企业可以看到。">
       <el-input :id="id" v-model="model.reason" type="textarea" :rows="3" maxlength="500" />

@@ -10,8 +10,8 @@ import ListingForm from './ListingForm.vue'
 
 const session = useSession()
 const router = useRouter()
-const proposing = ref(false)
-const importing = (list: string) => router.push(`${session.may('dispatchTasks') ? '/listings/import?' : '/sources/import?kind=listings&'}名单=${list}`)
+const isFormOpen = ref(false)
+const openImport = (list: string) => router.push(`${session.may('dispatchTasks') ? '/listings/import?' : '/sources/import?kind=listings&'}名单=${list}`)
 const positive = useLoad(() => get('/api/positive-list'), session.may('readCases'))
 useLive('listings', () => { if (session.may('readCases')) void positive.reload() })
 </script>
@@ -22,11 +22,11 @@ useLive('listings', () => { if (session.may('readCases')) void positive.reload()
     <template #actions="{ reload }">
       <el-button v-if="session.may('editSources')" @click="router.push('/sources/import?kind=listings')">导入年度名录</el-button>
       <template v-if="session.may('dispatchTasks') || session.may('editSources')">
-        <el-button @click="importing('监督执法正面清单')">导入正面清单</el-button>
-        <el-button @click="importing('特殊监管名单')">导入特殊监管名单</el-button>
+        <el-button @click="openImport('监督执法正面清单')">导入正面清单</el-button>
+        <el-button @click="openImport('特殊监管名单')">导入特殊监管名单</el-button>
       </template>
-      <el-button v-if="session.may('editSources')" type="primary" @click="proposing = true">提出列入</el-button>
-      <ListingForm v-model:open="proposing" @done="reload" />
+      <el-button v-if="session.may('editSources')" type="primary" @click="isFormOpen = true">提出列入</el-button>
+      <ListingForm v-model:open="isFormOpen" @done="reload" />
     </template>
     <template v-if="positive.data.value" #above>
       <p class="figures">

@@ -7,20 +7,20 @@ import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import SpotList from './SpotList.vue'
 
-/** Who lies in the ring or the area, the nearest first. */
+/** Lists the sources within the circle or the area, the nearest first. */
 const props = defineProps<{ query: QueryOf<'/api/sources/within'> }>()
 const selected = defineModel<string>('selected', { required: true })
 const load = useLoad(() => get('/api/sources/within', { ...props.query, size: 200 }))
 watch(() => JSON.stringify(props.query), () => void load.reload())
 
-const distance = (metres: number) => (metres < 1000 ? `${metres} 米` : `${(metres / 1000).toFixed(1)} 公里`)
+const distanceText = (metres: number) => (metres < 1000 ? `${metres} 米` : `${(metres / 1000).toFixed(1)} 公里`)
 const spots = computed(() => (load.data.value?.items ?? []).map(row => {
-  const place = row.metres === 0 ? '圆心' : `${row.direction} ${distance(row.metres)}`
+  const place = row.metres === 0 ? '圆心' : `${row.direction} ${distanceText(row.metres)}`
   return { ...row, where: [place, row.divisionName, row.upwindHours && (row.upwindHours > 1 ? `上风向 ${row.upwindHours} 小时` : '上风向'),
-    row.upstream && `沿${row.upstream.water || '河'} ${distance(row.upstream.metres)}，${row.upstream.outlet}`].filter(Boolean).join(' · ') }
+    row.upstream && `沿${row.upstream.water || '河'} ${distanceText(row.upstream.metres)}，${row.upstream.outlet}`].filter(Boolean).join(' · ') }
 }))
 const columns = ['name', 'distance', 'direction', 'condition', 'divisionName', 'industryName', 'address', 'longitude', 'latitude']
-const save = (format: string) => perform(() => downloadList('/api/sources/within', {
+const exportList = (format: string) => perform(() => downloadList('/api/sources/within', {
   ...props.query, format,
   columns: [...columns, ...props.query.wind ? ['upwindHours'] : [], ...props.query.river ? ['river', 'upstreamOutlet', 'upstream'] : []].join(','),
 }))
@@ -31,7 +31,7 @@ const save = (format: string) => perform(() => downloadList('/api/sources/within
     <template #default="{ data }">
       <div class="head">
         <b>范围内 {{ data.total }} 家</b>
-        <el-dropdown v-if="data.total" trigger="click" @command="save">
+        <el-dropdown v-if="data.total" trigger="click" @command="exportList">
           <el-button size="small">导出</el-button>
           <template #dropdown>
             <el-dropdown-menu>

@@ -6,48 +6,49 @@ import type { BaseMap } from '@/ui/map/base'
 import type { Tone } from '@/ui/tone'
 import { layers as known } from './marks'
 
-/** What the map shows: sources by how they stand, and the layers over them. */
+/** Chooses what the map shows: sources by their condition, and the layers over them. */
 const props = defineProps<{
   conditions: readonly { word: string, tone: Tone, count: number }[]
-  /** Beside the name of a layer that is on: how many, and how many without a place. */
+  /** Note beside the name of an active layer: its number of items, and how many have no location. */
   notes: Readonly<Record<string, string>>
   /** Tile services of the bureau's settings. */
   bases: readonly BaseMap[]
 }>()
-/** Words and keys with commas between; no condition means all. */
+/** Both models are comma-separated: condition words here, layer keys below. No condition means all. */
 const condition = defineModel<string>('condition', { required: true })
-const shown = defineModel<string>('layers', { required: true })
+const activeLayers = defineModel<string>('layers', { required: true })
 /** Number of a base map; empty for the borders alone. */
 const base = defineModel<string>('base', { required: true })
 const session = useSession()
 
-const offered = computed(() => [...known,
+const offeredLayers = computed(() => [...known,
   { key: 'water-zones', word: '水源保护区', duty: 'readSources' }, { key: 'noise-zones', word: '声环境功能区', duty: 'readSources' },
   { key: 'grids', word: '网格', duty: 'readClues' },
   { key: 'rivers', word: '河流', duty: 'readSources' }].filter(layer => session.may(layer.duty)))
 const has = (list: string, key: string) => list.split(',').includes(key)
-function toggled(list: string, key: string) {
+function toggleKey(list: string, key: string) {
   const others = list.split(',').filter(one => one !== '' && one !== key)
   return (has(list, key) ? others : [...others, key]).join(',')
 }
-const wide = window.innerWidth > 1000
+const isWideScreen = window.innerWidth > 1000
 </script>
 
 <template>
-  <details class="panel" :open="wide">
+  <details class="panel" :open="isWideScreen">
     <summary>图层</summary>
     <ul aria-label="污染源状况">
       <li v-for="one in props.conditions" :key="one.word">
         <button type="button" :aria-pressed="has(condition, one.word)" :class="{ off: condition !== '' && !has(condition, one.word) }"
-          @click="condition = toggled(condition, one.word)">
+          @click="condition = toggleKey(condition, one.word)">
           <StateTag :word="one.word" :tone="one.tone" /> {{ one.count }}
         </button>
       </li>
     </ul>
     <ul aria-label="图层">
-      <li v-for="layer in offered" :key="layer.key">
-        <label><input type="checkbox" :checked="has(shown, layer.key)" @change="shown = toggled(shown, layer.key)"> {{ layer.word }}</label>
-        <span v-if="has(shown, layer.key)" class="hint">{{ notes[layer.key] }}</span>
+      <li v-for="layer in offeredLayers" :key="layer.key">
+        <label><input type="checkbox" :checked="has(activeLayers, layer.key)"
+          @change="activeLayers = toggleKey(activeLayers, layer.key)"> {{ layer.word }}</label>
+        <span v-if="has(activeLayers, layer.key)" class="hint">{{ notes[layer.key] }}</span>
       </li>
     </ul>
     <ul v-if="bases.length" aria-label="底图">

@@ -19,7 +19,7 @@ import { useRivers } from './useRivers'
 import { useMapView } from './view'
 import { hoursOf } from './wind'
 
-// The first picture waits for nothing that only a click brings up.
+// Components that appear only after a click are loaded lazily, so that they do not delay the first render.
 const InsideList = defineAsyncComponent(() => import('./InsideList.vue'))
 const MarkItems = defineAsyncComponent(() => import('./MarkItems.vue'))
 const RiverTools = defineAsyncComponent(() => import('./RiverTools.vue'))
@@ -38,46 +38,46 @@ const tags = useLoad(() => get('/api/sources/tags'))
 const bases = useLoad(() => get('/api/base-maps'))
 const base = computed(() => bases.data.value?.find(one => String(one.number) === view.base))
 
-const all = computed(() => load.data.value ?? { groups: [], divisionNames: [], region: '' })
-const listed = computed(() => standing(all.value, view.condition))
-const count = computed(() => listed.value.groups.reduce((sum, group) => sum + group.ids.length, 0))
-const shown = computed(() => firstOf(listed.value, 300))
-const { near, names } = useNames(all, filter, () => view.source)
-const points = computed(() => pointsOf(listed.value, names.value))
-const conditions = computed(() => all.value.groups.map(group => ({ word: group.condition, tone: group.conditionTone, count: group.ids.length })))
+const allSources = computed(() => load.data.value ?? { groups: [], divisionNames: [], region: '' })
+const listedSources = computed(() => standing(allSources.value, view.condition))
+const count = computed(() => listedSources.value.groups.reduce((sum, group) => sum + group.ids.length, 0))
+const shownSources = computed(() => firstOf(listedSources.value, 300))
+const { near, names } = useNames(allSources, filter, () => view.source)
+const points = computed(() => pointsOf(listedSources.value, names.value))
+const conditions = computed(() => allSources.value.groups.map(group => ({ word: group.condition, tone: group.conditionTone, count: group.ids.length })))
 
 const { points: marks, areas, notes, chosen: mark, withGrids, hours, hour, day } = useMarks(view)
 const rivers = useRivers(view)
 const { lines, credits } = rivers
 const shownNotes = computed(() => ({ ...notes.value, rivers: `${rivers.count.value} 段` }))
-const chosen = computed(() => findSource(all.value, view.source))
-// The drawer hangs on the body, and would stay over the next page.
+const chosenSource = computed(() => findSource(allSources.value, view.source))
+// The drawer is appended to the body and would otherwise stay open over the next page.
 const inFront = ref(true)
 onActivated(() => { inFront.value = true })
 onDeactivated(() => { inFront.value = false })
 const drawer = computed({
-  get: () => inFront.value && (chosen.value ?? mark.value) !== undefined,
+  get: () => inFront.value && (chosenSource.value ?? mark.value) !== undefined,
   set: open => { if (!open && inFront.value) view.source = '' },
 })
-const placeOfChosen = computed<Place | undefined>(() => (mark.value ? [mark.value.lon, mark.value.lat] : chosen.value?.place))
-const clicked = ref<Place>()
-const whose = computed(() => (withGrids.value ? placeOfChosen.value ?? clicked.value : undefined))
+const placeOfChosen = computed<Place | undefined>(() => (mark.value ? [mark.value.lon, mark.value.lat] : chosenSource.value?.place))
+const clickedPlace = ref<Place>()
+const gridPlace = computed(() => (withGrids.value ? placeOfChosen.value ?? clickedPlace.value : undefined))
 
-const waiting = ref<number | 'area'>()
+const pendingShape = ref<number | 'area'>()
 const reach = computed(() => readReach(view.within))
 const borders = computed(() => {
   if (!reach.value) return []
   return [borderOf(reach.value), ...'km' in reach.value ? sectorsOf(reach.value, hoursOf(view.wind)) : []]
 })
-function centre(lon: number, lat: number) {
-  view.within = writeReach({ middle: [lon, lat], km: Number(waiting.value) })
-  waiting.value = undefined
+function setRingCentre(lon: number, lat: number) {
+  view.within = writeReach({ middle: [lon, lat], km: Number(pendingShape.value) })
+  pendingShape.value = undefined
 }
-function enclose(corners: Place[]) {
+function setArea(corners: Place[]) {
   if (corners.length >= 3) view.within = writeReach({ corners })
-  waiting.value = undefined
+  pendingShape.value = undefined
 }
-function look(lon: number, lat: number) { [clicked.value, view.source] = [[lon, lat], ''] }
+function selectPlace(lon: number, lat: number) { [clickedPlace.value, view.source] = [[lon, lat], ''] }
 </script>
 
 <template>
@@ -86,12 +86,12 @@ function look(lon: number, lat: number) { [clicked.value, view.source] = [[lon, 
       <div class="map-page">
         <RegionMap v-model:selected="view.source" v-model:look="view.at" :region="data.region" :points="points" :marks="marks" :areas="areas"
           :lines="lines" :credits="credits"
-          :reach="borders" :base="base" :picking="typeof waiting === 'number'" :drawing="waiting === 'area'" label="污染源一张图" class="picture"
-          @pick="centre" @drawn="enclose" @ground="look" @near="near = $event">
+          :reach="borders" :base="base" :picking="typeof pendingShape === 'number'" :drawing="pendingShape === 'area'" label="污染源一张图" class="picture"
+          @pick="setRingCentre" @drawn="setArea" @ground="selectPlace" @near="near = $event">
           <LayerPanel v-model:condition="view.condition" v-model:layers="view.layers" v-model:base="view.base" :conditions="conditions" :notes="shownNotes"
             :bases="bases.data.value ?? []" />
           <div class="over">
-            <WhoseGrid v-if="whose" :place="whose" />
+            <WhoseGrid v-if="gridPlace" :place="gridPlace" />
             <TimeBar v-if="day" v-model:day="view.day" v-model:hour="view.hour" :hours="hours" :shown-day="day" />
           </div>
         </RegionMap>
@@ -108,7 +108,7 @@ function look(lon: number, lat: number) { [clicked.value, view.source] = [[lon, 
               <el-option value="water" label="废水" />
             </el-select>
           </div>
-          <ReachTools v-model:within="view.within" v-model:waiting="waiting" :chosen="placeOfChosen" />
+          <ReachTools v-model:within="view.within" v-model:waiting="pendingShape" :chosen="placeOfChosen" />
           <template v-if="reach">
             <template v-if="'km' in reach">
               <WindTools v-model:wind="view.wind" />
@@ -120,18 +120,18 @@ function look(lon: number, lat: number) { [clicked.value, view.source] = [[lon, 
           </template>
           <template v-else>
             <p class="hint">{{ count }} 家<template v-if="count > points.length">，其中 {{ count - points.length }} 家没有坐标，只在列表里</template>。边界仅作示意。</p>
-            <SpotList v-model:selected="view.source" :spots="shown" />
-            <p v-if="count > shown.length" class="hint">只列出前 {{ shown.length }} 家，可输入名称缩小范围。</p>
+            <SpotList v-model:selected="view.source" :spots="shownSources" />
+            <p v-if="count > shownSources.length" class="hint">只列出前 {{ shownSources.length }} 家，可输入名称缩小范围。</p>
             <p v-if="count === 0" class="hint">没有符合条件的企业。可减少条件或换一个地区。</p>
           </template>
         </aside>
       </div>
-      <el-drawer v-model="drawer" :title="chosen ? plainText(chosen.name || names?.get(chosen.id) || '污染源') : '此处'" size="min(560px, 96vw)"
+      <el-drawer v-model="drawer" :title="chosenSource ? plainText(chosenSource.name || names?.get(chosenSource.id) || '污染源') : '此处'" size="min(560px, 96vw)"
         append-to-body :modal="false" modal-penetrable destroy-on-close>
         <MarkItems v-if="mark" :items="mark.items.map(item => at(item, hour))" />
-        <template v-else-if="chosen">
-          <p class="full"><RouterLink :to="`/sources/${chosen.id}`">打开企业档案 ›</RouterLink></p>
-          <SourceSummary :id="chosen.id" :key="chosen.id" />
+        <template v-else-if="chosenSource">
+          <p class="full"><RouterLink :to="`/sources/${chosenSource.id}`">打开企业档案 ›</RouterLink></p>
+          <SourceSummary :id="chosenSource.id" :key="chosenSource.id" />
         </template>
       </el-drawer>
     </template>

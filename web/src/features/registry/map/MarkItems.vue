@@ -3,7 +3,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { plainText } from '@/ui/format'
 import type { MarkItem } from './marks'
 
-/** What lies at one place, each with the way to its page. */
+/** Lists the entities at one place, each with a link to its page. */
 defineProps<{ items: readonly MarkItem[] }>()
 </script>
 

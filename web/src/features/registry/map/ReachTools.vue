@@ -2,19 +2,19 @@
 import { computed } from 'vue'
 import { readReach, ringSizes, writeReach, type Place } from '@/ui/map/reach'
 
-/** Asks for a ring round a point or a source, or for an area drawn by hand. */
+/** Lets the user search within a ring round a point or a source, or within an area drawn by hand. */
 const props = defineProps<{
-  /** Where the chosen source lies: the first ring is drawn round it. */
+  /** The position of the chosen source, which is the centre of the first ring. */
   chosen?: Place
 }>()
 const within = defineModel<string>('within', { required: true })
-/** What clicks on the map mean now: a ring waits for its middle, an area for its corners. */
+/** The shape that clicks on the map now define: a ring of this radius needs its centre, an area its corners. */
 const waiting = defineModel<number | 'area' | undefined>('waiting', { required: true })
 
 const ring = computed(() => { const reach = readReach(within.value); return reach && 'km' in reach ? reach : undefined })
-const pressed = computed(() => waiting.value ?? ring.value?.km ?? (within.value ? 'area' : undefined))
+const activeTool = computed(() => waiting.value ?? ring.value?.km ?? (within.value ? 'area' : undefined))
 
-function ask(km: number) {
+function chooseRadius(km: number) {
   const middle = ring.value?.middle ?? props.chosen
   if (!middle || waiting.value === km) { waiting.value = waiting.value === km ? undefined : km; return }
   waiting.value = undefined
@@ -26,8 +26,8 @@ function clear() { [waiting.value, within.value] = [undefined, ''] }
 <template>
   <div class="reach" role="group" aria-label="查询范围内污染源">
     <div class="buttons">
-      <button v-for="km in ringSizes" :key="km" type="button" :aria-pressed="pressed === km" @click="ask(km)">{{ km }} 公里</button>
-      <button type="button" :aria-pressed="pressed === 'area'" @click="waiting = waiting === 'area' ? undefined : 'area'">画区域</button>
+      <button v-for="km in ringSizes" :key="km" type="button" :aria-pressed="activeTool === km" @click="chooseRadius(km)">{{ km }} 公里</button>
+      <button type="button" :aria-pressed="activeTool === 'area'" @click="waiting = waiting === 'area' ? undefined : 'area'">画区域</button>
     </div>
     <p v-if="waiting === 'area'" class="hint">沿边界逐点点击，双击结束。</p>
     <p v-else-if="waiting" class="hint">点击地图或者一家企业作为圆心。</p>

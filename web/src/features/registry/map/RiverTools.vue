@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 上游: who discharges into the water above the middle of the ring. */
+/** 上游: filters for sources that discharge into the river upstream of the ring's centre. */
 defineProps<{ km: number, whyNone: string }>()
 const river = defineModel<string>('river', { required: true })
 </script>

@@ -3,7 +3,7 @@ import type { Schemas } from '@/api/served'
 import StateTag from '@/ui/StateTag.vue'
 import { plainText } from '@/ui/format'
 
-/** Sources beside the map; a click shows one there and in the drawer. */
+/** Lists sources beside the map. A click shows the source on the map and in the drawer. */
 defineProps<{
   spots: readonly { id: string, name: string, condition: string, conditionTone: Schemas['MapSourcesSpot']['conditionTone'], where: string }[]
 }>()

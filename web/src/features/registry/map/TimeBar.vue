@@ -3,27 +3,27 @@ import { useIntervalFn } from '@vueuse/core'
 import { computed, onDeactivated, watch } from 'vue'
 import { dayOfCell, today } from '@/ui/format'
 
-/** The hours of one day: pulled by hand, or one after the other. */
+/** A slider over the hours of one day, dragged by hand or played hour by hour. */
 const props = defineProps<{
   /** Hours of the day that are over. */
   hours: number
   shownDay: string
 }>()
 const day = defineModel<string>('day', { required: true })
-/** Empty for the newest. */
+/** Empty for the latest hour. */
 const hour = defineModel<string>('hour', { required: true })
 
-const at = computed({
+const shownHour = computed({
   get: () => (hour.value === '' ? Math.max(0, props.hours - 1) : Number(hour.value)),
   set: now => { hour.value = String(now) },
 })
 const { isActive: playing, pause: stop, resume } = useIntervalFn(() => {
-  if (at.value >= props.hours - 1) stop()
-  else at.value += 1
+  if (shownHour.value >= props.hours - 1) stop()
+  else shownHour.value += 1
 }, 700, { immediate: false })
-function play() {
+function togglePlay() {
   if (playing.value) { stop(); return }
-  if (at.value >= props.hours - 1) at.value = 0
+  if (shownHour.value >= props.hours - 1) shownHour.value = 0
   resume()
 }
 watch(() => props.hours, stop)
@@ -32,11 +32,12 @@ onDeactivated(stop)
 
 <template>
   <div class="bar" role="group" aria-label="时间轴">
-    <button type="button" :aria-label="playing ? '暂停' : '播放'" :disabled="hours < 2" @click="play">{{ playing ? '停' : '▶' }}</button>
+    <button type="button" :aria-label="playing ? '暂停' : '播放'" :disabled="hours < 2" @click="togglePlay">{{ playing ? '停' : '▶' }}</button>
     <el-date-picker :model-value="shownDay" type="date" size="small" value-format="YYYY-MM-DD" :clearable="false" aria-label="日期" class="day"
       :disabled-date="(date: Date) => dayOfCell(date) > today()" @update:model-value="(now: string) => { [day, hour] = [now, ''] }" />
-    <input v-model.number="at" type="range" min="0" :max="Math.max(0, hours - 1)" step="1" aria-label="小时" :aria-valuetext="`${at}时`" @input="stop">
-    <output>{{ hours ? `监测点位 ${at} 时` : '监测点位没有数据' }}</output>
+    <input v-model.number="shownHour" type="range" min="0" :max="Math.max(0, hours - 1)" step="1" aria-label="小时" :aria-valuetext="`${shownHour}时`"
+      @input="stop">
+    <output>{{ hours ? `监测点位 ${shownHour} 时` : '监测点位没有数据' }}</output>
   </div>
 </template>
 

@@ -6,7 +6,7 @@ import PhoneNumber from '@/ui/PhoneNumber.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
-/** Says in whose grid a place lies, the smallest grid first. */
+/** Shows the grids that contain a place and who is responsible for them, the smallest grid first. */
 const props = defineProps<{ place: Place }>()
 const load = useLoad(() => get('/api/grids/at', { place: props.place.join(',') }))
 watch(() => props.place, () => void load.reload())

@@ -11,15 +11,15 @@ import { compass, directionsIn } from './wind'
 const wind = defineModel<string>('wind', { required: true })
 const from = ref<string | null>(isoText(Date.now() - 3 * 3_600_000))
 const until = ref<string | null>(isoText())
-const asking = ref(false)
+const isLookupOpen = ref(false)
 const stations = ref<Answer<'/api/readings/winds'>>()
 
-async function ask() {
+async function loadStations() {
   if (from.value && until.value) stations.value = await perform(() => get('/api/readings/winds', { from: from.value!, until: until.value! }))
 }
-function take(hours: readonly { degrees: number }[]) {
+function applyWinds(hours: readonly { degrees: number }[]) {
   wind.value = hours.map(hour => hour.degrees).join(',')
-  asking.value = false
+  isLookupOpen.value = false
 }
 </script>
 
@@ -30,14 +30,14 @@ function take(hours: readonly { degrees: number }[]) {
         @update:model-value="(chosen: number[]) => { wind = chosen.join(',') }">
         <el-option v-for="(word, at) in compass" :key="word" :value="at * 45" :label="`${word}风`" />
       </el-select>
-      <button type="button" class="as-link" :aria-expanded="asking" @click="asking = !asking">取监测风向</button>
+      <button type="button" class="as-link" :aria-expanded="isLookupOpen" @click="isLookupOpen = !isLookupOpen">取监测风向</button>
     </div>
-    <div v-if="asking" class="stations">
+    <div v-if="isLookupOpen" class="stations">
       <label>从 <MomentPicker v-model="from" aria-label="开始时间" /></label>
       <label>到 <MomentPicker v-model="until" aria-label="结束时间" /></label>
-      <el-button size="small" @click="ask">查询</el-button>
+      <el-button size="small" @click="loadStations">查询</el-button>
       <p v-if="stations?.length === 0" class="hint">这段时间没有监测点上报风向，请按当时的风向手工选择。</p>
-      <button v-for="station in stations" :key="station.monitorId" type="button" class="as-link" @click="take(station.hours)">
+      <button v-for="station in stations" :key="station.monitorId" type="button" class="as-link" @click="applyWinds(station.hours)">
         {{ plainText(station.enterpriseName) }} {{ plainText(station.name) }}（{{ station.hours.length }} 小时）
       </button>
     </div>

@@ -10,11 +10,11 @@ export interface MarkItem {
   word: string
   tone: Tone
   path: string
-  /** How it stood in each hour of the day, where that is known. */
+  /** The entity's state in each hour of the day, where known. */
   hours?: readonly StateWord[]
 }
 
-/** What lies at one place of a layer. */
+/** The entities of one layer at one place. */
 export interface Mark { id: string, lon: number, lat: number, items: MarkItem[] }
 
 export interface Layer {
@@ -23,12 +23,12 @@ export interface Layer {
   /** The sign on the map. */
   sign: string
   duty: string
-  /** Beside the source it belongs to, in pixels, so that both are seen. */
+  /** The offset in pixels from the source that the mark belongs to, so that both are visible. */
   shift: [right: number, up: number]
   read: (division: string | undefined, day: string | undefined) => Promise<{ marks: Mark[], withoutPlace: number, day?: string }>
 }
 
-/** Puts together what lies at the same place. */
+/** Groups items with the same coordinates into one mark. */
 export function gather(key: string, found: readonly { lon: number, lat: number, item: MarkItem }[]): Mark[] {
   const places = new Map<string, Mark>()
   for (const { lon, lat, item } of found) {
@@ -40,7 +40,7 @@ export function gather(key: string, found: readonly { lon: number, lat: number, 
   return [...places.values()]
 }
 
-const matters = (key: string, word: string, sign: string, shift: [number, number], duty = 'readClues'): Layer => ({
+const entityLayer = (key: string, word: string, sign: string, shift: [number, number], duty = 'readClues'): Layer => ({
   key, word, sign, shift, duty,
   async read(division) {
     const layer = await get(`/api/sources/map/layers/${key}`, { division })
@@ -49,7 +49,7 @@ const matters = (key: string, word: string, sign: string, shift: [number, number
   },
 })
 
-const sourcesOf = (key: string, word: string, sign: string): Layer => ({
+const sourceLayer = (key: string, word: string, sign: string): Layer => ({
   key, word, sign, shift: [0, 0], duty: 'readSources',
   async read(division) {
     const { spots, withoutPlace } = await get('/api/sources/map', { division, kind: key })
@@ -65,8 +65,8 @@ const sourcesOf = (key: string, word: string, sign: string): Layer => ({
 
 const outlets: Layer = {
   key: 'outlets', word: '自动监测点位', sign: '测', shift: [0, 0], duty: 'readReadings',
-  async read(division, asked) {
-    const { day, outlets } = await get('/api/readings/latest/hours', { division, day: asked })
+  async read(division, requestedDay) {
+    const { day, outlets } = await get('/api/readings/latest/hours', { division, day: requestedDay })
     return {
       day,
       marks: gather('outlets', outlets.map(outlet => {
@@ -88,32 +88,32 @@ const outlets: Layer = {
 /** Layers of points over the sources; grids have borders and are drawn below. */
 export const layers: Layer[] = [
   outlets,
-  matters('clues', '线索', '线', [14, 12]),
-  matters('complaints', '投诉举报', '诉', [0, -16], 'readCases'),
-  matters('tasks', '任务', '任', [-14, 12]),
-  matters('officers', '执法人员', '人', [-18, -8], 'readCases'),
-  matters('winds', '风', '风', [18, -8], 'readReadings'),
-  matters('sites', '环境质量点位', '站', [0, 0], 'readReports'),
-  sourcesOf('river-outfall', '入河排污口', '口'),
-  sourcesOf('building-site', '施工工地', '工'),
-  sourcesOf('restaurant', '餐饮单位', '餐'),
-  sourcesOf('water-source', '饮用水水源地', '水'),
-  sourcesOf('reserve', '自然保护地', '保'),
+  entityLayer('clues', '线索', '线', [14, 12]),
+  entityLayer('complaints', '投诉举报', '诉', [0, -16], 'readCases'),
+  entityLayer('tasks', '任务', '任', [-14, 12]),
+  entityLayer('officers', '执法人员', '人', [-18, -8], 'readCases'),
+  entityLayer('winds', '风', '风', [18, -8], 'readReadings'),
+  entityLayer('sites', '环境质量点位', '站', [0, 0], 'readReports'),
+  sourceLayer('river-outfall', '入河排污口', '口'),
+  sourceLayer('building-site', '施工工地', '工'),
+  sourceLayer('restaurant', '餐饮单位', '餐'),
+  sourceLayer('water-source', '饮用水水源地', '水'),
+  sourceLayer('reserve', '自然保护地', '保'),
 ]
 
-const grave: Tone[] = ['bad', 'orange', 'near', 'blue', 'accent']
+const tonesBySeverity: Tone[] = ['bad', 'orange', 'near', 'blue', 'accent']
 
-/** An entity as it stood in an hour of the day; as it is now when no hour is given. */
+/** Returns the item with its state in the given hour of the day, or with its current state when no hour is given. */
 export function at(item: MarkItem, hour: number | undefined): MarkItem {
   if (!item.hours || hour === undefined) return item
   const state = item.hours[hour] ?? words.LatestState.missing
   return { ...item, word: state.word, tone: state.tone ?? 'plain' }
 }
 
-/** A mark as the map draws it, in the colour of the gravest entity there. */
+/** Converts a mark to a map point, in the colour of its most severe entity. */
 export function pointOf(mark: Mark, layer: Layer, hour?: number): MapPoint {
   const items = mark.items.map(item => at(item, hour))
-  const rank = (tone: Tone) => (grave.indexOf(tone) + grave.length + 1) % (grave.length + 1)
+  const rank = (tone: Tone) => (tonesBySeverity.indexOf(tone) + tonesBySeverity.length + 1) % (tonesBySeverity.length + 1)
   const first = items.reduce((one, other) => (rank(other.tone) < rank(one.tone) ? other : one))
   return {
     id: mark.id, lon: mark.lon, lat: mark.lat, label: items.length === 1 ? first.title : `${layer.word} ${items.length} 件`, tone: first.tone, word: first.word,

@@ -26,22 +26,23 @@ export function useMarks(view: MapView) {
   watch(() => [view.layers, view.division, view.day], () => void load.reload())
   useLive(['clues', 'complaints', 'tasks', 'grids', 'zones'], () => void load.reload())
 
-  const found = computed(() => load.data.value?.marks ?? [])
-  const hours = computed(() => Math.max(0, ...found.value.flatMap(({ marks }) => marks.flatMap(mark => mark.items.map(item => item.hours?.length ?? 0)))))
+  const loadedLayers = computed(() => load.data.value?.marks ?? [])
+  const hours = computed(() =>
+    Math.max(0, ...loadedLayers.value.flatMap(({ marks }) => marks.flatMap(mark => mark.items.map(item => item.hours?.length ?? 0)))))
   const hour = computed(() => (view.hour === '' ? undefined : Number(view.hour)))
-  const points = computed(() => found.value.flatMap(({ layer, marks }) => marks.map(mark => pointOf(mark, layer, hour.value))))
+  const points = computed(() => loadedLayers.value.flatMap(({ layer, marks }) => marks.map(mark => pointOf(mark, layer, hour.value))))
   const areas = computed<MapArea[]>(() =>
     (['grids', 'water', 'noise'] as const).flatMap(key => [...load.data.value?.[key] ?? []])
       .map(({ id, name, rings }) => ({ id, name, rings: rings as Place[][] })))
   const notes = computed<Record<string, string>>(() => ({
-    ...Object.fromEntries(found.value.map(({ layer, marks, withoutPlace }) =>
+    ...Object.fromEntries(loadedLayers.value.map(({ layer, marks, withoutPlace }) =>
       [layer.key, `${marks.reduce((sum, mark) => sum + mark.items.length, 0)}${withoutPlace ? `，另有 ${withoutPlace} 无坐标` : ''}`])),
     'grids': String(load.data.value?.grids.length),
     'water-zones': String(load.data.value?.water.length),
     'noise-zones': String(load.data.value?.noise.length),
   }))
-  const chosen = computed(() => found.value.flatMap(one => one.marks).find(mark => mark.id === view.source))
-  /** Day of the outlets' colours; undefined while their layer is off. */
-  const day = computed(() => found.value.find(({ layer }) => layer.key === 'outlets')?.day)
+  const chosen = computed(() => loadedLayers.value.flatMap(one => one.marks).find(mark => mark.id === view.source))
+  /** The day whose data colours the outlets; undefined while their layer is off. */
+  const day = computed(() => loadedLayers.value.find(({ layer }) => layer.key === 'outlets')?.day)
   return { points, areas, notes, chosen, withGrids, hours, hour, day, problem: load.problem }
 }

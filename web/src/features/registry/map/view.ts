@@ -3,29 +3,29 @@ import { useRouter } from 'vue-router'
 import { useDivisions } from '@/frame/divisions'
 import { usePage } from '@/frame/usePage'
 
-/** What the map shows. All of it stands in the address, so that a colleague sees the same. */
+/** The state of the map. All of it is stored in the URL, so that a colleague sees the same view. */
 export interface MapView {
   division: string
   q: string
   medium: '' | 'air' | 'water'
   tag: string
-  /** How the sources stand, with commas between; none means all. */
+  /** Comma-separated conditions of the sources to show; empty means all. */
   condition: string
-  /** Layers over the sources, with commas between. */
+  /** Comma-separated layers drawn over the sources. */
   layers: string
-  /** Ring or area that is asked about, see `ui/map/reach`. */
+  /** The ring or area to search within, see `ui/map/reach`. */
   within: string
   /** Where the wind came from, in degrees for each hour. */
   wind: string
-  /** `upstream`: only who discharges into the water above the middle of the ring. */
+  /** `upstream`: only sources that discharge into the river upstream of the ring's centre. */
   river: string
-  /** Day and hour of the outlets' colours; none for the newest. */
+  /** The day and hour whose data colours the outlets; empty for the latest. */
   day: string
   hour: string
   source: string
   /** Number of the base map; none for the borders alone. */
   base: string
-  /** Where the map stands: longitude, latitude, zoom. */
+  /** The map's position: longitude, latitude, zoom. */
   at: string
 }
 
@@ -36,10 +36,10 @@ export function readView(query: Readonly<Record<string, unknown>>): MapView {
   return { ...view, medium: ['air', 'water'].includes(view.medium) ? view.medium : '' }
 }
 
-/** The address of a view; what is as usual is left out. */
+/** Converts a view to a URL query, omitting default values. */
 export const writeView = (view: MapView): Record<string, string> => Object.fromEntries(keys.filter(key => view[key] !== '').map(key => [key, view[key]]))
 
-/** The view of this page, kept in its address; the region chosen in the frame is part of it. */
+/** The view of this page, stored in its URL. It includes the region chosen in the application frame. */
 export function useMapView(): MapView {
   const page = usePage()
   const router = useRouter()
@@ -48,7 +48,7 @@ export function useMapView(): MapView {
   if (view.division) divisions.choose(view.division)
   view.division = divisions.chosen
   watch(() => divisions.chosen, code => { view.division = code })
-  // A page in the background leaves the address alone.
+  // A page in the background does not change the URL.
   watch(view, () => {
     if (router.currentRoute.value.path === page.route.path) void router.replace({ path: page.route.path, query: writeView(view) })
   })

@@ -8,14 +8,14 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import MergeForm from './MergeForm.vue'
 
-/** 疑似重复: files that may be of one enterprise, side by side. */
+/** 疑似重复: shows side by side the source files that may belong to the same enterprise. */
 const divisions = useDivisions()
 const load = useLoad(() => get('/api/sources/doubles', divisions.scope))
 useLive('sources', () => void load.reload())
-type Chosen = { id: string, name: string }
-const merging = ref(false)
-const [from, into] = [shallowRef<Chosen>({ id: '', name: '' }), shallowRef<Chosen>()]
-function merge(one: Chosen, other: Chosen) { [from.value, into.value, merging.value] = [one, other, true] }
+type SourceRef = { id: string, name: string }
+const isMergeOpen = ref(false)
+const [from, into] = [shallowRef<SourceRef>({ id: '', name: '' }), shallowRef<SourceRef>()]
+function openMerge(one: SourceRef, other: SourceRef) { [from.value, into.value, isMergeOpen.value] = [one, other, true] }
 </script>
 
 <template>
@@ -30,12 +30,12 @@ function merge(one: Chosen, other: Chosen) { [from.value, into.value, merging.va
           <p v-for="(one, at) in pair.sources" :key="one.id">
             <RouterLink :to="`/sources/${one.id}`">{{ plainText(one.name) }}</RouterLink>
             <span>{{ one.creditCode ?? '无代码' }} · {{ one.divisionName }} · 排放口 {{ one.outlets }} 个</span>
-            <el-button v-if="at > 0" size="small" @click="merge(one, pair.sources[0]!)">并入“{{ pair.sources[0]!.name }}”</el-button>
+            <el-button v-if="at > 0" size="small" @click="openMerge(one, pair.sources[0]!)">并入“{{ pair.sources[0]!.name }}”</el-button>
           </p>
         </section>
       </template>
     </LoadState>
-    <MergeForm v-model:open="merging" :source="from" :into="into" @done="load.reload()" />
+    <MergeForm v-model:open="isMergeOpen" :source="from" :into="into" @done="load.reload()" />
   </article>
 </template>
 

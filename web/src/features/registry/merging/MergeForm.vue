@@ -5,7 +5,7 @@ import type { RowOf } from '@/api/served'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 
-/** 并入另一家: everything of this file goes over. */
+/** 并入另一家: moves everything in this source's file to another source. */
 const props = defineProps<{ source: { id: string, name: string, sisters?: readonly { id: string }[] }, into?: { id: string, name: string } }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
@@ -16,7 +16,7 @@ watch(open, now => {
   model.value = { intoId: props.into?.id ?? '', reason: '', samePlant: false }
   firms.value = props.into ? [props.into] : []
 })
-async function find(text: string) {
+async function searchFirms(text: string) {
   if (text.trim()) firms.value = (await get('/api/sources', { q: text, size: 20 })).items.filter(firm => firm.id !== props.source.id)
 }
 const save = () => call('POST', `/api/sources/${props.source.id}/merge`, model.value)
@@ -26,7 +26,7 @@ const save = () => call('POST', `/api/sources/${props.source.id}/merge`, model.v
   <ActionDialog v-model="model" v-model:open="open" :title="`把“${source.name}”并入另一家`" verb="合并" :save="save" @done="emit('done')"
     next="排放口、设备、督办、线索和案件都转到留下的档案；这份档案关闭，过去的日期仍可查看。跨区县合并的，线索和案件仍由原单位办理，但原单位不能再打开档案，请先办结。合并后不能撤销。">
     <FormField v-slot="{ id }" field="intoId" label="留下的档案" required>
-      <el-select :id="id" v-model="model.intoId" filterable remote :remote-method="find" placeholder="输入名称片段或拼音首字母">
+      <el-select :id="id" v-model="model.intoId" filterable remote :remote-method="searchFirms" placeholder="输入名称片段或拼音首字母">
         <el-option v-for="firm in firms" :key="firm.id" :value="firm.id" :label="firm.name" />
       </el-select>
     </FormField>

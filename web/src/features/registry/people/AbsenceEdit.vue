@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { call } from '@/api/client'
 import { validateFields, fieldsIn } from '@/ui/formOptions'
-import AskFields from '@/ui/AskFields.vue'
+import RequestFields from '@/ui/RequestFields.vue'
 import FormPage from '@/ui/FormPage.vue'
 import { showSuccess } from '@/ui/feedback'
 import { today } from '@/ui/format'
@@ -21,6 +21,6 @@ async function save() {
 <template>
   <FormPage v-model="model" name="" :save="save" :check="now => validateFields(fields, now)" verb="登记"
     next="这些天派任务时不会列出此人。其间到期的事项列入负责人待办的“交接”。" @saved="emit('saved')" @cancel="emit('cancel')">
-    <AskFields v-model="model" :fields="fields" />
+    <RequestFields v-model="model" :fields="fields" />
   </FormPage>
 </template>

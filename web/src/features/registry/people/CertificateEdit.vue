@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { call } from '@/api/client'
 import { validateFields, fieldsIn } from '@/ui/formOptions'
-import AskFields from '@/ui/AskFields.vue'
+import RequestFields from '@/ui/RequestFields.vue'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
 import FormPage from '@/ui/FormPage.vue'
 import { showSuccess } from '@/ui/feedback'
@@ -11,13 +11,15 @@ import type { Certificate } from './person'
 
 const props = defineProps<{ person: string, division: string, certificate?: Certificate }>()
 const emit = defineEmits<{ saved: [], cancel: [] }>()
-const now = props.certificate
+const existing = props.certificate
 const model = ref({
-  number: now?.number ?? '', issuer: now?.issuer ?? '', area: now?.area ?? props.division, validFrom: now?.validFrom ?? today(), validTo: now?.validTo ?? '',
-  suspendedFrom: now?.suspendedFrom ?? null, suspendedTo: now?.suspendedTo ?? null, revokedOn: now?.revokedOn ?? null, reason: '', version: now?.version ?? 0,
+  number: existing?.number ?? '', issuer: existing?.issuer ?? '', area: existing?.area ?? props.division, validFrom: existing?.validFrom ?? today(),
+    validTo: existing?.validTo ?? '',
+  suspendedFrom: existing?.suspendedFrom ?? null, suspendedTo: existing?.suspendedTo ?? null, revokedOn: existing?.revokedOn ?? null, reason: '',
+    version: existing?.version ?? 0,
 })
-const stored = now ? {} : null
-const fields = fieldsIn({ path: '/api/people/{}/certificates', fit: { suspendedFrom: stored, suspendedTo: stored, revokedOn: stored, reason: stored } })
+const editOnly = existing ? {} : null
+const fields = fieldsIn({ path: '/api/people/{}/certificates', fit: { suspendedFrom: editOnly, suspendedTo: editOnly, revokedOn: editOnly, reason: editOnly } })
 
 async function save() {
   if (props.certificate) await call('PUT', `/api/people/${props.person}/certificates/${props.certificate.id}`, model.value)
@@ -29,8 +31,8 @@ async function save() {
 <template>
   <FormPage v-model="model" name="" :save="save" :check="form => validateFields(fields, form)" next="证件到期、暂扣或吊销期间，不能承办任务和案件。"
     @saved="emit('saved')" @cancel="emit('cancel')">
-    <AskFields v-model="model" :fields="fields">
+    <RequestFields v-model="model" :fields="fields">
       <template #area="{ id }"><DivisionSelect :id="id" v-model="model.area" above /></template>
-    </AskFields>
+    </RequestFields>
   </FormPage>
 </template>

@@ -4,7 +4,7 @@ import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
 import { fieldsIn } from '@/ui/formOptions'
-import AskFields from '@/ui/AskFields.vue'
+import RequestFields from '@/ui/RequestFields.vue'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
 import FormPage from '@/ui/FormPage.vue'
 import { showSuccess } from '@/ui/feedback'
@@ -14,29 +14,29 @@ import { kindWord, type Organisation } from './person'
 
 const props = defineProps<{
   organisation?: Organisation
-  /** What stands in the form of a new one at first. */
+  /** The initial form values for a new organisation. */
   proposed?: Schemas['ProposeOrganisationsProposal']
   editable: boolean
-  /** Only what papers say of it is asked. */
+  /** Asks only for the details that appear on papers. */
   forPapers?: boolean
 }>()
 const emit = defineEmits<{ saved: [], cancel: [] }>()
 const divisions = useDivisions()
-const all = useLoad(() => get('/api/organisations', { size: 200 }))
-const now: Partial<Organisation> | undefined = props.organisation ?? props.proposed
+const organisations = useLoad(() => get('/api/organisations', { size: 200 }))
+const initial: Partial<Organisation> | undefined = props.organisation ?? props.proposed
 const model = ref({
-  name: now?.name ?? '', shortName: now?.shortName ?? '', kind: now?.kind ?? ('bureau' as const),
-  division: now?.division ?? divisions.chosen, documentPrefix: now?.documentPrefix ?? '', parentId: now?.parentId ?? null,
-  address: now?.address ?? '', phone: now?.phone ?? '', creditCode: now?.creditCode ?? null, closed: now?.closed ?? false,
-  reviewBody: now?.reviewBody ?? '', court: now?.court ?? '', bank: now?.bank ?? '', version: now?.version ?? 0,
+  name: initial?.name ?? '', shortName: initial?.shortName ?? '', kind: initial?.kind ?? ('bureau' as const),
+  division: initial?.division ?? divisions.chosen, documentPrefix: initial?.documentPrefix ?? '', parentId: initial?.parentId ?? null,
+  address: initial?.address ?? '', phone: initial?.phone ?? '', creditCode: initial?.creditCode ?? null, closed: initial?.closed ?? false,
+  reviewBody: initial?.reviewBody ?? '', court: initial?.court ?? '', bank: initial?.bank ?? '', version: initial?.version ?? 0,
 })
 const unlessForPapers = { when: () => !props.forPapers }
-const ofAgency = { when: () => model.value.kind === 'bureau' || model.value.kind === 'branch' }
+const agencyOnly = { when: () => model.value.kind === 'bureau' || model.value.kind === 'branch' }
 const fields = fieldsIn({
   path: '/api/organisations',
   fit: {
     kind: { ...unlessForPapers, kind: 'radio', choices: kindWord }, division: unlessForPapers, parentId: unlessForPapers,
-    creditCode: { hint: props.forPapers ? '可以后补。' : '' }, reviewBody: ofAgency, court: ofAgency, bank: ofAgency,
+    creditCode: { hint: props.forPapers ? '可以后补。' : '' }, reviewBody: agencyOnly, court: agencyOnly, bank: agencyOnly,
   },
 })
 
@@ -75,15 +75,15 @@ async function save() {
     <dd>{{ organisation.people }} 人</dd>
   </dl>
   <FormPage v-else v-model="model" name="" :save="save" @saved="emit('saved')" @cancel="emit('cancel')">
-    <AskFields v-model="model" :fields="fields">
+    <RequestFields v-model="model" :fields="fields">
       <template #division="{ id }"><DivisionSelect :id="id" v-model="model.division" above /></template>
       <template #parentId="{ id }">
         <el-select :id="id" v-model="model.parentId" clearable filterable placeholder="无">
-          <el-option v-for="one in (all.data.value?.items ?? []).filter(other => other.id !== organisation?.id)" :key="one.id" :value="one.id"
+          <el-option v-for="one in (organisations.data.value?.items ?? []).filter(other => other.id !== organisation?.id)" :key="one.id" :value="one.id"
             :label="plainText(one.name)" />
         </el-select>
       </template>
-    </AskFields>
+    </RequestFields>
     <el-checkbox v-if="organisation && !forPapers" v-model="model.closed">已撤销</el-checkbox>
   </FormPage>
 </template>

@@ -12,7 +12,7 @@ const list = ref<{ reload: () => Promise<void> }>()
 
 const states = Object.entries(kindWord).map(([key, word]) => ({ key, word }))
 
-function saved() {
+function onSaved() {
   creating.value = false
   void list.value?.reload()
 }
@@ -28,7 +28,7 @@ function saved() {
     </template>
     <template #above>
       <FormDrawer v-slot="{ close }" v-model="creating" title="新增机构">
-        <OrganisationEdit editable @saved="saved" @cancel="close" />
+        <OrganisationEdit editable @saved="onSaved" @cancel="close" />
       </FormDrawer>
     </template>
   </ListPage>

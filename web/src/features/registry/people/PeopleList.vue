@@ -14,7 +14,7 @@ const creating = ref(false)
 
 const states = ['valid', 'expiring', 'expired', 'lapsed', 'suspended', 'revoked', 'none'].map(key => ({ key, word: certificateStates[key]!.word }))
 
-function created(id: string) {
+function onCreated(id: string) {
   creating.value = false
   void router.push(`/people/${id}`)
 }
@@ -41,7 +41,7 @@ function created(id: string) {
     </template>
     <template #above>
       <FormDrawer v-slot="{ close }" v-model="creating" title="新增人员">
-        <PersonEdit @saved="created" @cancel="close" />
+        <PersonEdit @saved="onCreated" @cancel="close" />
       </FormDrawer>
     </template>
   </ListPage>

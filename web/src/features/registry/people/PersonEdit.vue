@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { call, get } from '@/api/client'
 import { fieldsIn } from '@/ui/formOptions'
-import AskFields from '@/ui/AskFields.vue'
+import RequestFields from '@/ui/RequestFields.vue'
 import FormPage from '@/ui/FormPage.vue'
 import { showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
@@ -12,19 +12,19 @@ import type { Person } from './person'
 const props = defineProps<{ person?: Person }>()
 const emit = defineEmits<{ saved: [id: string], cancel: [] }>()
 const organisations = useLoad(() => get('/api/organisations', { size: 200 }))
-const now = props.person
+const existing = props.person
 const model = ref({
-  name: now?.name ?? '', organisationId: now?.organisationId ?? '', jobTitle: now?.jobTitle ?? '',
-  phone: '', leftOn: now?.leftOn ?? null, version: now?.version ?? 0,
-  legalStanding: now?.legalStanding ?? null, legalProof: now?.legalProof ?? '',
+  name: existing?.name ?? '', organisationId: existing?.organisationId ?? '', jobTitle: existing?.jobTitle ?? '',
+  phone: '', leftOn: existing?.leftOn ?? null, version: existing?.version ?? 0,
+  legalStanding: existing?.legalStanding ?? null, legalProof: existing?.legalProof ?? '',
 })
 const fields = computed(() => fieldsIn({
   path: '/api/people',
   order: ['name', 'organisationId', 'jobTitle', 'phone', 'legalStanding', 'legalProof'],
   fit: {
-    phone: { hint: now ? `现为 ${now.phone || '未登记'}；不改请留空。` : '' },
+    phone: { hint: existing ? `现为 ${existing.phone || '未登记'}；不改请留空。` : '' },
     legalProof: model.value.legalStanding && model.value.legalStanding !== 'unqualified' ? { required: true } : null,
-    leftOn: now ? {} : null,
+    leftOn: existing ? {} : null,
   },
 }))
 
@@ -40,12 +40,12 @@ async function save() {
 
 <template>
   <FormPage v-model="model" name="" :save="save" @cancel="emit('cancel')">
-    <AskFields v-model="model" :fields="fields">
+    <RequestFields v-model="model" :fields="fields">
       <template #organisationId="{ id }">
         <el-select :id="id" v-model="model.organisationId" filterable placeholder="请选择">
           <el-option v-for="one in organisations.data.value?.items ?? []" :key="one.id" :value="one.id" :label="plainText(one.name)" />
         </el-select>
       </template>
-    </AskFields>
+    </RequestFields>
   </FormPage>
 </template>

@@ -21,7 +21,7 @@ import CertificateEdit from './CertificateEdit.vue'
 import PersonEdit from './PersonEdit.vue'
 import { certificateStates, type Certificate } from './person'
 
-/** Of the person in the address, unless one is given. */
+/** Shows the person in the URL, unless the `person` prop is given. */
 const props = defineProps<{ person?: string }>()
 const session = useSession()
 const id = props.person ?? String(useRoute().params.id)
@@ -29,10 +29,10 @@ const load = useLoad(() => get(`/api/people/${id}`))
 usePage(() => (props.person ? undefined : load.data.value?.name))
 useLive('people', () => void load.reload())
 
-const opened = ref<'person' | 'certificate' | 'absence'>()
+const openedForm = ref<'person' | 'certificate' | 'absence'>()
 const certificate = ref<Certificate>()
-const may = computed(() => session.may('managePeople'))
-const acts = computed(() => (may.value ? [{ key: 'person', word: '修改' }, { key: 'certificate', word: '登记执法证' }, { key: 'absence', word: '登记不在岗' }] : []))
+const mayManage = computed(() => session.may('managePeople'))
+const acts = computed(() => (mayManage.value ? [{ key: 'person', word: '修改' }, { key: 'certificate', word: '登记执法证' }, { key: 'absence', word: '登记不在岗' }] : []))
 const sections = computed(() => [
   { key: 'facts', title: '基本信息' },
   { key: 'certificates', title: '执法证', count: load.data.value?.certificates.length },
@@ -41,15 +41,15 @@ const sections = computed(() => [
 ])
 const titles = { person: '修改人员', certificate: '执法证', absence: '登记不在岗' }
 
-function open(what: 'person' | 'certificate' | 'absence', one?: Certificate) {
+function openForm(what: 'person' | 'certificate' | 'absence', one?: Certificate) {
   certificate.value = one
-  opened.value = what
+  openedForm.value = what
 }
-function saved() {
-  opened.value = undefined
+function onSaved() {
+  openedForm.value = undefined
   void load.reload()
 }
-async function remove(absenceId: string) {
+async function removeAbsence(absenceId: string) {
   await perform(() => call('DELETE', `/api/people/${id}/absences/${absenceId}`), '已撤销')
   void load.reload()
 }
@@ -59,7 +59,7 @@ async function remove(absenceId: string) {
   <LoadState :load="load">
     <template #default="{ data }">
       <DetailPage :title="data.name" :subtitle="`${data.organisation} · ${data.jobTitle || '职务未登记'}`" :state="certificateStates[data.state]" :acts="acts"
-        :sections="sections" :time-line="data.history" @act="key => open(key as 'person')">
+        :sections="sections" :time-line="data.history" @act="key => openForm(key as 'person')">
         <template #section-facts>
           <dl>
             <dt>单位</dt><dd>{{ plainText(data.organisation) }}</dd>
@@ -70,7 +70,7 @@ async function remove(absenceId: string) {
               <dt>法制审核资格</dt><dd>{{ words.LegalStanding[data.legalStanding].word }} {{ plainText(data.legalProof ?? '') }}</dd>
             </template>
             <dt>状态</dt><dd>{{ data.leftOn ? `${data.leftOn} 离岗` : '在职' }}</dd>
-            <template v-if="may"><dt>账号</dt><dd><PersonAccount :person="id" /></dd></template>
+            <template v-if="mayManage"><dt>账号</dt><dd><PersonAccount :person="id" /></dd></template>
           </dl>
         </template>
         <template #section-certificates>
@@ -84,28 +84,29 @@ async function remove(absenceId: string) {
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="data.certificates" label="有效区域" min-width="120">{{ row.areaName }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="data.certificates" label="发证机关" min-width="140">{{ plainText(row.issuer) || '未登记' }}</TableColumn>
-            <TableColumn v-if="may" v-slot="{ row }" :of="data.certificates" label="操作" width="64" class-name="no-print">
-              <button type="button" class="as-link" @click="open('certificate', row)">修改</button>
+            <TableColumn v-if="mayManage" v-slot="{ row }" :of="data.certificates" label="操作" width="64" class-name="no-print">
+              <button type="button" class="as-link" @click="openForm('certificate', row)">修改</button>
             </TableColumn>
           </el-table>
         </template>
         <template v-for="{ key, part } in besidePerson" #[`section-${key}`] :key="key"><component :is="part" :person="id" /></template>
         <template #section-absences>
-          <p v-if="!may" class="hint">请假、生病或者外出的，请安全管理员在本页“登记不在岗”。</p>
+          <p v-if="!mayManage" class="hint">请假、生病或者外出的，请安全管理员在本页“登记不在岗”。</p>
           <p v-if="data.absences.length === 0" class="hint">没有不在岗的登记。</p>
           <ul v-else>
             <li v-for="absence in data.absences" :key="absence.id">
               {{ absence.from }} 至 {{ absence.until }} {{ plainText(absence.reason) }}
-              <button v-if="may" type="button" class="as-link no-print" @click="remove(absence.id)">撤销</button>
+              <button v-if="mayManage" type="button" class="as-link no-print" @click="removeAbsence(absence.id)">撤销</button>
             </li>
           </ul>
         </template>
       </DetailPage>
-      <FormDrawer v-slot="{ close }" :model-value="opened !== undefined" :title="opened ? titles[opened] : ''" @update:model-value="opened = undefined">
-        <PersonEdit v-if="opened === 'person'" :person="data" @saved="saved" @cancel="close" />
-        <CertificateEdit v-else-if="opened === 'certificate'" :person="data.id" :division="data.division" :certificate="certificate" @saved="saved"
+      <FormDrawer v-slot="{ close }" :model-value="openedForm !== undefined" :title="openedForm ? titles[openedForm] : ''"
+        @update:model-value="openedForm = undefined">
+        <PersonEdit v-if="openedForm === 'person'" :person="data" @saved="onSaved" @cancel="close" />
+        <CertificateEdit v-else-if="openedForm === 'certificate'" :person="data.id" :division="data.division" :certificate="certificate" @saved="onSaved"
           @cancel="close" />
-        <AbsenceEdit v-else-if="opened === 'absence'" :person="data.id" @saved="saved" @cancel="close" />
+        <AbsenceEdit v-else-if="openedForm === 'absence'" :person="data.id" @saved="onSaved" @cancel="close" />
       </FormDrawer>
     </template>
   </LoadState>

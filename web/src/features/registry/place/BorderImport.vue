@@ -23,11 +23,11 @@ const datums = {
   gcj02: '高德、腾讯地图或者阿里云（GCJ-02）',
   bd09: '百度地图（BD-09）',
 }
-const largest = 30 << 20
+const maxFileBytes = 30 << 20
 
 const file = shallowRef<File>()
 const datum = ref<keyof typeof datums | ''>('')
-const tooLarge = computed(() => (file.value?.size ?? 0) > largest)
+const tooLarge = computed(() => (file.value?.size ?? 0) > maxFileBytes)
 const preview = useLoad(async () => {
   if (props.from === 'tianditu') return call('POST', '/api/place/borders/tianditu')
   if (tooLarge.value) return undefined
@@ -38,39 +38,40 @@ const preview = useLoad(async () => {
 }, false)
 if (props.from === 'tianditu') void preview.reload()
 
-/** The division of each shape; empty leaves it out. Another datum moves the shapes and keeps what was chosen. */
-const chosen = ref<string[]>([])
+/** The division of each shape; empty excludes the shape. Changing the datum moves the shapes but preserves these choices. */
+const shapeDivisions = ref<string[]>([])
 const shapes = computed(() => (preview.data.value?.shapes ?? []).map((shape, at) => ({ ...shape, at })))
-watch(shapes, now => { if (chosen.value.length !== now.length) chosen.value = now.map(shape => shape.division ?? '') })
-function take(one: File) {
-  [file.value, datum.value, preview.data.value, chosen.value] = [one, '', undefined, []]
+watch(shapes, now => { if (shapeDivisions.value.length !== now.length) shapeDivisions.value = now.map(shape => shape.division ?? '') })
+function previewFile(one: File) {
+  [file.value, datum.value, preview.data.value, shapeDivisions.value] = [one, '', undefined, []]
   void preview.reload()
 }
 
 const areas = computed(() => shapes.value.flatMap(({ at, name, polygons }) => {
   const largestPart = polygons.reduce((most, one) => (one[0]!.length > most[0]!.length ? one : most))
-  const label = divisions.nameOf(chosen.value[at] ?? '') ?? `${name}（不导入）`
+  const label = divisions.nameOf(shapeDivisions.value[at] ?? '') ?? `${name}（不导入）`
   return polygons.map((rings, part): MapArea => ({ id: `${at} ${part}`, name: rings === largestPart ? label : '', rings: rings as Place[][] }))
 }))
-const count = computed(() => new Set(chosen.value.filter(Boolean)).size)
-function effect(code?: string) {
+const count = computed(() => new Set(shapeDivisions.value.filter(Boolean)).size)
+function describeEffect(code?: string) {
   if (!code) return '不导入'
-  if (chosen.value.filter(one => one === code).length > 1) return '与同一区域的其他图形合并'
+  if (shapeDivisions.value.filter(one => one === code).length > 1) return '与同一区域的其他图形合并'
   return props.setting.parts?.find(one => one.code === code)?.bordered ? '替换原来的边界' : '新的边界'
 }
-const stillLacking = computed(() => (props.setting.parts ?? []).filter(one => !one.bordered && !chosen.value.some(code => code.startsWith(one.code))))
+const unborderedParts = computed(() =>
+  (props.setting.parts ?? []).filter(one => !one.bordered && !shapeDivisions.value.some(code => code.startsWith(one.code))))
 
-const asZone = shallowRef<{ at: number, name: string }>()
-function added(code: string) {
-  chosen.value[asZone.value!.at] = code
+const zoneShape = shallowRef<{ at: number, name: string }>()
+function onZoneAdded(code: string) {
+  shapeDivisions.value[zoneShape.value!.at] = code
   emit('saved')
 }
 
 const saving = ref(false)
-const ready = computed(() => count.value > 0 && !preview.data.value?.asksDatum && !preview.loading.value && !preview.problem.value)
+const canSave = computed(() => count.value > 0 && !preview.data.value?.asksDatum && !preview.loading.value && !preview.problem.value)
 async function save() {
   saving.value = true
-  const pieces = shapes.value.flatMap(({ at, polygons }) => (chosen.value[at] ? [{ division: chosen.value[at], polygons }] : []))
+  const pieces = shapes.value.flatMap(({ at, polygons }) => (shapeDivisions.value[at] ? [{ division: shapeDivisions.value[at], polygons }] : []))
   await perform(async () => {
     await call('PUT', '/api/place/borders', { origin: file.value?.name.slice(0, 200) ?? '天地图', pieces })
     emit('saved')
@@ -85,7 +86,7 @@ async function save() {
     <h2>{{ from === 'file' ? '导入边界文件' : '从天地图载入边界' }}</h2>
     <template v-if="from === 'file'">
       <p class="hint">可以是 GeoJSON、TopoJSON、KML、KMZ，或者压成 zip 的 Shapefile（带上 .dbf 和 .prj）。一般向本级自然资源部门要 2000 国家大地坐标系的。</p>
-      <FileChoice id="border-file" accept=".geojson,.json,.topojson,.kml,.kmz,.zip" @chosen="take" />
+      <FileChoice id="border-file" accept=".geojson,.json,.topojson,.kml,.kmz,.zip" @chosen="previewFile" />
     </template>
     <p v-if="tooLarge" class="fault" role="alert">文件超过 30 MB。请压成 zip，或者只导出本地区。</p>
     <p v-else-if="preview.loading.value" role="status">{{ from === 'file' ? '正在读取文件…' : '正在向天地图逐个县区查询，请稍候…' }}</p>
@@ -107,24 +108,24 @@ async function save() {
         <el-table :data="shapes" max-height="420" row-key="at">
           <TableColumn v-slot="{ row }" :of="shapes" label="图形" min-width="120">{{ plainText(row.name) }}</TableColumn>
           <TableColumn v-slot="{ row }" :of="shapes" label="对应的区域" min-width="190">
-            <DivisionSelect :model-value="chosen[row.at]" clearable placeholder="没有对上，请选择" :aria-label="`${row.name}对应的区域`" :persistent="false"
-              @update:model-value="code => { chosen[row.at] = code ?? '' }" />
+            <DivisionSelect :model-value="shapeDivisions[row.at]" clearable placeholder="没有对上，请选择" :aria-label="`${row.name}对应的区域`" :persistent="false"
+              @update:model-value="code => { shapeDivisions[row.at] = code ?? '' }" />
           </TableColumn>
           <TableColumn v-slot="{ row }" :of="shapes" label="保存后" min-width="190">
-            {{ effect(chosen[row.at]) }}
-            <el-button v-if="!chosen[row.at]" link type="primary" @click="asZone = row">添加为开发区</el-button>
+            {{ describeEffect(shapeDivisions[row.at]) }}
+            <el-button v-if="!shapeDivisions[row.at]" link type="primary" @click="zoneShape = row">添加为开发区</el-button>
           </TableColumn>
         </el-table>
         <RegionMap :region="setting.division ?? ''" :areas="areas" fit-drawn label="边界预览" class="map" />
       </div>
-      <p v-if="count && stillLacking.length" class="hint">保存后仍没有边界：{{ stillLacking.map(one => one.name).join('、') }}。</p>
+      <p v-if="count && unborderedParts.length" class="hint">保存后仍没有边界：{{ unborderedParts.map(one => one.name).join('、') }}。</p>
     </template>
     <p class="acts">
-      <el-button v-if="preview.data.value" type="primary" :disabled="!ready" :loading="saving" @click="save">保存 {{ count }} 个区域的边界</el-button>
+      <el-button v-if="preview.data.value" type="primary" :disabled="!canSave" :loading="saving" @click="save">保存 {{ count }} 个区域的边界</el-button>
       <el-button @click="emit('close')">取消</el-button>
       <span v-if="preview.data.value?.asksDatum" class="note">请先选择这份边界是从哪里得到的。</span>
     </p>
-    <ZoneForm v-if="asZone" open :home="setting.division ?? ''" :name="asZone.name" @saved="added" @update:open="asZone = undefined" />
+    <ZoneForm v-if="zoneShape" open :home="setting.division ?? ''" :name="zoneShape.name" @saved="onZoneAdded" @update:open="zoneShape = undefined" />
   </section>
 </template>
 

@@ -9,23 +9,23 @@ import TableColumn from '@/ui/TableColumn.vue'
 import { dateText, plainText } from '@/ui/format'
 import ZoneForm from './ZoneForm.vue'
 
-/** The counties and zones of the installation, each with where its border came from, beside the map that they make. */
+/** Lists the counties and zones of the installation, each with the origin of its border, beside a map of them. */
 type Part = Schemas['ShowHomePart']
 const props = defineProps<{ setting: Schemas['ShowHomeSetting'] }>()
 const emit = defineEmits<{ saved: [], load: [from: 'file' | 'tianditu'] }>()
 const parts = computed(() => props.setting.parts ?? [])
-const lacking = computed(() => parts.value.filter(one => !one.bordered).length)
-const loaded = computed(() => parts.value.filter(one => one.origin !== null && one.own))
+const missingCount = computed(() => parts.value.filter(one => !one.bordered).length)
+const importedParts = computed(() => parts.value.filter(one => one.origin !== null && one.own))
 const edition = computed(() => parts.value.map(one => `${one.name}${one.loadedAt}`).join())
 
 const zone = shallowRef<Part>()
-const naming = ref(false)
-function name(one?: Part) { [zone.value, naming.value] = [one, true] }
+const isZoneFormOpen = ref(false)
+function openZoneForm(one?: Part) { [zone.value, isZoneFormOpen.value] = [one, true] }
 
-async function removeBorders(some: Part[]) {
-  const what = some.length > 1 ? `导入的 ${some.length} 个边界` : `${some[0]!.name}的边界`
+async function removeBorders(targets: Part[]) {
+  const what = targets.length > 1 ? `导入的 ${targets.length} 个边界` : `${targets[0]!.name}的边界`
   if (!await confirmAction(`删除${what}？已登记的污染源和投诉不受影响，以后可以再导入。`, '删除')) return
-  await perform(() => call('POST', '/api/place/borders/remove', { divisions: some.map(one => one.code) }), '已删除边界')
+  await perform(() => call('POST', '/api/place/borders/remove', { divisions: targets.map(one => one.code) }), '已删除边界')
   emit('saved')
 }
 
@@ -39,11 +39,11 @@ async function removeZone(one: Part) {
 <template>
   <section class="card">
     <header>
-      <h2>{{ lacking ? `${lacking} 个区域暂无边界` : '边界都已载入' }}</h2>
-      <el-button :type="lacking ? 'primary' : 'default'" @click="emit('load', 'file')">导入边界文件</el-button>
+      <h2>{{ missingCount ? `${missingCount} 个区域暂无边界` : '边界都已载入' }}</h2>
+      <el-button :type="missingCount ? 'primary' : 'default'" @click="emit('load', 'file')">导入边界文件</el-button>
       <el-button @click="emit('load', 'tianditu')">从天地图载入</el-button>
-      <el-button @click="name()">添加开发区</el-button>
-      <el-button v-if="loaded.length > 1" @click="removeBorders(loaded)">删除全部导入的边界</el-button>
+      <el-button @click="openZoneForm()">添加开发区</el-button>
+      <el-button v-if="importedParts.length > 1" @click="removeBorders(importedParts)">删除全部导入的边界</el-button>
     </header>
     <p class="hint">边界用来画地图、按坐标得出所在县区，不作为管辖的法定依据。没有边界也能办案，地图按点位显示。再次导入就替换原来的边界。</p>
     <p v-if="setting.sourcesMisplaced" class="misplaced" role="status">
@@ -62,7 +62,7 @@ async function removeZone(one: Part) {
         <TableColumn v-slot="{ row }" :of="parts" label="操作" width="240">
           <el-button v-if="row.own && row.origin !== null" link type="primary" @click="removeBorders([row])">删除边界</el-button>
           <template v-if="row.own && row.zoneVersion !== null">
-            <el-button link type="primary" @click="name(row)">改名</el-button>
+            <el-button link type="primary" @click="openZoneForm(row)">改名</el-button>
             <el-button link type="primary" @click="removeZone(row)">删除开发区</el-button>
           </template>
           <el-button v-else-if="row.own && row.origin === null" link type="primary" @click="emit('load', 'file')">导入</el-button>
@@ -70,7 +70,7 @@ async function removeZone(one: Part) {
       </el-table>
       <RegionMap :region="setting.division ?? ''" :edition="edition" label="已载入的边界" class="map" />
     </div>
-    <ZoneForm v-if="naming" v-model:open="naming" :home="setting.division ?? ''" :zone="zone" @saved="emit('saved')" />
+    <ZoneForm v-if="isZoneFormOpen" v-model:open="isZoneFormOpen" :home="setting.division ?? ''" :zone="zone" @saved="emit('saved')" />
   </section>
 </template>
 

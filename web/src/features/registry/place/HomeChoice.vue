@@ -5,17 +5,17 @@ import type { Schemas } from '@/api/served'
 import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 
-/** The division of the installation: as it stands, and the search by which it is chosen or corrected. */
+/** Shows the installation's current division, with a search to choose or correct it. */
 const props = defineProps<{ setting: Schemas['ShowHomeSetting'] }>()
 const emit = defineEmits<{ saved: [] }>()
 const changing = ref(false)
 const saving = ref(false)
 const division = ref('')
-let typed = ''
-const offers = useLoad(() => get('/api/place/offers', { q: typed }), false)
+let searchText = ''
+const offers = useLoad(() => get('/api/place/offers', { q: searchText }), false)
 
 function search(text: string) {
-  typed = text
+  searchText = text
   if (text) void offers.reload()
 }
 

@@ -13,8 +13,8 @@ import HomeChoice from './HomeChoice.vue'
 const divisions = useDivisions()
 const load = useLoad(() => get('/api/place'))
 useLive('place', () => void load.reload())
-const saved = () => Promise.all([load.reload(), divisions.load()])
-const importing = ref<'file' | 'tianditu'>()
+const onSaved = () => Promise.all([load.reload(), divisions.load()])
+const importSource = ref<'file' | 'tianditu'>()
 </script>
 
 <template>
@@ -22,9 +22,9 @@ const importing = ref<'file' | 'tianditu'>()
     <PageTitle />
     <LoadState :load="load">
       <template #default="{ data }">
-        <HomeChoice v-if="!importing" :setting="data" @saved="saved" />
-        <BorderImport v-if="importing" :setting="data" :from="importing" @saved="saved" @close="importing = undefined" />
-        <BorderList v-else-if="data.division" :setting="data" @saved="saved" @load="from => { importing = from }" />
+        <HomeChoice v-if="!importSource" :setting="data" @saved="onSaved" />
+        <BorderImport v-if="importSource" :setting="data" :from="importSource" @saved="onSaved" @close="importSource = undefined" />
+        <BorderList v-else-if="data.division" :setting="data" @saved="onSaved" @load="from => { importSource = from }" />
       </template>
     </LoadState>
   </div>

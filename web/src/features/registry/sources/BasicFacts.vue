@@ -2,7 +2,7 @@
 import { plainText } from '@/ui/format'
 import { datumWord, enterpriseStates, type Source } from './source'
 
-/** `firm`: of what is none, codes, permit and industry stand only where somebody entered them. */
+/** When `firm` is false, the codes, permit and industry are shown only if somebody entered them. */
 defineProps<{ source: Source, firm: boolean }>()
 </script>
 

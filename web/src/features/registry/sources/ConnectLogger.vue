@@ -14,81 +14,82 @@ import MonitorEdit from './MonitorEdit.vue'
 import OutletEdit from './OutletEdit.vue'
 import type { Source, SourceRow } from './source'
 
-/** Registers a logger that has already spoken: its plant and outlet are chosen or made here, then its held packets come in. */
-type CameIn = Schemas['AfterRegisteringCameIn']
+/** Registers a logger that has already sent data. Its plant and outlet are chosen or created here, then its quarantined packets are replayed. */
+type ReplayResult = Schemas['AfterRegisteringCameIn']
 
 const session = useSession()
 const page = usePage()
 const mn = String(page.route.query.mn ?? '')
-// Set when it has no MN yet, and waits for this one.
+// The enrolment request, set when the logger has no MN yet and is waiting to receive this MN.
 const enrolment = String(page.route.query.enrolment ?? '')
 const systemType = String(page.route.query.st ?? '')
-const heard = useLoad(async () => (await get('/api/quarantine/strangers')).find(one => one.mn === mn) ?? null)
+const unknownLogger = useLoad(async () => (await get('/api/quarantine/strangers')).find(one => one.mn === mn) ?? null)
 
-const found = shallowRef<SourceRow[]>([])
+const foundSources = shallowRef<SourceRow[]>([])
 const source = shallowRef<Source>()
-const making = ref<'enterprise' | 'outlet'>()
-const registered = ref('')
-const came = shallowRef<CameIn>()
-const mayMake = computed(() => session.may('editSources'))
+const openedForm = ref<'enterprise' | 'outlet'>()
+const registeredId = ref('')
+const replayResult = shallowRef<ReplayResult>()
+const mayCreate = computed(() => session.may('editSources'))
 
 async function search(text: string) {
   const rows = await perform(() => get('/api/sources', { q: text, size: 20 }))
-  found.value = [...rows?.items ?? []]
+  foundSources.value = [...rows?.items ?? []]
 }
 void search('')
 
-async function open(id: string) {
+async function selectSource(id: string) {
   source.value = id ? await perform(() => get(`/api/sources/${id}`)) : undefined
-  making.value = undefined
+  openedForm.value = undefined
 }
 
-async function letIn(id: string) {
-  registered.value = id
-  came.value = await perform(() => call('POST', `/api/quarantine/registered/${id}`))
+async function replayPackets(id: string) {
+  registeredId.value = id
+  replayResult.value = await perform(() => call('POST', `/api/quarantine/registered/${id}`))
 }
 </script>
 
 <template>
   <div class="connect">
     <h1>登记数采仪</h1>
-    <section v-if="registered" class="done" role="status">
+    <section v-if="registeredId" class="done" role="status">
       <h2>已登记 <span class="code">{{ mn }}</span></h2>
       <p v-if="enrolment"><router-link :to="`/logger-enrolments/${encodeURIComponent(enrolment)}`">下一步：回到入网申请，同意并下发 MN ›</router-link></p>
-      <template v-else-if="came">
-        <p>{{ came.released ? `隔离区中它的 ${came.released} 条报文已重放入库。` : '隔离区中没有它的报文可以入库。' }}</p>
-        <p v-for="held in came.stillHeld" :key="held.reason" class="held">仍有 {{ held.packets }} 条留在隔离区：{{ held.text }}。{{ held.cure }}。</p>
-        <p v-if="came.dropped" class="held">登记之前另有 {{ came.dropped }} 条超出保留数量，没有留下；缺少的小时、分钟数据由自动补数向数采仪要回。</p>
+      <template v-else-if="replayResult">
+        <p>{{ replayResult.released ? `隔离区中它的 ${replayResult.released} 条报文已重放入库。` : '隔离区中没有它的报文可以入库。' }}</p>
+        <p v-for="held in replayResult.stillHeld" :key="held.reason" class="held">仍有 {{ held.packets }} 条留在隔离区：{{ held.text }}。{{ held.cure }}。</p>
+        <p v-if="replayResult.dropped" class="held">登记之前另有 {{ replayResult.dropped }} 条超出保留数量，没有留下；缺少的小时、分钟数据由自动补数向数采仪要回。</p>
       </template>
       <p class="ways">
-        <router-link :to="`/links/${registered}`">查看链路</router-link>
-        <router-link :to="`/readings?monitor=${registered}`">查看监测数据</router-link>
+        <router-link :to="`/links/${registeredId}`">查看链路</router-link>
+        <router-link :to="`/readings?monitor=${registeredId}`">查看监测数据</router-link>
         <router-link to="/quarantine">回隔离区</router-link>
       </p>
     </section>
-    <LoadState v-else :load="heard">
+    <LoadState v-else :load="unknownLogger">
       <template #default="{ data }">
         <p v-if="data" class="hint">来自 {{ data.peer }}，{{ data.edition }}，隔离区中有 {{ data.packets }} 条报文。{{ data.needs }}</p>
         <p v-else-if="mn && !enrolment" class="hint">隔离区中没有 <span class="code">{{ mn }}</span> 的报文，可能已由他人登记。</p>
         <div class="owner">
           <label for="owner">所属企业</label>
-          <el-select id="owner" :model-value="source?.id" filterable remote clearable :remote-method="search" placeholder="输入名称、拼音首字母或信用代码" @change="open">
-            <el-option v-if="source && !found.some(one => one.id === source!.id)" :value="source.id" :label="plainText(source.name)" />
-            <el-option v-for="one in found" :key="one.id" :value="one.id" :label="plainText(one.name)" />
+          <el-select id="owner" :model-value="source?.id" filterable remote clearable :remote-method="search" placeholder="输入名称、拼音首字母或信用代码"
+            @change="selectSource">
+            <el-option v-if="source && !foundSources.some(one => one.id === source!.id)" :value="source.id" :label="plainText(source.name)" />
+            <el-option v-for="one in foundSources" :key="one.id" :value="one.id" :label="plainText(one.name)" />
           </el-select>
-          <el-button v-if="mayMake" @click="making = 'enterprise'">新增企业</el-button>
+          <el-button v-if="mayCreate" @click="openedForm = 'enterprise'">新增企业</el-button>
         </div>
-        <MonitorEdit v-if="source" :key="source.id" :source="source" :heard="data ?? { mn, password: null, systemType }" @saved="letIn"
+        <MonitorEdit v-if="source" :key="source.id" :source="source" :heard="data ?? { mn, password: null, systemType }" @saved="replayPackets"
           @cancel="page.close">
-          <template #outlet><button v-if="mayMake" type="button" class="as-link" @click="making = 'outlet'">新增排放口</button></template>
+          <template #outlet><button v-if="mayCreate" type="button" class="as-link" @click="openedForm = 'outlet'">新增排放口</button></template>
         </MonitorEdit>
         <p v-else class="hint">选定企业后，填写设备和它代表的排放口。</p>
       </template>
     </LoadState>
-    <FormDrawer v-slot="{ close }" :model-value="making !== undefined" :title="making === 'outlet' ? '新增排放口' : '新增企业'" :width="760"
-      @update:model-value="making = undefined">
-      <EnterpriseEdit v-if="making === 'enterprise'" @saved="open" @cancel="close" />
-      <OutletEdit v-else-if="making === 'outlet' && source" :enterprise="source.id" @saved="open(source.id)" @cancel="close" />
+    <FormDrawer v-slot="{ close }" :model-value="openedForm !== undefined" :title="openedForm === 'outlet' ? '新增排放口' : '新增企业'" :width="760"
+      @update:model-value="openedForm = undefined">
+      <EnterpriseEdit v-if="openedForm === 'enterprise'" @saved="selectSource" @cancel="close" />
+      <OutletEdit v-else-if="openedForm === 'outlet' && source" :enterprise="source.id" @saved="selectSource(source.id)" @cancel="close" />
     </FormDrawer>
   </div>
 </template>

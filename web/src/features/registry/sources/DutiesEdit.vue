@@ -19,13 +19,13 @@ const model = ref<DutiesForm>({
   limits: props.outlet.limits.map(one => ({ ...one })),
   version: props.outlet.version,
 })
-const offered = computed(() => factors.value.filter(one => one.medium === props.outlet.medium || one.medium == null)
+const factorOptions = computed(() => factors.value.filter(one => one.medium === props.outlet.medium || one.medium == null)
   .map(one => ({ value: one.code, label: `${one.name} ${one.code}` })))
 const categories = (no: string) => standards.value.find(one => one.standardNo === no)?.categories.filter(one => one.medium === props.outlet.medium) ?? []
 const nameOf = (code: string) => factors.value.find(one => one.code === code)?.name ?? code
-const fitting = computed(() => standards.value.filter(one => one.categories.some(category => category.medium === props.outlet.medium)))
+const mediumStandards = computed(() => standards.value.filter(one => one.categories.some(category => category.medium === props.outlet.medium)))
 
-function fill(at: number) {
+function fillFactor(at: number) {
   const factor = model.value.factors[at]!
   const known = factors.value.find(one => one.code === factor.code)
   if (known) Object.assign(factor, { unit: known.unit, decimals: known.decimals })
@@ -37,11 +37,11 @@ const addLimit = () =>
     code: '', period: props.outlet.medium === 'air' ? 'hour' : 'day', lower: null, upper: null, unit: '', basis: 'permit',
     reference: props.permit ?? '', from: today(), until: null,
   })
-function unitOfLimit(at: number) {
+function fillLimitUnit(at: number) {
   const limit = model.value.limits[at]!
   limit.unit = model.value.factors.find(one => one.code === limit.code)?.unit ?? ''
 }
-/** The server names a cell limits[0].unit; said here by its row. */
+/** The server reports errors by cell, such as limits[0].unit. This collects them by row. */
 const faultsOf = (errors: Readonly<Record<string, readonly string[]>>, row: string) =>
   Object.entries(errors)
     .filter(([field]) => field.startsWith(row))
@@ -59,7 +59,8 @@ async function save() {
     <section>
       <h3>因子</h3>
       <div v-for="(factor, at) in model.factors" :key="at" class="row">
-        <el-select-v2 v-model="factor.code" :options="offered" filterable allow-create placeholder="因子" aria-label="因子" class="factor" @change="fill(at)" />
+        <el-select-v2 v-model="factor.code" :options="factorOptions" filterable allow-create placeholder="因子" aria-label="因子" class="factor"
+          @change="fillFactor(at)" />
         <el-input v-model="factor.unit" placeholder="单位" aria-label="单位" class="unit" />
         <el-input-number v-model="factor.decimals" :min="0" :max="6" controls-position="right" aria-label="小数位数" class="small" />
         <el-input-number v-model="factor.yearlyTonnes" :controls="false" placeholder="许可年排放量（吨/年）" aria-label="许可年排放量（吨/年）" class="tonnes" />
@@ -72,7 +73,7 @@ async function save() {
       <h3>执行标准</h3>
       <div v-for="(standard, at) in model.standards" :key="at" class="row">
         <el-select v-model="standard.standardNo" filterable placeholder="标准" aria-label="标准" class="factor" @change="standard.category = ''">
-          <el-option v-for="one in fitting" :key="one.standardNo" :value="one.standardNo"
+          <el-option v-for="one in mediumStandards" :key="one.standardNo" :value="one.standardNo"
             :label="`${one.standardNo} ${one.title}${one.replaced ? '（已被代替）' : ''}`" />
         </el-select>
         <el-select v-model="standard.category" placeholder="类别" aria-label="类别" class="factor">
@@ -92,7 +93,7 @@ async function save() {
     <section>
       <h3>许可限值与地方限值</h3>
       <div v-for="(limit, at) in model.limits" :key="at" class="row">
-        <el-select v-model="limit.code" filterable placeholder="因子" aria-label="因子" class="factor" @change="unitOfLimit(at)">
+        <el-select v-model="limit.code" filterable placeholder="因子" aria-label="因子" class="factor" @change="fillLimitUnit(at)">
           <el-option v-for="one in model.factors" :key="one.code" :value="one.code" :label="`${nameOf(one.code)} ${one.code}`" />
         </el-select>
         <el-select v-model="limit.period" aria-label="均值" class="period">

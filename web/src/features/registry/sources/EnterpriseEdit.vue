@@ -21,34 +21,36 @@ void loadIndustries()
 const table = shallowRef<EntryTable>()
 void entryTable().then(found => { table.value = found })
 
-const now = props.source
+const existing = props.source
 const model = ref<EnterpriseForm>({
-  name: now?.name ?? '', creditCode: now?.creditCode ?? '', noCreditCode: now ? now.creditCode == null && !now.creditCodeUnknown : false,
-  permitNo: now?.permitNo ?? '', division: now?.division ?? divisions.chosen, industry: now?.industry ?? '', address: now?.address ?? '',
-  legalRepresentative: now?.legalRepresentative ?? '', contactName: now?.contactName ?? '', contactPhone: now ? null : '',
-  longitude: now?.longitude ?? null, latitude: now?.latitude ?? null, datum: 'cgcs2000', coordinateConfirmed: false,
-  tags: [...(now?.tags ?? [])], state: now?.state ?? 'operating', note: now?.note ?? '', version: now?.version ?? 0,
-  kind: now?.kind ?? 'industry', legalName: now?.legalName ?? '',
+  name: existing?.name ?? '', creditCode: existing?.creditCode ?? '', noCreditCode: existing ? existing.creditCode == null && !existing.creditCodeUnknown
+    : false,
+  permitNo: existing?.permitNo ?? '', division: existing?.division ?? divisions.chosen, industry: existing?.industry ?? '', address: existing?.address ?? '',
+  legalRepresentative: existing?.legalRepresentative ?? '', contactName: existing?.contactName ?? '', contactPhone: existing ? null : '',
+  longitude: existing?.longitude ?? null, latitude: existing?.latitude ?? null, datum: 'cgcs2000', coordinateConfirmed: false,
+  tags: [...(existing?.tags ?? [])], state: existing?.state ?? 'operating', note: existing?.note ?? '', version: existing?.version ?? 0,
+  kind: existing?.kind ?? 'industry', legalName: existing?.legalName ?? '',
 })
 const kind = computed(() => table.value?.sources.find(one => one.code === model.value.kind))
-/** A plot or a river reach is nobody's firm: it has no code, permit or industry. */
-const firm = computed(() => kind.value?.hasIndustry !== false)
-/** The number of a permit begins with the code. */
-const permitted = computed(() => kind.value?.hasCreditCode !== false || model.value.creditCode || model.value.permitNo)
+/** A plot or a river reach is not a firm: it has no credit code, permit or industry. */
+const isFirm = computed(() => kind.value?.hasIndustry !== false)
+/** A permit number begins with the credit code. */
+const showsPermit = computed(() => kind.value?.hasCreditCode !== false || model.value.creditCode || model.value.permitNo)
 
 /** Registered firms whose names differ from the typed one at most in the legal form. */
-const alike = shallowRef<Answer<'/api/sources/alike'>>([])
-async function lookAlike() {
+const similarFirms = shallowRef<Answer<'/api/sources/alike'>>([])
+async function findSimilarFirms() {
   const { name, division } = model.value
   const found = name.trim() ? await get('/api/sources/alike', { name, division: division || undefined }).catch(() => []) : []
-  alike.value = found.filter(one => one.id !== props.source?.id)
+  similarFirms.value = found.filter(one => one.id !== props.source?.id)
 }
 
 async function save() {
   const saved = props.source
     ? await call('PUT', `/api/sources/${props.source.id}`, model.value)
     : await call('POST', '/api/sources', model.value)
-  const samePlace = now && (['longitude', 'latitude', 'division'] as const).every(key => now[key] === model.value[key]) && model.value.datum === 'cgcs2000'
+  const samePlace = existing && (['longitude', 'latitude', 'division'] as const).every(key => existing[key] === model.value[key])
+    && model.value.datum === 'cgcs2000'
   showSuccess(savedText({ ...saved, notes: saved.notes.filter(note => !samePlace || note.field !== 'longitude') }, '已保存'))
   emit('saved', saved.id)
 }
@@ -62,38 +64,38 @@ async function save() {
         <el-option v-for="one in table?.sources" :key="one.code" :value="one.code" :label="one.name" />
       </el-select>
     </FormField>
-    <FormField v-slot="{ id }" field="name" :label="firm ? '企业名称' : '名称'" required>
-      <el-input :id="id" v-model="model.name" :maxlength="maxLengthOf('/api/sources', 'name')" @change="lookAlike" />
-      <p v-if="alike.length" class="alike" role="status">已经登记：<template v-for="(one, at) in alike" :key="one.id">
-        <RouterLink :to="`/sources/${one.id}`">{{ plainText(one.name) }}</RouterLink>（{{ one.divisionName }}）{{ at + 1 < alike.length ? '、' : '' }}
+    <FormField v-slot="{ id }" field="name" :label="isFirm ? '企业名称' : '名称'" required>
+      <el-input :id="id" v-model="model.name" :maxlength="maxLengthOf('/api/sources', 'name')" @change="findSimilarFirms" />
+      <p v-if="similarFirms.length" class="alike" role="status">已经登记：<template v-for="(one, at) in similarFirms" :key="one.id">
+        <RouterLink :to="`/sources/${one.id}`">{{ plainText(one.name) }}</RouterLink>（{{ one.divisionName }}）{{ at + 1 < similarFirms.length ? '、' : '' }}
       </template>。同一家企业请勿重复登记。</p>
     </FormField>
-    <FormField v-if="firm || model.legalName" v-slot="{ id }" field="legalName" label="营业执照名称" hint="上面的名称写的是厂区时填写；文书以它为当事人。">
+    <FormField v-if="isFirm || model.legalName" v-slot="{ id }" field="legalName" label="营业执照名称" hint="上面的名称写的是厂区时填写；文书以它为当事人。">
       <el-input :id="id" v-model="model.legalName" :maxlength="maxLengthOf('/api/sources', 'legalName')" />
     </FormField>
-    <FormField v-if="firm || model.creditCode" v-slot="{ id }" field="creditCode" label="统一社会信用代码"
+    <FormField v-if="isFirm || model.creditCode" v-slot="{ id }" field="creditCode" label="统一社会信用代码"
       :required="!model.noCreditCode && kind?.hasCreditCode !== false && !source?.creditCodeUnknown"
       hint="18 位，按 GB 32100 校验。同一单位的几个厂区各建一份档案，代码相同。">
       <el-input :id="id" v-model="model.creditCode" :disabled="model.noCreditCode" maxlength="30" />
       <el-checkbox v-if="kind?.hasCreditCode !== false" v-model="model.noCreditCode" @change="model.creditCode = ''">该单位没有统一社会信用代码</el-checkbox>
     </FormField>
-    <FormField v-if="permitted" v-slot="{ id }" field="permitNo" label="排污许可证编号" hint="22 位：18 位代码、3 位数字、1 位字母。">
+    <FormField v-if="showsPermit" v-slot="{ id }" field="permitNo" label="排污许可证编号" hint="22 位：18 位代码、3 位数字、1 位字母。">
       <el-input :id="id" v-model="model.permitNo" maxlength="30" />
     </FormField>
     <FormField v-slot="{ id }" field="division" label="所在区划" required hint="填写到县（市、区）或乡镇。">
       <DivisionSelect :id="id" v-model="model.division" />
     </FormField>
-    <FormField v-if="firm || model.industry" v-slot="{ id }" field="industry" label="行业" :required="firm && now?.industry !== ''"
+    <FormField v-if="isFirm || model.industry" v-slot="{ id }" field="industry" label="行业" :required="isFirm && existing?.industry !== ''"
       hint="GB/T 4754-2017 的 4 位小类，可输入名称查找。">
       <el-tree-select :id="id" v-model="model.industry" :data="industries" filterable :render-after-expand="false" placeholder="请选择" />
     </FormField>
     <FormField v-slot="{ id }" field="address" label="地址">
       <el-input :id="id" v-model="model.address" :maxlength="maxLengthOf('/api/sources', 'address')" />
     </FormField>
-    <FormField v-if="firm || model.legalRepresentative" v-slot="{ id }" field="legalRepresentative" label="法定代表人">
+    <FormField v-if="isFirm || model.legalRepresentative" v-slot="{ id }" field="legalRepresentative" label="法定代表人">
       <el-input :id="id" v-model="model.legalRepresentative" :maxlength="maxLengthOf('/api/sources', 'legalRepresentative')" />
     </FormField>
-    <FormField v-slot="{ id }" field="contactName" :label="firm ? '环保联系人' : '联系人'">
+    <FormField v-slot="{ id }" field="contactName" :label="isFirm ? '环保联系人' : '联系人'">
       <el-input :id="id" v-model="model.contactName" :maxlength="maxLengthOf('/api/sources', 'contactName')" />
     </FormField>
     <FormField v-slot="{ id }" field="contactPhone" label="联系电话" :hint="source ? `现为 ${source.contactPhone || '未登记'}；不改请留空。` : undefined">
@@ -113,7 +115,7 @@ async function save() {
         <el-option v-for="tag in ['重点排污单位', '排污许可重点管理', '正面清单']" :key="tag" :value="tag" :label="tag" />
       </el-select>
     </FormField>
-    <FormField v-if="firm || source" field="state" label="生产状态"
+    <FormField v-if="isFirm || source" field="state" label="生产状态"
       hint="停产、关闭自保存当天起生效：没有上传的数据不计入应传，断线不再督办；仍上传正常数据的日子除外。此前已经停产的时段，请企业补做停运标记。档案里在办的督办单和线索不会自动结束，请办结或者撤销。">
       <el-radio-group aria-label="生产状态" v-model="model.state">
         <el-radio v-for="(state, key) in enterpriseStates" :key="key" :value="key">{{ state.word }}</el-radio>

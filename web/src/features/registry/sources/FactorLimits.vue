@@ -12,7 +12,7 @@ void loadRules()
 
 interface Line { code: string, name: string, unit: string, limits: Outlet['inForce'][number][] }
 
-function lines(outlet: Outlet): Line[] {
+function factorLines(outlet: Outlet): Line[] {
   const factors = outlet.factors.map(factor => ({
     code: factor.code, name: factor.name, unit: factor.unit, limits: outlet.inForce.filter(limit => limit.code === factor.code),
   }))
@@ -32,10 +32,10 @@ function lines(outlet: Outlet): Line[] {
       <StandardChange :standard-no="standard.standardNo" />
     </p>
     <p v-if="outlet.standards.length === 0" class="hint">未登记执行标准，只按许可限值判定。</p>
-    <el-table v-if="outlet.factors.length" :data="lines(outlet)" row-key="code" size="small">
-      <TableColumn v-slot="{ row }" :of="lines(outlet)" label="因子" min-width="150">{{ row.name }} <span class="code">{{ row.code }}</span></TableColumn>
-      <TableColumn v-slot="{ row }" :of="lines(outlet)" label="单位" width="84">{{ unitText(row.unit) }}</TableColumn>
-      <TableColumn v-slot="{ row }" :of="lines(outlet)" label="今日适用的限值" min-width="360">
+    <el-table v-if="outlet.factors.length" :data="factorLines(outlet)" row-key="code" size="small">
+      <TableColumn v-slot="{ row }" :of="factorLines(outlet)" label="因子" min-width="150">{{ row.name }} <span class="code">{{ row.code }}</span></TableColumn>
+      <TableColumn v-slot="{ row }" :of="factorLines(outlet)" label="单位" width="84">{{ unitText(row.unit) }}</TableColumn>
+      <TableColumn v-slot="{ row }" :of="factorLines(outlet)" label="今日适用的限值" min-width="360">
         <p v-for="limit in row.limits" :key="limit.period + limit.source + limit.text" class="limit">
           {{ periodWord[limit.period] }} <b class="number">{{ limit.text }}</b> {{ unitText(limit.unit) }}
           <span class="hint">

@@ -7,40 +7,41 @@ import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
 import { perform } from '@/ui/feedback'
 
-/** 信息待补全: the sources of which a paper would lack something; completed one by one, or all in one sheet. */
+/** 信息待补全: lists sources that lack details needed on papers. They can be completed one by one, or all in one spreadsheet. */
 const session = useSession()
 const router = useRouter()
 const divisions = useDivisions()
 type Row = RowOf<'/api/sources/incomplete'>
 const recordedText = (row: Row) => [row.recorded?.address, row.recorded?.legalRepresentative].filter(Boolean).join('，') || '没有'
-const recorded = { key: 'recorded', label: '检查笔录里的地址、法定代表人', minWidth: 220, text: recordedText }
+const recordedColumn = { key: 'recorded', label: '检查笔录里的地址、法定代表人', minWidth: 220, text: recordedText }
 const looks = { name: { minWidth: 235 }, lacks: { minWidth: 370 }, divisionName: { label: '区划', text: (row: Row) => row.divisionName } }
-const save = () => perform(() => downloadList('/api/sources/incomplete', { ...divisions.scope, format: 'xlsx' }))
-const offered = (rows: Row[]) => rows.filter(row => row.recorded)
+const downloadSheet = () => perform(() => downloadList('/api/sources/incomplete', { ...divisions.scope, format: 'xlsx' }))
+const fillableRows = (rows: Row[]) => rows.filter(row => row.recorded)
 
-async function take(rows: Row[], reload: () => Promise<void>) {
-  await perform(() => call('POST', '/api/sources/incomplete/from-records', { ids: offered(rows).map(row => row.id) }), '已按笔录补全')
+async function fillFromRecords(rows: Row[], reload: () => Promise<void>) {
+  await perform(() => call('POST', '/api/sources/incomplete/from-records', { ids: fillableRows(rows).map(row => row.id) }), '已按笔录补全')
   await reload()
 }
 </script>
 
 <template>
   <ListPage read-back name="incomplete-sources" path="/api/sources/incomplete"
-    :looks="looks" :adds="{ after: 'lacks', column: session.may('keepSources') ? recorded : undefined }"
+    :looks="looks" :adds="{ after: 'lacks', column: session.may('keepSources') ? recordedColumn : undefined }"
     search-for="名称片段、信用代码"
     :selectable="session.may('keepSources')" :row-path="row => `/sources/${row.id}${session.may('keepSources') ? '?edit=basic' : ''}`"
     :empty="{ title: '没有待补全的企业', detail: '缺少地址、法定代表人、信用代码，或者只登记了厂区名称的企业列在这里。' }">
     <template #actions>
       <template v-if="session.may('keepSources')">
-        <el-button type="primary" @click="save">下载补全表</el-button>
+        <el-button type="primary" @click="downloadSheet">下载补全表</el-button>
         <el-button @click="router.push('/sources/import?kind=enterprises')">导入填好的表</el-button>
       </template>
     </template>
     <template v-if="session.may('keepSources')" #row-actions="{ row, reload }">
-      <el-button v-if="row.recorded" size="small" :title="`笔录 ${row.recorded.record}`" @click="take([row], reload)">按笔录补全</el-button>
+      <el-button v-if="row.recorded" size="small" :title="`笔录 ${row.recorded.record}`" @click="fillFromRecords([row], reload)">按笔录补全</el-button>
     </template>
     <template #bulk="{ rows, reload }">
-      <el-button type="primary" size="small" :disabled="!offered(rows).length" @click="take(rows, reload)">按笔录补全 {{ offered(rows).length }} 家</el-button>
+      <el-button type="primary" size="small" :disabled="!fillableRows(rows).length"
+        @click="fillFromRecords(rows, reload)">按笔录补全 {{ fillableRows(rows).length }} 家</el-button>
     </template>
     <template #above>
       <p class="said">告知书和决定书要写明这些内容。点一行逐家补全；或者下载补全表，填好空格后导入，没有填的格子不改变档案。</p>

@@ -10,58 +10,59 @@ import { editionWord, monitorStates, savedText, type Monitor, type MonitorForm, 
 const props = defineProps<{
   source: Source
   monitor?: Monitor
-  /** What a logger that is not registered yet has shown of itself. */
+  /** The details that an unregistered logger has sent about itself. */
   heard?: { mn: string, password: string | null, systemType: string }
 }>()
 const emit = defineEmits<{ saved: [id: string], cancel: [] }>()
 
-const now = props.monitor
-const type = now?.systemType ?? (props.heard?.systemType || '31')
+const existing = props.monitor
+const type = existing?.systemType ?? (props.heard?.systemType || '31')
 const model = ref({
   outletId: '',
   from: today(),
-  lastDay: now?.bindings.map(one => one.until ?? today()).sort().at(-1) ?? '',
+  lastDay: existing?.bindings.map(one => one.until ?? today()).sort().at(-1) ?? '',
   monitor: {
-    mn: now?.mn ?? props.heard?.mn ?? '', name: now?.name ?? '', password: props.heard?.password ?? null, edition: now?.edition ?? 'auto',
-    medium: now?.medium ?? (['21', '32'].includes(type) ? 'water' : 'air'), systemType: type, crcMode: now?.crcMode ?? 'standard',
-    acceptWrongLength: now?.acceptWrongLength ?? false, acceptWrongPassword: now?.acceptWrongPassword ?? false,
-    rtdInterval: now?.rtdInterval ?? 60, minInterval: now?.minInterval ?? 10, dataTimeIsPeriodEnd: now?.dataTimeIsPeriodEnd ?? false,
-    state: now?.state ?? 'active', successorId: now?.successorId ?? null, maker: now?.maker ?? '', model: now?.model ?? '',
-    version: now?.version ?? 0, key: null,
+    mn: existing?.mn ?? props.heard?.mn ?? '', name: existing?.name ?? '', password: props.heard?.password ?? null, edition: existing?.edition ?? 'auto',
+    medium: existing?.medium ?? (['21', '32'].includes(type) ? 'water' : 'air'), systemType: type, crcMode: existing?.crcMode ?? 'standard',
+    acceptWrongLength: existing?.acceptWrongLength ?? false, acceptWrongPassword: existing?.acceptWrongPassword ?? false,
+    rtdInterval: existing?.rtdInterval ?? 60, minInterval: existing?.minInterval ?? 10, dataTimeIsPeriodEnd: existing?.dataTimeIsPeriodEnd ?? false,
+    state: existing?.state ?? 'active', successorId: existing?.successorId ?? null, maker: existing?.maker ?? '', model: existing?.model ?? '',
+    version: existing?.version ?? 0, key: null,
   } as MonitorForm,
 })
 const form = () => model.value.monitor
-const medium = computed({ get: () => form().medium ?? 'air', set: now => { form().medium = now } })
-const follow = () => { form().systemType = form().medium === 'water' ? '32' : '31' }
+const medium = computed({ get: () => form().medium ?? 'air', set: existing => { form().medium = existing } })
+const syncSystemType = () => { form().systemType = form().medium === 'water' ? '32' : '31' }
 /** Scrapping a logger or naming its successor ends its bindings. Later corrections are made in the table of loggers. */
-const ends = computed(() => {
+const endsBindings = computed(() => {
   const { state, successorId } = form()
-  if (!now?.bindings.length || state === 'active' || (state !== 'retired' && !successorId)) return false
-  return now.bindings.some(one => !one.until) || Boolean(successorId && successorId !== now.successorId)
+  if (!existing?.bindings.length || state === 'active' || (state !== 'retired' && !successorId)) return false
+  return existing.bindings.some(one => !one.until) || Boolean(successorId && successorId !== existing.successorId)
 })
-let kept = props.monitor?.id ?? ''
+let savedId = props.monitor?.id ?? ''
 
-// An outlet made while this form is open is the one it was made for.
+// An outlet created while this form is open is selected for this logger.
 watch(() => props.source.outlets, (outlets, before) => {
-  const made = outlets.find(one => !before.some(other => other.id === one.id))
-  if (made && made.medium === form().medium) model.value.outletId = made.id
+  const newOutlet = outlets.find(one => !before.some(other => other.id === one.id))
+  if (newOutlet && newOutlet.medium === form().medium) model.value.outletId = newOutlet.id
 })
 
 async function save() {
   const saved = props.monitor
-    ? await call('PUT', `/api/monitors/${props.monitor.id}`, { ...form(), lastDay: ends.value ? model.value.lastDay : null })
+    ? await call('PUT', `/api/monitors/${props.monitor.id}`, { ...form(), lastDay: endsBindings.value ? model.value.lastDay : null })
     : await call('POST', `/api/sources/${props.source.id}/monitors`, {
         monitor: form(),
         outletId: model.value.outletId || null,
         from: model.value.from || null,
       })
-  kept = saved.id
+  savedId = saved.id
   showSuccess(savedText(saved, '已保存监测设备'))
 }
 </script>
 
 <template>
-  <FormPage v-model="model" name="" :save="save" :next="monitor ? undefined : '登记后，隔离区中此 MN 的报文自动重放入库。'" @saved="emit('saved', kept)" @cancel="emit('cancel')">
+  <FormPage v-model="model" name="" :save="save" :next="monitor ? undefined : '登记后，隔离区中此 MN 的报文自动重放入库。'" @saved="emit('saved', savedId)"
+    @cancel="emit('cancel')">
     <FormField v-slot="{ id }" field="mn" label="设备标识（MN）" required hint="与报文中的 MN 一致：24 位，旧设备 1 到 32 位。">
       <el-input :id="id" v-model="model.monitor.mn" maxlength="40" />
     </FormField>
@@ -80,7 +81,7 @@ async function save() {
       </el-checkbox>
     </FormField>
     <FormField field="medium" label="介质" required>
-      <el-radio-group aria-label="介质" v-model="medium" @change="follow">
+      <el-radio-group aria-label="介质" v-model="medium" @change="syncSystemType">
         <el-radio value="air">废气</el-radio>
         <el-radio value="water">废水</el-radio>
       </el-radio-group>
@@ -128,7 +129,7 @@ async function save() {
           :label="`${other.mn} ${plainText(other.name)}`" />
       </el-select>
     </FormField>
-    <FormField v-if="ends" v-slot="{ id }" field="lastDay" label="绑定终止日期" required hint="本设备代表排放口的最后一天，可以是过去的日期。接替设备自次日起绑定。">
+    <FormField v-if="endsBindings" v-slot="{ id }" field="lastDay" label="绑定终止日期" required hint="本设备代表排放口的最后一天，可以是过去的日期。接替设备自次日起绑定。">
       <el-date-picker :id="id" v-model="model.lastDay" value-format="YYYY-MM-DD" :clearable="false" />
     </FormField>
     <FormField v-slot="{ id }" field="maker" label="厂家"><el-input :id="id" v-model="model.monitor.maker" maxlength="100" /></FormField>

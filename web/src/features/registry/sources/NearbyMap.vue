@@ -12,7 +12,7 @@ const county = props.source.division.slice(0, 6)
 const load = useLoad(() => get('/api/sources/map', { division: county }))
 
 const points = computed<MapPoint[]>(() => {
-  const found = (load.data.value?.spots ?? []).map(spot => ({
+  const neighbours = (load.data.value?.spots ?? []).map(spot => ({
     id: spot.id, lon: spot.longitude, lat: spot.latitude, label: spot.name, tone: spot.conditionTone, word: spot.condition,
   }))
   const outlets = props.source.outlets
@@ -21,7 +21,7 @@ const points = computed<MapPoint[]>(() => {
       id: outlet.id, lon: outlet.longitude!, lat: outlet.latitude!, label: `${outlet.code} ${outlet.name}`, tone: 'blue' as const,
       word: outlet.medium === 'water' ? '废水排放口' : '废气排放口',
     }))
-  return [...found, ...outlets]
+  return [...neighbours, ...outlets]
 })
 </script>
 

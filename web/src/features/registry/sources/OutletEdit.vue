@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { call } from '@/api/client'
 import { flowStates, type FlowState } from '@/features/monitoring/amounts/flowState'
 import { fieldsIn, ownField } from '@/ui/formOptions'
-import AskFields from '@/ui/AskFields.vue'
+import RequestFields from '@/ui/RequestFields.vue'
 import FormPage from '@/ui/FormPage.vue'
 import { perform, showSuccess } from '@/ui/feedback'
 import { datumWord, savedText, type Outlet, type OutletForm } from './source'
@@ -11,16 +11,16 @@ import { datumWord, savedText, type Outlet, type OutletForm } from './source'
 const props = defineProps<{ enterprise: string, outlet?: Outlet }>()
 const emit = defineEmits<{ saved: [], cancel: [] }>()
 
-const now = props.outlet
+const existing = props.outlet
 const model = ref<OutletForm>({
-  code: now?.code ?? '', name: now?.name ?? '', medium: now?.medium ?? 'air', referenceOxygen: now?.referenceOxygen ?? null,
-  builtOn: now?.builtOn ?? null, traits: [...(now?.traits ?? [])], longitude: now?.longitude ?? null, latitude: now?.latitude ?? null,
-  datum: 'cgcs2000', coordinateConfirmed: false, closed: now?.closed ?? false, note: now?.note ?? '', version: now?.version ?? 0,
+  code: existing?.code ?? '', name: existing?.name ?? '', medium: existing?.medium ?? 'air', referenceOxygen: existing?.referenceOxygen ?? null,
+  builtOn: existing?.builtOn ?? null, traits: [...(existing?.traits ?? [])], longitude: existing?.longitude ?? null, latitude: existing?.latitude ?? null,
+  datum: 'cgcs2000', coordinateConfirmed: false, closed: existing?.closed ?? false, note: existing?.note ?? '', version: existing?.version ?? 0,
 })
-const medium = computed({ get: () => model.value.medium ?? 'air', set: now => { model.value.medium = now } })
+const medium = computed({ get: () => model.value.medium ?? 'air', set: existing => { model.value.medium = existing } })
 const traits: Record<string, string> = { 'ammonia-reductant': '使用氨水或尿素脱硝', 'w-flame': 'W型火焰炉膛锅炉', 'existing-cfb': '现有循环流化床锅炉', 'wax-printing': '蜡染' }
 
-/** Asked of a new gas outlet. One of which it is not known yet becomes a to-do as soon as it has a logger. */
+/** The flow state, asked for a new gas outlet. An outlet whose flow state is still unknown gets a to-do as soon as it has a logger. */
 const flow = ref<FlowState | 'unknown'>()
 const asksFlow = computed(() => !props.outlet && medium.value === 'air')
 const check = () => ({ flow: asksFlow.value && !flow.value ? ['请选择流量的状态，或选择“暂不清楚或不监测流量”。'] : undefined })
@@ -33,7 +33,7 @@ const fields = computed(() => fieldsIn({
     ownField('longitude', '坐标', 'number', { hint: '十进制度。', required: false }),
   ],
   fit: {
-    medium: { hint: now ? '登记后不能更改，历史数据依它解释。' : '' },
+    medium: { hint: existing ? '登记后不能更改，历史数据依它解释。' : '' },
     code: { hint: medium.value === 'air' ? '如 DA001' : '如 DW001' },
     referenceOxygen: medium.value === 'air' ? {} : null,
     traits: { kind: 'several', choices: traits },
@@ -53,7 +53,7 @@ async function save() {
 <template>
   <FormPage v-model="model" :name="outlet ? `outlet.${outlet.id}` : `outlet.new.${enterprise}`" :save="save" :check="check"
     @saved="emit('saved')" @cancel="emit('cancel')">
-    <AskFields v-model="model" :fields="fields">
+    <RequestFields v-model="model" :fields="fields">
       <template #medium>
         <el-radio-group v-model="medium" aria-label="介质" :disabled="outlet !== undefined">
           <el-radio value="air">废气</el-radio>
@@ -74,7 +74,7 @@ async function save() {
         </div>
         <el-checkbox v-model="model.coordinateConfirmed">坐标已核实（在区划边界之外时需要）</el-checkbox>
       </template>
-    </AskFields>
+    </RequestFields>
     <el-checkbox v-if="outlet" v-model="model.closed">已关闭，不再使用</el-checkbox>
   </FormPage>
 </template>

@@ -22,20 +22,20 @@ const session = useSession()
 const router = useRouter()
 const { industries } = useChoices()
 const list = ref<{ filter: { on?: string } }>()
-const on = computed(() => list.value?.filter.on)
+const asOfDay = computed(() => list.value?.filter.on)
 const choices = useMenuChoices()
-const ofOutlets = computed(() => (choices.noLoggers ? [] : ['airOutlets', 'waterOutlets', 'monitors'] as const))
+const outletColumns = computed(() => (choices.noLoggers ? [] : ['airOutlets', 'waterOutlets', 'monitors'] as const))
 const creating = ref(false)
-// Drawn once somebody opens it: the classes of GB/T 4754 are a thousand rows.
-const choosing = ref(false)
-const labelling = ref(false)
+// The industry tree is rendered only once somebody opens it, because GB/T 4754 has a thousand classes.
+const industriesOpened = ref(false)
+const isLabelOpen = ref(false)
 const kinds = useLoad(async () => (await entryTable()).sources)
 const tags = useLoad(() => get('/api/sources/tags'))
 void loadIndustries()
 
 const states = Object.entries(enterpriseStates).map(([key, state]) => ({ key, word: state.word }))
 
-function created(id: string) {
+function onCreated(id: string) {
   creating.value = false
   void router.push(`/sources/${id}`)
 }
@@ -43,14 +43,15 @@ function created(id: string) {
 
 <template>
   <ListPage ref="list" name="sources" path="/api/sources" :states="states" search-for="名称片段、拼音首字母、信用代码、MN"
-    :shows="['name', 'condition', 'kindName', 'divisionName', 'industryName', ...ofOutlets, 'risk', 'tags', 'creditCode']"
+    :shows="['name', 'condition', 'kindName', 'divisionName', 'industryName', ...outletColumns, 'risk', 'tags', 'creditCode']"
     :looks="{
       industryName: { text: row => row.industryName || '未填' },
       airOutlets: { label: '废气口（个）' },
       waterOutlets: { label: '废水口（个）' },
       tags: { text: row => [...row.tags, ...row.labels].join('、') },
     }"
-    :behind="['industry', 'medium', 'risk', 'credit', 'tag', 'on']" :row-path="row => `/sources/${row.id}${on ? `?on=${on}` : ''}`" :row-title="row => row.name"
+    :behind="['industry', 'medium', 'risk', 'credit', 'tag', 'on']" :row-path="row => `/sources/${row.id}${asOfDay ? `?on=${asOfDay}` : ''}`"
+    :row-title="row => row.name"
     :empty="{ title: '暂无企业', detail: '每家企业一份档案，点名称打开。可以逐家新增，也可以从 Excel 表成批导入。' }">
     <template #filters="{ filter }">
       <el-select v-model="filter.kind" clearable placeholder="种类" aria-label="污染源种类">
@@ -58,9 +59,9 @@ function created(id: string) {
       </el-select>
     </template>
     <template #more="{ filter, state }">
-      <el-tree-select v-model="filter.industry" :data="choosing || filter.industry ? industries : []"
+      <el-tree-select v-model="filter.industry" :data="industriesOpened || filter.industry ? industries : []"
         filterable clearable check-strictly placeholder="行业" aria-label="行业"
-        :render-after-expand="false" class="industry" @visible-change="choosing = true" />
+        :render-after-expand="false" class="industry" @visible-change="industriesOpened = true" />
       <el-select v-model="filter.medium" clearable placeholder="介质" aria-label="介质">
         <el-option value="air" label="废气" />
         <el-option value="water" label="废水" />
@@ -78,8 +79,8 @@ function created(id: string) {
       <el-date-picker v-model="filter.on" value-format="YYYY-MM-DD" placeholder="某一天的清单" aria-label="某一天的清单"
         :disabled-date="(cell: Date) => dayOfCell(cell) >= today()" />
       <template v-if="session.may('editSources') && !filter.on">
-        <el-button text @click="labelling = true">存为标签</el-button>
-        <LabelForm v-model:open="labelling" :rule="ruleOf({ ...router.currentRoute.value.query, ...filter, state })" @done="tags.reload()" />
+        <el-button text @click="isLabelOpen = true">存为标签</el-button>
+        <LabelForm v-model:open="isLabelOpen" :rule="ruleOf({ ...router.currentRoute.value.query, ...filter, state })" @done="tags.reload()" />
       </template>
     </template>
     <template #actions>
@@ -91,11 +92,11 @@ function created(id: string) {
       </template>
     </template>
     <template #cell-condition="{ row }"><StateTag :word="row.condition" :tone="row.conditionTone" /></template>
-    <template #drawer="{ row }"><SourceSummary :id="row.id" :on="on" /></template>
+    <template #drawer="{ row }"><SourceSummary :id="row.id" :on="asOfDay" /></template>
     <template #above>
-      <p v-if="on" class="then" role="status">这是 {{ dayName(on) }} 24:00 的清单，之后的变化不显示；状况只看当天是否在产，风险只显示此后没有变过的。</p>
+      <p v-if="asOfDay" class="then" role="status">这是 {{ dayName(asOfDay) }} 24:00 的清单，之后的变化不显示；状况只看当天是否在产，风险只显示此后没有变过的。</p>
       <FormDrawer v-slot="{ close }" v-model="creating" title="新增企业" :width="760">
-        <EnterpriseEdit @saved="created" @cancel="close" />
+        <EnterpriseEdit @saved="onCreated" @cancel="close" />
       </FormDrawer>
     </template>
   </ListPage>

@@ -6,7 +6,7 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import { mediumWord, monitorStates } from './source'
 
-/** The short view of a source in a drawer: who, where, what it discharges; now or when a past day ended. */
+/** A summary of a source in a drawer: who it is, where it is and what it discharges, now or at the end of a past day. */
 const props = defineProps<{ id: string, on?: string }>()
 const load = useLoad(() => get(`/api/sources/${props.id}`, { on: props.on }))
 </script>

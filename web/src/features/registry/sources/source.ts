@@ -31,6 +31,6 @@ export const monitorStates: Record<Schemas['MonitorState'], StateWord> = {
 export const unitText = (unit: string) => written(unit) || '无量纲'
 export const days = (from: string, until: string | null | undefined) => `${from} 起${until ? `，至 ${until}` : ''}`
 
-/** The sentence after saving: what was accepted and still should be looked at. */
+/** The message shown after saving, with notes on values that were accepted but should still be checked. */
 export const savedText = (saved: Saved, done: string) =>
   saved.notes.length === 0 ? done : `${done}。请留意：${saved.notes.map(note => note.message).join(' ')}`

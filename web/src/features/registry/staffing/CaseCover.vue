@@ -10,11 +10,11 @@ const rules: Record<Part['part'], string> = {
   dispatch: '可兼任', investigation: '至少 2 名持证人员', review: '不是承办人', legalReview: '不是承办、审查人', decision: '另一名负责人',
   hearing: '不是承办人', discussion: '2 名负责人',
 }
-const SHOWN = 6
-// Whoever is needed, or is a worry, before the others.
-const shown = (part: Part) =>
-  [...part.holders].sort((one, other) => Number(other.chosen || !!other.lastDay) - Number(one.chosen || !!one.lastDay)).slice(0, SHOWN)
-const leans = (unit: Unit) => unit.parts.some(part => part.holders.some(one => one.chosen && one.above))
+const MAX_SHOWN = 6
+// Holders who are chosen or whose certificate is expiring come first.
+const shownHolders = (part: Part) =>
+  [...part.holders].sort((one, other) => Number(other.chosen || !!other.lastDay) - Number(one.chosen || !!one.lastDay)).slice(0, MAX_SHOWN)
+const reliesOnSuperior = (unit: Unit) => unit.parts.some(part => part.holders.some(one => one.chosen && one.above))
 </script>
 
 <template>
@@ -30,12 +30,12 @@ const leans = (unit: Unit) => unit.parts.some(part => part.holders.some(one => o
       <tr v-for="unit in units" :key="unit.name" :class="{ lacking: unit.missing && unit.people }">
         <th scope="row">{{ plainText(unit.shortName) }}</th>
         <td v-for="part in unit.parts" :key="part.part">
-          <span v-for="(one, index) in shown(part)" :key="index" class="who"
+          <span v-for="(one, index) in shownHolders(part)" :key="index" class="who"
             :class="{ fresh: one.fresh, near: one.lastDay && !one.why, unfit: one.why && one.why !== unapproved }">
             <span class="name">{{ plainText(one.name) }}</span><template v-if="one.why">（{{ one.why }}）</template>
             <template v-else-if="one.lastDay">（证 {{ monthAndDay(one.lastDay) }}到期）</template><template v-else-if="one.above">（上级）</template>
           </span>
-          <span v-if="part.holders.length > SHOWN" class="who">等 {{ part.holders.length }} 人</span>
+          <span v-if="part.holders.length > MAX_SHOWN" class="who">等 {{ part.holders.length }} 人</span>
           <button v-if="part.missing && !awaitsHead(part)" type="button" class="gap" :class="{ quiet: !unit.people, large: part.onlyLarge }"
             :aria-label="`${unit.shortName}的${words.CasePart[part.part].word}没有人`" @click="$emit('gap', unit, part)">
             {{ part.holders.some(one => one.chosen) ? '还缺 1 人' : '没有人' }}
@@ -47,7 +47,7 @@ const leans = (unit: Unit) => unit.parts.some(part => part.holders.some(one => o
           <b v-else-if="unit.missing" class="bad">✕ {{ unit.parts.filter(part => part.missing && !part.onlyLarge).length }} 个环节缺人</b>
           <b v-else-if="unit.lastDay" class="near">能办到 {{ monthAndDay(unit.lastDay) }}</b>
           <b v-else-if="gapsOf(unit).length" class="near">能办案<small>较大案件还缺人</small></b>
-          <b v-else class="good">✓ {{ leans(unit) ? '靠上级能办案' : '能办案' }}</b>
+          <b v-else class="good">✓ {{ reliesOnSuperior(unit) ? '靠上级能办案' : '能办案' }}</b>
         </td>
       </tr>
     </tbody>

@@ -21,48 +21,48 @@ import { gapsOf, has, peopleKind, useSheet, type Part, type Unit } from './sheet
 
 const sheet = useSheet()
 const { load, rows, failed, unsaved } = sheet
-// A unit that was registered in another tab settles rows here.
+// Registering a unit in another tab can resolve faults in these rows.
 useLive('people', () => { if (!unsaved.value && !busy.value) void load.reload() })
 
-const past = useLoad(async () => (await get('/api/imports/batches')).filter(one => one.kind === 'people'))
+const pastImports = useLoad(async () => (await get('/api/imports/batches')).filter(one => one.kind === 'people'))
 const busy = ref(false)
 const problem = shallowRef<Problem>()
 const input = ref<HTMLInputElement>()
 const file = shallowRef<File>()
 const headings = shallowRef<Schemas['ImportColumnsView']>()
-const unread = shallowRef<readonly string[]>([])
+const unreadColumns = shallowRef<readonly string[]>([])
 const slips = shallowRef<Schemas['PasswordSlip'][]>([])
-const showingFive = ref(false)
-const before = ref(false)
-// Counts the sheets, each of which is sorted anew.
-const round = ref(0)
+const isExampleOpen = ref(false)
+const showsBefore = ref(false)
+// Counts the sheets, so that each new sheet is sorted afresh.
+const sheetCount = ref(0)
 
-async function choose(chosen: File | undefined) {
+async function chooseFile(chosen: File | undefined) {
   if (input.value) input.value.value = ''
   if (!chosen || (rows.value.length > 0 && !await confirmAction(`现在名单里的 ${rows.value.length} 行尚未导入，换一份后不再保留。`, '换一份'))) return
   file.value = chosen
-  await look()
+  await readHeadings()
 }
 
-async function look(where?: { head?: number, sheet?: string }) {
-  headings.value = await send(body => call('POST', `/api/imports/${peopleKind}/columns`, body), placeFields(where))
-  if (headings.value?.fits && !where) await read({})
+async function readHeadings(where?: { head?: number, sheet?: string }) {
+  headings.value = await sendFile(body => call('POST', `/api/imports/${peopleKind}/columns`, body), placeFields(where))
+  if (headings.value?.fits && !where) await uploadSheet({})
 }
 
-async function read(fields: Record<string, string>) {
-  const checked = await send(body => call('POST', `/api/imports/${peopleKind}`, body), fields)
+async function uploadSheet(fields: Record<string, string>) {
+  const checked = await sendFile(body => call('POST', `/api/imports/${peopleKind}`, body), fields)
   if (!checked) return
   busy.value = true
   await sheet.renew()
   busy.value = false
-  unread.value = [...checked.strange, ...checked.left]
+  unreadColumns.value = [...checked.strange, ...checked.left]
   headings.value = undefined
-  round.value++
+  sheetCount.value++
 }
 
-const readAs = (reading: Reading) => read(fieldsOf(headings.value!, reading))
+const uploadMapped = (reading: Reading) => uploadSheet(fieldsOf(headings.value!, reading))
 
-async function send<T>(post: (body: FormData) => Promise<T>, fields: Record<string, string>): Promise<T | undefined> {
+async function sendFile<T>(post: (body: FormData) => Promise<T>, fields: Record<string, string>): Promise<T | undefined> {
   busy.value = true
   problem.value = undefined
   const body = new FormData()
@@ -73,60 +73,60 @@ async function send<T>(post: (body: FormData) => Promise<T>, fields: Record<stri
   finally { busy.value = false }
 }
 
-async function take() {
+async function importPeople() {
   busy.value = true
   await sheet.save()
-  const people = good.value
-  const taken = failed.value ? undefined : await perform(() => call('POST', `/api/imports/batches/${load.data.value!.batchId}/take`))
-  slips.value = [...taken?.slips ?? []]
-  if (!failed.value) await Promise.all([sheet.renew(), past.reload()])
+  const people = validCount.value
+  const importResult = failed.value ? undefined : await perform(() => call('POST', `/api/imports/batches/${load.data.value!.batchId}/take`))
+  slips.value = [...importResult?.slips ?? []]
+  if (!failed.value) await Promise.all([sheet.renew(), pastImports.reload()])
   busy.value = false
-  if (!taken) return
-  unread.value = []
-  round.value++
+  if (!importResult) return
+  unreadColumns.value = []
+  sheetCount.value++
   showSuccess(`已导入 ${people} 人`)
 }
 
-async function giveUp() {
+async function discardSheet() {
   if (await confirmAction(`名单里的 ${rows.value.length} 行尚未导入，放弃后不再保留。已经导入的人不受影响。`, '放弃')) sheet.remove(rows.value)
 }
 
-const good = computed(() => load.data.value?.sums.good ?? 0)
-const waiting = computed(() => rows.value.filter(row => has(row, 'fault')).length)
+const validCount = computed(() => load.data.value?.sums.good ?? 0)
+const faultyCount = computed(() => rows.value.filter(row => has(row, 'fault')).length)
 const units = computed(() => load.data.value?.after ?? [])
-const staffed = computed(() => units.value.filter(unit => unit.people > 0))
+const staffedUnits = computed(() => units.value.filter(unit => unit.people > 0))
 
-const picked = ref('')
+const pickedGapKey = ref('')
 const gapKey = (unit: Unit, part: Part) => `${unit.name}|${part.part}`
 const gap = computed(() => {
   const all = units.value.flatMap(unit => gapsOf(unit).map(part => ({ unit, part, word: words.CasePart[part.part].word })))
-  return all.find(one => gapKey(one.unit, one.part) === picked.value) ?? all.find(one => one.unit.people > 0)
+  return all.find(one => gapKey(one.unit, one.part) === pickedGapKey.value) ?? all.find(one => one.unit.people > 0)
 })
 
 const verdict = computed(() => {
-  const lacking = staffed.value.find(unit => unit.missing)
-  const ending = units.value.find(unit => unit.lastDay)
-  const able = units.value.filter(unit => !unit.missing)
+  const shortUnit = staffedUnits.value.find(unit => unit.missing)
+  const expiringUnit = units.value.find(unit => unit.lastDay)
+  const ableUnits = units.value.filter(unit => !unit.missing)
   if (units.value.length === 0) return { text: '请先登记机构，再导入人员', tone: 'bad' }
-  if (lacking) {
-    const parts = gapsOf(lacking).filter(part => !part.onlyLarge).map(part => words.CasePart[part.part].word)
-    if (parts.length === 0) return { text: `${lacking.shortName}待局领导批准岗位后能办案`, tone: 'near' }
-    return { text: `${lacking.shortName}的${parts.slice(0, 2).join('、')}${parts.length > 2 ? '等环节' : ''}还缺人`, tone: 'bad' }
+  if (shortUnit) {
+    const parts = gapsOf(shortUnit).filter(part => !part.onlyLarge).map(part => words.CasePart[part.part].word)
+    if (parts.length === 0) return { text: `${shortUnit.shortName}待局领导批准岗位后能办案`, tone: 'near' }
+    return { text: `${shortUnit.shortName}的${parts.slice(0, 2).join('、')}${parts.length > 2 ? '等环节' : ''}还缺人`, tone: 'bad' }
   }
-  if (able.length === 0) return { text: '还没有人能办案', tone: 'bad' }
-  if (ending) return { text: `${ending.shortName}只能办案到 ${monthAndDay(ending.lastDay!)}`, tone: 'near' }
-  const some = `${able.slice(0, 2).map(unit => unit.shortName).join('、')}${able.length > 2 ? '等' : ''}`
-  const who = able.length > 1 && able.length === units.value.length ? '每个单位都' : some
-  const large = [...new Set(able.flatMap(gapsOf).map(part => words.CasePart[part.part].word))]
-  return large.length ? { text: `${who}能办一般案件；较大案件的${large.join('、')}还缺人`, tone: 'near' } : { text: `${who}能办案`, tone: 'good' }
+  if (ableUnits.length === 0) return { text: '还没有人能办案', tone: 'bad' }
+  if (expiringUnit) return { text: `${expiringUnit.shortName}只能办案到 ${monthAndDay(expiringUnit.lastDay!)}`, tone: 'near' }
+  const ableNames = `${ableUnits.slice(0, 2).map(unit => unit.shortName).join('、')}${ableUnits.length > 2 ? '等' : ''}`
+  const who = ableUnits.length > 1 && ableUnits.length === units.value.length ? '每个单位都' : ableNames
+  const largeCaseGaps = [...new Set(ableUnits.flatMap(gapsOf).map(part => words.CasePart[part.part].word))]
+  return largeCaseGaps.length ? { text: `${who}能办一般案件；较大案件的${largeCaseGaps.join('、')}还缺人`, tone: 'near' } : { text: `${who}能办案`, tone: 'good' }
 })
 
-function give(who: Part['candidates'][number], post: string) {
+function assignPost(who: Part['candidates'][number], post: string) {
   const row = rows.value.find(one => one.cells[sheet.at('姓名')]?.replace(/\s/g, '') === who.name.replace(/\s/g, '') && !has(one, 'fault'))
   if (!row) return sheet.add({ 姓名: who.name, 单位: who.unit, 岗位: post })
-  // Posts that were read off the title would be lost once the cell is filled.
-  const held = row.cells[sheet.at('岗位')] || (row.remarks.some(one => one.column === '岗位') ? row.cells[sheet.at('职务')] : '')
-  sheet.set(row, '岗位', [held, post].filter(Boolean).join('、'))
+  // Posts that were derived from the job title would be lost once the post cell is filled.
+  const currentPosts = row.cells[sheet.at('岗位')] || (row.remarks.some(one => one.column === '岗位') ? row.cells[sheet.at('职务')] : '')
+  sheet.set(row, '岗位', [currentPosts, post].filter(Boolean).join('、'))
 }
 </script>
 
@@ -135,10 +135,10 @@ function give(who: Part['candidates'][number], post: string) {
     <template #default="{ data }">
       <div class="opening-people">
         <header class="top">
-          <h1><template v-if="good">导入这 {{ good }} 人后，</template><span :class="verdict.tone">{{ plainText(verdict.text) }}</span></h1>
+          <h1><template v-if="validCount">导入这 {{ validCount }} 人后，</template><span :class="verdict.tone">{{ plainText(verdict.text) }}</span></h1>
           <span v-if="rows.length && data.fileName" class="hint">{{ plainText(data.fileName) }} · 尚未写入</span>
           <input ref="input" type="file" accept=".xlsx,.xls,.csv,.txt,.htm,.html,.xml" class="only-read" tabindex="-1" aria-hidden="true"
-            @change="choose(($event.target as HTMLInputElement).files?.[0])">
+            @change="chooseFile(($event.target as HTMLInputElement).files?.[0])">
           <el-button :type="rows.length ? 'default' : 'primary'" :disabled="busy" @click="input?.click()">{{ rows.length ? '换一份' : '上传人员名单' }}</el-button>
           <el-button @click="perform(() => download(`/api/imports/${peopleKind}/template`))">下载空表</el-button>
         </header>
@@ -147,27 +147,28 @@ function give(who: Part['candidates'][number], post: string) {
           <b>刚才的修改尚未保存：{{ failed.title }}</b> <button type="button" class="as-link" @click="sheet.save()">再试一次</button>
         </p>
         <div v-if="headings && (!headings.fits || !busy)" class="card">
-          <ImportMapping :view="headings" :busy="busy" :known="{}" @confirm="readAs" @look="look" @cancel="headings = undefined" />
+          <ImportMapping :view="headings" :busy="busy" :known="{}" @confirm="uploadMapped" @look="readHeadings" @cancel="headings = undefined" />
         </div>
         <template v-else>
           <div class="pair" :class="{ alone: !gap }">
             <section class="card flat" aria-label="办案各环节人员配备">
               <header class="head">
                 <h2>办案各环节人员配备</h2>
-                <span class="hint grow">{{ good && !before ? '粗体是这次导入的，灰色是已有的' : '按现在的人员、执法证和岗位' }}</span>
-                <el-checkbox v-if="good" v-model="before">看导入以前</el-checkbox>
-                <button type="button" class="as-link" @click="showingFive = true">五人分工示例 ›</button>
+                <span class="hint grow">{{ validCount && !showsBefore ? '粗体是这次导入的，灰色是已有的' : '按现在的人员、执法证和岗位' }}</span>
+                <el-checkbox v-if="validCount" v-model="showsBefore">看导入以前</el-checkbox>
+                <button type="button" class="as-link" @click="isExampleOpen = true">五人分工示例 ›</button>
               </header>
               <p v-if="!units.length" class="foot">暂无生态环境局或者分局。名单里的每个人都要属于一个机构。<RouterLink to="/opening/agency">登记机构 ›</RouterLink></p>
-              <div v-else class="frame"><CaseCover :units="good && before ? data.before : units" @gap="(unit, part) => picked = gapKey(unit, part)" /></div>
-              <p v-for="lack in staffed.length ? data.unstaffed : []" :key="lack" class="foot near">{{ lack }}</p>
+              <div v-else class="frame"><CaseCover :units="validCount && showsBefore ? data.before : units"
+                @gap="(unit, part) => pickedGapKey = gapKey(unit, part)" /></div>
+              <p v-for="lack in staffedUnits.length ? data.unstaffed : []" :key="lack" class="foot near">{{ lack }}</p>
               <p v-if="data.loose" class="foot near">
                 {{ data.loose }} 个账号没有连到人员档案，收不到派给本人的任务。把本人写进名单即可连上，或者<RouterLink to="/accounts?state=loose">逐个关联 ›</RouterLink>
               </p>
             </section>
             <aside v-if="gap" class="card flat gap" aria-label="补上缺的人">
               <h2 class="head">{{ plainText(gap.unit.shortName) }}的{{ gap.word }}由谁来做</h2>
-              <button v-for="who in gap.part.candidates" :key="who.name" type="button" class="way" @click="give(who, gap.part.post)">
+              <button v-for="who in gap.part.candidates" :key="who.name" type="button" class="way" @click="assignPost(who, gap.part.post)">
                 由{{ plainText(who.name) }}担任<small>给此人加上“{{ gap.part.post }}”岗位</small>
               </button>
               <button v-if="gap.part.part === 'discussion'" type="button" class="way"
@@ -188,13 +189,13 @@ function give(who: Part['candidates'][number], post: string) {
           </div>
           <div v-if="rows.length" class="pair">
             <section class="card flat" aria-label="名单">
-              <SheetRows :key="round" :view="data" :sheet="sheet" />
-              <p v-if="unread.length" class="foot hint">未读取：{{ unread.map(plainText).join('、') }}。</p>
+              <SheetRows :key="sheetCount" :view="data" :sheet="sheet" />
+              <p v-if="unreadColumns.length" class="foot hint">未读取：{{ unreadColumns.map(plainText).join('、') }}。</p>
             </section>
             <aside class="card flat sums" aria-label="导入时一次办好">
               <h2 class="head">导入时一次办好</h2>
               <dl>
-                <div><dt>人员档案<small>新建 {{ data.sums.newPeople }} 份，并入 {{ good - data.sums.newPeople }} 份</small></dt><dd>{{ good }}</dd></div>
+                <div><dt>人员档案<small>新建 {{ data.sums.newPeople }} 份，并入 {{ validCount - data.sums.newPeople }} 份</small></dt><dd>{{ validCount }}</dd></div>
                 <div>
                   <dt>执法证<small v-if="data.sums.undated">{{ data.sums.undated }} 本没有写起始日，从今天起算</small></dt><dd>{{ data.sums.certificates }}</dd>
                 </div>
@@ -204,12 +205,12 @@ function give(who: Part['candidates'][number], post: string) {
                 </div>
               </dl>
               <div class="end">
-                <p v-if="waiting" class="bad">{{ waiting }} 行要更正，这次不导入，会留在这里。</p>
+                <p v-if="faultyCount" class="bad">{{ faultyCount }} 行要更正，这次不导入，会留在这里。</p>
                 <p v-if="data.sums.newAccounts" class="hint">随后打印初始口令条，每人一张。口令只显示这一次，首次登录必须修改。</p>
-                <el-button type="primary" size="large" :disabled="!good" :loading="busy" @click="take">
-                  导入 {{ good }} 人{{ data.sums.newAccounts ? '并开通账号' : '' }}
+                <el-button type="primary" size="large" :disabled="!validCount" :loading="busy" @click="importPeople">
+                  导入 {{ validCount }} 人{{ data.sums.newAccounts ? '并开通账号' : '' }}
                 </el-button>
-                <button type="button" class="as-link" @click="giveUp">放弃这份名单</button>
+                <button type="button" class="as-link" @click="discardSheet">放弃这份名单</button>
               </div>
             </aside>
           </div>
@@ -223,9 +224,9 @@ function give(who: Part['candidates'][number], post: string) {
               <RouterLink to="/opening">回到开通向导 ›</RouterLink>
             </p>
           </section>
-          <RecentImports :past="past.data.value ?? []" class="card" @undone="past.reload()" />
+          <RecentImports :past="pastImports.data.value ?? []" class="card" @undone="pastImports.reload()" />
         </template>
-        <TeamOfFive v-model="showingFive" :view="data" @add="people => sheet.add(...people)" />
+        <TeamOfFive v-model="isExampleOpen" :view="data" @add="people => sheet.add(...people)" />
         <PasswordSlips v-model="slips" />
       </div>
     </template>

@@ -1,16 +1,16 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 
-/** A cell that is typed in. It keeps its own text, so that the answer to an earlier correction does not wipe what is being typed. */
+/** An editable cell. It holds its own text, so that the response to an earlier correction does not overwrite what is being typed. */
 const props = defineProps<{ value: string }>()
 const emit = defineEmits<{ typed: [text: string] }>()
 const text = ref(props.value)
 watch(() => props.value, now => { text.value = now })
-const tell = () => { if (text.value !== props.value) emit('typed', text.value) }
+const emitIfChanged = () => { if (text.value !== props.value) emit('typed', text.value) }
 </script>
 
 <template>
-  <input v-model="text" :title="text" maxlength="500" autocomplete="off" @change="tell" @blur="tell">
+  <input v-model="text" :title="text" maxlength="500" autocomplete="off" @change="emitIfChanged" @blur="emitIfChanged">
 </template>
 
 <style scoped>

@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import type { Sheet } from './sheet'
 
-/** The fewest people with whom a county can carry a case. */
+/** Shows the smallest team with which a county can handle a case. */
 const props = defineProps<{ view: Sheet }>()
 const emit = defineEmits<{ add: [people: Record<string, string>[]] }>()
 const open = defineModel<boolean>({ required: true })

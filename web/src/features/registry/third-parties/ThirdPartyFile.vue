@@ -11,10 +11,10 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText, today } from '@/ui/format'
 
 const id = String(useRoute().params.id)
-const official = useSession().may('readCases')
-const customers = useLoad(async () => (official ? get(`/api/third-parties/${id}/customers`) : []))
-/** The models that hit at several of its customers: a habit of the body rather than a fault of one plant. */
-const shared = computed(() => {
+const isOfficial = useSession().may('readCases')
+const customers = useLoad(async () => (isOfficial ? get(`/api/third-parties/${id}/customers`) : []))
+/** The models with hits at several of the body's customers, which suggests a practice of the body rather than a fault of one plant. */
+const sharedModels = computed(() => {
   const all = (customers.data.value ?? []).flatMap(firm => firm.hits.map(hit => hit.model))
   return [...new Set(all)].map(model => ({ model, firms: all.filter(one => one === model).length }))
     .filter(one => one.firms > 1).sort((a, b) => b.firms - a.firms)
@@ -31,18 +31,18 @@ const shared = computed(() => {
       <p v-if="thing.phone" class="phone">
         电话 <PhoneNumber :phone="thing.phone" :show="async reason => (await call('POST', `/api/third-parties/${id}/contact`, { reason })).phone" />
       </p>
-      <p v-if="official" class="ways">
+      <p v-if="isOfficial" class="ways">
         <RouterLink :to="`/third-party-findings?bodyId=${id}`">该机构上报的问题</RouterLink>
         <RouterLink :to="`/manual-results?q=${encodeURIComponent(thing.name)}`">该机构出具的监测结果</RouterLink>
       </p>
-      <h3 v-if="official">服务的企业</h3>
-      <LoadState v-if="official" :load="customers" :rows="3">
+      <h3 v-if="isOfficial">服务的企业</h3>
+      <LoadState v-if="isOfficial" :load="customers" :rows="3">
         <template #default="{ data }">
           <p v-if="!data.length" class="hint">企业档案中尚未选用这家机构。</p>
           <p v-else class="hint">{{ data.length }} 家，{{ data.filter(firm => firm.deeds.length).length }} 家近两年有处罚或者核实的超标。</p>
-          <div v-if="shared.length" class="shared">
+          <div v-if="sharedModels.length" class="shared">
             <span class="hint">近期多家客户共有的数据异常（是线索，不是违法结论）</span>
-            <span v-for="one in shared.slice(0, 5)" :key="one.model">{{ one.model }} <b>{{ one.firms }}</b> 家</span>
+            <span v-for="one in sharedModels.slice(0, 5)" :key="one.model">{{ one.model }} <b>{{ one.firms }}</b> 家</span>
           </div>
           <table v-if="data.length">
             <thead><tr><th>企业</th><th>服务</th><th>近两年处罚和超标</th><th>近期数据异常</th></tr></thead>

@@ -25,19 +25,19 @@ useLive('people', () => void load.reload())
 const gaps = useLoad(async () => new Map((await get('/api/equipment-gaps/agencies')).map(one => [one.id, one])))
 useLive('equipment', () => void gaps.reload())
 
-// A unit with others below shows their sum, and its own people in a line of their own.
+// A unit with subordinate units shows the total, with its own staff on a separate line.
 const lineOf = (unit: Unit): Line => ({
   id: unit.id, name: unit.shortName, unit, strength: unit.whole,
   children: unit.below.length
     ? [{ id: `${unit.id}-own`, name: `${unit.shortName}本级`, unit, strength: unit.own, own: true }, ...unit.below.map(lineOf)] : undefined,
 })
 const lines = computed(() => (load.data.value ?? []).map(lineOf))
-const compared = computed(() => (lines.value.length === 1 && lines.value[0]!.children) || lines.value)
+const chartLines = computed(() => (lines.value.length === 1 && lines.value[0]!.children) || lines.value)
 const figures = { established: '在编', onPost: '在岗', lent: '借出', borrowed: '借入', certified: '持证', uncertified: '缺证', lapsed: '培训超期', unfiled: '未建档' }
 
-const opened = ref<string>()
-const all = (units: readonly Unit[]): Unit[] => units.flatMap(unit => [unit, ...all(unit.below)])
-const shown = computed(() => all(load.data.value ?? []).find(unit => unit.id === opened.value))
+const openedId = ref<string>()
+const flattenUnits = (units: readonly Unit[]): Unit[] => units.flatMap(unit => [unit, ...flattenUnits(unit.below)])
+const shownUnit = computed(() => flattenUnits(load.data.value ?? []).find(unit => unit.id === openedId.value))
 </script>
 
 <template>
@@ -46,11 +46,11 @@ const shown = computed(() => all(load.data.value ?? []).find(unit => unit.id ===
     <LoadState :load="load">
       <EmptyState v-if="!lines.length" kind="empty" title="暂无机构" detail="安全管理员登记机构后，在这里登记各级的编制，与实有人员对照。" />
       <template v-else>
-        <StrengthChart :units="compared" class="card" />
+        <StrengthChart :units="chartLines" class="card" />
         <section class="card">
           <el-table :data="lines" row-key="id" default-expand-all size="small">
             <TableColumn v-slot="{ row }" :of="lines" label="机构" min-width="240">
-              <button type="button" class="as-link" @click="opened = row.unit.id">{{ plainText(row.name) }}</button>
+              <button type="button" class="as-link" @click="openedId = row.unit.id">{{ plainText(row.name) }}</button>
               <StateTag v-if="row.unit.combined && !row.own" word="局队站合一" tone="accent" class="tag" />
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="lines" label="层级" width="60">{{ words.AgencyLevel[row.unit.level].word }}</TableColumn>
@@ -71,21 +71,23 @@ const shown = computed(() => all(load.data.value ?? []).find(unit => unit.id ===
         </section>
       </template>
     </LoadState>
-    <el-drawer :model-value="shown !== undefined" :title="plainText(shown?.name ?? '')" size="min(520px, 100vw)" append-to-body @close="opened = undefined">
-      <template v-if="shown">
+    <el-drawer :model-value="shownUnit !== undefined" :title="plainText(shownUnit?.name ?? '')" size="min(520px, 100vw)" append-to-body
+      @close="openedId = undefined">
+      <template v-if="shownUnit">
         <dl>
-          <dt>本级编制</dt><dd>{{ shown.own.quota === null ? '未登记' : `${shown.own.quota} 名` }}</dd>
-          <template v-for="duty in shown.duties" :key="duty.title">
-            <dt>{{ duty.title }}</dt><dd>在岗 <FigureLink :figure="duty" @click="opened = undefined" /> 人</dd>
+          <dt>本级编制</dt><dd>{{ shownUnit.own.quota === null ? '未登记' : `${shownUnit.own.quota} 名` }}</dd>
+          <template v-for="duty in shownUnit.duties" :key="duty.title">
+            <dt>{{ duty.title }}</dt><dd>在岗 <FigureLink :figure="duty" @click="openedId = undefined" /> 人</dd>
           </template>
-          <dt>文书名义</dt><dd>{{ plainText(shown.issuesAs ?? '辖区尚未登记生态环境局') }}</dd>
-          <template v-if="shown.ownPowers.length">
-            <dt>自己的名义</dt><dd>依法可以用“{{ plainText(shown.name) }}”的名义实施{{ shown.ownPowers.join('、') }}。处罚案件在立案时选择名义。</dd>
+          <dt>文书名义</dt><dd>{{ plainText(shownUnit.issuesAs ?? '辖区尚未登记生态环境局') }}</dd>
+          <template v-if="shownUnit.ownPowers.length">
+            <dt>自己的名义</dt><dd>依法可以用“{{ plainText(shownUnit.name) }}”的名义实施{{ shownUnit.ownPowers.join('、') }}。处罚案件在立案时选择名义。</dd>
           </template>
         </dl>
-        <p v-if="shown.combined" class="hint">局队站合一：一个单位承担三项职责。执法大队和监测站不是执法主体，不能在文书上署名。</p>
-        <KeeperButton :path="`/api/establishments/${shown.id}`" word="登记编制" look="primary" :along="{ version: shown.version }"
-          :given="{ quota: shown.own.quota, combined: shown.combined }" :fit="() => ({ combined: shown?.mayCombine ? {} : null })" @done="load.reload" />
+        <p v-if="shownUnit.combined" class="hint">局队站合一：一个单位承担三项职责。执法大队和监测站不是执法主体，不能在文书上署名。</p>
+        <KeeperButton :path="`/api/establishments/${shownUnit.id}`" word="登记编制" look="primary" :along="{ version: shownUnit.version }"
+          :given="{ quota: shownUnit.own.quota, combined: shownUnit.combined }" :fit="() => ({ combined: shownUnit?.mayCombine ? {} : null })"
+          @done="load.reload" />
       </template>
     </el-drawer>
   </div>

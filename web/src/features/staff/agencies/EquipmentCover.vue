@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 
-/** How much of the standard's equipment an agency has; it opens the lines that it is summed from. */
+/** Shows how much of the standard equipment an agency has, and links to the lines that make up the sum. */
 defineProps<{ sum?: Schemas['SumGapsSum'] | null, filter: string }>()
 </script>
 

@@ -7,9 +7,9 @@ import type { StateTab } from '@/ui/list/columns'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
-const across = { established: '在编', borrowed: '借入', certified: '持证', uncertified: '缺证', lapsed: '培训超期', untrained: '培训未登记', unfiled: '未建档' }
+const crossStateWords = { established: '在编', borrowed: '借入', certified: '持证', uncertified: '缺证', lapsed: '培训超期', untrained: '培训未登记', unfiled: '未建档' }
 const states: StateTab[] = [
-  { key: 'onPost', word: '在岗' }, { key: 'lent', word: '借出' }, ...Object.entries(across).map(([key, word]) => ({ key, word, across: true as const })),
+  { key: 'onPost', word: '在岗' }, { key: 'lent', word: '借出' }, ...Object.entries(crossStateWords).map(([key, word]) => ({ key, word, across: true as const })),
 ]
 const session = useSession()
 const units = useLoad(() => get('/api/organisations', { size: 200 }))

@@ -3,11 +3,12 @@ import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import { plainText } from '@/ui/format'
 
-/** Posts against people, a group of columns for each unit; a column opens its people. */
+/** Compares the staff quota with actual staff, with a group of columns for each unit. A column links to the people that it counts. */
 const props = defineProps<{ units: readonly { id: string, name: string, strength: Schemas['ReadAgenciesStrength'] }[] }>()
 const series = [['established', '在编'], ['onPost', '在岗'], ['certified', '持证']] as const
-const most = computed(() => Math.max(1, ...props.units.flatMap(({ strength }) => [strength.quota ?? 0, ...series.map(([key]) => strength[key].value ?? 0)])))
-const tall = (value: number | null) => ({ height: `${(value ?? 0) / most.value * 120}px` })
+const maxValue = computed(() =>
+  Math.max(1, ...props.units.flatMap(({ strength }) => [strength.quota ?? 0, ...series.map(([key]) => strength[key].value ?? 0)])))
+const heightStyle = (value: number | null) => ({ height: `${(value ?? 0) / maxValue.value * 120}px` })
 </script>
 
 <template>
@@ -19,9 +20,9 @@ const tall = (value: number | null) => ({ height: `${(value ?? 0) / most.value *
     <ul>
       <li v-for="{ id, name, strength } in units" :key="id">
         <div class="columns">
-          <span :title="strength.quota === null ? '编制未登记' : '编制'">{{ strength.quota ?? '—' }}<i class="quota" :style="tall(strength.quota)" /></span>
+          <span :title="strength.quota === null ? '编制未登记' : '编制'">{{ strength.quota ?? '—' }}<i class="quota" :style="heightStyle(strength.quota)" /></span>
           <RouterLink v-for="[key, word] in series" :key="key" :to="strength[key].path" :aria-label="`${name}${word}${strength[key].value ?? '未登记'}`">
-            {{ strength[key].value ?? '—' }}<i :class="key" :style="tall(strength[key].value)" />
+            {{ strength[key].value ?? '—' }}<i :class="key" :style="heightStyle(strength[key].value)" />
           </RouterLink>
         </div>
         {{ plainText(name) }}

@@ -5,12 +5,12 @@ import { today } from '@/ui/format'
 import KeeperButton from '../qualifying/KeeperButton.vue'
 import { among, amongPeople, roll } from '../qualifying/people'
 
-/** For one person, or with a choice of whom. `last` is an earlier issue, whose zone and size stand in the form. */
+/** Records a uniform issue for the given person, or lets the user choose a person. `last` is an earlier issue, whose zone and size prefill the form. */
 const props = defineProps<{ person?: string, last?: RowOf<'/api/uniforms'> }>()
-const fit = async () => ({ personId: props.person ? null : amongPeople(await roll()), garment: among(await get('/api/uniforms/garments')) })
+const fieldOverrides = async () => ({ personId: props.person ? null : amongPeople(await roll()), garment: among(await get('/api/uniforms/garments')) })
 </script>
 
 <template>
-  <KeeperButton path="/api/uniforms" word="登记配发" :fit="fit" :along="person ? { personId: person } : undefined" :look="person ? undefined : 'primary'"
+  <KeeperButton path="/api/uniforms" word="登记配发" :fit="fieldOverrides" :along="person ? { personId: person } : undefined" :look="person ? undefined : 'primary'"
     :given="{ issuedOn: today(), zone: last?.zone ?? null, size: last?.size ?? '' }" />
 </template>

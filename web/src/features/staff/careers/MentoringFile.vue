@@ -11,18 +11,18 @@ import { among } from '../qualifying/people'
 
 const id = String(useRoute().params.id)
 const page = ref<{ reload: () => Promise<void> }>()
-const reaching = ref(false)
-const seen = shallowRef({ version: 0, open: [] as string[] })
+const isGoalFormOpen = ref(false)
+const goalState = shallowRef({ version: 0, open: [] as string[] })
 
-function reach(_: string, file: EntityDetails<RowOf<'/api/mentorings'>>) {
-  seen.value = { version: file.version, open: file.thing.goals.filter(goal => !goal.reachedOn).map(goal => goal.text) }
-  reaching.value = true
+function openGoalForm(_: string, file: EntityDetails<RowOf<'/api/mentorings'>>) {
+  goalState.value = { version: file.version, open: file.thing.goals.filter(goal => !goal.reachedOn).map(goal => goal.text) }
+  isGoalFormOpen.value = true
 }
 </script>
 
 <template>
   <WorkflowPage ref="page" v-slot="{ thing }" :path="`/api/mentorings/${id}`" topic="mentorings" :title="pair => `${pair.mentor} 带 ${pair.learner}`"
-    :state="pair => words.MentoringState[pair.state]" :due="pair => pair.dueAt" :own-forms="['reach']" @act="reach"
+    :state="pair => words.MentoringState[pair.state]" :due="pair => pair.dueAt" :own-forms="['reach']" @act="openGoalForm"
     :facts="pair => [['师傅', pair.mentor], ['徒弟', pair.learner], ['结对', dateText(pair.begunAt)], ['带教至', dateText(pair.dueAt)]]">
     <h3>带教目标</h3>
     <ol>
@@ -35,8 +35,8 @@ function reach(_: string, file: EntityDetails<RowOf<'/api/mentorings'>>) {
       <template v-if="text"><h3>{{ label }}</h3><p>{{ plainText(text) }}</p></template>
     </template>
   </WorkflowPage>
-  <RequestForm v-model:open="reaching" :path="`/api/mentorings/${id}/reach`" title="确认目标达成" verb="确认" :along="{ version: seen.version }"
-    :fit="{ goal: among(seen.open.map(text => ({ code: text, name: text }))) }" :given="{ goal: seen.open[0] }" @done="page?.reload()" />
+  <RequestForm v-model:open="isGoalFormOpen" :path="`/api/mentorings/${id}/reach`" title="确认目标达成" verb="确认" :along="{ version: goalState.version }"
+    :fit="{ goal: among(goalState.open.map(text => ({ code: text, name: text }))) }" :given="{ goal: goalState.open[0] }" @done="page?.reload()" />
 </template>
 
 <style scoped>

@@ -21,12 +21,12 @@ const load = useLoad(() => get(path))
 useLive(['people', 'mentorings', 'exemptions'], () => void load.reload())
 
 const file = computed(() => load.data.value?.file)
-const seconded = computed(() => load.data.value?.notes.find(note => note.days && (note.lastDay ?? today()) >= today()))
+const secondment = computed(() => load.data.value?.notes.find(note => note.days && (note.lastDay ?? today()) >= today()))
 const facts = computed(() => {
   const { tenure, work, schooling, majorField, major, frontLineYear } = file.value ?? {}
   return [
     ['编制', tenure && words.StaffTenure[tenure].word],
-    ['借调', seconded.value ? `${words.CareerNoteKind[seconded.value.kind].word} ${seconded.value.days} 天` : '无'],
+    ['借调', secondment.value ? `${words.CareerNoteKind[secondment.value.kind].word} ${secondment.value.days} 天` : '无'],
     ['从事', work && words.StaffWork[work].word],
     ['学历', schooling && words.Schooling[schooling].word],
     ['专业', major || (majorField && words.MajorField[majorField].word)],
@@ -34,13 +34,13 @@ const facts = computed(() => {
   ]
 })
 
-/** Each kind of line with what its name is called, and whether it has a last day. */
+/** Each kind of career note, with the label of its title field and whether it has a last day. */
 const kinds = [
   ['position', '单位和职务', true], ['lent', '借调到的单位', true], ['borrowed', '原单位', true], ['honour', '荣誉名称', false], ['insurance', '险种', true],
   ['checkup', '体检项目', false],
 ] as const
 
-async function remove(note: Note) {
+async function removeNote(note: Note) {
   if (!await confirmAction(`删除“${note.title}”？只用于登记有误的记录。`, '删除')) return
   await perform(() => call('DELETE', `${path}/notes/${note.id}`), '已删除')
   await load.reload()
@@ -70,7 +70,7 @@ async function remove(note: Note) {
           </span>
           <KeeperButton v-if="note.lasts && (note.lastDay ?? today()) >= today()" :path="`${path}/notes/${note.id}/end`" word="结束" :title="`结束：${note.title}`"
             look="link" :given="{ lastDay: today() }" @done="load.reload" />
-          <button v-if="session.may('keepStaffFiles')" type="button" class="as-link no-print" @click="remove(note)">删除</button>
+          <button v-if="session.may('keepStaffFiles')" type="button" class="as-link no-print" @click="removeNote(note)">删除</button>
         </li>
         <li v-for="pair in data.mentorings" :key="pair.id">
           <StateTag word="结对" /><RouterLink :to="`/mentorings/${pair.id}`" class="what">{{ plainText(`${pair.mentor} 带 ${pair.learner}`) }}</RouterLink>

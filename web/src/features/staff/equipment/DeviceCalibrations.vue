@@ -11,19 +11,20 @@ import TableColumn from '@/ui/TableColumn.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText, shortText } from '@/ui/format'
 
-/** Whether what a device measures counts: its certificates, the values that fell between them, and the label that tells it on site. */
+/** Shows whether a device's measurements are valid: its calibration certificates, the values measured when no certificate applied, and the label that shows its
+ * status on site. */
 const props = defineProps<{ device: Schemas['ReadDeviceView'] }>()
 const session = useSession()
-const { data: now, reload } = useLoad(() => get(`/api/equipment/${props.device.id}/today`))
-const { data: unfit, problem, reload: search } = useLoad(async () =>
+const { data: todayStatus, reload } = useLoad(() => get(`/api/equipment/${props.device.id}/today`))
+const { data: unfitValues, problem, reload: reloadUnfit } = useLoad(async () =>
   (props.device.needsCalibration && session.may('readClues') ? get(`/api/equipment/${props.device.id}/unfit-values`) : undefined))
-watch(() => props.device, () => void Promise.all([reload(), search()]))
+watch(() => props.device, () => void Promise.all([reload(), reloadUnfit()]))
 </script>
 
 <template>
   <div class="parts">
     <section>
-      <h2>检定 <StateTag v-if="now" v-bind="words.CalibrationStanding[now.calibration]" /></h2>
+      <h2>检定 <StateTag v-if="todayStatus" v-bind="words.CalibrationStanding[todayStatus.calibration]" /></h2>
       <el-table v-if="device.calibrations.length" :data="device.calibrations" size="small">
         <TableColumn v-slot="{ row }" :of="device.calibrations" label="证书编号" min-width="150">
           {{ plainText(row.certificate) }}
@@ -38,13 +39,13 @@ watch(() => props.device, () => void Promise.all([reload(), search()]))
       </el-table>
       <p v-else class="hint">{{ device.needsCalibration ? '暂无检定记录：登记之前不能借出，测得的数值不能作为证据。' : '这件装备登记为无需检定。' }}</p>
       <p v-if="problem" class="hint">没能查找受影响的测量值：{{ problem.title }}</p>
-      <UnfitValues v-else-if="unfit?.length" :values="unfit" named />
-      <p v-else-if="unfit" class="hint">近一年的笔录里，没有查到它在检定失效期间的测量值。</p>
+      <UnfitValues v-else-if="unfitValues?.length" :values="unfitValues" named />
+      <p v-else-if="unfitValues" class="hint">近一年的笔录里，没有查到它在检定失效期间的测量值。</p>
     </section>
-    <aside v-if="now">
-      <a :href="now.address" target="_blank" rel="noopener" aria-label="打开扫码看到的档案"><Code :text="now.address" label="装备的二维码" /></a>
-      <p>扫码 <b>{{ now.scans }}</b> 次</p>
-      <p v-if="now.lastScanAt" class="hint">最近 {{ shortText(now.lastScanAt) }}</p>
+    <aside v-if="todayStatus">
+      <a :href="todayStatus.address" target="_blank" rel="noopener" aria-label="打开扫码看到的档案"><Code :text="todayStatus.address" label="装备的二维码" /></a>
+      <p>扫码 <b>{{ todayStatus.scans }}</b> 次</p>
+      <p v-if="todayStatus.lastScanAt" class="hint">最近 {{ shortText(todayStatus.lastScanAt) }}</p>
       <RouterLink v-if="session.may('keepEquipment')" :to="{ path: '/equipment/labels', query: { ids: device.id } }">打印标签</RouterLink>
     </aside>
   </div>

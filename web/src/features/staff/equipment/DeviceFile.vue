@@ -16,9 +16,10 @@ type Device = Schemas['ReadDeviceView']
 const id = String(useRoute().params.id)
 const borrowers = useColleagues('keepEquipment')
 const holders = useHolders()
-const fit = (): FieldOverrides => ({ borrowerId: { kind: 'choice', choices: borrowers.value }, organisationId: { kind: 'choice', choices: holders.value } })
+const fieldOverrides = (): FieldOverrides =>
+  ({ borrowerId: { kind: 'choice', choices: borrowers.value }, organisationId: { kind: 'choice', choices: holders.value } })
 
-function given({ location, serial, boughtOn, priceFen, needsCalibration, calibrations }: Device, act: string): FormValues {
+function initialValues({ location, serial, boughtOn, priceFen, needsCalibration, calibrations }: Device, act: string): FormValues {
   const latest = calibrations.find(one => !one.withdrawnFor)
   return {
     lend: { until: today() },
@@ -36,7 +37,7 @@ const facts = (device: Device) => [
 
 <template>
   <WorkflowPage :path="`/api/equipment/${id}`" topic="equipment" :title="device => `${device.number} ${shortKind(device.kindName)}`"
-    :state="device => words.EquipmentState[device.state]" :due="device => device.dueAt" :facts="facts" :given="given" :fit="fit"
+    :state="device => words.EquipmentState[device.state]" :due="device => device.dueAt" :facts="facts" :given="initialValues" :fit="fieldOverrides"
     :looks="{ lose: { danger: true }, scrap: { danger: true } }">
     <template #default="{ thing }">
       <DeviceCalibrations :device="thing" />

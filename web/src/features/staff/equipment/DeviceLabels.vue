@@ -9,7 +9,7 @@ import EmptyState from '@/ui/EmptyState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { shortKind } from './choices'
 
-/** The labels of the devices that the address names, as the list does; nine sheets at a time. */
+/** Prints labels for the devices that the URL selects, with the same filters as the list, nine sheets at a time. */
 const size = 9 * onSheet
 const route = useRoute()
 const page = ref(1)

@@ -20,9 +20,9 @@ const states: StateTab[] = [
   { key: 'lapsed', word: '检定过期或未检定', across: true },
 ]
 const [session, route, router, divisions, kinds, holders] = [useSession(), useRoute(), useRouter(), useDivisions(), useKinds(), useHolders()]
-const registering = ref(false)
-const labels = (query: typeof route.query) => router.push({ path: '/equipment/labels', query })
-const opened = (made: unknown) => router.push(`/equipment/${(made as Answer<'/api/equipment', 'post'>).id}`)
+const isRegisterOpen = ref(false)
+const openLabels = (query: typeof route.query) => router.push({ path: '/equipment/labels', query })
+const openDevice = (createdDevice: unknown) => router.push(`/equipment/${(createdDevice as Answer<'/api/equipment', 'post'>).id}`)
 </script>
 
 <template>
@@ -33,12 +33,12 @@ const opened = (made: unknown) => router.push(`/equipment/${(made as Answer<'/ap
       <ChoiceSelect v-model="filter.kind" label="种类" :choices="kinds" />
     </template>
     <template v-if="session.may('keepEquipment')" #actions>
-      <el-button type="primary" @click="registering = true">登记装备</el-button>
+      <el-button type="primary" @click="isRegisterOpen = true">登记装备</el-button>
       <el-button @click="router.push('/equipment/import')">导入</el-button>
-      <el-button @click="labels({ ...route.query, division: divisions.scope.division ?? '' })">打印标签</el-button>
-      <RequestForm v-model:open="registering" path="/api/equipment" title="登记装备" verb="登记" @done="opened"
+      <el-button @click="openLabels({ ...route.query, division: divisions.scope.division ?? '' })">打印标签</el-button>
+      <RequestForm v-model:open="isRegisterOpen" path="/api/equipment" title="登记装备" verb="登记" @done="openDevice"
         :fit="{ kindCode: { kind: 'choice', choices: kinds }, organisationId: { kind: 'choice', choices: holders } }" />
     </template>
-    <template #bulk="{ rows }"><el-button @click="labels({ ids: rows.map(row => row.id).join() })">打印所选的标签</el-button></template>
+    <template #bulk="{ rows }"><el-button @click="openLabels({ ids: rows.map(row => row.id).join() })">打印所选的标签</el-button></template>
   </ListPage>
 </template>

@@ -7,10 +7,10 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import ModelGuide from './ModelGuide.vue'
 
-/** The guide of a model, read and kept from any device of it. */
+/** The guide for a device model, which can be read and edited from any device of that model. */
 const props = defineProps<{ id: string, kind: string }>()
 const load = useLoad(() => get(`/api/equipment-models/${props.id}`))
-const writing = ref(false)
+const isEditOpen = ref(false)
 </script>
 
 <template>
@@ -20,10 +20,10 @@ const writing = ref(false)
         <h2>型号资料</h2>
         <RouterLink :to="{ path: '/equipment', query: { modelId: id } }">{{ plainText(name) }}，{{ devices }} 件共用</RouterLink>
         <RouterLink :to="{ path: '/equipment-library', query: { kind } }">微讲堂和使用案例</RouterLink>
-        <el-button v-if="mayChange" size="small" @click="writing = true">编辑型号资料</el-button>
+        <el-button v-if="mayChange" size="small" @click="isEditOpen = true">编辑型号资料</el-button>
       </header>
       <ModelGuide :guide="guide" :at="`/api/equipment-models/${id}`" />
-      <RequestForm v-model:open="writing" :path="`/api/equipment-models/${id}/describe`" title="编辑型号资料" verb="保存" :along="{ version }"
+      <RequestForm v-model:open="isEditOpen" :path="`/api/equipment-models/${id}/describe`" title="编辑型号资料" verb="保存" :along="{ version }"
         next="任何人扫标签都能看到，请不要放入人名、价格和案情。" @done="load.reload()" @stale="load.reload()"
         :given="{ ...guide, videoIds: [...guide.videos], manualIds: [...guide.manuals] }" />
     </template>

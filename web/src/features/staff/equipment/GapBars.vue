@@ -3,10 +3,10 @@ import { computed } from 'vue'
 import type { RouteLocationRaw } from 'vue-router'
 import type { Schemas } from '@/api/served'
 
-/** What is there and what is missing, side by side on one scale; each bar opens its rows. */
+/** Shows the equipment held and the equipment missing side by side on one scale. Each bar links to its rows. */
 const props = defineProps<{ title: string, bars: { name: string, sum: Schemas['SumGapsSum'], to: RouteLocationRaw }[] }>()
-const most = computed(() => Math.max(1, ...props.bars.map(bar => bar.sum.need ?? 0)))
-const width = (pieces: number | null) => ({ width: `${100 * (pieces ?? 0) / most.value}%` })
+const maxNeed = computed(() => Math.max(1, ...props.bars.map(bar => bar.sum.need ?? 0)))
+const width = (pieces: number | null) => ({ width: `${100 * (pieces ?? 0) / maxNeed.value}%` })
 </script>
 
 <template>

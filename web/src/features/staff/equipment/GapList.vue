@@ -12,8 +12,8 @@ import { shortKind, useHolders } from './choices'
 type Line = RowOf<'/api/equipment-gaps/lines'>
 
 const [session, kinds, holders] = [useSession(), useKinds(), useHolders()]
-const priced = shallowRef<Line>()
-const pricing = ref(false)
+const priceLine = shallowRef<Line>()
+const isPriceOpen = ref(false)
 const priceText = (line: Line) => (line.priceFen === null ? '未知' : numberText(line.priceFen / 100, 2))
 </script>
 
@@ -29,14 +29,15 @@ const priceText = (line: Line) => (line.priceFen === null ? '未知' : numberTex
       <RouterLink :to="{ path: '/equipment', query: { organisationId: row.organisationId, kind: row.kind, state: 'serviceable' } }">{{ row.have }}</RouterLink>
     </template>
     <template #cell-priceFen="{ row }">
-      <button v-if="session.may('keepEquipment')" type="button" class="as-link" title="填写参考单价" @click="priced = row; pricing = true">
+      <button v-if="session.may('keepEquipment')" type="button" class="as-link" title="填写参考单价" @click="priceLine = row; isPriceOpen = true">
         {{ priceText(row) }}
       </button>
       <template v-else>{{ priceText(row) }}</template>
     </template>
     <template #actions="{ reload }">
-      <RequestForm v-if="priced" v-model:open="pricing" :path="`/api/equipment-gaps/prices/${priced.kind}`" :title="`${shortKind(priced.kindName)}的参考单价`"
-        verb="保存" :given="{ price: priced.ownPriceFen && priced.ownPriceFen / 100 }" @done="reload" />
+      <RequestForm v-if="priceLine" v-model:open="isPriceOpen" :path="`/api/equipment-gaps/prices/${priceLine.kind}`"
+        :title="`${shortKind(priceLine.kindName)}的参考单价`"
+        verb="保存" :given="{ price: priceLine.ownPriceFen && priceLine.ownPriceFen / 100 }" @done="reload" />
     </template>
     <template #foot><span v-if="session.may('keepEquipment')" class="hint">点单价可以填写参考单价</span></template>
   </ListPage>

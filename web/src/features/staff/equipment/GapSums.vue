@@ -24,23 +24,23 @@ const load = useLoad(() => get('/api/equipment-gaps', { division: divisions.scop
 watch(() => divisions.scope.division, () => void load.reload())
 useLive('equipment', () => void load.reload())
 
-const lines = (state: string, query = {}) => ({ path: '/equipment-gaps/lines', query: { state, ...query } })
-const count = (pieces: number | null) => (pieces === null ? '未知' : numberText(pieces))
+const linesRoute = (state: string, query = {}) => ({ path: '/equipment-gaps/lines', query: { state, ...query } })
+const countText = (pieces: number | null) => (pieces === null ? '未知' : numberText(pieces))
 /** A sum with unknown parts is a lower bound, and says so. */
-const least = (partial: number, text: string) => (partial && text !== '未知' ? `至少 ${text}` : text)
+const markLowerBound = (partial: number, text: string) => (partial && text !== '未知' ? `至少 ${text}` : text)
 const figures: { label: string, state: string, text: (sum: Sum) => string }[] = [
-  { label: '应配（件）', state: 'required', text: sum => least(sum.unknown, count(sum.need)) },
-  { label: '缺口（件）', state: 'lacking', text: sum => least(sum.unknown, count(sum.gap)) },
-  { label: '补齐经费', state: 'lacking', text: sum => least(sum.unknown + sum.unpriced, sum.costFen === null ? '未知' : moneyText(sum.costFen, '万元')) },
-  { label: '单价未知（件）', state: 'unpriced', text: sum => count(sum.unpriced) },
-  { label: '应配数未知（项）', state: 'unknown', text: sum => count(sum.unknown) },
+  { label: '应配（件）', state: 'required', text: sum => markLowerBound(sum.unknown, countText(sum.need)) },
+  { label: '缺口（件）', state: 'lacking', text: sum => markLowerBound(sum.unknown, countText(sum.gap)) },
+  { label: '补齐经费', state: 'lacking', text: sum => markLowerBound(sum.unknown + sum.unpriced, sum.costFen === null ? '未知' : moneyText(sum.costFen, '万元')) },
+  { label: '单价未知（件）', state: 'unpriced', text: sum => countText(sum.unpriced) },
+  { label: '应配数未知（项）', state: 'unknown', text: sum => countText(sum.unknown) },
 ]
-const widest = (kinds: Schemas['SumGapsOfKind'][]) => kinds.filter(kind => kind.sum.gap).sort((a, b) => b.sum.gap! - a.sum.gap!).slice(0, 8)
-  .map(({ code, name, sum }) => ({ name: shortKind(name), sum, to: lines('required', { kind: code }) }))
+const largestGaps = (kinds: Schemas['SumGapsOfKind'][]) => kinds.filter(kind => kind.sum.gap).sort((a, b) => b.sum.gap! - a.sum.gap!).slice(0, 8)
+  .map(({ code, name, sum }) => ({ name: shortKind(name), sum, to: linesRoute('required', { kind: code }) }))
 
-const edited = shallowRef<Schemas['SumGapsOfOrganisation']>()
-const editing = ref(false)
-const save = () => perform(() => downloadList('/api/equipment-gaps/lines', { division: divisions.scope.division, format: 'xlsx' }))
+const editedUnit = shallowRef<Schemas['SumGapsOfOrganisation']>()
+const isEditOpen = ref(false)
+const exportLines = () => perform(() => downloadList('/api/equipment-gaps/lines', { division: divisions.scope.division, format: 'xlsx' }))
 </script>
 
 <template>
@@ -52,16 +52,17 @@ const save = () => perform(() => downloadList('/api/equipment-gaps/lines', { div
           <header>
             <PageTitle />
             <p class="hint">按执法装备标准化建设指导标准的标配装备、今天的在岗人数和可用装备（在库或借出）计算；没有登记的装备算作缺口。</p>
-            <el-button class="no-print" @click="save">导出对照表</el-button>
+            <el-button class="no-print" @click="exportLines">导出对照表</el-button>
           </header>
           <div class="figures">
-            <RouterLink v-for="{ label, state, text } in figures" :key="label" :to="lines(state)"><span>{{ label }}</span><b>{{ text(all) }}</b></RouterLink>
+            <RouterLink v-for="{ label, state, text } in figures" :key="label"
+              :to="linesRoute(state)"><span>{{ label }}</span><b>{{ text(all) }}</b></RouterLink>
           </div>
         </section>
         <div class="charts">
           <GapBars title="各单位" :bars="organisations.filter(one => one.applies)
-            .map(({ id, name, sum }) => ({ name, sum, to: lines('required', { organisationId: id }) }))" />
-          <GapBars title="缺得最多的种类" :bars="widest(kinds)" />
+            .map(({ id, name, sum }) => ({ name, sum, to: linesRoute('required', { organisationId: id }) }))" />
+          <GapBars title="缺得最多的种类" :bars="largestGaps(kinds)" />
         </div>
         <section class="card">
           <el-table :data="[...organisations].sort((a, b) => Number(b.applies) - Number(a.applies))" size="small">
@@ -73,16 +74,16 @@ const save = () => perform(() => downloadList('/api/equipment-gaps/lines', { div
             <TableColumn v-slot="{ row }" :of="organisations" label="办公室（间）" align="right" min-width="100">{{ row.offices ?? '未填' }}</TableColumn>
             <TableColumn v-for="{ label, state, text } in figures" :key="label" v-slot="{ row }" :of="organisations" :label="label" align="right"
               min-width="125">
-              <RouterLink v-if="row.applies" :to="lines(state, { organisationId: row.id })">{{ text(row.sum) }}</RouterLink>
+              <RouterLink v-if="row.applies" :to="linesRoute(state, { organisationId: row.id })">{{ text(row.sum) }}</RouterLink>
               <span v-else class="hint">不计</span>
             </TableColumn>
             <TableColumn v-if="session.may('keepEquipment')" v-slot="{ row }" :of="organisations" label="操作" width="70" align="center">
-              <button type="button" class="as-link" @click="edited = row; editing = true">设定</button>
+              <button type="button" class="as-link" @click="editedUnit = row; isEditOpen = true">设定</button>
             </TableColumn>
           </el-table>
         </section>
-        <RequestForm v-if="edited" v-model:open="editing" :path="`/api/equipment-gaps/organisations/${edited.id}`" :title="edited.name" verb="保存"
-          :given="{ applies: edited.applies, offices: edited.offices }" @done="load.reload()" />
+        <RequestForm v-if="editedUnit" v-model:open="isEditOpen" :path="`/api/equipment-gaps/organisations/${editedUnit.id}`" :title="editedUnit.name" verb="保存"
+          :given="{ applies: editedUnit.applies, offices: editedUnit.offices }" @done="load.reload()" />
       </div>
     </template>
   </LoadState>

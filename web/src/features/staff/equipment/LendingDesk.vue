@@ -11,39 +11,40 @@ import { plainText, today } from '@/ui/format'
 import { useColleagues } from '../library/colleagues'
 import { shortKind } from './choices'
 
-/** The counter of the storeroom: a hand scanner types each label and Enter, one press does them all. Each device stands or falls alone. */
+/** The storeroom counter: a hand scanner types each label followed by Enter, and one click processes all scanned devices. Each device succeeds or fails
+ * independently. */
 interface Line { device: RowOf<'/api/equipment'>, done?: string, refused?: string }
 
 const lines = ref<Line[]>([])
-const [typed, said, purpose, borrowerId, until] = [ref(''), ref(''), ref(''), ref(''), ref(today())]
+const [scanText, statusText, purpose, borrowerId, until] = [ref(''), ref(''), ref(''), ref(''), ref(today())]
 const box = ref<HTMLInputElement>()
 const busy = ref(false)
 const borrowers = useColleagues('keepEquipment')
-const waiting = computed(() => lines.value.filter(line => !line.done))
+const pendingLines = computed(() => lines.value.filter(line => !line.done))
 const focus = () => box.value?.focus()
 for (const hook of [onMounted, onActivated]) hook(focus)
 
-// The scanner does not wait for an answer, so the box is free at once and the labels queue.
+// The scanner does not wait for a response, so the input is cleared at once and the scanned labels are queued.
 let queue = Promise.resolve()
 function scan() {
-  const text = typed.value.trim()
-  typed.value = ''
-  if (text) queue = queue.then(() => find(text))
+  const text = scanText.value.trim()
+  scanText.value = ''
+  if (text) queue = queue.then(() => addDevice(text))
 }
-async function find(text: string) {
+async function addDevice(text: string) {
   try {
     const device = await get('/api/equipment/scanned', { text })
-    if (lines.value.some(line => line.done)) said.value = ''
-    lines.value = [{ device }, ...waiting.value.filter(line => line.device.id !== device.id)]
+    if (lines.value.some(line => line.done)) statusText.value = ''
+    lines.value = [{ device }, ...pendingLines.value.filter(line => line.device.id !== device.id)]
   }
-  catch (thrown) { said.value = `“${text.slice(-30)}”：${asProblem(thrown).title}` }
+  catch (thrown) { statusText.value = `“${text.slice(-30)}”：${asProblem(thrown).title}` }
 }
 
-async function all(word: string, act: (device: Line['device']) => Promise<unknown>) {
+async function applyToAll(word: string, act: (device: Line['device']) => Promise<unknown>) {
   busy.value = true
   await queue
-  const asked = waiting.value
-  for (const line of asked)
+  const batch = pendingLines.value
+  for (const line of batch)
     try {
       await act(line.device)
       Object.assign(line, { done: `已${word}`, refused: undefined })
@@ -52,19 +53,19 @@ async function all(word: string, act: (device: Line['device']) => Promise<unknow
       const { status, title } = asProblem(thrown)
       line.refused = status === 409 ? '扫码以后别人动过这件装备，请再扫一次。' : title
     }
-  const left = waiting.value.length
-  said.value = `已${word} ${asked.length - left} 件${left ? `；${left} 件没有${word}，原因写在各行` : ''}。`
+  const failedCount = pendingLines.value.length
+  statusText.value = `已${word} ${batch.length - failedCount} 件${failedCount ? `；${failedCount} 件没有${word}，原因写在各行` : ''}。`
   busy.value = false
   focus()
 }
 function lend() {
-  if (!borrowerId.value || !until.value) said.value = '借出前请选择借用人和应还日期。'
-  else void all('借出', ({ id, version }) =>
+  if (!borrowerId.value || !until.value) statusText.value = '借出前请选择借用人和应还日期。'
+  else void applyToAll('借出', ({ id, version }) =>
     call('POST', `/api/equipment/${id}/lend`, { version, borrowerId: borrowerId.value, until: until.value, purpose: purpose.value }))
 }
-const takeBack = () => all('归还', ({ id, version }) => call('POST', `/api/equipment/${id}/take-back`, { version }))
-function drop(kept: Line[]) {
-  [lines.value, said.value] = [kept, '']
+const takeBack = () => applyToAll('归还', ({ id, version }) => call('POST', `/api/equipment/${id}/take-back`, { version }))
+function resetLines(remainingLines: Line[]) {
+  [lines.value, statusText.value] = [remainingLines, '']
   focus()
 }
 </script>
@@ -74,9 +75,9 @@ function drop(kept: Line[]) {
     <section class="card">
       <PageTitle />
       <form @submit.prevent="scan">
-        <el-input ref="box" v-model="typed" size="large" aria-label="标签或装备编号" placeholder="用扫码枪扫标签，或者输入装备编号后回车" autocomplete="off" />
+        <el-input ref="box" v-model="scanText" size="large" aria-label="标签或装备编号" placeholder="用扫码枪扫标签，或者输入装备编号后回车" autocomplete="off" />
       </form>
-      <p class="said" role="status">{{ said }}</p>
+      <p class="said" role="status">{{ statusText }}</p>
       <EmptyState v-if="!lines.length" kind="empty" title="一件一件扫过去" detail="扫到的装备列在这里，再一次全部借出或者全部归还。" />
       <ul v-else>
         <li v-for="line in lines" :key="line.device.id">
@@ -92,13 +93,13 @@ function drop(kept: Line[]) {
             <StateTag v-if="line.device.calibration !== 'exempt'" v-bind="words.CalibrationStanding[line.device.calibration]" />
             <StateTag v-if="line.device.borrowerName" :word="`借给${line.device.borrowerName}`" tone="blue" />
             <StateTag v-else v-bind="words.EquipmentState[line.device.state]" />
-            <el-button text :disabled="busy" @click="drop(lines.filter(other => other !== line))">去掉</el-button>
+            <el-button text :disabled="busy" @click="resetLines(lines.filter(other => other !== line))">去掉</el-button>
           </template>
         </li>
       </ul>
     </section>
     <aside class="card">
-      <h2>待办理 {{ waiting.length }} 件</h2>
+      <h2>待办理 {{ pendingLines.length }} 件</h2>
       <label for="borrower">借用人</label>
       <el-select id="borrower" v-model="borrowerId" filterable placeholder="输入姓名查找" @change="focus">
         <el-option v-for="(name, id) in borrowers" :key="id" :value="id" :label="name" />
@@ -107,10 +108,10 @@ function drop(kept: Line[]) {
       <el-date-picker id="until" v-model="until" value-format="YYYY-MM-DD" :clearable="false" />
       <label for="purpose">用途</label>
       <el-input id="purpose" v-model="purpose" :maxlength="200" placeholder="可以不填" />
-      <el-button type="primary" size="large" :disabled="busy || !waiting.length" @click="lend">全部借出</el-button>
+      <el-button type="primary" size="large" :disabled="busy || !pendingLines.length" @click="lend">全部借出</el-button>
       <hr>
-      <el-button size="large" :disabled="busy || !waiting.length" @click="takeBack">全部归还</el-button>
-      <el-button text :disabled="busy || !lines.length" @click="drop([])">清空列表</el-button>
+      <el-button size="large" :disabled="busy || !pendingLines.length" @click="takeBack">全部归还</el-button>
+      <el-button text :disabled="busy || !lines.length" @click="resetLines([])">清空列表</el-button>
       <RouterLink to="/equipment?state=overdue">查看逾期未还的装备</RouterLink>
     </aside>
   </div>

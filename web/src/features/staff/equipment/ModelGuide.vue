@@ -3,11 +3,11 @@ import type { Schemas } from '@/api/served'
 import { plainText } from '@/ui/format'
 import GuideFiles from '../library/GuideFiles.vue'
 
-/** How a model is used, the same in the office and behind the label. */
+/** The usage guide of a model, shown both in the office pages and on the page that a label opens. */
 defineProps<{ guide: Schemas['ModelGuide'], /** Address under which its files are served. */ at: string }>()
 
-/** Each line parted at its first colon: what it is about, and what is said of it. */
-const lines = (text: string) => text.split('\n').map(line => plainText(line).trim()).filter(Boolean)
+/** Splits each line at its first colon into a topic and a description. */
+const splitPairs = (text: string) => text.split('\n').map(line => plainText(line).trim()).filter(Boolean)
   .map(line => /^([^：:]{1,30})[：:](.+)$/.exec(line)?.slice(1) ?? ['', line])
 </script>
 
@@ -15,7 +15,7 @@ const lines = (text: string) => text.split('\n').map(line => plainText(line).tri
   <div class="guide">
     <h3>技术参数</h3>
     <p v-if="guide.maker" class="pair"><span>生产厂家</span>{{ plainText(guide.maker) }}</p>
-    <p v-for="([name, value], index) in lines(guide.parameters)" :key="index" class="pair"><span v-if="name">{{ name }}</span>{{ value }}</p>
+    <p v-for="([name, value], index) in splitPairs(guide.parameters)" :key="index" class="pair"><span v-if="name">{{ name }}</span>{{ value }}</p>
     <p v-if="!guide.parameters" class="hint">尚未录入。</p>
     <h3>操作视频</h3>
     <GuideFiles :files="guide.videos" :at="at" />
@@ -24,7 +24,7 @@ const lines = (text: string) => text.split('\n').map(line => plainText(line).tri
     <GuideFiles :files="guide.manuals" :at="at" />
     <p v-if="!guide.manuals.length" class="hint">尚未上传。</p>
     <h3>故障排除</h3>
-    <p v-for="([sign, cure], index) in lines(guide.troubleshooting)" :key="index" class="fault"><b v-if="sign">{{ sign }}</b>{{ cure }}</p>
+    <p v-for="([sign, cure], index) in splitPairs(guide.troubleshooting)" :key="index" class="fault"><b v-if="sign">{{ sign }}</b>{{ cure }}</p>
     <p v-if="!guide.troubleshooting" class="hint">尚未录入。</p>
   </div>
 </template>

@@ -7,14 +7,14 @@ import { useLoad } from '@/ui/useLoad'
 import { paperDate, plainText } from '@/ui/format'
 import ModelGuide from './ModelGuide.vue'
 
-/** What a label opens, on any phone. */
+/** The page that opens when a device's label is scanned with any phone. */
 const code = String(useRoute().params.code)
-// Reloading or coming back is no further scan.
-let counted = performance.getEntriesByType('navigation').some(entry => (entry as PerformanceNavigationTiming).type !== 'navigate')
+// Reloading or navigating back does not count as another scan.
+let isScanCounted = performance.getEntriesByType('navigation').some(entry => (entry as PerformanceNavigationTiming).type !== 'navigate')
 const load = useLoad(async () => {
   const archive = await get(`/api/public/equipment/${code}`)
-  if (!counted) call('POST', `/api/public/equipment/${code}/scans`).catch(() => undefined)
-  counted = true
+  if (!isScanCounted) call('POST', `/api/public/equipment/${code}/scans`).catch(() => undefined)
+  isScanCounted = true
   return archive
 })
 </script>

@@ -9,5 +9,5 @@ export function useHolders() {
   return computed<Choices>(() => Object.fromEntries(data.value?.map(one => [one.id, one.name]) ?? []))
 }
 
-/** Kinds bear their parts in brackets; a label or a bar has room for the name alone. */
+/** The name of a kind lists its parts in brackets. A label or a chart bar has room only for the name itself. */
 export const shortKind = (name: string) => name.replace(/（.{9,}）$/, '')

@@ -13,30 +13,30 @@ import { plainText } from '@/ui/format'
 
 const id = usePage().param('id')
 const load = useLoad(() => get(`/api/courses/${id}/analysis`))
-const [weak, hard, easy] = [0.2, 0.3, 0.9]
+const [weakLimit, hardLimit, easyLimit] = [0.2, 0.3, 0.9]
 
 function verdictOf(difficulty: number | null, discrimination: number | null): StateWord {
   if (difficulty === null || discrimination === null) return { word: '作答太少', tone: 'paused' }
   if (discrimination < 0) return { word: '请核对答案', tone: 'bad' }
-  if (difficulty > easy) return { word: '偏易', tone: 'near' }
-  if (difficulty < hard) return { word: '偏难', tone: 'near' }
-  return discrimination < weak ? { word: '区分度低', tone: 'near' } : { word: '合适', tone: 'good' }
+  if (difficulty > easyLimit) return { word: '偏易', tone: 'near' }
+  if (difficulty < hardLimit) return { word: '偏难', tone: 'near' }
+  return discrimination < weakLimit ? { word: '区分度低', tone: 'near' } : { word: '合适', tone: 'good' }
 }
 const rows = computed(() => (load.data.value?.questions ?? [])
   .map((one, at) => ({ ...one, number: at + 1, verdict: verdictOf(one.difficulty, one.discrimination) })))
-const measured = computed(() => rows.value.filter(row => row.difficulty !== null))
-const least = computed(() => Math.min(-1, ...measured.value.map(row => Math.floor(row.discrimination! * 5))) / 5)
-const levels = computed(() => Array.from({ length: Math.round((1 - least.value) * 5) + 1 }, (_, at) => (5 - at) / 5))
+const measuredRows = computed(() => rows.value.filter(row => row.difficulty !== null))
+const axisMin = computed(() => Math.min(-1, ...measuredRows.value.map(row => Math.floor(row.discrimination! * 5))) / 5)
+const levels = computed(() => Array.from({ length: Math.round((1 - axisMin.value) * 5) + 1 }, (_, at) => (5 - at) / 5))
 const x = (difficulty: number) => 56 + difficulty * 820
-const y = (discrimination: number) => 34 + (1 - discrimination) / (1 - least.value) * 236
+const y = (discrimination: number) => 34 + (1 - discrimination) / (1 - axisMin.value) * 236
 // Questions with the same measures share a point.
 const points = computed(() => {
-  const found = new Map<string, typeof measured.value>()
-  for (const row of measured.value) {
+  const rowsByPoint = new Map<string, typeof measuredRows.value>()
+  for (const row of measuredRows.value) {
     const key = `${row.difficulty!.toFixed(2)} ${row.discrimination!.toFixed(2)}`
-    found.set(key, [...found.get(key) ?? [], row])
+    rowsByPoint.set(key, [...rowsByPoint.get(key) ?? [], row])
   }
-  return [...found.values()].map(same => ({ ...same[0]!, label: same.map(row => row.number).join('、') }))
+  return [...rowsByPoint.values()].map(same => ({ ...same[0]!, label: same.map(row => row.number).join('、') }))
 })
 </script>
 
@@ -48,10 +48,10 @@ const points = computed(() => {
       难度是平均得分率，越大越容易；区分度是总分最高和最低各 27% 的人在这道题上的得分率之差。
     </p>
     <section class="card">
-      <EmptyState v-if="!measured.length" kind="empty" title="答卷还太少" :detail="`一道题至少有 ${data.least} 人次作答，才计算难度和区分度；人少时这两个数多半是偶然。`" />
+      <EmptyState v-if="!measuredRows.length" kind="empty" title="答卷还太少" :detail="`一道题至少有 ${data.least} 人次作答，才计算难度和区分度；人少时这两个数多半是偶然。`" />
       <svg v-else viewBox="0 0 920 320" role="img" aria-label="各题的难度和区分度，数值见下表">
-        <rect :x="x(hard)" :y="y(1)" :width="x(easy) - x(hard)" :height="y(weak) - y(1)" class="fit" />
-        <text :x="x(hard) + 8" :y="y(weak) - 8">合适的范围</text>
+        <rect :x="x(hardLimit)" :y="y(1)" :width="x(easyLimit) - x(hardLimit)" :height="y(weakLimit) - y(1)" class="fit" />
+        <text :x="x(hardLimit) + 8" :y="y(weakLimit) - 8">合适的范围</text>
         <g v-for="level in levels" :key="level">
           <line :x1="x(0)" :x2="x(1)" :y1="y(level)" :y2="y(level)" :class="{ zero: level === 0 }" />
           <text :x="x(0) - 8" :y="y(level) + 4" text-anchor="end">{{ level.toFixed(1) }}</text>

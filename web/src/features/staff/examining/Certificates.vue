@@ -8,26 +8,26 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
-/** The reader's own 执法证, then those of his area that have ended or soon will. */
+/** Shows the user's own 执法证, then the certificates in the user's area that have expired or will expire soon. */
 const load = useLoad(async () => {
   const { personId } = await get('/api/staff-files/mine')
-  const [own, wanting] = await Promise.all([
+  const [own, pagesByState] = await Promise.all([
     personId ? get(`/api/people/${personId}`) : undefined,
     Promise.all(['lapsed', 'expired', 'expiring'].map(state => get('/api/people', { state, sort: 'validTo', size: 5 }))),
   ])
-  return { own, others: wanting.flatMap(page => page.items).filter(one => one.onPost && one.id !== personId), valid: wanting[0]?.counts?.valid ?? 0 }
+  return { own, others: pagesByState.flatMap(page => page.items).filter(one => one.onPost && one.id !== personId), valid: pagesByState[0]?.counts?.valid ?? 0 }
 })
 useLive('people', () => void load.reload())
-const held = computed(() => [...load.data.value?.own?.certificates ?? []].sort((a, b) => b.validTo.localeCompare(a.validTo))[0])
+const certificate = computed(() => [...load.data.value?.own?.certificates ?? []].sort((a, b) => b.validTo.localeCompare(a.validTo))[0])
 </script>
 
 <template>
   <section class="card">
     <h2>执法证</h2>
     <LoadState v-slot="{ data }" :load="load" :rows="2">
-      <p v-if="data.own && held" class="line own">
+      <p v-if="data.own && certificate" class="line own">
         <RouterLink to="/my-file">本人</RouterLink><span><StateTag v-bind="certificateStates[data.own.state]!" /></span>
-        <span>证号 {{ held.number }}，有效期至 {{ held.validTo }}{{ held.daysLeft > 0 ? `，还有 ${held.daysLeft} 天` : '' }}</span>
+        <span>证号 {{ certificate.number }}，有效期至 {{ certificate.validTo }}{{ certificate.daysLeft > 0 ? `，还有 ${certificate.daysLeft} 天` : '' }}</span>
       </p>
       <p v-else class="hint">您没有登记执法证。</p>
       <p v-for="one in data.others" :key="one.id" class="line">

@@ -10,7 +10,7 @@ import { numberText } from '@/ui/format'
 const props = defineProps<{ exam: RowOf<'/api/exams'> }>()
 const { data, reload } = useLoad(() => get(`/api/exams/${props.exam.id}/results`))
 useLive('sittings', () => void reload(), 3_000)
-const most = computed(() => Math.max(1, ...data.value?.tenths.map(tenth => tenth.value ?? 0) ?? []))
+const maxCount = computed(() => Math.max(1, ...data.value?.tenths.map(tenth => tenth.value ?? 0) ?? []))
 </script>
 
 <template>
@@ -23,7 +23,7 @@ const most = computed(() => Math.max(1, ...data.value?.tenths.map(tenth => tenth
     <figure v-if="data.mean !== null">
       <div class="tenths">
         <p v-for="tenth in data.tenths" :key="tenth.path">
-          <FigureLink v-if="tenth.value" :figure="tenth" /><i :style="{ height: `${(tenth.value ?? 0) / most * 120}px` }" /><small>{{ tenth.title }}</small>
+          <FigureLink v-if="tenth.value" :figure="tenth" /><i :style="{ height: `${(tenth.value ?? 0) / maxCount * 120}px` }" /><small>{{ tenth.title }}</small>
         </p>
         <span class="pass" :style="{ left: `${exam.passScore / exam.fullScore * 100}%` }" />
       </div>

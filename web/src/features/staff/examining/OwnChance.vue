@@ -8,21 +8,22 @@ import { useLoad } from '@/ui/useLoad'
 import { DAY } from '@/ui/format'
 import SittingResult from './SittingResult.vue'
 
-/** The reader as an examinee: why he cannot begin, the button to begin, or what came of it. It hears no signals, which all others' sittings would raise. */
+/** The user's status as an examinee: why they cannot begin, the button to begin, or the result. It does not subscribe to live signals, which every other
+ * examinee's sitting would raise. */
 const props = defineProps<{ exam: RowOf<'/api/exams'> }>()
 const router = useRouter()
-const { data: own, reload } = useLoad(() => get(`/api/exams/${props.exam.id}/own`))
+const { data: ownStatus, reload } = useLoad(() => get(`/api/exams/${props.exam.id}/own`))
 watch(() => props.exam.state, reload)
 
 let timer: ReturnType<typeof setTimeout> | undefined
-watch(own, now => {
+watch(ownStatus, now => {
   clearTimeout(timer)
-  // Those who wait for the same minute do not all ask in the same instant.
+  // A random delay keeps examinees who wait for the same start time from all reloading at the same instant.
   if (now?.opensIn && now.opensIn < DAY) timer = setTimeout(() => void reload(), now.opensIn + Math.random() * 5_000)
 })
 onScopeDispose(() => clearTimeout(timer))
 
-async function begin() {
+async function beginExam() {
   if (!await confirmAction(`“${props.exam.title}”开始后即计时，中途离开不停表，只能考一次。`, '开始答题')) return
   const sitting = await perform(() => call('POST', `/api/exams/${props.exam.id}/sit`))
   await (sitting ? router.push(`/sittings/${sitting.id}/paper`) : reload())
@@ -30,14 +31,14 @@ async function begin() {
 </script>
 
 <template>
-  <div v-if="own" class="own">
-    <template v-if="own.sitting">
-      <SittingResult :sitting="own.sitting" />
-      <RouterLink :to="`/sittings/${own.sitting.id}/paper`">{{ own.sitting.state === 'writing' ? '继续答题' : '查看我的答卷' }}</RouterLink>
+  <div v-if="ownStatus" class="own">
+    <template v-if="ownStatus.sitting">
+      <SittingResult :sitting="ownStatus.sitting" />
+      <RouterLink :to="`/sittings/${ownStatus.sitting.id}/paper`">{{ ownStatus.sitting.state === 'writing' ? '继续答题' : '查看我的答卷' }}</RouterLink>
     </template>
-    <span v-else-if="own.barred">{{ own.barred }}</span>
+    <span v-else-if="ownStatus.barred">{{ ownStatus.barred }}</span>
     <template v-else>
-      <el-button type="primary" size="large" @click="begin">参加考试</el-button>
+      <el-button type="primary" size="large" @click="beginExam">参加考试</el-button>
       <span>每答一题随即保存，时间到自动交卷。</span>
     </template>
   </div>

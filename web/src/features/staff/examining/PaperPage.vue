@@ -17,9 +17,9 @@ const load = useLoad(async () => {
   return get(`/api/sittings/${id}/paper`)
 })
 
-// A machine that slept has lost count of the time.
-function lookAgain() { if (document.visibilityState === 'visible' && load.data.value?.sitting.state === 'writing') void load.reload() }
-useEventListener(document, 'visibilitychange', lookAgain)
+// The countdown is wrong after the computer has slept, so the page reloads when it becomes visible.
+function reloadIfWriting() { if (document.visibilityState === 'visible' && load.data.value?.sitting.state === 'writing') void load.reload() }
+useEventListener(document, 'visibilitychange', reloadIfWriting)
 </script>
 
 <template>

@@ -8,24 +8,24 @@ import FormField from '@/ui/FormField.vue'
 import { kinds, letterOf, type Kind } from './questions'
 
 defineProps<{ courses: Record<string, string> }>()
-const blank = (courseId: string, kind: Kind) => ({ id: '', version: 0, courseId, kind, stem: '', options: ['', '', '', ''], solution: '', explanation: '' })
-const [model, open] = [ref(blank('', 'singleChoice')), ref(false)]
+const blankForm = (courseId: string, kind: Kind) => ({ id: '', version: 0, courseId, kind, stem: '', options: ['', '', '', ''], solution: '', explanation: '' })
+const [model, open] = [ref(blankForm('', 'singleChoice')), ref(false)]
 const isChoice = computed(() => model.value.kind === 'singleChoice' || model.value.kind === 'multipleChoice')
 
-function pick(letter: string) {
+function pickSolution(letter: string) {
   const { kind, solution } = model.value
   model.value.solution = kind === 'singleChoice' ? letter : solution.includes(letter) ? solution.replace(letter, '') : [...solution, letter].sort().join('')
 }
 
 function save() {
   const { id, version, courseId, kind, ...text } = model.value
-  const said = { ...text, options: isChoice.value ? text.options : [] }
-  return id ? call('PUT', `/api/exam-questions/${id}`, { version, ...said }) : call('POST', '/api/exam-questions', { courseId, kind, ...said })
+  const content = { ...text, options: isChoice.value ? text.options : [] }
+  return id ? call('PUT', `/api/exam-questions/${id}`, { version, ...content }) : call('POST', '/api/exam-questions', { courseId, kind, ...content })
 }
 
 defineExpose({
-  /** Course and kind stay as they were for the question before. */
-  enter(courseId: string) { [model.value, open.value] = [blank(courseId || model.value.courseId, model.value.kind), true] },
+  /** The course and kind carry over from the previous question. */
+  enter(courseId: string) { [model.value, open.value] = [blankForm(courseId || model.value.courseId, model.value.kind), true] },
   correct({ id, version, courseId, kind, stem, options, solution, explanation }: RowOf<'/api/exam-questions'>) {
     [model.value, open.value] = [{ id, version, courseId, kind, stem, options: [...options], solution, explanation }, true]
   },
@@ -56,7 +56,7 @@ defineExpose({
     </FormField>
     <FormField v-slot="{ id }" field="solution" :label="model.kind === 'caseAnalysis' ? '参考答案' : '答案'" required>
       <div v-if="isChoice" :id="id" role="group" aria-label="答案">
-        <el-checkbox v-for="(_, at) in model.options" :key="at" :model-value="model.solution.includes(letterOf(at))" @change="pick(letterOf(at))">
+        <el-checkbox v-for="(_, at) in model.options" :key="at" :model-value="model.solution.includes(letterOf(at))" @change="pickSolution(letterOf(at))">
           {{ letterOf(at) }}
         </el-checkbox>
       </div>

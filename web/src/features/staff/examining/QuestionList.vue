@@ -12,7 +12,7 @@ import { answerText, letterOf } from './questions'
 type Row = RowOf<'/api/exam-questions'>
 const [router, courses, form] = [useRouter(), useCourses('own'), ref<InstanceType<typeof QuestionForm>>()]
 const optionsText = (row: Row) => row.options.map((option, at) => `${letterOf(at)}.${option}`).join(' ')
-const chosen = () => String(router.currentRoute.value.query.courseId ?? '')
+const chosenCourseId = () => String(router.currentRoute.value.query.courseId ?? '')
 
 async function remove(row: Row, reload: () => Promise<void>) {
   if (!await confirmAction(`从题库删除“${row.stem.slice(0, 40)}”？已经考过的答卷不变。`, '删除')) return
@@ -33,7 +33,7 @@ async function remove(row: Row, reload: () => Promise<void>) {
     </template>
     <template #actions>
       <el-button @click="router.push('/exam-questions/import')">导入</el-button>
-      <el-button type="primary" @click="form?.enter(chosen())">录入试题</el-button>
+      <el-button type="primary" @click="form?.enter(chosenCourseId())">录入试题</el-button>
       <QuestionForm ref="form" :courses="courses" />
     </template>
     <template #row-actions="{ row, reload }">

@@ -15,22 +15,22 @@ import AnsweredQuestion from './AnsweredQuestion.vue'
 const id = usePage().param('id')
 const page = ref<{ reload: () => Promise<void> }>()
 const paper = shallowRef<Schemas['ShowSittingView']>()
-const [marking, withheld] = [ref(false), ref(false)]
+const [isMarkOpen, isWithheld] = [ref(false), ref(false)]
 const marks = ref<{ place: number, points?: number, comment: string }[]>([])
 const questions = computed(() => paper.value?.questions ?? [])
 
-const read = () => perform(async () => {
+const loadPaper = () => perform(async () => {
   try { paper.value = await get(`/api/sittings/${id}/paper`) }
   catch (thrown) {
     if (asProblem(thrown).status !== 404) throw thrown
-    withheld.value = true
+    isWithheld.value = true
   }
 })
 
-async function ask() {
-  await read()
+async function openMarking() {
+  await loadPaper()
   marks.value = questions.value.flatMap((question, place) => (question.key?.earned === null ? [{ place, comment: '' }] : []))
-  marking.value = marks.value.length > 0
+  isMarkOpen.value = marks.value.length > 0
 }
 const check = () => Object.fromEntries(marks.value.filter(mark => typeof mark.points !== 'number').map(mark => [`points${mark.place}`, ['请打分。']]))
 const save = () =>
@@ -42,17 +42,17 @@ const save = () =>
     <WorkflowPage ref="page" v-slot="{ thing }" :path="`/api/sittings/${id}`" topic="sittings" :title="one => `${one.name}的答卷`" :subtitle="one => one.examTitle"
       :state="one => words.SittingState[one.state]" :looks="{ mark: { primary: true } }" :beside="['handIn']"
       :facts="one => [['单位', one.unit], ['得分', one.score === null ? null : `${one.score}分，满分${one.fullScore}分`], ['开始答题', minuteText(one.begunAt)],
-        ['交卷', one.handedAt && minuteText(one.handedAt)]]" @act="ask">
+        ['交卷', one.handedAt && minuteText(one.handedAt)]]" @act="openMarking">
       <p class="ways">
         <RouterLink :to="`/exams/${thing.examId}`">考试</RouterLink>
         <RouterLink v-if="thing.state === 'marking' || paper" :to="`/sittings?examId=${thing.examId}&state=marking`">待阅卷的答卷</RouterLink>
-        <el-button v-if="thing.state !== 'writing' && !paper && !withheld" link type="primary" @click="read">查看作答</el-button>
-        <span v-if="withheld" class="hint">作答只给组织考试的单位看，正在参加这门课程考试的人除外。</span>
+        <el-button v-if="thing.state !== 'writing' && !paper && !isWithheld" link type="primary" @click="loadPaper">查看作答</el-button>
+        <span v-if="isWithheld" class="hint">作答只给组织考试的单位看，正在参加这门课程考试的人除外。</span>
       </p>
       <AnsweredQuestion v-for="(question, place) in questions" :key="place" :question="question" :place="place" />
     </WorkflowPage>
-    <ActionDialog v-model="marks" v-model:open="marking" title="阅卷" verb="提交评分" next="提交后出成绩，合格的随即发证；再改须写明理由。" wide :save="save" :check="check"
-      @done="page?.reload(); read()">
+    <ActionDialog v-model="marks" v-model:open="isMarkOpen" title="阅卷" verb="提交评分" next="提交后出成绩，合格的随即发证；再改须写明理由。" wide :save="save" :check="check"
+      @done="page?.reload(); loadPaper()">
       <template v-for="mark in marks" :key="mark.place">
         <AnsweredQuestion :question="questions[mark.place]!" :place="mark.place" />
         <FormField v-slot="{ id: field }" :field="`points${mark.place}`" :label="`第${mark.place + 1}题得分`" required>

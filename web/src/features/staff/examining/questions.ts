@@ -7,7 +7,7 @@ export type Question = Schemas['ShowSittingQuestion']
 export const kinds = Object.keys(words.ExamQuestionKind) as Kind[]
 export const letterOf = (at: number) => String.fromCharCode(65 + at)
 
-/** An answer or a solution as people say it: a judgement by its word. */
+/** The display text of an answer or solution. A true-or-false answer is shown as its word instead of its letter. */
 export const answerText = ({ kind, options }: Pick<Question, 'kind' | 'options'>, answer: string) =>
   (kind === 'judgement' ? options[answer.charCodeAt(0) - 65] ?? answer : answer)
 

@@ -19,7 +19,7 @@ const { data: ladder } = useLoad(() => get('/api/experts/ladder'))
 const { data: sessions } = useLoad(() => get(`/api/experts/${id}/sessions`))
 const { data: asked, reload } = useLoad(() => get('/api/expert-invitations', { expertId: id }), readsCases)
 useLive('expert-invitations', () => { if (readsCases) void reload() })
-const [amending, amended] = [ref(false), shallowRef<{ thing: Expert, version: number }>()]
+const [isEditOpen, editedFile] = [ref(false), shallowRef<{ thing: Expert, version: number }>()]
 
 const facts = (one: Expert) => [
   ['来源', one.personId ? '本系统人员' : '外聘'], ['职称或职务', one.jobTitle], ['类别', rolesText(one)], ['专业领域', fieldsText(one)],
@@ -30,7 +30,7 @@ const facts = (one: Expert) => [
 <template>
   <div>
     <WorkflowPage ref="page" :path="`/api/experts/${id}`" topic="experts" :title="one => one.name" :subtitle="one => one.unit" :facts="facts"
-      :state="one => words.ExpertState[one.state]" @act="(_, file) => { amended = file; amending = true }">
+      :state="one => words.ExpertState[one.state]" @act="(_, file) => { editedFile = file; isEditOpen = true }">
       <template v-if="asked">
         <h3>咨询记录 <RouterLink v-if="asked.total" :to="`/expert-invitations?expertId=${id}`">全部 {{ asked.total }} 次</RouterLink></h3>
         <p v-if="!asked.total" class="hint">尚未受到邀请。承办人在案件或任务的页面上邀请专家。</p>
@@ -48,7 +48,7 @@ const facts = (one: Expert) => [
         </p>
       </template>
     </WorkflowPage>
-    <ExpertForm v-if="amended" v-model:open="amending" :grades="ladder?.grades ?? []" :file="amended" @done="page?.reload()" />
+    <ExpertForm v-if="editedFile" v-model:open="isEditOpen" :grades="ladder?.grades ?? []" :file="editedFile" @done="page?.reload()" />
   </div>
 </template>
 

@@ -14,18 +14,18 @@ const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [id: string] }>()
 const colleagues = useColleagues('keepStaffFiles')
 
-const blank = (one?: Expert) => ({
+const initialForm = (one?: Expert) => ({
   outside: Boolean(one && !one.personId), personId: one?.personId ?? '', roles: [...one?.roles ?? ['adviser' as const]], fields: [...one?.fields ?? []],
   name: one?.name ?? '', unit: one?.unit ?? '', jobTitle: one?.jobTitle ?? '', officePhone: one?.officePhone ?? '', grade: one?.grade ?? '',
   about: one?.about ?? '',
 })
-const model = ref(blank())
-watch(open, () => { if (open.value) model.value = blank(props.file?.thing) }, { immediate: true })
+const model = ref(initialForm())
+watch(open, () => { if (open.value) model.value = initialForm(props.file?.thing) }, { immediate: true })
 
 let id = ''
 async function save() {
-  const { outside, personId, ...typed } = model.value
-  const facts = { ...typed, grade: outside ? '' : typed.grade }
+  const { outside, personId, ...formValues } = model.value
+  const facts = { ...formValues, grade: outside ? '' : formValues.grade }
   if (props.file) await call('POST', `/api/experts/${props.file.thing.id}/amend`, { version: props.file.version, facts })
   else id = (await call('POST', '/api/experts', { personId: outside ? null : personId, facts })).id
 }

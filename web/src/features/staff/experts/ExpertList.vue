@@ -9,7 +9,7 @@ import { useLoad } from '@/ui/useLoad'
 import ExpertForm from './ExpertForm.vue'
 import TalentLadder from './TalentLadder.vue'
 
-const [session, router, enrolling] = [useSession(), useRouter(), ref(false)]
+const [session, router, isEnrolOpen] = [useSession(), useRouter(), ref(false)]
 const { data: ladder, reload } = useLoad(() => get('/api/experts/ladder'))
 useLive('experts', () => void reload())
 </script>
@@ -24,8 +24,8 @@ useLive('experts', () => void reload())
       </el-select>
     </template>
     <template v-if="session.may('keepStaffFiles')" #actions>
-      <el-button type="primary" @click="enrolling = true">专家入库</el-button>
-      <ExpertForm v-model:open="enrolling" :grades="ladder?.grades ?? []" @done="id => router.push(`/experts/${id}`)" />
+      <el-button type="primary" @click="isEnrolOpen = true">专家入库</el-button>
+      <ExpertForm v-model:open="isEnrolOpen" :grades="ladder?.grades ?? []" @done="id => router.push(`/experts/${id}`)" />
     </template>
     <template #above><TalentLadder v-if="ladder" :ladder="ladder" /></template>
     <template v-if="session.may('readCases')" #cell-invited="{ row }">

@@ -12,26 +12,26 @@ import { dayText, plainText, today } from '@/ui/format'
 import GuideFiles from '../library/GuideFiles.vue'
 import { fieldsText } from './expert'
 
-/** What experts were asked and have said on a case or task, and the way to ask one. */
+/** Shows the questions put to experts on a case or task and their opinions, with a button to invite an expert. */
 const props = defineProps<{ matter: string }>()
 const emit = defineEmits<{ moved: [] }>()
 const { data, reload } = useLoad(() => get(`/api/advised-matters/${props.matter}`))
-function follow() {
+function refreshAdvice() {
   void reload()
   emit('moved')
 }
-useLive('expert-invitations', follow)
+useLive('expert-invitations', refreshAdvice)
 
-const [inviting, choices] = [ref(false), shallowRef<Record<string, string>>({})]
-async function invite() {
-  const all: RowOf<'/api/experts'>[] = []
+const [isInviteOpen, choices] = [ref(false), shallowRef<Record<string, string>>({})]
+async function openInvite() {
+  const experts: RowOf<'/api/experts'>[] = []
   for (let page = 1, more = true; more; page++) {
     const { items, total } = await get('/api/experts', { state: 'listed', size: 200, page })
-    all.push(...items)
-    more = items.length > 0 && all.length < total
+    experts.push(...items)
+    more = items.length > 0 && experts.length < total
   }
-  choices.value = Object.fromEntries(all.map(one => [one.id, plainText(`${one.name}（${one.unit}）${fieldsText(one)}`)]))
-  inviting.value = true
+  choices.value = Object.fromEntries(experts.map(one => [one.id, plainText(`${one.name}（${one.unit}）${fieldsText(one)}`)]))
+  isInviteOpen.value = true
 }
 </script>
 
@@ -48,10 +48,10 @@ async function invite() {
     </article>
     <p class="line">
       <span v-if="!data.invitations.length" class="hint">尚未邀请专家。</span>
-      <el-button v-if="data.mayInvite" size="small" class="no-print" @click="perform(invite)">邀请专家</el-button>
+      <el-button v-if="data.mayInvite" size="small" class="no-print" @click="perform(openInvite)">邀请专家</el-button>
     </p>
-    <RequestForm v-model:open="inviting" path="/api/expert-invitations" title="邀请专家" verb="发出邀请" next="外聘专家请另行联系，再由您录入其答复。"
-      :fit="{ expertId: { kind: 'choice', choices } }" :given="{ until: today(7) }" :along="{ matterId: matter }" @done="follow" />
+    <RequestForm v-model:open="isInviteOpen" path="/api/expert-invitations" title="邀请专家" verb="发出邀请" next="外聘专家请另行联系，再由您录入其答复。"
+      :fit="{ expertId: { kind: 'choice', choices } }" :given="{ until: today(7) }" :along="{ matterId: matter }" @done="refreshAdvice" />
   </div>
 </template>
 

@@ -2,7 +2,7 @@
 import type { Schemas } from '@/api/served'
 import FigureLink from '@/ui/FigureLink.vue'
 
-/** The grades against their goals, and how many there are of each field. */
+/** Compares the number of people in each grade with its goal, and counts the experts in each field. */
 defineProps<{ ladder: Schemas['ListExpertsLadder'] }>()
 </script>
 

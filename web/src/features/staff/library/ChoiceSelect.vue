@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Choices } from './choices'
 
-/** A filter of a list: one of many, found by typing. */
+/** A list filter that selects one of many choices, searchable by typing. */
 defineProps<{ label: string, choices: Choices }>()
 const value = defineModel<string>()
 </script>

@@ -3,7 +3,7 @@ import { reactive } from 'vue'
 import type { Schemas } from '@/api/served'
 import { plainText, sizeText } from '@/ui/format'
 
-/** Films are played and pictures shown; every file can be taken away. */
+/** Plays videos and shows pictures. Every file can be downloaded. */
 defineProps<{ files: readonly Schemas['GuideFile'][], /** Address of the thing that encloses them. */ at: string }>()
 const unplayable = reactive(new Set<string>())
 </script>

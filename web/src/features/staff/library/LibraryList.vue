@@ -28,14 +28,14 @@ const draftOf = (item?: Item) => ({
   shelf: item?.shelf ?? 'talk', title: item?.title ?? '', text: item?.text ?? '', kinds: [...item?.kinds ?? []], industries: [...item?.industries ?? []],
   files: [...item?.files ?? []] as StoredFile[],
 })
-const edited = shallowRef<Item>()
+const editedItem = shallowRef<Item>()
 const model = ref(draftOf())
-const writing = ref(false)
-const write = (item?: Item) => { [edited.value, model.value, writing.value] = [item, draftOf(item), true] }
+const isFormOpen = ref(false)
+const openForm = (item?: Item) => { [editedItem.value, model.value, isFormOpen.value] = [item, draftOf(item), true] }
 function save() {
   const { files, ...rest } = model.value
-  const body = { ...rest, fileIds: files.map(file => file.id), version: edited.value?.version ?? 0 }
-  return edited.value ? call('PUT', `/api/equipment-library/${edited.value.id}`, body) : call('POST', '/api/equipment-library', body)
+  const body = { ...rest, fileIds: files.map(file => file.id), version: editedItem.value?.version ?? 0 }
+  return editedItem.value ? call('PUT', `/api/equipment-library/${editedItem.value.id}`, body) : call('POST', '/api/equipment-library', body)
 }
 async function remove(item: Item, close: () => void) {
   if (!await confirmAction(`删除《${item.title}》后不能恢复。`, '删除')) return
@@ -52,8 +52,8 @@ async function remove(item: Item, close: () => void) {
       <ChoiceSelect v-model="filter.industry" label="行业" :choices="groups" />
     </template>
     <template #actions="{ reload }">
-      <el-button v-if="session.may('keepEquipment')" type="primary" @click="write()">收录资料</el-button>
-      <ActionDialog v-model="model" v-model:open="writing" :title="edited ? '修改资料' : '收录资料'" verb="保存" :save="save" @done="reload">
+      <el-button v-if="session.may('keepEquipment')" type="primary" @click="openForm()">收录资料</el-button>
+      <ActionDialog v-model="model" v-model:open="isFormOpen" :title="editedItem ? '修改资料' : '收录资料'" verb="保存" :save="save" @done="reload">
         <FormField field="shelf" label="类别" required>
           <el-radio-group v-model="model.shelf" aria-label="类别">
             <el-radio-button v-for="({ word }, key) in words.LibraryShelf" :key="key" :value="key">{{ word }}</el-radio-button>
@@ -82,7 +82,7 @@ async function remove(item: Item, close: () => void) {
       <p v-for="(line, at) in row.text.split('\n')" :key="at" class="text">{{ plainText(line) }}</p>
       <GuideFiles :files="row.files" :at="`/api/equipment-library/${row.id}`" />
       <p v-if="row.mayChange" class="text">
-        <el-button @click="close(); write(row)">修改</el-button><el-button type="danger" plain @click="remove(row, close)">删除</el-button>
+        <el-button @click="close(); openForm(row)">修改</el-button><el-button type="danger" plain @click="remove(row, close)">删除</el-button>
       </p>
     </template>
   </ListPage>

@@ -2,7 +2,7 @@ import { computed } from 'vue'
 import { get } from '@/api/client'
 import { useLoad } from '@/ui/useLoad'
 
-/** Names by what is sent. */
+/** Display names, keyed by the value that is sent to the server. */
 export type Choices = Record<string, string>
 
 /** The kinds of the standard, 标配 first. */

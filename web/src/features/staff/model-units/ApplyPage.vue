@@ -18,13 +18,13 @@ const load = useLoad(async () => {
   model.value.marks = { ...firstMarks(sheet.lines), ...model.value.marks }
   return sheet
 })
-let made = ''
+let createdId = ''
 
 async function save() {
-  made = (await call('POST', '/api/model-units', { statement: model.value.statement, marks: toSend(model.value.marks) })).id
+  createdId = (await call('POST', '/api/model-units', { statement: model.value.statement, marks: toSend(model.value.marks) })).id
 }
-async function show() {
-  await router.push(`/model-units/${made}`)
+async function openApplication() {
+  await router.push(`/model-units/${createdId}`)
   await page.close()
 }
 </script>
@@ -35,7 +35,7 @@ async function show() {
       <div class="card">
         <FormPage v-model="model" :name="`model-unit.${data.digest}`" :title="`${data.organisationName}申报示范单位`" verb="申报" next="交上一级机关评审。" :save="save"
           :check="now => ({ statement: now.statement.trim() ? undefined : ['请填写建设情况。'], ...unscored(data.lines, now.marks) })"
-          @saved="show" @cancel="page.close()">
+          @saved="openApplication" @cancel="page.close()">
           <p class="hint">评分表：{{ data.source }}</p>
           <FormField v-slot="{ id }" field="statement" label="建设情况" required>
             <el-input :id="id" v-model="model.statement" type="textarea" :rows="3" :maxlength="2000" />

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { SheetLine } from './marks'
 
-/** What the program counts for an item, against what the item requires. */
+/** Compares the value that the program calculates for an item with the value that the item requires. */
 defineProps<{ line: SheetLine }>()
 </script>
 

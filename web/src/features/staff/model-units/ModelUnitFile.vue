@@ -20,14 +20,14 @@ useLive('model-units', () => void reload())
 const lines = computed(() => sheet.value?.lines ?? [])
 
 const marks = ref<Marks>({})
-const scoring = ref(false)
+const isScoreOpen = ref(false)
 let version = 0
-async function begin(seen: number) {
+async function openScoring(seenVersion: number) {
   await reload()
-  ;[version, marks.value, scoring.value] = [seen, firstMarks(lines.value), true]
+  ;[version, marks.value, isScoreOpen.value] = [seenVersion, firstMarks(lines.value), true]
 }
 const save = () => call('POST', `/api/model-units/${id}/score`, { version, marks: toSend(marks.value) })
-const scored = () => Promise.all([reload(), page.value?.reload()])
+const onScored = () => Promise.all([reload(), page.value?.reload()])
 </script>
 
 <template>
@@ -37,7 +37,7 @@ const scored = () => Promise.all([reload(), page.value?.reload()])
     :facts="review => [
       ['自评', `${review.ownPoints} 分`], ['评审', review.points === null ? '未评审' : `${review.points} 分（${review.reviewerName}）`],
       ['认定分数线', `${review.passPoints} 分`], ['申报日期', dateText(review.appliedAt)], ['认定日期', review.acceptedOn], ['撤销日期', review.withdrawnOn],
-    ]" @act="(_, file) => begin(file.version)">
+    ]" @act="(_, file) => openScoring(file.version)">
     <h3>建设情况</h3>
     <p class="statement">{{ plainText(thing.statement) }}</p>
     <template v-if="sheet">
@@ -60,8 +60,8 @@ const scored = () => Promise.all([reload(), page.value?.reload()])
       </el-table>
     </template>
   </WorkflowPage>
-  <ActionDialog v-if="sheet" v-model="marks" v-model:open="scoring" wide :title="`评审：${sheet.organisationName}`" verb="提交评审" next="交局领导认定。" :save="save"
-    :check="now => unscored(lines, now)" @done="scored">
+  <ActionDialog v-if="sheet" v-model="marks" v-model:open="isScoreOpen" wide :title="`评审：${sheet.organisationName}`" verb="提交评审" next="交局领导认定。" :save="save"
+    :check="now => unscored(lines, now)" @done="onScored">
     <MarkFields v-model="marks" :lines="lines" :pass-points="sheet.passPoints" note-word="扣分或者高于建议分的理由" />
   </ActionDialog>
 </template>

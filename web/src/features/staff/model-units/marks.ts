@@ -2,10 +2,10 @@ import type { Schemas } from '@/api/served'
 
 export type SheetLine = Schemas['ReadUnitSheetLine']
 
-/** What is typed, by the code of its item. */
+/** The points and notes entered, keyed by item code. */
 export type Marks = Record<string, { points: number | null, note: string }>
 
-/** An earlier score stays; else the program's suggestion is filled in, and what it cannot count stays empty. */
+/** The initial marks: an earlier score if there is one, otherwise the program's suggestion. Items that the program cannot calculate stay empty. */
 export const firstMarks = (lines: readonly SheetLine[]): Marks => Object.fromEntries(lines.map(({ item, reading, points, note }) => {
   const suggested = reading?.suggested ?? null
   const why = suggested !== null && suggested < item.worth ? reading!.words : ''

@@ -14,15 +14,15 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { plainText, weekdayOf } from '@/ui/format'
 
-const later = ref(0)
-const load = useLoad(() => get('/api/training-bases', { later: later.value }))
-watch(later, () => void load.reload())
+const fortnightOffset = ref(0)
+const load = useLoad(() => get('/api/training-bases', { later: fortnightOffset.value }))
+watch(fortnightOffset, () => void load.reload())
 useLive(['training-bases', 'base-bookings'], () => void load.reload())
 
 const halves = ['morning', 'afternoon'] as const
-const network = computed(() => Object.entries(words.TrainingBaseKind)
+const networkSummary = computed(() => Object.entries(words.TrainingBaseKind)
   .map(([kind, { word }]) => `${load.data.value?.filter(({ base }) => base.kind === kind && base.state === 'open').length ?? 0} 个${word}`).join(' + '))
-const [booking, wish] = [ref(false), shallowRef<{ base: Schemas['ShowBasesView'], day: string, part: string }>()]
+const [isBookOpen, chosenSlot] = [ref(false), shallowRef<{ base: Schemas['ShowBasesView'], day: string, part: string }>()]
 const lookOf = (free: number | null, seats: number) => (free === null ? 'past' : free <= 0 ? 'full' : free < seats ? 'some' : 'free')
 </script>
 
@@ -30,10 +30,11 @@ const lookOf = (free: number | null, seats: number) => (free === null ? 'past' :
   <LoadState v-slot="{ data }" :load="load">
     <header>
       <PageTitle />
-      <p class="hint">{{ network }}。格子里是剩余名额，单位负责人点格子预约。</p>
+      <p class="hint">{{ networkSummary }}。格子里是剩余名额，单位负责人点格子预约。</p>
       <RouterLink to="/base-bookings">预约记录</RouterLink>
       <span>
-        <el-button :disabled="later === 0" @click="later--">前两周</el-button><el-button :disabled="later >= 25" @click="later++">后两周</el-button>
+        <el-button :disabled="fortnightOffset === 0" @click="fortnightOffset--">前两周</el-button><el-button :disabled="fortnightOffset >= 25"
+          @click="fortnightOffset++">后两周</el-button>
       </span>
       <RequestButton path="/api/training-bases" word="登记基地" permission="runTraining" @done="load.reload()" />
     </header>
@@ -52,14 +53,14 @@ const lookOf = (free: number | null, seats: number) => (free === null ? 'past' :
           <span class="day">{{ one.day.slice(5) }}<br>周{{ '一二三四五六日'[weekdayOf(one.day) - 1] }}</span>
           <button v-for="half in halves" :key="half" type="button" :class="lookOf(one[half], base.seats)" :disabled="!bookable || !one[half]"
             :aria-label="`${one.day}${words.BookedPart[half].word}，${one[half] === null ? '已过' : `剩余${one[half]}个名额`}`"
-            @click="wish = { base, day: one.day, part: half }; booking = true">
+            @click="chosenSlot = { base, day: one.day, part: half }; isBookOpen = true">
             {{ one[half] === null ? '已过' : one[half] || '满' }}
           </button>
         </div>
       </div>
     </section>
-    <RequestForm v-if="wish" v-model:open="booking" path="/api/base-bookings" :title="`预约${wish.base.name}`" verb="预约" next="名额够的，随即预约成功。"
-      :given="{ day: wish.day, part: wish.part }" :along="{ baseId: wish.base.id }" @done="showSuccess('已预约'); load.reload()" />
+    <RequestForm v-if="chosenSlot" v-model:open="isBookOpen" path="/api/base-bookings" :title="`预约${chosenSlot.base.name}`" verb="预约" next="名额够的，随即预约成功。"
+      :given="{ day: chosenSlot.day, part: chosenSlot.part }" :along="{ baseId: chosenSlot.base.id }" @done="showSuccess('已预约'); load.reload()" />
   </LoadState>
 </template>
 

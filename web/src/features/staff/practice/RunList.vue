@@ -12,9 +12,9 @@ import MeanBars from './MeanBars.vue'
 import { clockText } from './pins'
 
 const states: StateTab[] = [...tabsOf(words.SceneRunState), { key: 'counted', word: '计入成绩', across: true }]
-const narrowed = { person: '只看一位学员', base: '只看一个基地', scene: '只看一个场景' }
+const filterLabels = { person: '只看一位学员', base: '只看一个基地', scene: '只看一个场景' }
 const divisions = useDivisions()
-const { data: mine } = useLoad(() => get('/api/staff-files/mine'))
+const { data: ownFile } = useLoad(() => get('/api/staff-files/mine'))
 const { data: means, reload } = useLoad(() => get('/api/scene-runs/scores', { division: divisions.scope.division }))
 useLive('scene-runs', () => void reload())
 watch(() => divisions.scope.division, () => void reload())
@@ -25,7 +25,8 @@ watch(() => divisions.scope.division, () => void reload())
     :looks="{ seconds: { label: '用时', kind: 'text', text: row => (row.seconds === null ? null : clockText(row.seconds)) } }"
     :empty="{ title: '暂无实训成绩', detail: '在“模拟实训”中完成一个场景，成绩就会出现在这里。', from: '/scenes' }">
     <template #filters="{ filter }">
-      <template v-for="(word, key) in narrowed" :key="key"><el-tag v-if="filter[key]" closable @close="filter[key] = undefined">{{ word }}</el-tag></template>
+      <template v-for="(word, key) in filterLabels" :key="key"><el-tag v-if="filter[key]" closable
+        @close="filter[key] = undefined">{{ word }}</el-tag></template>
     </template>
     <template #above>
       <div v-if="means?.people.length" class="means">
@@ -35,7 +36,7 @@ watch(() => divisions.scope.division, () => void reload())
       </div>
     </template>
     <template #cell-title="{ row }">
-      <RouterLink v-if="row.personId === mine?.personId" :to="`/scene-runs/${row.id}`">{{ plainText(row.title) }}</RouterLink>
+      <RouterLink v-if="row.personId === ownFile?.personId" :to="`/scene-runs/${row.id}`">{{ plainText(row.title) }}</RouterLink>
       <template v-else>{{ plainText(row.title) }}</template>
     </template>
   </ListPage>

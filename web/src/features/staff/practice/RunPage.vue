@@ -20,51 +20,51 @@ const id = usePage().param('id')
 const load = useLoad(() => get(`/api/scene-runs/${id}/play`))
 const run = load.data
 usePage(() => run.value?.run.title)
-const over = computed(() => run.value?.run.state === 'finished')
-const chosen = ref<number>()
-const spot = computed(() => run.value?.spots.find(one => one.place === chosen.value))
+const isOver = computed(() => run.value?.run.state === 'finished')
+const chosenPlace = ref<number>()
+const spot = computed(() => run.value?.spots.find(one => one.place === chosenPlace.value))
 const asked = ref<HTMLElement>()
-// On a phone the question stands below the picture.
-watch(chosen, () => asked.value?.scrollIntoView({ block: 'nearest' }), { flush: 'post' })
-const found = computed(() => run.value?.spots.filter(one => one.kind === 'fault' && one.found).length ?? 0)
+// On a phone the question is below the picture, so it is scrolled into view.
+watch(chosenPlace, () => asked.value?.scrollIntoView({ block: 'nearest' }), { flush: 'post' })
+const foundCount = computed(() => run.value?.spots.filter(one => one.kind === 'fault' && one.found).length ?? 0)
 
 const lookOf = (one: Spot): Pin['look'] => (one.key ? (one.given === one.key.solution ? 'right' : 'wrong') : one.given === null ? 'open' : 'answered')
 const pins = computed(() => (run.value?.spots ?? []).map(one => ({ ...one, look: lookOf(one) })))
-const saidOf = (one: Spot) => (!one.found ? '没找到' : one.given === null ? '未答' : { open: '', answered: '已答', right: '答对', wrong: '答错' }[lookOf(one)])
+const statusWord = (one: Spot) => (!one.found ? '没找到' : one.given === null ? '未答' : { open: '', answered: '已答', right: '答对', wrong: '答错' }[lookOf(one)])
 
-// One step after the other: each needs the version that the one before it left.
-let last = Promise.resolve()
-function take(send: (version: number) => Promise<Run>) {
-  last = last.then(async () => {
-    if (over.value) return
+// Steps are sent one at a time, because each needs the version that the previous step returned.
+let stepQueue = Promise.resolve()
+function queueStep(send: (version: number) => Promise<Run>) {
+  stepQueue = stepQueue.then(async () => {
+    if (isOver.value) return
     const next = await perform(() => send(run.value!.version))
     if (next) load.data.value = next
     else await load.reload()
   })
-  return last
+  return stepQueue
 }
-const answer = (place: number, option: number) => take(version => call('POST', `/api/scene-runs/${id}/answer`, { version, place, option }))
-const finish = () => take(version => call('POST', `/api/scene-runs/${id}/finish`, { version }))
-async function point(at: Schemas['ScenePoint']) {
+const answer = (place: number, option: number) => queueStep(version => call('POST', `/api/scene-runs/${id}/answer`, { version, place, option }))
+const finish = () => queueStep(version => call('POST', `/api/scene-runs/${id}/finish`, { version }))
+async function sendPoint(at: Schemas['ScenePoint']) {
   const known = new Set(run.value!.spots.map(one => one.place))
-  await take(version => call('POST', `/api/scene-runs/${id}/point`, { version, ...at }))
-  chosen.value = run.value!.spots.find(one => !known.has(one.place))?.place ?? chosen.value
+  await queueStep(version => call('POST', `/api/scene-runs/${id}/point`, { version, ...at }))
+  chosenPlace.value = run.value!.spots.find(one => !known.has(one.place))?.place ?? chosenPlace.value
 }
-async function end() {
-  const open = [[run.value!.faults - found.value, '处问题没有找到'], [run.value!.spots.filter(one => one.given === null).length, '道题没有答']] as const
-  const said = open.filter(([count]) => count).map(([count, what]) => `还有${count}${what}`).join('，')
-  if (!said || await confirmAction(`${said}。结束后不能再改。`, '结束')) await finish()
+async function confirmFinish() {
+  const unfinished = [[run.value!.faults - foundCount.value, '处问题没有找到'], [run.value!.spots.filter(one => one.given === null).length, '道题没有答']] as const
+  const warning = unfinished.filter(([count]) => count).map(([count, what]) => `还有${count}${what}`).join('，')
+  if (!warning || await confirmAction(`${warning}。结束后不能再改。`, '结束')) await finish()
 }
 
 // The server says how long is left; this machine's clock only counts down from there.
-const left = ref(0)
-let [endsAt, ended] = [Infinity, false]
-watch(run, now => { [endsAt, left.value] = [Date.now() + now!.secondsLeft * 1000, now!.secondsLeft] })
+const secondsLeft = ref(0)
+let [endsAt, isTimeUp] = [Infinity, false]
+watch(run, now => { [endsAt, secondsLeft.value] = [Date.now() + now!.secondsLeft * 1000, now!.secondsLeft] })
 useIntervalFn(() => {
-  if (!run.value || over.value || ended) return
-  left.value = Math.max(0, (endsAt - Date.now()) / 1000)
-  ended = left.value === 0
-  if (ended) void finish()
+  if (!run.value || isOver.value || isTimeUp) return
+  secondsLeft.value = Math.max(0, (endsAt - Date.now()) / 1000)
+  isTimeUp = secondsLeft.value === 0
+  if (isTimeUp) void finish()
 }, 1000)
 </script>
 
@@ -72,39 +72,39 @@ useIntervalFn(() => {
   <LoadState v-slot="{ data }" :load="load">
     <header class="card">
       <div class="name"><h1>{{ plainText(data.run.title) }}</h1><p class="hint">{{ data.brief }}</p></div>
-      <p class="figure"><span>找到问题</span><b>{{ found }} / {{ data.faults }}</b></p>
-      <template v-if="over">
+      <p class="figure"><span>找到问题</span><b>{{ foundCount }} / {{ data.faults }}</b></p>
+      <template v-if="isOver">
         <p class="figure"><span>用时</span><b>{{ clockText(data.run.seconds ?? 0) }}</b></p>
         <p class="figure score"><span>{{ data.run.counts ? '得分' : '练习得分' }}</span><b>{{ data.run.score }}</b></p>
         <RouterLink to="/scenes">其他场景</RouterLink>
       </template>
       <template v-else>
         <p class="figure"><span>还能点错</span><b aria-live="polite">{{ data.missesLeft }} 次</b></p>
-        <p class="figure" :class="{ short: left < 60 }"><span>剩余时间</span><b>{{ clockText(left) }}</b></p>
-        <el-button type="primary" @click="end">结束实训</el-button>
+        <p class="figure" :class="{ short: secondsLeft < 60 }"><span>剩余时间</span><b>{{ clockText(secondsLeft) }}</b></p>
+        <el-button type="primary" @click="confirmFinish">结束实训</el-button>
       </template>
     </header>
     <div class="play">
-      <SpotPicture :at="`/api/scene-runs/${id}`" :pictures="data.pictures" :pins="pins" :misses="data.misses" :chosen="chosen"
-        :aiming="!over && data.missesLeft > 0 && found < data.faults" @point="point" @choose="place => { chosen = place }" />
+      <SpotPicture :at="`/api/scene-runs/${id}`" :pictures="data.pictures" :pins="pins" :misses="data.misses" :chosen="chosenPlace"
+        :aiming="!isOver && data.missesLeft > 0 && foundCount < data.faults" @point="sendPoint" @choose="place => { chosenPlace = place }" />
       <aside ref="asked" class="card">
         <template v-if="spot">
           <h2>{{ spot.place + 1 }}. {{ plainText(spot.name) }} <StateTag v-bind="words.HotSpotKind[spot.kind]" /></h2>
           <p class="question">{{ plainText(spot.question) }}</p>
-          <button v-for="(option, at) in spot.options" :key="at" type="button" class="option" :disabled="over" :aria-pressed="spot.given === at"
+          <button v-for="(option, at) in spot.options" :key="at" type="button" class="option" :disabled="isOver" :aria-pressed="spot.given === at"
             :class="{ right: spot.key?.solution === at, wrong: spot.key && spot.given === at && spot.key.solution !== at }" @click="answer(spot.place, at)">
-            {{ plainText(option) }}<b v-if="spot.key?.solution === at">正确答案</b><b v-else-if="spot.given === at">{{ over ? '您的选择' : '已选' }}</b>
+            {{ plainText(option) }}<b v-if="spot.key?.solution === at">正确答案</b><b v-else-if="spot.given === at">{{ isOver ? '您的选择' : '已选' }}</b>
           </button>
           <p v-if="spot.key?.explanation" class="why">{{ spot.key.explanation }}</p>
         </template>
-        <p v-else-if="over">点图上的编号，或者下面的任何一项，查看答案和解析。</p>
+        <p v-else-if="isOver">点图上的编号，或者下面的任何一项，查看答案和解析。</p>
         <p v-else>点带编号的位置答题。图中还藏着 {{ data.faults }} 处问题，没有标出：看到了就点它。对错在结束后公布。</p>
       </aside>
     </div>
     <ol class="card">
       <li v-for="one in data.spots" :key="one.place">
-        <button type="button" class="as-link" @click="chosen = one.place">{{ one.place + 1 }}. {{ plainText(one.name) }}</button>
-        <StateTag :word="saidOf(one)" :tone="({ open: 'blue', answered: 'plain', right: 'good', wrong: 'bad' } as const)[lookOf(one)]" />
+        <button type="button" class="as-link" @click="chosenPlace = one.place">{{ one.place + 1 }}. {{ plainText(one.name) }}</button>
+        <StateTag :word="statusWord(one)" :tone="({ open: 'blue', answered: 'plain', right: 'good', wrong: 'bad' } as const)[lookOf(one)]" />
       </li>
     </ol>
   </LoadState>

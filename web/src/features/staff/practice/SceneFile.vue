@@ -23,30 +23,30 @@ const load = useLoad(() => get(`/api/scenes/${id}/spots`))
 useLive('scenes', () => void load.reload())
 const spots = computed(() => load.data.value?.spots ?? [])
 const pins = computed(() => spots.value.map((spot, place) => ({ ...spot, place, look: spot.kind === 'fault' ? 'wrong' as const : 'open' as const })))
-const [editing, edited, place, moving] = [ref(false), ref<Spot>(), ref(0), ref<number>()]
+const [isEditOpen, editedSpot, place, movingIndex] = [ref(false), ref<Spot>(), ref(0), ref<number>()]
 
-async function keep(next: Spot[], pictures = load.data.value!.pictures) {
+async function saveSpots(next: Spot[], pictures = load.data.value!.pictures) {
   try { await call('POST', `/api/scenes/${id}/place-spots`, { version: load.data.value!.version, pictures, spots: next }) }
   finally { await Promise.all([load.reload(), page.value?.reload()]) }
 }
 const withSpot = (at: number, spot: Spot) => [...spots.value.slice(0, at), spot, ...spots.value.slice(at + 1)]
 
 function edit(at: number, spot = spots.value[at]!) {
-  [place.value, edited.value, editing.value] = [at, { ...spot, options: [...spot.options] }, true]
+  [place.value, editedSpot.value, isEditOpen.value] = [at, { ...spot, options: [...spot.options] }, true]
 }
-async function point(at: Schemas['ScenePoint'], shape: number) {
-  const moved = moving.value
-  moving.value = undefined
-  if (moved !== undefined) return void await perform(() => keep(withSpot(moved, { ...spots.value[moved]!, at })))
-  const height = Math.min(1, Math.round(12 * shape) / 100)
+async function placeSpot(at: Schemas['ScenePoint'], aspectRatio: number) {
+  const movedIndex = movingIndex.value
+  movingIndex.value = undefined
+  if (movedIndex !== undefined) return void await perform(() => saveSpots(withSpot(movedIndex, { ...spots.value[movedIndex]!, at })))
+  const height = Math.min(1, Math.round(12 * aspectRatio) / 100)
   edit(spots.value.length, { at, width: 0.12, height, kind: 'process', name: '', question: '', options: ['', '', ''], solution: -1, explanation: '' })
 }
-async function drop(at: number) {
-  if (await confirmAction(`删除热点“${spots.value[at]!.name}”和它的题目？`, '删除')) await perform(() => keep(spots.value.filter((_, each) => each !== at)))
+async function removeSpot(at: number) {
+  if (await confirmAction(`删除热点“${spots.value[at]!.name}”和它的题目？`, '删除')) await perform(() => saveSpots(spots.value.filter((_, each) => each !== at)))
 }
-async function dropPicture(picture: string) {
+async function removePicture(picture: string) {
   if (await confirmAction('去掉这张照片和它上面的热点？', '去掉'))
-    await perform(() => keep(spots.value.filter(spot => spot.at.picture !== picture), load.data.value!.pictures.filter(each => each !== picture)))
+    await perform(() => saveSpots(spots.value.filter(spot => spot.at.picture !== picture), load.data.value!.pictures.filter(each => each !== picture)))
 }
 </script>
 
@@ -58,25 +58,27 @@ async function dropPicture(picture: string) {
       <LoadState v-slot="{ data }" :load="load">
         <p class="how" role="status">
           {{ thing.state !== 'draft' ? '已经发布；要修改，请先撤回为草稿。'
-            : moving === undefined ? '在照片上点一下，就在那里添加一个热点。' : `请在照片上点出第${moving + 1}个热点的新位置。` }}
+            : movingIndex === undefined ? '在照片上点一下，就在那里添加一个热点。' : `请在照片上点出第${movingIndex + 1}个热点的新位置。` }}
         </p>
-        <SpotPicture v-slot="{ picture }" :at="`/api/scenes/${id}`" :pictures="data.pictures" :pins="pins" :chosen="moving" :aiming="thing.state === 'draft'"
-          @point="point" @choose="at => thing.state === 'draft' && edit(at)">
-          <button v-if="thing.state === 'draft' && data.pictures.length > 1" type="button" class="as-link" @click="dropPicture(picture)">去掉这张照片</button>
+        <SpotPicture v-slot="{ picture }" :at="`/api/scenes/${id}`" :pictures="data.pictures" :pins="pins" :chosen="movingIndex"
+          :aiming="thing.state === 'draft'"
+          @point="placeSpot" @choose="at => thing.state === 'draft' && edit(at)">
+          <button v-if="thing.state === 'draft' && data.pictures.length > 1" type="button" class="as-link" @click="removePicture(picture)">去掉这张照片</button>
         </SpotPicture>
         <p v-for="(spot, at) in spots" :key="at" class="line">
           <StateTag v-bind="words.HotSpotKind[spot.kind]" />
           <span><b>{{ at + 1 }}. {{ plainText(spot.name) }}</b> {{ plainText(`${spot.question} 答：${spot.options[spot.solution]}`) }}</span>
           <template v-if="thing.state === 'draft'">
             <button type="button" class="as-link" @click="edit(at)">修改</button>
-            <button type="button" class="as-link" @click="moving = at">换位置</button>
-            <button type="button" class="as-link" @click="drop(at)">删除</button>
+            <button type="button" class="as-link" @click="movingIndex = at">换位置</button>
+            <button type="button" class="as-link" @click="removeSpot(at)">删除</button>
           </template>
         </p>
       </LoadState>
     </WorkflowPage>
-    <ActionDialog v-if="edited" v-model="edited" v-model:open="editing" :title="`第${place + 1}个热点`" verb="保存" :save="() => keep(withSpot(place, edited!))">
-      <SpotForm v-model="edited" />
+    <ActionDialog v-if="editedSpot" v-model="editedSpot" v-model:open="isEditOpen" :title="`第${place + 1}个热点`" verb="保存"
+      :save="() => saveSpots(withSpot(place, editedSpot!))">
+      <SpotForm v-model="editedSpot" />
     </ActionDialog>
   </div>
 </template>

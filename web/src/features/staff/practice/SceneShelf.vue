@@ -17,7 +17,7 @@ const load = useLoad(() => get('/api/scenes'))
 useLive(['scenes', 'scene-runs', 'base-bookings'], () => void load.reload())
 const bookingId = ref<string>()
 
-async function begin(sceneId: string) {
+async function startRun(sceneId: string) {
   const run = await perform(() => call('POST', '/api/scene-runs', { sceneId, bookingId: bookingId.value }))
   if (run) await router.push(`/scene-runs/${run.id}`)
 }
@@ -43,7 +43,7 @@ async function begin(sceneId: string) {
           <span v-if="card.firstScore === null" class="hint">暂无成绩</span>
           <span v-else>首次 <b>{{ card.firstScore }}</b> 分，最好 <b>{{ card.bestScore }}</b> 分</span>
           <RouterLink v-if="card.kept" :to="`/scenes/${scene.id}`">编辑</RouterLink>
-          <el-button v-if="scene.state === 'published'" type="primary" plain @click="begin(scene.id)">
+          <el-button v-if="scene.state === 'published'" type="primary" plain @click="startRun(scene.id)">
             {{ card.playing ? '继续' : card.firstScore === null ? '开始' : '再练' }}
           </el-button>
         </footer>

@@ -6,13 +6,13 @@ import FormField from '@/ui/FormField.vue'
 
 /** The fields of one hot spot. */
 const spot = defineModel<Schemas['HotSpot']>({ required: true })
-const percent = (side: 'width' | 'height') => computed({
+const percentModel = (side: 'width' | 'height') => computed({
   get: () => Math.round(spot.value[side] * 100),
   set: value => { spot.value[side] = (value || 1) / 100 },
 })
-const [width, height] = [percent('width'), percent('height')]
+const [width, height] = [percentModel('width'), percentModel('height')]
 
-function drop(at: number) {
+function removeOption(at: number) {
   const { options, solution } = spot.value
   spot.value = { ...spot.value, options: options.filter((_, each) => each !== at), solution: solution === at ? -1 : solution - Number(solution > at) }
 }
@@ -35,7 +35,7 @@ function drop(at: number) {
     <p v-for="(_, at) in spot.options" :key="at" class="line">
       <el-radio v-model="spot.solution" :value="at">正确</el-radio>
       <el-input :id="at ? undefined : id" v-model="spot.options[at]" maxlength="100" :aria-label="`选项${at + 1}`" />
-      <button v-if="spot.options.length > 2" type="button" class="as-link" @click="drop(at)">去掉</button>
+      <button v-if="spot.options.length > 2" type="button" class="as-link" @click="removeOption(at)">去掉</button>
     </p>
     <p v-if="spot.options.length < 6"><button type="button" class="as-link" @click="spot.options.push('')">增加选项</button></p>
   </FormField>

@@ -5,7 +5,7 @@ import type { Pin } from './pins'
 
 type Point = Schemas['ScenePoint']
 
-/** The pictures of a scene with their pins. Where it takes clicks, the arrow keys move a sight and Enter clicks. */
+/** Shows the pictures of a scene with their pins. When the picture accepts clicks, the arrow keys move a crosshair and Enter clicks there. */
 const props = defineProps<{
   /** Address of the scene or run. */
   at: string
@@ -19,23 +19,23 @@ const props = defineProps<{
 const emit = defineEmits<{ point: [point: Point, /** Width of the picture by its height. */ shape: number], choose: [place: number] }>()
 defineSlots<{ default?: (props: { picture: string }) => unknown }>()
 
-const [wanted, image, sight] = [ref(''), ref<HTMLImageElement>(), ref({ x: 0.5, y: 0.5 })]
-const picture = computed(() => (props.pictures.includes(wanted.value) ? wanted.value : props.pictures[0]!))
-const shown = computed(() => props.pins.filter(pin => pin.at.picture === picture.value))
-watch(() => props.chosen, place => { wanted.value = props.pins.find(pin => pin.place === place)?.at.picture ?? wanted.value })
+const [chosenPicture, image, crosshair] = [ref(''), ref<HTMLImageElement>(), ref({ x: 0.5, y: 0.5 })]
+const picture = computed(() => (props.pictures.includes(chosenPicture.value) ? chosenPicture.value : props.pictures[0]!))
+const shownPins = computed(() => props.pins.filter(pin => pin.at.picture === picture.value))
+watch(() => props.chosen, place => { chosenPicture.value = props.pins.find(pin => pin.place === place)?.at.picture ?? chosenPicture.value })
 
-const within = (share: number) => Math.round(Math.min(1, Math.max(0, share)) * 1000) / 1000
-const placed = ({ x, y }: { x: number, y: number }) => ({ left: `${x * 100}%`, top: `${y * 100}%` })
-const move = (x: number, y: number) => { sight.value = { x: within(sight.value.x + x / 40), y: within(sight.value.y + y / 30) } }
-function point() {
-  if (props.aiming) emit('point', { picture: picture.value, ...sight.value }, image.value!.width / image.value!.height)
+const clampShare = (share: number) => Math.round(Math.min(1, Math.max(0, share)) * 1000) / 1000
+const styleAt = ({ x, y }: { x: number, y: number }) => ({ left: `${x * 100}%`, top: `${y * 100}%` })
+const move = (x: number, y: number) => { crosshair.value = { x: clampShare(crosshair.value.x + x / 40), y: clampShare(crosshair.value.y + y / 30) } }
+function emitPoint() {
+  if (props.aiming) emit('point', { picture: picture.value, ...crosshair.value }, image.value!.width / image.value!.height)
 }
-function click(event: MouseEvent) {
-  // The second click of a double one would be a second miss.
+function onClick(event: MouseEvent) {
+  // The second click of a double click would count as a second miss.
   if (event.detail > 1) return
   const box = image.value!.getBoundingClientRect()
-  sight.value = { x: within((event.clientX - box.left) / box.width), y: within((event.clientY - box.top) / box.height) }
-  point()
+  crosshair.value = { x: clampShare((event.clientX - box.left) / box.width), y: clampShare((event.clientY - box.top) / box.height) }
+  emitPoint()
 }
 </script>
 
@@ -44,14 +44,14 @@ function click(event: MouseEvent) {
     <div class="window">
       <div class="frame">
         <img ref="image" :src="`${at}/pictures/${picture}`" :alt="aiming ? '场景图：点击，或者用方向键移动后按回车' : '场景图'" :class="{ aiming }" draggable="false"
-          :tabindex="aiming ? 0 : undefined" @click="click" @keydown.enter="point" @keydown.left.prevent="move(-1, 0)" @keydown.right.prevent="move(1, 0)"
+          :tabindex="aiming ? 0 : undefined" @click="onClick" @keydown.enter="emitPoint" @keydown.left.prevent="move(-1, 0)" @keydown.right.prevent="move(1, 0)"
           @keydown.up.prevent="move(0, -1)" @keydown.down.prevent="move(0, 1)">
-        <i class="sight" :style="placed(sight)" />
-        <template v-for="(miss, index) in misses" :key="index"><i v-if="miss.picture === picture" class="miss" :style="placed(miss)">✕</i></template>
-        <template v-for="pin in shown" :key="pin.place">
-          <i v-if="pin.kind === 'fault'" class="box" :style="{ ...placed(pin.at), width: `${pin.width * 100}%`, height: `${pin.height * 100}%` }" />
+        <i class="sight" :style="styleAt(crosshair)" />
+        <template v-for="(miss, index) in misses" :key="index"><i v-if="miss.picture === picture" class="miss" :style="styleAt(miss)">✕</i></template>
+        <template v-for="pin in shownPins" :key="pin.place">
+          <i v-if="pin.kind === 'fault'" class="box" :style="{ ...styleAt(pin.at), width: `${pin.width * 100}%`, height: `${pin.height * 100}%` }" />
           <button type="button" class="pin" :class="[pin.look, { chosen: pin.place === chosen }]" :title="pin.name" :aria-label="pin.name"
-            :style="placed(pin.kind === 'fault' ? { x: within(pin.at.x - pin.width / 2), y: within(pin.at.y - pin.height / 2) } : pin.at)"
+            :style="styleAt(pin.kind === 'fault' ? { x: clampShare(pin.at.x - pin.width / 2), y: clampShare(pin.at.y - pin.height / 2) } : pin.at)"
             @click="emit('choose', pin.place)">
             {{ pin.place + 1 }}
           </button>
@@ -59,7 +59,8 @@ function click(event: MouseEvent) {
       </div>
     </div>
     <p class="others">
-      <el-radio-group v-if="pictures.length > 1" :model-value="picture" size="small" aria-label="照片" @update:model-value="one => { wanted = String(one) }">
+      <el-radio-group v-if="pictures.length > 1" :model-value="picture" size="small" aria-label="照片"
+        @update:model-value="one => { chosenPicture = String(one) }">
         <el-radio-button v-for="(one, index) in pictures" :key="one" :value="one">第{{ index + 1 }}张</el-radio-button>
       </el-radio-group>
       <span class="hint slide">左右滑动，查看整张图。</span>

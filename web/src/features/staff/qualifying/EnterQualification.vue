@@ -3,12 +3,12 @@ import { get } from '@/api/client'
 import KeeperButton from './KeeperButton.vue'
 import { among, amongPeople, roll } from './people'
 
-/** For one person, or with a choice of whom. */
+/** Records a qualification for the given person, or lets the user choose a person. */
 const props = defineProps<{ person?: string }>()
-const fit = async () => ({ personId: props.person ? null : amongPeople(await roll()), deviceKind: among(await get('/api/equipment-kinds')) })
+const fieldOverrides = async () => ({ personId: props.person ? null : amongPeople(await roll()), deviceKind: among(await get('/api/equipment-kinds')) })
 </script>
 
 <template>
-  <KeeperButton path="/api/qualifications" word="登记资格" next="派发任务时按它核对。" :fit="fit" :along="person ? { personId: person } : undefined"
+  <KeeperButton path="/api/qualifications" word="登记资格" next="派发任务时按它核对。" :fit="fieldOverrides" :along="person ? { personId: person } : undefined"
     :look="person ? undefined : 'primary'" />
 </template>

@@ -5,11 +5,11 @@ import RequestForm from '@/ui/RequestForm.vue'
 import type { FormValues, FieldOverrides } from '@/ui/formOptions'
 import { perform } from '@/ui/feedback'
 
-/** For whoever keeps the files: a button with a form whose choices are fetched when it is pressed. */
+/** A button for those who maintain the staff files. It opens a form whose choices are fetched on click. */
 const props = defineProps<{
   path: string
   word: string
-  /** Of the form, where the word does not say enough. */
+  /** The title of the form, for when the button's word is not descriptive enough. */
   title?: string
   next?: string
   fit?: () => FieldOverrides | Promise<FieldOverrides>
@@ -20,22 +20,23 @@ const props = defineProps<{
 const emit = defineEmits<{ done: [] }>()
 const session = useSession()
 const open = ref(false)
-const fitted = shallowRef<FieldOverrides>()
-/** As it stood when the form was opened: what somebody else did meanwhile is not overwritten unseen. */
-const sent = shallowRef<FormValues>()
+const overrides = shallowRef<FieldOverrides>()
+/** The `along` values from when the form was opened, so that somebody else's later changes are not overwritten unnoticed. */
+const alongAtOpen = shallowRef<FormValues>()
 
-async function press() {
-  fitted.value = await perform(async () => await props.fit?.() ?? {})
-  sent.value = props.along
-  open.value = fitted.value !== undefined
+async function openForm() {
+  overrides.value = await perform(async () => await props.fit?.() ?? {})
+  alongAtOpen.value = props.along
+  open.value = overrides.value !== undefined
 }
 </script>
 
 <template>
   <template v-if="session.may('keepStaffFiles')">
-    <button v-if="look === 'link'" type="button" class="as-link no-print" @click.stop="press">{{ word }}</button>
-    <el-button v-else :type="look ?? 'default'" :size="look ? undefined : 'small'" class="no-print" @click="press">{{ word }}</el-button>
-    <RequestForm v-if="fitted" v-model:open="open" :path="path" :title="title ?? word" verb="保存" :next="next" :fit="fitted" :given="given" :along="sent"
+    <button v-if="look === 'link'" type="button" class="as-link no-print" @click.stop="openForm">{{ word }}</button>
+    <el-button v-else :type="look ?? 'default'" :size="look ? undefined : 'small'" class="no-print" @click="openForm">{{ word }}</el-button>
+    <RequestForm v-if="overrides" v-model:open="open" :path="path" :title="title ?? word" verb="保存" :next="next" :fit="overrides" :given="given"
+      :along="alongAtOpen"
       @done="emit('done')" />
   </template>
 </template>

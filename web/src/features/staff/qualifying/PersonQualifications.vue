@@ -16,12 +16,12 @@ import KeeperButton from './KeeperButton.vue'
 const props = defineProps<{ person: string }>()
 const session = useSession()
 const load = useLoad(async () => (await get('/api/qualifications', { person: props.person, size: 200 })).items)
-const mine = useLoad(() => get('/api/staff-files/mine'))
-/** Nobody enters or withdraws his own. */
-const keeps = computed(() => session.may('keepStaffFiles') && mine.data.value && mine.data.value.personId !== props.person)
+const ownFile = useLoad(() => get('/api/staff-files/mine'))
+/** Nobody may enter or withdraw their own qualifications. */
+const mayEdit = computed(() => session.may('keepStaffFiles') && ownFile.data.value && ownFile.data.value.personId !== props.person)
 useLive('people', () => void load.reload())
 
-function training(rows: readonly RowOf<'/api/qualifications'>[]) {
+function trainingStatus(rows: readonly RowOf<'/api/qualifications'>[]) {
   const last = rows.filter(row => row.kind === 'postTraining' && !['renewed', 'withdrawn'].includes(row.state)).pop()
   return !last ? { tag: { word: '未登记' }, says: '请补登。首次领证满5年，或者本单位过半人员登记以后，没有记录的不能派出。' }
     : { tag: words.QualificationStanding[last.state], says: last.state === 'expired' ? `${last.lastDay} 到期，请尽快安排复训。` : `最迟 ${last.lastDay} 复训。` }
@@ -32,8 +32,8 @@ function training(rows: readonly RowOf<'/api/qualifications'>[]) {
   <LoadState :load="load">
     <template #default="{ data }">
       <div class="head">
-        <span>岗位培训 <StateTag v-bind="training(data).tag" /> <span class="hint">{{ training(data).says }}</span></span>
-        <EnterQualification v-if="keeps" :person="person" @done="load.reload" />
+        <span>岗位培训 <StateTag v-bind="trainingStatus(data).tag" /> <span class="hint">{{ trainingStatus(data).says }}</span></span>
+        <EnterQualification v-if="mayEdit" :person="person" @done="load.reload" />
       </div>
       <el-table v-if="data.length" :data="data" row-key="id" size="small">
         <TableColumn v-slot="{ row }" :of="data" label="名称" min-width="190">
@@ -47,7 +47,7 @@ function training(rows: readonly RowOf<'/api/qualifications'>[]) {
         <TableColumn v-slot="{ row }" :of="data" label="证书" min-width="140">
           {{ plainText(row.issuer) }}<div class="code">{{ plainText(row.number) }}</div>
         </TableColumn>
-        <TableColumn v-if="keeps" v-slot="{ row }" :of="data" label="操作" width="56" class-name="no-print">
+        <TableColumn v-if="mayEdit" v-slot="{ row }" :of="data" label="操作" width="56" class-name="no-print">
           <KeeperButton v-if="!row.withdrawnFor" :path="`/api/qualifications/${row.id}/withdraw`" word="撤销" :title="`撤销资格：${row.title}`" look="link"
             next="撤销后不能恢复。" :along="{ version: row.version }" @done="load.reload" />
         </TableColumn>

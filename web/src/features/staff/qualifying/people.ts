@@ -4,7 +4,7 @@ import type { FieldOverrides } from '@/ui/formOptions'
 
 export type Colleague = RowOf<'/api/staff-files'>
 
-/** Everybody on the roll of the caller's area. */
+/** Loads all staff in the caller's area. */
 export async function roll() {
   const all: Colleague[] = []
   for (let page = 1; ; page++) {

@@ -7,7 +7,7 @@ import { choice, useCourses, useDevices, validityText } from './choices'
 import OrderButton from './OrderButton.vue'
 
 const id = usePage().param('id')
-const [devices, own, served] = [useDevices(), useCourses('own'), useCourses('served')]
+const [devices, ownCourses, orderableCourses] = [useDevices(), useCourses('own'), useCourses('served')]
 const addressOf = (file: { id: string }) => `/api/courses/${id}/material/${file.id}`
 </script>
 
@@ -19,8 +19,8 @@ const addressOf = (file: { id: string }) => `/api/courses/${id}/material/${file.
       ['装备种类', course.deviceKind && devices[course.deviceKind]], ['学时', course.hours], ['资格有效期', validityText(course)]]">
     <p v-if="thing.about" class="about">{{ plainText(thing.about) }}</p>
     <p class="ways">
-      <OrderButton v-if="served[id]" :course-id="id" />
-      <template v-if="own[id]">
+      <OrderButton v-if="orderableCourses[id]" :course-id="id" />
+      <template v-if="ownCourses[id]">
         <RouterLink :to="`/exam-questions?courseId=${id}`">题库</RouterLink>
         <RouterLink :to="`/courses/${id}/analysis`">试题分析</RouterLink>
       </template>

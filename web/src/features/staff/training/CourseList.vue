@@ -7,7 +7,7 @@ import ListPage from '@/ui/ListPage.vue'
 import { choice, useDevices, validityText } from './choices'
 import OrderButton from './OrderButton.vue'
 
-const [session, router, devices, offering] = [useSession(), useRouter(), useDevices(), ref(false)]
+const [session, router, devices, isCreateOpen] = [useSession(), useRouter(), useDevices(), ref(false)]
 </script>
 
 <template>
@@ -15,8 +15,8 @@ const [session, router, devices, offering] = [useSession(), useRouter(), useDevi
     :looks="{ validMonths: { label: '资格有效期', text: validityText } }" :empty="{ title: '暂无课程', detail: '负责培训的同志开设课程后，本级和下级单位都能在这里看资料、点单。' }">
     <template #actions>
       <OrderButton plain />
-      <el-button v-if="session.may('runTraining')" type="primary" @click="offering = true">开设课程</el-button>
-      <RequestForm v-model:open="offering" path="/api/courses" title="开设课程" verb="开设" :fit="choice('deviceKind', devices)"
+      <el-button v-if="session.may('runTraining')" type="primary" @click="isCreateOpen = true">开设课程</el-button>
+      <RequestForm v-model:open="isCreateOpen" path="/api/courses" title="开设课程" verb="开设" :fit="choice('deviceKind', devices)"
         @done="made => router.push(`/courses/${(made as { id: string }).id}`)" />
     </template>
   </ListPage>

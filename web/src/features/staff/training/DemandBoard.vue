@@ -14,15 +14,15 @@ import PlanForm from './PlanForm.vue'
 
 const load = useLoad(() => get('/api/training-orders/demand'))
 useLive('training-orders', () => void load.reload())
-const most = computed(() => load.data.value?.[0]?.people ?? 1)
+const maxPeople = computed(() => load.data.value?.[0]?.people ?? 1)
 // A unit has one colour in all bars.
 const units = computed(() => [...new Set(load.data.value?.flatMap(course => course.orders.map(order => order.unit)))])
 const colour = (unit: string) => colourOf(units.value.indexOf(unit))
 
 const leftOut = reactive<Record<string, boolean>>({})
-const chosenOf = (course: Schemas['GatherDemandWanted']) => course.orders.filter(order => !leftOut[order.id])
-const [planning, planned] = [ref(false), shallowRef<RowOf<'/api/training-orders'>[]>([])]
-function plan(course: Schemas['GatherDemandWanted']) { [planned.value, planning.value] = [chosenOf(course), true] }
+const chosenOrders = (course: Schemas['GatherDemandWanted']) => course.orders.filter(order => !leftOut[order.id])
+const [isPlanOpen, plannedOrders] = [ref(false), shallowRef<RowOf<'/api/training-orders'>[]>([])]
+function openPlan(course: Schemas['GatherDemandWanted']) { [plannedOrders.value, isPlanOpen.value] = [chosenOrders(course), true] }
 </script>
 
 <template>
@@ -34,11 +34,11 @@ function plan(course: Schemas['GatherDemandWanted']) { [planned.value, planning.
         <header>
           <h2><RouterLink :to="`/courses/${course.courseId}`">{{ plainText(course.title) }}</RouterLink></h2>
           <p><b>{{ course.people }}</b> 人，{{ course.orders.length }} 份点单</p>
-          <el-button type="primary" :disabled="!chosenOf(course).length" @click="plan(course)">安排培训</el-button>
+          <el-button type="primary" :disabled="!chosenOrders(course).length" @click="openPlan(course)">安排培训</el-button>
         </header>
         <div class="bar" aria-hidden="true">
           <i v-for="order in course.orders" :key="order.id" :class="{ out: leftOut[order.id] }"
-            :style="{ width: `${order.people / most * 100}%`, background: colour(order.unit) }" />
+            :style="{ width: `${order.people / maxPeople * 100}%`, background: colour(order.unit) }" />
         </div>
         <ul>
           <li v-for="order in course.orders" :key="order.id">
@@ -52,7 +52,7 @@ function plan(course: Schemas['GatherDemandWanted']) { [planned.value, planning.
         </ul>
       </section>
     </LoadState>
-    <PlanForm v-model:open="planning" :orders="planned" />
+    <PlanForm v-model:open="isPlanOpen" :orders="plannedOrders" />
   </div>
 </template>
 

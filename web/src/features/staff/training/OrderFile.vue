@@ -7,7 +7,7 @@ import { dayName } from '@/ui/format'
 import { useCourses } from './choices'
 
 const id = usePage().param('id')
-const [session, own] = [useSession(), useCourses('own')]
+const [session, ownCourses] = [useSession(), useCourses('own')]
 </script>
 
 <template>
@@ -17,7 +17,7 @@ const [session, own] = [useSession(), useCourses('own')]
       ['希望在此之前', dayName(order.wishedBy)], ['具体需求', order.note]]">
     <p class="ways">
       <RouterLink v-if="thing.sessionId" :to="`/training-sessions/${thing.sessionId}`">打开培训班</RouterLink>
-      <RouterLink v-if="thing.state === 'ordered' && session.may('runTraining') && own[thing.courseId]" to="/training-demand">到培训需求里安排</RouterLink>
+      <RouterLink v-if="thing.state === 'ordered' && session.may('runTraining') && ownCourses[thing.courseId]" to="/training-demand">到培训需求里安排</RouterLink>
       <RouterLink :to="`/courses/${thing.courseId}`">课程资料</RouterLink>
     </p>
   </WorkflowPage>

@@ -11,16 +11,16 @@ import { choice, useCourses } from './choices'
 const props = defineProps<{ orders: readonly RowOf<'/api/training-orders'>[] }>()
 const open = defineModel<boolean>('open', { required: true })
 const [router, courses, trainers] = [useRouter(), useCourses('own'), useColleagues('runTraining')]
-const first = computed(() => props.orders[0])
-const given = computed(() => ({
-  manner: first.value?.manner ?? 'inPerson', startsAt: `${today(7)}T09:00:00+08:00`, endsAt: `${today(7)}T17:00:00+08:00`,
+const firstOrder = computed(() => props.orders[0])
+const initialValues = computed(() => ({
+  manner: firstOrder.value?.manner ?? 'inPerson', startsAt: `${today(7)}T09:00:00+08:00`, endsAt: `${today(7)}T17:00:00+08:00`,
   seats: props.orders.reduce((sum, order) => sum + order.people, 0) || null,
 }))
 </script>
 
 <template>
-  <RequestForm v-model:open="open" path="/api/training-sessions" :title="first ? `安排培训：${first.courseTitle}` : '安排培训'" verb="安排" next="讲师接受后开始报名。"
-    :given="given" :fit="{ ...choice('trainerId', trainers), ...first ? { courseId: null } : choice('courseId', courses) }"
-    :along="first && { courseId: first.courseId, orderIds: orders.map(order => order.id) }"
+  <RequestForm v-model:open="open" path="/api/training-sessions" :title="firstOrder ? `安排培训：${firstOrder.courseTitle}` : '安排培训'" verb="安排" next="讲师接受后开始报名。"
+    :given="initialValues" :fit="{ ...choice('trainerId', trainers), ...firstOrder ? { courseId: null } : choice('courseId', courses) }"
+    :along="firstOrder && { courseId: firstOrder.courseId, orderIds: orders.map(order => order.id) }"
     @done="made => router.push(`/training-sessions/${(made as { id: string }).id}`)" />
 </template>

@@ -21,20 +21,20 @@ const trainers = useColleagues('runTraining')
 const roll = useLoad(() => get(`/api/training-sessions/${id}/roll`))
 useLive('training-sessions', () => void roll.reload())
 const people = computed(() => roll.data.value?.people ?? [])
-const marks = [['content', '课程内容'], ['trainer', '讲师授课'], ['use', '对工作的帮助']] as const
+const ratingItems = [['content', '课程内容'], ['trainer', '讲师授课'], ['use', '对工作的帮助']] as const
 
-const [attending, rating] = [ref(false), ref(false)]
+const [isAttendOpen, isRateOpen] = [ref(false), ref(false)]
 const attendance = ref({ version: 0, presentIds: [] as string[] })
 const feedback = ref({ version: 0, content: 0, trainer: 0, use: 0, remark: '' })
 
-async function ask(key: string, { version }: { version: number }) {
+async function openDialog(key: string, { version }: { version: number }) {
   if (key === 'rate') {
-    [feedback.value, rating.value] = [{ version, content: 0, trainer: 0, use: 0, remark: '' }, true]
+    [feedback.value, isRateOpen.value] = [{ version, content: 0, trainer: 0, use: 0, remark: '' }, true]
     return
   }
   await roll.reload()
   attendance.value = { version, presentIds: people.value.filter(one => one.present !== false).map(one => one.personId) }
-  attending.value = true
+  isAttendOpen.value = true
 }
 const reload = () => Promise.all([page.value?.reload(), roll.reload()])
 </script>
@@ -45,7 +45,7 @@ const reload = () => Promise.all([page.value?.reload(), roll.reload()])
       :subtitle="() => '培训班'" :state="one => words.TrainingSessionState[one.state]" :fit="() => choice('trainerId', trainers)"
       :looks="{ accept: { primary: true }, enrol: { primary: true }, rate: { primary: true } }"
       :facts="one => [['时间', stretchText(one.startsAt, one.endsAt)], ['地点', one.place], ['讲师', one.trainerName],
-        ['方式', words.TrainingManner[one.manner].word], ['报名', `${one.enrolled}人，名额${one.seats}人`]]" @act="ask">
+        ['方式', words.TrainingManner[one.manner].word], ['报名', `${one.enrolled}人，名额${one.seats}人`]]" @act="openDialog">
       <p class="ways">
         <RouterLink :to="`/courses/${thing.courseId}`">课程资料</RouterLink>
         <RouterLink v-for="order in roll.data.value?.orders" :key="order.id" :to="`/training-orders/${order.id}`">
@@ -57,7 +57,7 @@ const reload = () => Promise.all([page.value?.reload(), roll.reload()])
         <h3>学员评价</h3>
         <p v-if="!roll.data.value.rated" class="hint">还没有人评价。</p>
         <template v-else>
-          <p v-for="[key, label] in marks" :key="key" class="mark">
+          <p v-for="[key, label] in ratingItems" :key="key" class="mark">
             <span>{{ label }}</span><span class="track"><i :style="{ width: `${roll.data.value.rated[key] * 20}%` }" /></span>
             <b>{{ numberText(roll.data.value.rated[key], 1) }}</b>
           </p>
@@ -74,7 +74,7 @@ const reload = () => Promise.all([page.value?.reload(), roll.reload()])
         </TableColumn>
       </el-table>
     </WorkflowPage>
-    <ActionDialog v-model="attendance" v-model:open="attending" title="登记出勤" verb="登记" next="登记后不能再报名；到场的学员可以考试和评价。"
+    <ActionDialog v-model="attendance" v-model:open="isAttendOpen" title="登记出勤" verb="登记" next="登记后不能再报名；到场的学员可以考试和评价。"
       :save="() => call('POST', `/api/training-sessions/${id}/attend`, attendance)" @done="reload">
       <FormField v-slot="{ id: field }" field="presentIds" label="到场的学员" hint="去掉没有来的人。">
         <el-checkbox-group :id="field" v-model="attendance.presentIds" aria-label="到场的学员">
@@ -82,9 +82,9 @@ const reload = () => Promise.all([page.value?.reload(), roll.reload()])
         </el-checkbox-group>
       </FormField>
     </ActionDialog>
-    <ActionDialog v-model="feedback" v-model:open="rating" title="评价这次培训" verb="提交评价" next="办理记录中记下您评价过；分数和意见不署名。"
+    <ActionDialog v-model="feedback" v-model:open="isRateOpen" title="评价这次培训" verb="提交评价" next="办理记录中记下您评价过；分数和意见不署名。"
       :save="() => call('POST', `/api/training-sessions/${id}/rate`, feedback)" @done="reload">
-      <FormField v-for="[key, label] in marks" :key="key" v-slot="{ id: field }" :field="key" :label="label" required>
+      <FormField v-for="[key, label] in ratingItems" :key="key" v-slot="{ id: field }" :field="key" :label="label" required>
         <el-rate :id="field" v-model="feedback[key]" size="large" :aria-label="label" show-text :texts="['很差', '较差', '一般', '较好', '很好']" />
       </FormField>
       <FormField v-slot="{ id: field }" field="remark" label="意见建议">

@@ -5,7 +5,7 @@ import type { FieldOverrides } from '@/ui/formOptions'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 
-/** The courses that the person's centre keeps (`own`), or that his unit may order (`served`), as title by id. */
+/** The courses that the user's centre runs (`own`), or that the user's unit may order (`served`), as titles keyed by id. */
 export function useCourses(which: 'own' | 'served') {
   const load = useLoad(() => get('/api/courses/choices'))
   useLive('courses', () => void load.reload())

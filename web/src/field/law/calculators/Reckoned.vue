@@ -3,7 +3,7 @@ import type { Schemas } from '@/api/served'
 import { trustWords } from '../handbook'
 import type { Reckoning } from '../reckon'
 
-/** A result with its working, and below it where the figures come from. */
+/** Shows a calculator's result with its steps, and below it the sources of the figures. */
 defineProps<{ reckoning?: Reckoning, sources?: Pick<Schemas['OxygenRule'], 'document' | 'clause' | 'trust'>[] }>()
 const tones = { kept: 'good', passed: 'bad', open: '' }
 </script>

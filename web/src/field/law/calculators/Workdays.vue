@@ -7,12 +7,12 @@ import { workdaysAfter, type Reckoning } from '../reckon'
 import Reckoned from './Reckoned.vue'
 
 const props = defineProps<{ handbook: Handbook }>()
-const [start, typed] = [ref(dateText(now())), ref('')]
+const [start, countText] = [ref(dateText(now())), ref('')]
 const reckoning = computed((): Reckoning | undefined => {
-  if (!typed.value || !/^\d{4}-/.test(start.value)) return undefined
-  if (!/^[1-9]\d{0,2}$/.test(halfWidth(typed.value))) return { outcome: 'open', result: '请填 1 到 999 的整数', working: [] }
+  if (!countText.value || !/^\d{4}-/.test(start.value)) return undefined
+  if (!/^[1-9]\d{0,2}$/.test(halfWidth(countText.value))) return { outcome: 'open', result: '请填 1 到 999 的整数', working: [] }
   const { calendar } = props.handbook
-  const { day, provisional, passed } = workdaysAfter(start.value, Number(halfWidth(typed.value)), calendar)
+  const { day, provisional, passed } = workdaysAfter(start.value, Number(halfWidth(countText.value)), calendar)
   const notices = calendar.filter(year => !year.provisional && year.number >= parseInt(start.value) && year.number <= parseInt(day))
   return {
     outcome: 'open',
@@ -29,6 +29,6 @@ const reckoning = computed((): Reckoning | undefined => {
 
 <template>
   <label class="field">起算日期<input v-model="start" type="date" min="2000-01-01" max="2099-12-31"></label>
-  <label class="field">几个工作日<input v-model="typed" inputmode="numeric"></label>
+  <label class="field">几个工作日<input v-model="countText" inputmode="numeric"></label>
   <Reckoned :reckoning="reckoning" />
 </template>
