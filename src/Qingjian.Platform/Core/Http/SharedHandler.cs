@@ -41,6 +41,10 @@ public static class SharedHandler
         var steps = new HandlerSteps(handler.Method, results);
         options.EndpointBuilder!.FilterFactories.Add((_, next) => call => steps.RunAround(call, next));
         var bindAndRun = RequestDelegateFactory.Create(handler, options, inferred).RequestDelegate;
-        return http => steps.LoadRowThen(http, bindAndRun);
+        return http =>
+        {
+            steps.PrepareBinding(http);
+            return bindAndRun(http);
+        };
     }
 }

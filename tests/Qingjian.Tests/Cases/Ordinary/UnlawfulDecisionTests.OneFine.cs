@@ -157,7 +157,8 @@ public abstract partial class UnlawfulDecisionTests
             idNumber = "610102198503152216",
             address = "商州区东新路88号",
         };
-        await SummaryTests.Decide(await CaseStory.Begin(host), new { party, fine = 100 }).Done();
+        // The source has a code, so he is not taken for it.
+        await SummaryTests.Decide(await CaseStory.Begin(host, creditCode: "91611002MA6T0001XY"), new { party, fine = 100 }).Done();
         var again = await CaseStory.Begin(host);
         (await SummaryTests.Decide(again, new { party, fine = 100 }).Code()).ShouldBe("act-twice");
         (await File(again, Filing("V019", "吴一", "2026-09-09")).Code()).ShouldBe("act-twice");

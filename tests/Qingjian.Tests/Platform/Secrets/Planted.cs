@@ -21,7 +21,7 @@ namespace Qingjian.Tests.Platform.Secrets;
 internal sealed class Planted(HostFixture host)
 {
     public const string Witness = "11010519491231002X",
-        Citizen = "610102199001011237",
+        Citizen = "610102199001011231",
         Informant = "MarkerInformant",
         InformantPhone = "13977712345",
         LoggerPassword = "Pw7Mk3",
