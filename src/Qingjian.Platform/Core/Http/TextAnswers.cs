@@ -6,13 +6,13 @@ namespace Qingjian.Platform.Core.Http;
 public sealed class TextAnswers(HttpMessageHandler inner, int maxBytes) : DelegatingHandler(inner)
 {
     /// <inheritdoc/>
-    protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct)
+    protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
-        var answer = await base.SendAsync(request, ct);
+        var answer = await base.SendAsync(request, cancellationToken);
         using var originalContent = answer.Content;
-        await originalContent.LoadIntoBufferAsync(maxBytes, ct);
+        await originalContent.LoadIntoBufferAsync(maxBytes, cancellationToken);
         var type = originalContent.Headers.ContentType;
-        var text = EncodedText.ReadResponse(await originalContent.ReadAsByteArrayAsync(ct), type?.CharSet);
+        var text = EncodedText.ReadResponse(await originalContent.ReadAsByteArrayAsync(cancellationToken), type?.CharSet);
         answer.Content = new StringContent(text, Encoding.UTF8, type?.MediaType ?? "text/plain");
         return answer;
     }

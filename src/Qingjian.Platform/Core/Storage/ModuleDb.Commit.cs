@@ -232,9 +232,9 @@ public abstract partial class ModuleDb
     }
 
     /// <summary>Refused: the only way to write is <see cref="Commit"/>, which keeps the audit log complete.</summary>
-    public override Task<int> SaveChangesAsync(bool acceptAllChangesOnSuccess, CancellationToken ct = default) =>
+    public override Task<int> SaveChangesAsync(bool acceptAllChangesOnSuccess, CancellationToken cancellationToken = default) =>
         committing
-            ? base.SaveChangesAsync(acceptAllChangesOnSuccess, ct)
+            ? base.SaveChangesAsync(acceptAllChangesOnSuccess, cancellationToken)
             : throw new InvalidOperationException("Write through Commit, which adds the audit record.");
 
     /// <inheritdoc cref="SaveChangesAsync" />
