@@ -11,19 +11,19 @@ public static class BundleWriter
     private const int LongestName = 120;
 
     /// <summary>Writes a bundle. Files are streamed: memory does not grow with them.</summary>
-    public static async Task Write(BundleContent content, Stream zip, CancellationToken ct)
+    public static async Task Write(BundleContent content, Stream zip, CancellationToken stop)
     {
         using var archive = new ZipArchive(zip, ZipArchiveMode.Create, leaveOpen: true, Encoding.UTF8);
         var taken = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
         var written = new Dictionary<BundleFile, string>(); // a file that several entries speak of lies in the bundle once
         var listed = new List<BundleManifestEntry>();
-        await Put(archive, VerificationPage.FileName, Encoding.UTF8.GetBytes(VerificationPage.Html), ct);
-        await Put(archive, BundleManifest.CheckpointName, content.Checkpoint, ct);
-        await Put(archive, BundleManifest.KeysName, Encoding.UTF8.GetBytes(content.Keys), ct);
+        await Put(archive, VerificationPage.FileName, Encoding.UTF8.GetBytes(VerificationPage.Html), stop);
+        await Put(archive, BundleManifest.CheckpointName, content.Checkpoint, stop);
+        await Put(archive, BundleManifest.KeysName, Encoding.UTF8.GetBytes(content.Keys), stop);
         foreach (var entry in content.Entries)
         {
             var path = BundleManifest.EntryPath(entry.Index);
-            await Put(archive, path, entry.Bytes, ct);
+            await Put(archive, path, entry.Bytes, stop);
             string? contentPath = null;
             if (entry.Content is { } file)
             {
@@ -34,13 +34,13 @@ public static class BundleWriter
                         throw new ArgumentException("A bundle holds each entry once.", nameof(content));
                     await using var source = file.Open();
                     await using var target = Member(archive, contentPath).Open();
-                    await source.CopyToAsync(target, ct);
+                    await source.CopyToAsync(target, stop);
                 }
             }
             listed.Add(new BundleManifestEntry(entry.Index, path, [.. entry.Proof.Select(static p => p.ToBase64())], contentPath));
         }
         var manifest = new BundleManifest(BundleManifest.CurrentFormat, content.Subject, listed);
-        await Put(archive, BundleManifest.FileName, JsonSerializer.SerializeToUtf8Bytes(manifest, BundleJson.Default.BundleManifest), ct);
+        await Put(archive, BundleManifest.FileName, JsonSerializer.SerializeToUtf8Bytes(manifest, BundleJson.Default.BundleManifest), stop);
     }
 
     private static ZipArchiveEntry Member(ZipArchive archive, string name)
@@ -50,10 +50,10 @@ public static class BundleWriter
         return member;
     }
 
-    private static async Task Put(ZipArchive archive, string name, ReadOnlyMemory<byte> bytes, CancellationToken ct)
+    private static async Task Put(ZipArchive archive, string name, ReadOnlyMemory<byte> bytes, CancellationToken stop)
     {
         await using var target = Member(archive, name).Open();
-        await target.WriteAsync(bytes, ct);
+        await target.WriteAsync(bytes, stop);
     }
 
     /// <summary>Where a file will lie in a bundle: under its name, made safe for any file system and unique by the index.</summary>

@@ -20,11 +20,11 @@ public static class SaltedDigest
 
     /// <summary>Digest of a stream from where it stands to its end; memory does not grow with its length.</summary>
     /// <exception cref="FormatException">The salt is not hexadecimal.</exception>
-    public static async Task<TreeDigest> Of(Stream content, string? salt, CancellationToken ct)
+    public static async Task<TreeDigest> Of(Stream content, string? salt, CancellationToken stop)
     {
         using var hash = Begin(salt);
         var buffer = new byte[128 * 1024];
-        for (int read; (read = await content.ReadAsync(buffer, ct)) > 0; )
+        for (int read; (read = await content.ReadAsync(buffer, stop)) > 0; )
             hash.AppendData(buffer, 0, read);
         return End(hash);
     }
