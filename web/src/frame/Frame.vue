@@ -18,6 +18,7 @@ import { useInbox } from '@/features/platform/inbox/boxes'
 import { helpFor } from '@/features/platform/manual/places'
 import { followDemo } from './demoProgress'
 import { useDivisions } from './divisions'
+import FurtherLists from './FurtherLists.vue'
 import { functionAt, useFunctions } from './functions'
 import { useMenuChoices } from './menuChoices'
 import MyExports from './MyExports.vue'
@@ -125,7 +126,10 @@ useLive('inbox', () => void inbox.ask())
           <main id="content" ref="content" class="content print-whole" tabindex="-1">
             <RouterView v-slot="{ Component, route: now }">
               <KeepAlive :include="cachedPaths">
-                <component :is="shellFor(now.path)" v-if="Component" :key="now.path" :route="now"><component :is="Component" /></component>
+                <component :is="shellFor(now.path)" v-if="Component" :key="now.path" :route="now">
+                  <component :is="Component" />
+                  <FurtherLists />
+                </component>
               </KeepAlive>
             </RouterView>
           </main>
@@ -159,8 +163,8 @@ useLive('inbox', () => void inbox.ask())
 .manual { flex: none; color: var(--ink-2); }
 .search { flex: 1; min-width: 60px; display: flex; justify-content: center; }
 .below { display: flex; flex: 1; min-height: 0; position: relative; }
-.menu { flex: none; width: 176px; border-right: 1px solid var(--line); background: var(--surface); }
-.menu.folded { width: 64px; }
+.menu { flex: none; width: 184px; border-right: 1px solid var(--line); background: var(--surface); }
+.menu.folded { width: 54px; }
 .menu.narrow { position: absolute; z-index: 1500; top: 0; bottom: 0; left: 0; width: 200px; visibility: hidden; box-shadow: var(--float); }
 .menu.narrow.overlay { visibility: visible; }
 .veil { position: absolute; inset: 0; top: 0; left: 0; z-index: 1400; background: rgb(0 0 0 / 25%); }

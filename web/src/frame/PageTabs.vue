@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Close } from '@element-plus/icons-vue'
-import { nextTick, ref, watch } from 'vue'
+import { computed, nextTick, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { mayClose } from '@/ui/uploads'
 import { useTabs } from './tabs'
@@ -9,6 +9,7 @@ const tabs = useTabs()
 const route = useRoute()
 const router = useRouter()
 const strip = ref<HTMLElement>()
+const listed = computed(() => tabs.tabs.filter(tab => !tab.unlisted))
 
 async function close(path: string) {
   if (!await mayClose(tabs.pendingIn([path]))) return
@@ -30,9 +31,9 @@ watch(() => route.path, async () => {
 </script>
 
 <template>
-  <div class="page-tabs no-print">
+  <div v-if="listed.length" class="page-tabs no-print">
     <nav ref="strip" class="strip" aria-label="已打开的页面">
-      <span v-for="tab in tabs.tabs" :key="tab.path" class="tab" :class="{ front: tab.path === route.path }" @mousedown.middle.prevent="close(tab.path)">
+      <span v-for="tab in listed" :key="tab.path" class="tab" :class="{ front: tab.path === route.path }" @mousedown.middle.prevent="close(tab.path)">
         <RouterLink :to="tab.full" :aria-current="tab.path === route.path ? 'page' : undefined" :title="tab.title">{{ tab.title }}</RouterLink>
         <button type="button" :aria-label="`关闭 ${tab.title}`" @click="close(tab.path)"><el-icon :size="12"><Close /></el-icon></button>
       </span>

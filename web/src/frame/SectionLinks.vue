@@ -1,21 +1,18 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useRoute } from 'vue-router'
-import { useFunctions } from './functions'
+import { useMenu } from './menu'
 import { ownHeadingAt } from './ownHeadings'
 
-/** The pages of one function, as tabs above each of them. `beside` the heading of a list, which names the present page, only the others are shown. */
+/** The sister pages, as tabs above each of them. `beside` the heading of a list, which names the present page, only the others are shown. */
 const props = defineProps<{ beside?: boolean }>()
-const allFunctions = useFunctions()
-const route = useRoute()
-const currentFunction = computed(() => allFunctions.value.find(one => one.pages.some(page => page.path === route.path)))
-const pages = computed(() => currentFunction.value?.pages.filter(page => page.may) ?? [])
-const isShown = computed(() => pages.value.length > 1 && (props.beside || !ownHeadingAt(route.path)))
-const links = computed(() => pages.value.filter(page => !props.beside || page.path !== route.path))
+const [{ here }, route] = [useMenu(), useRoute()]
+const links = computed(() => here.value.sisters.filter(page => !props.beside || ![route.path, here.value.whole?.path].includes(page.path)))
+const isShown = computed(() => (props.beside || !ownHeadingAt(route.path)) && links.value.some(page => page.path !== route.path))
 </script>
 
 <template>
-  <nav v-if="isShown" class="section-links no-print" :class="{ beside }" :aria-label="currentFunction?.title">
+  <nav v-if="isShown" class="section-links no-print" :class="{ beside }" aria-label="相关页面">
     <RouterLink v-for="page in links" :key="page.path" :to="page.path">{{ page.title }}</RouterLink>
   </nav>
 </template>

@@ -1,63 +1,33 @@
 <script setup lang="ts">
 import { ArrowRight, Close, Menu, StarFilled, Top } from '@element-plus/icons-vue'
-import { computed, ref, useTemplateRef, watch } from 'vue'
-import { useRoute } from 'vue-router'
+import { computed, ref } from 'vue'
 import { useInbox } from '@/features/platform/inbox/boxes'
 import { perform } from '@/ui/feedback'
-import { functionAt, useFunctions } from './functions'
-import { groupIcons } from './groupIcons'
-import { useMenu, type MenuBranch } from './menu'
+import { useFunctions } from './functions'
+import { useMenu } from './menu'
 import { useMenuChoices } from './menuChoices'
 
 defineProps<{ folded: boolean }>()
 const emit = defineEmits<{ went: [] }>()
 const showsAll = defineModel<boolean>('all', { required: true })
 
-const [menu, functions, choices, inbox, route] = [useMenu(), useFunctions(), useMenuChoices(), useInbox(), useRoute()]
-const activePath = computed(() => functionAt(functions.value, route.path)?.path ?? route.path)
+const [{ menu, here }, functions, choices, inbox] = [useMenu(), useFunctions(), useMenuChoices(), useInbox()]
 const favourites = computed(() => choices.favourites.flatMap(key => functions.value.filter(one => one.key === key && one.may && !one.off)))
 const editing = ref(false)
 const moveToTop = (key: string) => perform(() => choices.keep([key, ...choices.favourites.filter(one => one !== key)]))
-
-// The first group is never collapsed. Any other group with a single function is shown as that function.
-const isFlat = (branch: MenuBranch) => branch.group === '工作台' || branch.entries.length === 1
-const todoCount = computed(() => inbox.own)
-
-// A long group can extend below the window, so the active entry is scrolled into view.
-const nav = useTemplateRef('nav')
-const unfoldsInMillis = 350
-watch(activePath, (_now, _before, onCleanup) => {
-  const timer = setTimeout(() => {
-    const entry = nav.value?.querySelector('.el-menu-item.is-active')
-    if (nav.value && entry) nav.value.scrollTop += Math.max(0, entry.getBoundingClientRect().bottom - nav.value.getBoundingClientRect().bottom)
-  }, unfoldsInMillis)
-  onCleanup(() => clearTimeout(timer))
-}, { immediate: true })
 </script>
 
 <template>
   <nav class="side-menu" aria-label="主菜单">
-    <div ref="nav" class="scrolls">
-      <el-menu router :default-active="activePath" :collapse="folded" :collapse-transition="false" unique-opened @select="emit('went')">
-        <template v-for="branch in menu" :key="branch.group">
-          <template v-if="isFlat(branch)">
-            <el-menu-item v-for="entry in branch.entries" :key="entry.key" :index="entry.path">
-              <el-icon><component :is="groupIcons[entry.key] ?? groupIcons[branch.group]" /></el-icon>
-              <template #title>
-                <span class="words">{{ entry.title }}</span>
-                <span v-if="entry.path === '/' && todoCount" class="badge">{{ todoCount > 99 ? '99+' : todoCount }}</span>
-              </template>
-            </el-menu-item>
-          </template>
-          <el-sub-menu v-else :index="branch.group">
-            <template #title>
-              <el-icon><component :is="groupIcons[branch.group]" /></el-icon>
-              <span class="words">{{ branch.group }}</span>
-            </template>
-            <el-menu-item v-for="entry in branch.entries" :key="entry.key" :index="entry.path">{{ entry.title }}</el-menu-item>
-          </el-sub-menu>
+    <div class="scrolls">
+      <RouterLink v-for="entry in menu" :key="entry.title" :to="entry.pages[0]!.path" class="entry" :class="{ current: entry === here.entry }"
+        :aria-label="folded ? entry.title : undefined" :title="folded ? entry.title : undefined" @click="emit('went')">
+        <el-icon :size="18"><component :is="entry.icon" /></el-icon>
+        <template v-if="!folded">
+          <span class="words"><b>{{ entry.title }}</b><small>{{ entry.question }}</small></span>
+          <span v-if="entry.paths[0] === '/' && inbox.own" class="badge">{{ inbox.own > 99 ? '99+' : inbox.own }}</span>
         </template>
-      </el-menu>
+      </RouterLink>
       <section v-if="!folded" class="favourites" aria-label="我的常用">
         <header>
           我的常用
@@ -82,13 +52,16 @@ watch(activePath, (_now, _before, onCleanup) => {
 
 <style scoped>
 .side-menu { display: flex; flex-direction: column; height: 100%; background: var(--surface); }
-.scrolls { flex: 1; min-height: 0; overflow-y: auto; }
-.el-menu {
-  --el-menu-item-height: 40px; --el-menu-sub-item-height: 32px; --el-menu-base-level-padding: 14px; --el-menu-level-padding: 29px;
-  --el-menu-text-color: var(--ink); --el-menu-hover-bg-color: var(--page); border-right: 0; padding: var(--gap-2) 0;
-}
-.el-menu-item, .side-menu :deep(.el-sub-menu__title) { font-size: 14px; }
-.el-menu-item.is-active { background: var(--accent-soft); color: var(--accent); font-weight: 600; }
+.scrolls { flex: 1; min-height: 0; padding-top: var(--gap-2); overflow-y: auto; }
+.entry { display: flex; align-items: flex-start; gap: 10px; padding: 8px var(--gap-3) 8px 18px; color: var(--ink); text-decoration: none; }
+.entry .el-icon { flex: none; margin-top: 2px; color: var(--ink-2); }
+.entry b { font-size: 15px; font-weight: 600; }
+.entry small { display: block; color: var(--ink-2); font-size: 12px; white-space: nowrap; }
+.entry:hover { background: var(--page); }
+.entry.current { background: var(--accent-soft); box-shadow: inset 3px 0 0 var(--accent); }
+.entry.current b, .entry.current .el-icon { color: var(--accent); }
+/* The eleven entries fit into a low window without their questions. */
+@media (max-height: 720px) { .entry small { display: none; } }
 .side-menu :deep(:focus-visible) { outline-offset: -2px; }
 .words { flex: 1; text-align: left; }
 .badge {

@@ -3,10 +3,20 @@ import { useRouter, type RouteMeta } from 'vue-router'
 import type { Schemas } from '@/api/served'
 import { catalogue, groups, type Group } from './catalogue'
 import { useMenuChoices } from './menuChoices'
-import { menuOf } from './menus'
+import { menuOf, type MenuReader } from './menus'
 import { useSession } from './session'
 
-export interface FunctionPage { path: string, title: string, permission?: string, may: boolean }
+/** One address of a function. */
+export interface FunctionPage {
+  path: string
+  title: string
+  permission?: string
+  may: boolean
+  /** The address at which its page opens for this post. */
+  main: string
+  /** The name of its page. */
+  pageTitle: string
+}
 
 /** A function as seen by one post. The menu, 全部功能 and the search all read these entries. */
 export interface OfficeFunction {
@@ -28,30 +38,29 @@ export interface OfficeFunction {
   inMenu: boolean
 }
 
-interface Reader {
-  role?: Schemas['Role'] | null
+interface Reader extends MenuReader {
   may: (permission: string | undefined) => boolean
   off: readonly string[]
-  smallOffice?: boolean
-  noLoggers?: boolean
 }
-
-// Functions that mostly show data sent by loggers.
-const loggerTitles = ['今日总览', '驾驶舱']
 
 export function functionsOf(routes: readonly { path: string, meta?: RouteMeta }[], reader: Reader): OfficeFunction[] {
   const metas = new Map(routes.map(route => [route.path, route.meta]))
-  const menu = [...menuOf(reader.role), ...reader.smallOffice ? ['管理员兼任'] : []].filter(title => !(reader.noLoggers && loggerTitles.includes(title)))
-  return groups.flatMap(group => catalogue[group].flatMap(({ title, paths, also, part }) => {
-    const pages = paths.flatMap(path => {
-      const meta = metas.get(path)
-      return meta ? [{ path, title: meta.title ?? title, permission: meta.permission, may: reader.may(meta.permission) }] : []
+  const menu = menuOf(reader).flatMap(entry => entry.paths)
+  return groups.flatMap(group => catalogue[group].flatMap(({ title, pages: declaredPages, paths, also, part }) => {
+    const pages = declaredPages.flatMap(({ name, paths: ofPage }) => {
+      const addresses = ofPage.flatMap(path => {
+        const meta = metas.get(path)
+        return meta ? [{ path, title: meta.title ?? title, permission: meta.permission, may: reader.may(meta.permission) }] : []
+      })
+      const main = addresses.find(address => address.may) ?? addresses[0]
+      return addresses.map(address => ({ ...address, main: main!.path, pageTitle: name ?? main!.title }))
     })
     const first = pages.find(page => page.may) ?? pages[0]
     if (!first) return []
     const off = part !== undefined && reader.off.includes(part)
-    const inMenu = first.may && !off && menu.includes(title)
-    return [{ ...first, key: paths[0]!, group, part, also: [title, ...also], pages, off, inMenu }]
+    const inMenu = !off && pages.some(page => page.may && menu.includes(page.path))
+    const { path, permission, may, pageTitle } = first
+    return [{ key: paths[0]!, title: pageTitle, path, permission, may, group, part, also: [title, ...also], pages, off, inMenu }]
   }))
 }
 
@@ -60,7 +69,7 @@ export function useFunctions() {
   const [router, session, choices] = [useRouter(), useSession(), useMenuChoices()]
   const routes = () => router.getRoutes().filter(route => route.path !== '/assistant-calls' || choices.assistantLog)
   return computed(() => functionsOf(routes(), {
-    role: session.post?.role, may: session.may, off: choices.off, smallOffice: choices.smallOffice, noLoggers: choices.noLoggers,
+    ...session.post, smallOffice: choices.smallOffice, noLoggers: choices.noLoggers, may: session.may, off: choices.off,
   }))
 }
 
@@ -74,13 +83,16 @@ export function findFunctions(all: readonly OfficeFunction[], typed: string): Fo
   const rankName = (name: string) => (name === text ? 0 : name.includes(text) ? 1 : name.length > 1 && text.includes(name) ? 2 : 3)
   return all.filter(one => !one.off).flatMap(one => {
     const pages = one.pages.filter(page => page.may || !one.may)
-    const names = [{ title: one.title, path: one.path }, ...pages, ...one.also.map(title => ({ title, path: one.path }))]
+    const pageNames = pages.map(page => ({ title: page.pageTitle, path: page.main }))
+    const names = [{ title: one.title, path: one.path }, ...pages, ...pageNames, ...one.also.map(title => ({ title, path: one.path }))]
     const best = names.map(name => ({ one, path: name.path, as: name.title, rank: rankName(name.title.toLowerCase()) })).sort((a, b) => a.rank - b.rank)[0]!
     return best.rank < 3 ? [best] : []
   }).sort((a, b) => Number(b.one.may) - Number(a.one.may) || a.rank - b.rank)
 }
 
-/** The function that a page belongs to. An entity's detail page belongs to its list: the longest path that is a prefix of the page's path. */
-export const functionAt = (all: readonly OfficeFunction[], path: string) => all
+/** The declared address that a path belongs to. An entity's detail page belongs to its list: the longest address that is a prefix of the path. */
+export const placeAt = (all: readonly OfficeFunction[], path: string) => all
   .flatMap(one => one.pages.filter(page => path === page.path || (page.path !== '/' && path.startsWith(`${page.path}/`))).map(page => ({ one, page })))
-  .sort((a, b) => b.page.path.length - a.page.path.length)[0]?.one
+  .sort((a, b) => b.page.path.length - a.page.path.length)[0]
+
+export const functionAt = (all: readonly OfficeFunction[], path: string) => placeAt(all, path)?.one

@@ -1,13 +1,40 @@
 import { computed } from 'vue'
-import { groups, type Group } from './catalogue'
-import { useFunctions, type OfficeFunction } from './functions'
+import { useRoute } from 'vue-router'
+import { placeAt, useFunctions, type FunctionPage, type OfficeFunction } from './functions'
+import { useMenuChoices } from './menuChoices'
+import { menuOf, type MenuEntry } from './menus'
+import { useSession } from './session'
 
-export interface MenuBranch { group: Group, entries: OfficeFunction[] }
+export interface OpenEntry extends MenuEntry { pages: FunctionPage[] }
 
-/** The menu of the post in force: its groups in their fixed order. */
+/** The entries with the addresses that the post may open. An entry without any is left out. */
+export function openEntries(entries: readonly MenuEntry[], all: readonly OfficeFunction[]): OpenEntry[] {
+  const usable = all.filter(one => !one.off).flatMap(one => one.pages).filter(page => page.may)
+  return entries.map(entry => ({ ...entry, pages: entry.paths.flatMap(path => usable.filter(page => page.path === path)) })).filter(entry => entry.pages.length)
+}
+
+/** Where a path lies: its entry of the menu, the pages that are linked at its top, and the lists that are shown below it. */
+export function surroundingsOf(path: string, menu: readonly OpenEntry[], all: readonly OfficeFunction[]) {
+  const place = placeAt(all, path)
+  if (!place) return { sisters: [], lists: [] }
+  const { one, page } = place
+  const entryWith = (paths: string[]) => menu.find(entry => entry.pages.some(each => paths.includes(each.path)))
+  const entry = entryWith([page.path]) ?? entryWith([page.main]) ?? entryWith(one.pages.map(each => each.path))
+  if (page.path !== path) return { entry, sisters: [], lists: [] }
+  const permitted = one.pages.filter(each => each.may)
+  const sisters = [...new Set([...entry?.pages ?? [], ...permitted.filter(each => each.path === each.main)])]
+    .map(each => ({ path: each.path, title: each.path === each.main ? each.pageTitle : each.title }))
+  const isEntered = page.path !== page.main && entry?.pages.includes(page)
+  return {
+    entry, sisters, lists: permitted.filter(each => each.main === path && each !== page),
+    /** The page that this list is a part of, if that has another name. */
+    whole: page.pageTitle === page.title || isEntered ? undefined : { path: page.main, title: page.pageTitle },
+  }
+}
+
+/** The menu of the post in force, and the surroundings of the page. */
 export function useMenu() {
-  const all = useFunctions()
-  return computed<MenuBranch[]>(() => groups
-    .map(group => ({ group, entries: all.value.filter(one => one.group === group && one.inMenu) }))
-    .filter(branch => branch.entries.length > 0))
+  const [all, session, choices, route] = [useFunctions(), useSession(), useMenuChoices(), useRoute()]
+  const menu = computed(() => openEntries(menuOf({ ...session.post, smallOffice: choices.smallOffice, noLoggers: choices.noLoggers }), all.value))
+  return { menu, here: computed(() => surroundingsOf(route.path, menu.value, all.value)) }
 }

@@ -1,35 +1,92 @@
+import {
+  Bell, ChatDotRound, Checked, Coin, Connection, DataAnalysis, DataLine, Document, DocumentChecked, Finished, Flag, Grid, Key, Lock, Monitor, Odometer,
+  OfficeBuilding, Phone, Pouring, Promotion, Reading, RefreshRight, Setting, Stamp, Suitcase, Sunny, Switch, User, View, Warning,
+} from '@element-plus/icons-vue'
+import type { Component } from 'vue'
 import type { Schemas } from '@/api/served'
 
-const officerMenu = [
-  '工作台 一源一档 一张图 监管名单 实时数据 超标督办 信访举报 检查任务 线索核查 检查笔录 整改复查 采样送检',
-  '在办案件 文书送达 查封扣押 法规与裁量 专项行动 应急响应 证件与培训 装备台账 外部系统录入',
-].join(' ')
-const firmMenu = '工作台 待办事项 企业报送 一源一档 排污许可 自行监测 实时数据 超标督办 数据标记 自动留样 生产台账 非现场检查 在办案件 处罚公示 交办问题 企业帮扶'
+/** An entry of the menu: a noun above the question that it answers. It opens the first address that the post may open, and the others are linked there. */
+export interface MenuEntry { title: string, question: string, icon: Component, paths: string[] }
 
-/** The functions in the menu of each post, by their titles in the catalogue. Everything else is reached by 全部功能. */
-const titles: Record<Schemas['Role'], string> = {
-  enforcementOfficer: officerMenu,
-  enforcementLead: `${officerMenu} 数据碰撞 数据导入 双随机抽查 检查计划 交办问题 空气质量 人员与排班 自助分析 执法统计年报 效能评估`,
-  monitoringEngineer: '工作台 一源一档 数据导入 一张图 今日核实 实时数据 超标督办 数据标记 联网传输 视频监控 用电监控 值班值守 空气质量 地表水 预报预警 传输有效率 监控报告',
-  supervisionOfficer: [
-    '工作台 今日总览 一源一档 数据导入 排污许可 一张图 监管名单 自行监测 今日核实 实时数据 超标督办 值班值守 信访举报',
-    '检查任务 线索核查 数据碰撞 双随机抽查 专项行动 交办问题 三监联动 自助分析 监控报告',
-  ].join(' '),
-  bureauLeader: '工作台 今日总览 一源一档 一张图 信访举报 检查任务 检查计划 在办案件 印章与签名 专项行动 应急响应 交办问题 空气质量 地表水 自助分析 效能评估 驾驶舱',
-  legalReviewer: '工作台 一源一档 在办案件 法规与裁量 涉嫌犯罪移送 复议诉讼 文书核查 案件质量 法制审核 处罚公示 执法稽查 自助分析 执法统计年报 法规和规则 文书模板',
-  caseReviewer: '工作台 一源一档 线索核查 检查笔录 在办案件 查封扣押 法规与裁量 文书核查 案件质量',
-  officeClerk: '工作台 一源一档 数据导入 信访举报 检查任务 线索核查 在办案件 上报报表',
-  superiorReader: '工作台 今日总览 一源一档 一张图 实时数据 超标督办 信访举报 检查任务 在办案件 交办问题 空气质量 自助分析 效能评估 驾驶舱',
-  gridWorker: '工作台 待办事项 检查任务 线索核查 网格巡查',
-  systemAdministrator: '工作台 待办事项 开通向导 系统设置 法规和规则 对外接口 消息通道 系统健康',
-  securityAdministrator: '工作台 待办事项 人员与排班 机构名录 开通向导 账号与岗位 对外接口',
-  auditAdministrator: '工作台 账号与岗位 审计记录',
-  enterprise: firmMenu,
-  enterpriseClerk: firmMenu,
-  police: '工作台 涉嫌犯罪移送',
-  prosecutor: '工作台 涉嫌犯罪移送',
-  thirdParty: '第三方上报',
-  guestOfficer: '受邀参加的行动',
+const entry = (title: string, question: string, icon: Component, paths: string): MenuEntry => ({ title, question, icon, paths: paths.split(' ') })
+
+const work = entry('我的待办', '今天该办什么？', Finished, '/')
+const complaints = entry('信访举报', '群众反映了什么？', Phone, '/complaints')
+const inspections = entry('执法检查', '该查哪家，查得怎样？', DocumentChecked, '/tasks /inspections /clues /cross-checks /draws /year-plans /tasks/week')
+const samples = entry('采样监测', '排放是否超标？', Pouring, '/samples /readings/latest /orders')
+const rechecks = entry('整改复查', '问题改好了吗？', RefreshRight, '/rechecks')
+const cases = entry('案件办理', '案件办到哪一步？', Suitcase, '/cases /spot-penalties /seizures /service /legal-reviews /fines /publication')
+const campaigns = entry('交办与专项', '上级布置了什么？', Flag, '/problems /campaigns /duties')
+const emergencies = entry('应急响应', '出了事故怎么处置？', Warning, '/emergencies /episodes')
+const sources = entry('一源一档', '这家企业情况如何？', OfficeBuilding, '/sources /permits /map /listings /sources/import')
+const laws = entry('法规与裁量', '依据哪条，该罚多少？', Reading, '/discretion /causes /statutes /paper-checks')
+const figures = entry('统计报送', '办了多少，要报什么？', DataAnalysis, '/analysis /entering /upward-forms /yearly-reports /evaluation')
+
+const overview = entry('今日总览', '辖区今天情况如何？', Odometer, '/overview /screen')
+const doubts = entry('今日核实', '哪些数据可疑？', View, '/morning')
+const monitoring = entry('在线监控', '当前排放是否超标？', Monitor, '/readings/latest /orders /marks /cameras /meters')
+const watch = entry('值班值守', '有无报警要处置？', Bell, '/duty')
+const ambient = entry('环境质量', '空气和水质如何？', Sunny, '/air /water /forecast-board')
+const reviews = entry('案件审核', '案件是否合法规范？', Checked, '/legal-reviews /paper-checks /case-quality /oversights')
+const transfers = entry('案件移送', '移送的案件进展如何？', Switch, '/transfers')
+const opening = entry('开通向导', '启用前还需做什么？', Flag, '/opening')
+const accounts = entry('账号与岗位', '谁有哪些权限？', Key, '/accounts')
+const interfaces = entry('对外接口', '与哪些系统对接？', Connection, '/api-keys /messages/channels')
+
+const enforcement = [work, complaints, inspections, samples, rechecks, cases, campaigns, emergencies, sources, laws, figures]
+const leadership = [work, overview, complaints, inspections, cases, campaigns, emergencies, sources, monitoring, ambient, figures]
+const firm = [
+  work,
+  entry('督办与核实', '有哪些情况需要说明？', Bell, '/orders /data-questions /verdicts /cards'),
+  entry('监测数据', '排放是否达标？', DataLine, '/readings/latest /marks /self-monitoring /ledgers'),
+  entry('整改与材料', '需要整改和提交什么？', RefreshRight, '/problems /material-requests /submissions'),
+  entry('执法文书', '收到了哪些文书？', Document, '/my-cases /my-penalties'),
+  entry('企业档案', '登记的信息是否准确？', OfficeBuilding, '/sources /permits /credit'),
+  entry('咨询帮扶', '有问题向谁咨询？', ChatDotRound, '/help-requests'),
+]
+
+/** The menu of each role. Everything else is reached by 全部功能. */
+const menus: Record<Schemas['Role'], MenuEntry[]> = {
+  enforcementOfficer: enforcement,
+  enforcementLead: enforcement,
+  officeClerk: enforcement,
+  bureauLeader: leadership,
+  superiorReader: leadership,
+  supervisionOfficer: [work, overview, doubts, monitoring, watch, complaints, inspections, campaigns, sources, figures],
+  monitoringEngineer: [
+    work, doubts, monitoring, entry('联网传输', '数据是否按时上传？', Connection, '/links /rates'), watch, ambient, sources,
+    entry('监控报告', '需要报送哪些报告？', DataAnalysis, '/reports'),
+  ],
+  legalReviewer: [
+    work, reviews, cases, transfers, entry('复议诉讼', '哪些案件需要应诉？', Stamp, '/remedies'), sources, laws,
+    entry('规则与模板', '本局适用哪些规则？', Setting, '/rules /paper-templates'), figures,
+  ],
+  caseReviewer: [work, cases, reviews, inspections, sources, laws],
+  gridWorker: [work, inspections, entry('网格巡查', '本网格巡查得怎样？', Grid, '/grids')],
+  systemAdministrator: [
+    work, opening, entry('系统设置', '启用了哪些功能？', Setting, '/settings /rules'), interfaces, entry('系统健康', '运行和备份是否正常？', Coin, '/system-health'),
+  ],
+  securityAdministrator: [work, opening, entry('人员与机构', '本局有哪些人员？', User, '/people /organisations'), accounts, interfaces],
+  auditAdministrator: [work, entry('审计记录', '谁做过哪些操作？', Lock, '/audit'), accounts],
+  enterprise: firm,
+  enterpriseClerk: firm,
+  police: [work, transfers],
+  prosecutor: [work, transfers],
+  thirdParty: [entry('第三方上报', '发现了哪些问题？', Promotion, '/third-party-findings')],
+  guestOfficer: [entry('受邀参加的行动', '在哪里值守？', Flag, '/guest-points')],
 }
 
-export const menuOf = (role: Schemas['Role'] | null | undefined) => (role ? titles[role].split(' ') : [])
+/** The few people of a county's bureau share its work, and so have one menu. */
+const sharedInCounty: readonly Schemas['Role'][] = ['bureauLeader', 'supervisionOfficer', 'legalReviewer', 'caseReviewer']
+const isCounty = (division: string) => /^\d{4}(?!00)\d{2}/.test(division)
+
+export interface MenuReader { role?: Schemas['Role'], division?: string, smallOffice?: boolean, noLoggers?: boolean }
+
+export function menuOf({ role, division = '', smallOffice, noLoggers }: MenuReader) {
+  if (!role) return []
+  return (isCounty(division) && sharedInCounty.includes(role) ? enforcement : menus[role])
+    // The overview mostly shows what loggers send.
+    .filter(one => !(one === overview && noLoggers))
+    // The head of a small office looks after what its administrators do.
+    .map(one => (one === work && smallOffice ? { ...work, paths: [...work.paths, '/small-office'] } : one))
+}

@@ -2,6 +2,7 @@ import { defineStore } from 'pinia'
 import { ref, type Ref } from 'vue'
 import type { RouteLocationNormalizedLoaded } from 'vue-router'
 import type { Pending } from '@/ui/uploads'
+import { declaredWith } from './catalogue'
 
 export interface Tab {
   /** The page's path without query: one object, one tab. */
@@ -9,9 +10,12 @@ export interface Tab {
   /** The tab's last URL, including the query. */
   full: string
   title: string
+  /** A page that the menu or 全部功能 leads to is kept like the others, but has no tab in the strip. */
+  unlisted: boolean
 }
 
-const MAX_TABS = 14
+const MAX_TABS = 12
+const MAX_UNLISTED = 6
 
 /** The opened pages. Their contents are kept alive until the tab is closed. */
 export const useTabs = defineStore('tabs', () => {
@@ -26,10 +30,14 @@ export const useTabs = defineStore('tabs', () => {
     const existingTab = tabs.value.find(tab => tab.path === route.path)
     if (existingTab) {
       existingTab.full = route.fullPath
+      // The one that was used longest ago is dropped first.
+      if (existingTab.unlisted) tabs.value = [...tabs.value.filter(tab => tab !== existingTab), existingTab]
       return
     }
-    tabs.value.push({ path: route.path, full: route.fullPath, title: route.meta.title ?? '' })
-    if (tabs.value.length > MAX_TABS) tabs.value.splice(Math.max(0, tabs.value.findIndex(tab => pendingIn([tab.path]).going === 0)), 1)
+    const unlisted = declaredWith(route.path) !== undefined
+    tabs.value.push({ path: route.path, full: route.fullPath, title: route.meta.title ?? '', unlisted })
+    const alike = tabs.value.filter(tab => tab.unlisted === unlisted)
+    if (alike.length > (unlisted ? MAX_UNLISTED : MAX_TABS)) close((alike.find(tab => pendingIn([tab.path]).going === 0) ?? alike[0]!).path)
   }
 
   function name(path: string, title: string) {

@@ -1,6 +1,6 @@
 <script setup lang="ts" generic="const P extends string, Row extends object = RowOf<P> & object">
 import { Search } from '@element-plus/icons-vue'
-import { computed, nextTick, ref, shallowRef, useSlots, watch } from 'vue'
+import { computed, inject, nextTick, ref, shallowRef, useSlots, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import type { Query } from '@/api/client'
 import type { Lists, QueryOf, RowOf } from '@/api/served'
@@ -12,11 +12,13 @@ import { describeFilters } from './list/filterWords'
 import ListCell from './list/ListCell.vue'
 import ListHeading from './list/ListHeading.vue'
 import ListSheet from './list/ListSheet.vue'
+import ListSummary from './list/ListSummary.vue'
 import ListTools from './list/ListTools.vue'
 import RowStep from './list/RowStep.vue'
 import SavedViews from './list/SavedViews.vue'
 import { printedColumns } from './list/sheet'
 import StateTabs from './list/StateTabs.vue'
+import { SUMMARY_ROWS, summaryKey } from './list/summary'
 import { usePrinting } from './list/usePrinting'
 import { exportKeys, fittingColumns, headOf, isFigure, sharedWidths, sortKey, valueOf, type Column, type Empty, type StateTab } from './list/columns'
 import { columnsOf, declaredAt, stepOf, type ColumnKey, type Look } from './list/declared'
@@ -123,11 +125,12 @@ const tabs = computed(() => props.states ?? declared?.tabs ?? [])
 const offeredFilters = declared?.filters ?? []
 const hasSteps = declared?.steps ?? false
 const firstSort = props.sort ?? declared?.sort
+const tellTotal = inject(summaryKey, undefined)
 const list = useList<Row>({
   name: props.name, path: props.path, initial: { q: '', ...Object.fromEntries(offeredFilters.map(({ key }) => [key, ''])), ...props.initial },
   opensOn: props.opensOn as Filter | undefined, keptFilters: props.keptFilters, states: tabs.value, byDivision: props.byDivision, topic: props.topic
     ?? declared?.topic,
-  sort: firstSort, cells: declared && true,
+  sort: firstSort, cells: declared && true, leading: tellTotal && SUMMARY_ROWS,
 })
 const { filter, state, page, size, sort: sorted, load, filtered } = list
 const { many, state: ticking, idOf, tick, tickAll, selected } = useTicks<Row>({
@@ -162,6 +165,7 @@ const cellWidths = useCellWidths(table)
 const widths = computed(() => sharedWidths([first.value, ...otherColumns.value], freeWidth.value, cellWidths))
 const rows = computed(() => load.data.value?.items ?? [])
 const total = computed(() => load.data.value?.total ?? 0)
+if (tellTotal) watch(load.data, now => now && tellTotal(now.total))
 const counts = computed(() => load.data.value?.counts)
 const dueOf = (row: Row) => toMillis(stepOf(row)?.dueAt ?? Number.MAX_SAFE_INTEGER)
 const mostUrgent = computed(() => rows.value.filter(row => stepOf(row)?.mine).sort((a, b) => dueOf(a) - dueOf(b))[0])
@@ -277,7 +281,14 @@ defineExpose({ reload: load.reload, filter, state, rows })
 </script>
 
 <template>
-  <div class="list-page print-whole">
+  <ListSummary v-if="tellTotal" v-slot="{ column, row }" :title="heading" :columns="allColumns" :rows="rows" :total="total" :problem="problem?.title"
+    :row-path="rowPath">
+    <slot :name="`cell-${column.key}`" :row="row">
+      <RouterLink v-if="column === first && rowPath" :to="rowPath(row)" @click.stop><ListCell :column="column" :row="row" /></RouterLink>
+      <ListCell v-else :column="column" :row="row" />
+    </slot>
+  </ListSummary>
+  <div v-else class="list-page print-whole">
     <header class="head">
       <ListHeading :title="heading" :has-steps="hasSteps" />
       <div class="actions no-print">
@@ -317,7 +328,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
       :detail="problem.detail" :code="problem.code">
       <el-button @click="load.reload()">重试</el-button>
     </EmptyState>
-    <div v-else ref="table" class="table print-whole" :class="{ ticked: many.things.length }">
+    <div v-else ref="table" class="table print-whole" :class="{ ticked: many.things.length, few: load.data.value && total <= FEW_ROWS }">
       <div class="fill print-whole">
         <p v-if="problem" class="stale" role="status">未能更新：{{ problem.title.replace(/。$/, '') }}（<CodeLink :code="problem.code" />），下面是之前的数据。</p>
         <ul v-if="narrow && rows.length" class="cards">
@@ -447,6 +458,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
 .tools :deep(.el-button) { padding: 8px; border-color: transparent; }
 .head :deep(.el-button + .el-button) { margin-left: 0; }
 .table { position: relative; flex: 1; min-height: 340px; }
+.table.few { min-height: 250px; }
 .table.ticked { min-height: 150px; }
 .table :deep(.el-table--default .el-table__cell) { padding: 6px 0; }
 .table :deep(.tick .cell), .table :deep(.tick .el-checkbox) { display: flex; height: 23px; }

@@ -112,8 +112,8 @@ export async function settled(page) {
   await page.waitForTimeout(400)
 }
 
-const listed = [...readFileSync(new URL('../../src/frame/catalogue.ts', import.meta.url), 'utf8').matchAll(/'(\/[^']*)'/g)]
-  .flatMap(found => found[1].split(' '))
+const listed = [...readFileSync(new URL('../../src/frame/catalogue.ts', import.meta.url), 'utf8').matchAll(/(?<=[' ])\/[\w/-]*(?=[' ])/g)]
+  .map(found => found[0])
 
 /** Addresses of all pages of 全部功能 that the person signed in may open. */
 export const menuOf = page => page.evaluate(async paths => {

@@ -3,6 +3,7 @@ import { computed, onMounted, onUnmounted, ref } from 'vue'
 import { useRoute } from 'vue-router'
 import { useInbox, waitingAt } from '@/features/platform/inbox/boxes'
 import { isLate } from '@/features/platform/workbench/rows'
+import { useMenu } from '@/frame/menu'
 import { ownHeadings } from '@/frame/ownHeadings'
 import SectionLinks from '@/frame/SectionLinks.vue'
 import { useNow } from '../useNow'
@@ -10,7 +11,7 @@ import { useNow } from '../useNow'
 /** Names a list once. At the top of a page it also says what waits for the user, and the sister pages follow it. */
 const props = defineProps<{ title: string, hasSteps: boolean }>()
 
-const [route, inbox, now] = [useRoute(), useInbox(), useNow()]
+const [route, inbox, now, { here }] = [useRoute(), useInbox(), useNow(), useMenu()]
 const root = ref<HTMLElement>()
 const heading = { path: route.path, saysWaiting: props.hasSteps }
 const leadsPage = computed(() => ownHeadings.has(heading))
@@ -24,6 +25,7 @@ const lateCount = computed(() => countOf(waiting.value.filter(item => isLate(ite
 
 <template>
   <div ref="root" class="list-heading">
+    <RouterLink v-if="leadsPage && here.whole" :to="here.whole.path" class="whole no-print">{{ here.whole.title }} ›</RouterLink>
     <h1>{{ title }}</h1>
     <p v-if="waiting.length" class="no-print">{{ countOf(waiting) }} 件待您办理<em v-if="lateCount">，其中 {{ lateCount }} 件已逾期</em></p>
     <SectionLinks v-if="leadsPage" beside />
@@ -32,6 +34,7 @@ const lateCount = computed(() => countOf(waiting.value.filter(item => isLate(ite
 
 <style scoped>
 .list-heading { display: flex; flex: 1 1 auto; flex-wrap: wrap; align-items: baseline; gap: var(--gap-2) var(--gap-3); }
+.whole { color: var(--ink-2); }
 h1 { font-size: 20px; }
 p { margin: 0; color: var(--accent); font-size: 16px; font-weight: 600; }
 em { color: var(--overdue-text); font-style: normal; }

@@ -28,6 +28,8 @@ export interface ListHow {
   sort?: string
   /** Requests the cells that the server calculates. */
   cells?: true
+  /** Loads only so many leading rows, whatever was chosen when the list was last open. */
+  leading?: number
 }
 
 /** A list as somebody arranged it. */
@@ -40,12 +42,12 @@ export function useList<Row>(how: ListHow) {
   const route = useRoute()
   const router = useRouter()
   const divisions = useDivisions()
-  const lastView = recall<RememberedView>(`list.${how.name}`)
+  const lastView = how.leading ? undefined : recall<RememberedView>(`list.${how.name}`)
 
   const filter = reactive<Filter>({ ...how.initial })
   const state = ref('')
   const sort = ref(how.sort ?? '')
-  const size = ref(lastView?.size ?? 20)
+  const size = ref(how.leading ?? lastView?.size ?? 20)
   const page = ref(1)
   /** The address asked for all rows to be ticked. */
   const ticksAll = ref(false)
@@ -133,7 +135,7 @@ export function useList<Row>(how: ListHow) {
   let pagedQuery = textOf(narrowed.value)
   let timer: ReturnType<typeof setTimeout> | undefined
   watch(narrowed, () => {
-    rememberView()
+    if (!how.leading) rememberView()
     clearTimeout(timer)
     timer = setTimeout(() => {
       if (pagedQuery !== textOf(narrowed.value)) [pagedQuery, page.value] = [textOf(narrowed.value), 1]

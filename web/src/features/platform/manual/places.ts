@@ -80,7 +80,7 @@ export const ofBureau: Places = {
   'tasks#笔录': '/inspections /notebooks /recordings',
   'tasks#采样送检': '/samples',
   'tasks#整改复查': '/rechecks',
-  'tasks#非现场检查': '/remote-checks /material-requests /my-materials',
+  'tasks#非现场检查': '/remote-checks /material-requests',
   'tasks#精准检查': '/target-ranks /target-lists',
   'draws': '/draws',
   'draws#检查计划': '/year-plans',
@@ -207,7 +207,7 @@ const enterprisePlaces: Places = {
   'day-enterprise#反馈督办': '/orders /reminders',
   'day-enterprise#签署报送': '/submissions /receipts',
   'day-enterprise#收到执法文书': '/my-cases /my-penalties',
-  'day-enterprise#其他要办的事': '/data-questions /my-materials /material-requests /problems /control-orders /ledgers /self-monitoring /manual-results'
+  'day-enterprise#其他要办的事': '/data-questions /material-requests /problems /control-orders /ledgers /self-monitoring /manual-results'
     + ' /permits /disclosures /credit /sources /entries /help-requests /self-audits /lessons',
   'day-contractor#标记数据': '/marks',
   'day-contractor#登记校准和比对': '/quality-checks',
