@@ -18,6 +18,7 @@ import RowStep from './list/RowStep.vue'
 import SavedViews from './list/SavedViews.vue'
 import { printedColumns } from './list/sheet'
 import StateTabs from './list/StateTabs.vue'
+import StepSentence from './list/StepSentence.vue'
 import { SUMMARY_ROWS, summaryKey } from './list/summary'
 import { usePrinting } from './list/usePrinting'
 import { exportKeys, fittingColumns, headOf, isFigure, sharedWidths, sortKey, valueOf, type Column, type Empty, type StateTab } from './list/columns'
@@ -288,7 +289,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
       <ListCell v-else :column="column" :row="row" />
     </slot>
   </ListSummary>
-  <div v-else class="list-page print-whole">
+  <div v-else class="list-page print-whole" :class="{ few: hasFew }">
     <header class="head">
       <ListHeading :title="heading" :has-steps="hasSteps" />
       <div class="actions no-print">
@@ -328,7 +329,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
       :detail="problem.detail" :code="problem.code">
       <el-button @click="load.reload()">重试</el-button>
     </EmptyState>
-    <div v-else ref="table" class="table print-whole" :class="{ ticked: many.things.length, few: load.data.value && total <= FEW_ROWS }">
+    <div v-else ref="table" class="table print-whole" :class="{ ticked: many.things.length }">
       <div class="fill print-whole">
         <p v-if="problem" class="stale" role="status">未能更新：{{ problem.title.replace(/。$/, '') }}（<CodeLink :code="problem.code" />），下面是之前的数据。</p>
         <ul v-if="narrow && rows.length" class="cards">
@@ -372,6 +373,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
                 <button v-else-if="openable" type="button" class="as-link" @click.stop="open(row)"><ListCell :column="first" :row="row" /></button>
                 <ListCell v-else :column="first" :row="row" />
               </slot>
+              <StepSentence v-if="hasFew && $index >= 0" :step="stepOf(row)" />
             </template>
           </el-table-column>
           <el-table-column v-for="column in otherColumns" :key="column.key" :prop="column.key" :label="headOf(column)"
@@ -458,13 +460,20 @@ defineExpose({ reload: load.reload, filter, state, rows })
 .tools :deep(.el-button) { padding: 8px; border-color: transparent; }
 .head :deep(.el-button + .el-button) { margin-left: 0; }
 .table { position: relative; flex: 1; min-height: 340px; }
-.table.few { min-height: 250px; }
 .table.ticked { min-height: 150px; }
 .table :deep(.el-table--default .el-table__cell) { padding: 6px 0; }
 .table :deep(.tick .cell), .table :deep(.tick .el-checkbox) { display: flex; height: 23px; }
 .table :deep(.el-table__row.cannot) { --el-table-tr-bg-color: #fdf6e3; }
 .fill { position: absolute; top: 0; right: 0; bottom: 0; left: 0; display: flex; flex-direction: column; }
 .fill .el-table { flex: 1; min-height: 0; }
+/* A few rows take the room that they need, and are written out in full. */
+.few { flex: none; }
+.few .table { min-height: 0; }
+.few .fill { position: static; }
+.few .fill .el-table { flex: none; height: auto !important; }
+.few .table :deep(.el-table__body .el-table__cell) { padding: 12px 0; }
+.few .table :deep(.el-table__body .cell) { white-space: normal; }
+.few :deep(.caret-wrapper) { display: none; }
 .measuring :deep(.cell) { width: max-content !important; }
 .openable :deep(.el-table__row), li.openable { cursor: pointer; }
 .cards { flex: 1; min-height: 0; margin: 0; padding: 0; overflow: auto; list-style: none; }

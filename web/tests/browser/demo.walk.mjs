@@ -15,7 +15,7 @@ import { ask, inOrder, until } from './stations.mjs'
 const posts = 'xitong anquan shenji gongan jiancha wangge fagui anshen zhifa1 zhidui juzhang shangji qiye1 yunwei jianguan jiankong'.split(' ')
 // No work ever waits for the auditor or the superior who only reads, and a plant without waste water has no sampler.
 // One that burns no coal and treats no sewage keeps no ledger.
-const mayBeEmpty = ['shenji /', 'shangji /overview', 'qiye1 /samplers', 'yunwei /samplers', 'qiye1 /ledgers', 'yunwei /ledgers']
+const mayBeEmpty = ['shenji /', 'shangji /overview']
 const lists = 'past complaints cases problems draws listings publications seizures crime-transfers emergencies help-requests'.split(' ')
 const smallLists = 'credit-ratings doubts rewards remote-checks checklists duties upward-batches yearly-reports corrections recusals third-party-findings'
   .split(' ')
@@ -65,11 +65,9 @@ async function as(name, look) {
 
 async function emptyPages(page, name) {
   const found = []
-  for (const entry of await page.locator('.side-menu .el-menu-item').all()) {
-    // The command screen fills the window and has no list.
-    if ((await entry.textContent()).includes('驾驶舱')) continue
+  for (const entry of await page.locator('.side-menu .entry').all()) {
     await entry.dispatchEvent('click')
-    await expect(entry).toHaveClass(/is-active/, { timeout: patience })
+    await expect(entry).toHaveClass(/current/, { timeout: patience })
     await settled(page)
     const place = `${name} ${new URL(page.url()).pathname}`
     const [words] = await page.locator('main .state-box:visible .title, main .el-table__empty-text:visible').allInnerTexts()

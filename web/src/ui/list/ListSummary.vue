@@ -44,10 +44,10 @@ const hasSteps = computed(() => props.rows.some(stepOf))
 header { display: flex; align-items: baseline; justify-content: space-between; gap: var(--gap-3); padding: var(--gap-2) var(--gap-4); }
 h2 { font-size: 16px; }
 h2 a { color: var(--ink); }
-table { width: 100%; min-width: 640px; border-collapse: collapse; table-layout: fixed; }
-th, td { padding: 6px var(--gap-4); overflow: hidden; border-top: 1px solid var(--line); text-align: left; text-overflow: ellipsis; white-space: nowrap; }
+table { width: 100%; min-width: 640px; border-collapse: collapse; }
+th, td { padding: 6px var(--gap-4); border-top: 1px solid var(--line); text-align: left; }
+td { max-width: 22em; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 th { color: var(--ink-2); font-size: 13px; font-weight: 400; }
-th:first-child { width: 28%; }
 tbody tr { cursor: pointer; }
 tbody tr:hover { background: var(--page); }
 .figure { text-align: right; }

@@ -2,16 +2,12 @@
 import { computed } from 'vue'
 import { buttonOf, formPathOf } from '@/features/platform/workbench/rows'
 import { plainText } from '../format'
-import type { RowStep } from './declared'
+import { awaitedName, type RowStep } from './declared'
 
 /** The last cell of a row: the user's own step as a button, or who is awaited. */
 const props = defineProps<{ step?: RowStep, urgent: boolean }>()
 
-const awaitedText = computed(() => {
-  const { awaited, step } = props.step!
-  const names = awaited.length > 1 ? `${awaited[0]}等` : awaited[0]
-  return plainText(names ? `${names}：${step}` : step)
-})
+const awaitedText = computed(() => plainText([awaitedName(props.step!), props.step!.step].filter(Boolean).join('：')))
 </script>
 
 <template>

@@ -61,6 +61,9 @@ const cellsOf = (row: unknown) => (row as { [CELLS]?: Cells })[CELLS]
 /** The step that a row waits for. */
 export const stepOf = (row: unknown) => cellsOf(row)?.next ?? undefined
 
+/** Who is awaited, in short. */
+export const awaitedName = ({ awaited }: RowStep) => (awaited.length > 1 ? `${awaited[0]}等` : awaited[0] ?? '')
+
 /** Attaches to each row the cells that the server calculated for it. */
 export const withCells = <Row>(page: Page<Row>): Page<Row> =>
   (page.cells ? { ...page, items: page.items.map((row, at) => ({ ...row, [CELLS]: page.cells![at] })) } : page)

@@ -27,34 +27,27 @@ const boldIn = text => [...text.matchAll(/\*\*(.+?)\*\*/g)].map(found => found[1
 async function openByMenu(page, words) {
   const menu = page.getByRole('navigation', { name: '主菜单' })
   const first = words.shift()
-  const group = menu.locator('.el-sub-menu', { has: page.locator(`.words:text-is("${first}")`) })
-  if (await group.count() > 0) {
-    if (await group.getAttribute('aria-expanded') !== 'true') await group.locator('.el-sub-menu__title').click()
-    await choose(page, group.locator('.el-menu-item'), words.shift())
-  }
-  else if (first === '全部功能') {
+  if (first === '全部功能') {
     await menu.getByRole('button', { name: first }).click()
     await follow(page, page.locator('.all-functions .columns'), words.shift())
   }
-  else await choose(page, menu.locator('.el-menu-item'), first)
-  for (const tab of words) {
+  else {
+    const entry = menu.locator('.entry', { has: page.locator(`b:text-is("${first}")`) })
+    if (await entry.count() === 0) throw new Error(`the menu has no “${first}”`)
+    await entry.click()
+    await entry.and(page.locator('.current')).waitFor()
+  }
+  for (const name of words) {
     await settled(page)
     // The heading of a list names the present page, which has no link beside it.
-    const heading = page.locator('.list-heading').getByRole('heading', { name: tab, exact: true })
-    if (await heading.count() === 0) await follow(page, page.locator('.section-links'), tab)
+    const heading = page.locator('.list-heading').getByRole('heading', { name, exact: true })
+    if (await heading.count() === 0) await follow(page, page.locator('.section-links, .list-heading, .list-summary h2, .empties'), name)
   }
   await settled(page)
 }
 
-async function choose(page, entries, word) {
-  const entry = entries.filter({ hasText: new RegExp(`^\\s*${word}[\\d+\\s]*$`) })
-  if (await entry.count() === 0) throw new Error(`the menu has no “${word}”`)
-  await entry.click()
-  await entry.and(page.locator('.is-active')).waitFor()
-}
-
 async function follow(page, links, name) {
-  const link = links.getByRole('link', { name, exact: true })
+  const link = links.getByRole('link', { name: new RegExp(`^${name}( ›)?$`) }).first()
   const path = await link.getAttribute('href')
   await link.click()
   await page.waitForURL(address => address.pathname === path)
