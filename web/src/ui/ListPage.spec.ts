@@ -5,6 +5,7 @@ import { createMemoryHistory, createRouter } from 'vue-router'
 import type { RowOf } from '@/api/served'
 import ListPage from './ListPage.vue'
 import type { Column } from './list/columns'
+import { summaryKey } from './list/summary'
 
 type Row = Pick<RowOf<'/api/reminders'>, 'id' | 'enterpriseName' | 'kind' | 'hoursLeft'>
 
@@ -40,14 +41,14 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-async function show(at = '/sources', hidden = false) {
+async function show(at = '/sources', hidden = false, provide = {}) {
   const router = createRouter({ history: createMemoryHistory(), routes: [{ path: '/:rest(.*)*', component: { template: '<i/>' } }] })
   await router.push(at)
   const page = mount(ListPage<'/api/reminders', Row>, {
     props: {
       name: 'reminders', title: '苗头提醒', path: '/api/reminders', columns, states: [{ key: 'unseen', word: '企业未查看', hidden }, { key: 'seen', word: '企业已查看' }],
     },
-    global: { plugins: [router] }, attachTo: document.body,
+    global: { plugins: [router], provide }, attachTo: document.body,
   })
   shown.push(page)
   await flushPromises()
@@ -57,6 +58,17 @@ async function show(at = '/sources', hidden = false) {
 it('shows what the server answers: names, figures, states by their word, and no blank cell', async () => {
   const text = (await show()).text()
   for (const word of ['清泉污水处理厂', '化学需氧量（mg/L）', '1,234.5', '缺失', '连续上升', '企业未查看22']) expect(text).toContain(word)
+})
+
+it('shows its leading rows below another list, whatever was searched in it last, and only tells its page when it has none', async () => {
+  await show('/sources?q=青峰').then(page => page.find('.search input').setValue('清泉'))
+  const totals: number[] = []
+  const summarize = () => show('/sources', false, { [summaryKey]: (count: number) => totals.push(count) })
+  expect((await summarize()).text()).toMatch(/^苗头提醒查看全部 22 条.*清泉污水处理厂1,234.5连续上升/)
+  expect(['size', 'q'].map(name => asked.at(-1)!.searchParams.get(name))).toEqual(['3', null])
+  total = 0
+  expect((await summarize()).text()).toBe('')
+  expect(totals).toEqual([22, 0])
 })
 
 it('counts a state without a tab under 全部', async () => {

@@ -350,8 +350,8 @@ defineExpose({ reload: load.reload, filter, state, rows })
             <div v-if="$slots['row-actions']" class="row-actions" @click.stop><slot name="row-actions" :row="row" :reload="load.reload" /></div>
           </li>
         </ul>
-        <el-table v-else v-loading="load.loading.value && !load.data.value" :data="rows" :row-key="rowKey" height="100%" :size="density"
-          :show-header="!isEmpty" :default-sort="order" :class="{ openable }" :row-class-name="({ row }: { row: Row }) => classOf(row)"
+        <el-table v-else v-loading="load.loading.value && !load.data.value" :data="rows" :row-key="rowKey" :height="hasFew ? undefined : '100%'"
+          :size="density" :show-header="!isEmpty" :default-sort="order" :class="{ openable }" :row-class-name="({ row }: { row: Row }) => classOf(row)"
           @sort-change="onSortChange" @row-click="open">
           <!-- The library tries each column out with an empty row of index -1. -->
           <el-table-column v-if="hasTicks" key="ticks" width="42" fixed="left" class-name="tick no-print">

@@ -106,6 +106,25 @@ async function favouritesStay() {
   return take()
 }
 
+async function listsShareAPage() {
+  const { page, context, take } = await openWindow()
+  await signIn(page, 'zhifa1')
+  const entries = page.locator('.side-menu .entry')
+  const faults = await entries.count() === 11 ? [] : [`the menu has ${await entries.count()} entries`]
+  await entries.filter({ hasText: '案件办理' }).click()
+  await page.locator('.section-links').getByRole('link', { name: '当场处罚和按日计罚' }).click()
+  await page.locator('.further-lists').getByRole('link', { name: '按日连续处罚' }).click()
+  await page.waitForURL(/\/daily-fines/)
+  await entries.filter({ hasText: '整改复查' }).click()
+  await page.getByRole('region', { name: '交办问题' }).waitFor()
+  if (await page.locator('.page-tabs').count() > 0) faults.push('a list has opened a window tab')
+  await page.getByRole('region', { name: '交办问题' }).locator('tbody a').first().click()
+  await page.locator('.page-tabs .tab.front button').click()
+  await page.waitForURL(/\/rechecks/)
+  await context.close()
+  return [...faults, ...take()]
+}
+
 /** By Tab alone one gets round a page of each kind and back, always seeing where one is; in the long campaign round every page. */
 async function byKeyboard() {
   const { page, context } = await openWindow()
@@ -171,6 +190,7 @@ walk('who is refused the binding of his identity is not signed in', refusedBindi
 walk('a demo card fills the form, and signing out ends it', demoCardFills)
 walk('tabs keep their contents until closed', tabsKeepTheirContents)
 walk('a function is found by its usual name, and stays a favourite', favouritesStay)
+walk('the lists that answer one question share a page, and only a file opens a window tab', listsShareAPage)
 walk('search by pinyin initials opens what was found', searchByInitials)
 walk('the keyboard alone goes round the pages', byKeyboard)
 walk('every answer carries the content policy', headersOfEveryPage)
