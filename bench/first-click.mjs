@@ -14,7 +14,7 @@ const { values, positionals } = parseArgs({ options: { after: { type: 'string', 
 const origin = `http://127.0.0.1:${await freePort()}`
 // The requests of a page go side by side. {id} is the first row of the last list.
 const pages = {
-  'workbench': ['session', 'menu', 'inbox/open', 'workbench/box', 'workbench/team', 'workbench/cases?mine=false', 'tasks/week'],
+  'workbench': ['session', 'menu', 'inbox/open', 'workbench/box', 'workbench/uncounted', 'tasks/week'],
   'cases': ['cases?page=1&size=20', 'case-labels/names'],
   'one case': ['cases/{id}', 'cases/{id}/choices', 'corrections/of/{id}'],
   'search': ['search?q=水泥&matters=false', 'search/matters?q=水泥', 'statutes/search?q=水泥'],

@@ -21,7 +21,7 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
         "/api/menu",
         "/api/inbox/open",
         "/api/workbench/box",
-        "/api/workbench/cases?mine=true",
+        "/api/workbench/uncounted",
         "/api/workbench/visits",
         "/api/workbench/team",
         "/api/tasks/week",

@@ -13,7 +13,6 @@ internal static class CrowdPages
     internal sealed record Page(string Name, Part[] Parts, string? From = null);
 
     private static readonly DateOnly Today = Place.Today;
-    private static readonly string Quarter = $"from={new DateOnly(Today.Year, (Today.Month - 1) / 3 * 3 + 1, 1):O}&to={Today:O}&size=1";
     private static readonly Part Corrections = new(["/api/corrections/of/{id}"], ["corrections"]);
 
     public static string[] Lists { get; } = [Sources, "/api/clues", "/api/tasks", "/api/cases"];
@@ -22,37 +21,29 @@ internal static class CrowdPages
     public static Part Bell { get; } = new(["/api/inbox/open"], ["inbox"]);
     public static Page Clues { get; } = new("clues", [new([$"/api/clues?sort=-registeredAt&{FirstPage}"], ["clues"]), new(["/api/clues/sources"], [])]);
 
+    private static readonly Part Month = new(
+        [.. "inspections complaints cases penalties".Split(' ').Select(key => $"/api/datasets/{key}/table?measures=count&from={Today:yyyy-MM}-01&to={Today:O}")],
+        []
+    );
+
     private static readonly Page OfHead = new(
         "workbench",
         [
-            new(["/api/workbench/box", "/api/workbench/box?box=urged"], ["inbox"]),
-            new(["/api/workbench/team"], ["inbox", "turns"], 5_000),
-            new([$"/api/tasks/week?on={Today:O}"], ["tasks"]),
-            new(["/api/workbench/cases?mine=false"], ["cases"]),
-            new(
-                [
-                    "/api/draws?state=drawn&size=2",
-                    "/api/year-plans?state=approved",
-                    "/api/campaigns?state=running&size=2",
-                    "/api/campaigns/totals",
-                    $"/api/complaints?{Quarter}",
-                    $"/api/complaints?{Quarter}&state=open",
-                    $"/api/problems?{Quarter}",
-                ],
-                ["tasks", "complaints", "problems", "campaigns", "draws"],
-                15_000
-            ),
+            new(["/api/workbench/box"], ["inbox"]),
+            new(["/api/workbench/uncounted"], ["inbox", "turns"], 5_000),
+            new(["/api/tasks/week"], ["tasks"], 5_000),
+            Month,
         ]
     );
 
     private static readonly Page OfOfficer = new(
         "workbench",
         [
-            new(["/api/workbench/box", "/api/workbench/box?box=urged"], ["inbox"]),
+            new(["/api/workbench/box"], ["inbox"]),
             new(["/api/workbench/visits"], ["inbox", "tasks"]),
-            new(["/api/workbench/box?box=waiting"], ["inbox"], 5_000),
-            new(["/api/workbench/cases?mine=true"], ["cases"]),
-            new(["/api/base-maps"], []),
+            new(["/api/workbench/uncounted"], ["inbox"], 5_000),
+            new(["/api/field/papers"], ["inbox"], 15_000),
+            Month,
         ]
     );
 
@@ -65,18 +56,10 @@ internal static class CrowdPages
                 new(["/api/overview/month"], ["verdicts"], 5_000),
                 new(["/api/overview/areas"], ["verdicts"], 10_000),
                 new(["/api/overview/stages"], ["orders", "clues", "cases"], 5_000),
-                new(["/api/inbox?box=urged&size=5", "/api/inbox?size=5"], ["inbox"]),
                 new(["/api/readings/latest?size=40"], ["readings"], 30_000),
             ]
         ),
-        new(
-            "inbox",
-            [
-                new(["/api/inbox?box=todo&page=1&size=20", "/api/inbox/kinds?box=todo"], ["inbox"]),
-                new(["/api/inbox/counts?whole=true"], ["inbox"], 60_000),
-                new(Bell.Paths, []),
-            ]
-        ),
+        new("inbox", [new(["/api/workbench/box", "/api/inbox/kinds?box=todo"], ["inbox"])]),
         Clues,
         new(
             "tasks",

@@ -26,9 +26,12 @@ internal static class CaseInboxEntries
             _ => "",
         };
 
-    /// <summary>The step that waits for the caller at an instant; null when it is somebody else's turn.</summary>
+    /// <summary>The step that waits for the caller at an instant; null when it is somebody else's turn. The page of the case names the officers' next step
+    /// while the party's time still runs, although their 待办 does not count it yet.</summary>
     public static InboxEntry? FindTurn(Case caseFile, Caller caller, DateTimeOffset now) =>
-        ListEntries(caseFile).FirstOrDefault(entry => entry.Box == InboxBox.Todo && entry.IsFor(caller, now));
+        ListEntries(caseFile)
+            .Select(entry => entry.People.Count > 0 && FollowsWindow(entry.Step) ? entry with { ShowsFrom = null } : entry)
+            .FirstOrDefault(entry => entry.Box == InboxBox.Todo && entry.IsFor(caller, now));
 
     public static IEnumerable<InboxEntry> ListEntries(Case caseFile) =>
         ListSteps(caseFile).Select(entry => entry with { Act = entry.Act ?? CaseStepActs.FindAct(entry.Step, caseFile) });
@@ -144,7 +147,7 @@ internal static class CaseInboxEntries
                 yield return caseFile.ApprovalEntry(Permission.LegalReview, CaseRoleKind.LegalReviewer, "法制审核");
                 break;
             case CaseState.LegalReview:
-                yield return caseFile.OfficerEntry(NextHearingStep(caseFile) ?? NextReviewStep(caseFile) ?? "期满后作出决定");
+                yield return caseFile.OfficerWindowEntry(NextHearingStep(caseFile) ?? NextReviewStep(caseFile) ?? "期满后作出决定");
                 if (IsPrepared(caseFile) || AwaitsDiscussion(caseFile))
                     yield return caseFile.DecideAfterWindowEntry(NextReviewStep(caseFile) ?? "作出决定", WorkGroup.Approve);
                 break;
@@ -205,7 +208,7 @@ internal static class CaseInboxEntries
     private static IEnumerable<InboxEntry> ListHearingEntries(Case caseFile)
     {
         var step = NextHearingStep(caseFile) ?? $"期满后{NextReviewStep(caseFile) ?? "作出决定"}";
-        yield return caseFile.OfficerEntry(step);
+        yield return caseFile.OfficerWindowEntry(step);
         if (
             (IsPrepared(caseFile) || AwaitsDiscussion(caseFile))
             && (caseFile.HeardUntil is not null || caseFile.Defence is { AnsweredAt: not null } or { WaivedAt: not null })
@@ -246,8 +249,23 @@ internal static class CaseInboxEntries
     private static InboxEntry DecideAfterWindowEntry(this Case caseFile, string step, WorkGroup? group = null) =>
         caseFile.DecisionEntry(step, group) with
         {
-            ShowsFrom = caseFile.HeardUntil is { } lastDay && !caseFile.IsWindowWaived() ? BeijingTime.StartOf(lastDay.AddDays(1)) : null,
+            ShowsFrom = caseFile.WindowEnd(),
         };
+
+    // A step that follows the party's time to respond is not the officers' work until that time is over.
+    private static InboxEntry OfficerWindowEntry(this Case caseFile, string step) =>
+        FollowsWindow(step) && caseFile.WindowEnd() is { } end
+            ? caseFile.OfficerEntry(step) with
+            {
+                ShowsFrom = end,
+                Due = caseFile.WorkDueAt(),
+            }
+            : caseFile.OfficerEntry(step);
+
+    private static bool FollowsWindow(string step) => step.StartsWith(CaseStepActs.AfterWindow, StringComparison.Ordinal);
+
+    private static DateTimeOffset? WindowEnd(this Case caseFile) =>
+        caseFile.HeardUntil is { } lastDay && !caseFile.IsWindowWaived() ? BeijingTime.StartOf(lastDay.AddDays(1)) : null;
 
     // The right to apply to the court lapses permanently, so the heads are reminded too.
     private static IEnumerable<InboxEntry> ListCourtEntries(Case caseFile)

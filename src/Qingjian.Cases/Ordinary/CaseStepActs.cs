@@ -8,7 +8,7 @@ namespace Qingjian.Cases.Ordinary;
 /// lacks.</summary>
 internal static class CaseStepActs
 {
-    private const string AfterWindow = "期满后";
+    public const string AfterWindow = "期满后";
 
     /// <summary>The name of the action in camel case; null for a reminder, and for a step of the party.</summary>
     public static string? FindAct(string step, Case caseFile) =>

@@ -109,7 +109,6 @@ internal static class OrdinaryModule
         var clues = app.MapGroup("/api/clues").WithTags("cases");
         ProposeFiling.Map(clues);
         PreviewFiling.Map(clues);
-        ListUndecided.Map(app);
         CaseSteps.Map(app);
         DiscussionSettings.Map(app);
         var search = app.MapGroup("/api/cause-search").WithTags("cases");

@@ -42,7 +42,7 @@ internal static class CommandModule
         var command = app.MapGroup("/api/command").WithTags("outings");
         ReadBoard.Map(command);
         OfferPairs.Map(command);
-        var workbench = app.MapGroup("/api/workbench").WithTags("工作台");
+        var workbench = app.MapGroup("/api/workbench").WithTags("我的待办");
         ReadOwnVisits.Map(workbench);
         var sessions = app.MapGroup("/api/joint-sessions").WithTags("joint-sessions");
         ConveneSession.Map(sessions);

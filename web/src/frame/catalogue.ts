@@ -24,8 +24,7 @@ const declareFunction = (title: string, paths: string, also: string, part?: Sche
 /** Every function of the console. */
 export const catalogue: Record<Group, Declared[]> = {
   工作台: [
-    declareFunction('工作台', '/', '我的工作台 首页 主页 我的任务 我要办的'),
-    declareFunction('待办事项', '/inbox', '待办 已办 在办 收件箱 逾期 抄送 催办'),
+    declareFunction('我的待办', '/', '工作台 首页 主页 我的任务 我要办的 待办事项 已办 在办 收件箱 逾期 抄送 催办'),
     declareFunction('今日总览', '/overview', '总览 概况 态势 今日情况'),
     declareFunction('企业报送', '/submissions /receipts', '报送 签发 回执'),
     declareFunction('更正和撤回记录', '/corrections', '更正 撤回 改错 填错 登记错误 重复登记 已撤回'),

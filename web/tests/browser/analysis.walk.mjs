@@ -56,7 +56,7 @@ async function run() {
   await press(page, '保存')
   await page.getByRole('button', { name: '编排' }).click()
   await press(page, '添加总览板块')
-  await page.getByRole('menuitem', { name: '优先办理' }).click()
+  await page.getByRole('menuitem', { name: '我的待办' }).click()
   await page.getByRole('group', { name: '第2块' }).getByLabel('前移').press('Enter')
   if (!await page.getByRole('group', { name: '第1块' }).locator(':focus').count()) faults.push('a piece that is moved loses the focus')
   faults.push(...await overlaps(page), ...await nameless(page))

@@ -92,8 +92,8 @@ async function warning() {
 
 async function look() {
   const page = await desk(enterprise)
-  await visit(page, '/inbox')
-  await page.locator('.inbox tr', { hasText: kiln.code }).getByRole('link', { name: kiln.name }).click()
+  await visit(page, '/inbox?q=')
+  await page.locator('.work .row', { hasText: kiln.code }).getByRole('link', { name: kiln.name }).click()
   await page.waitForURL(/\/reminders/)
   await settled(page)
   await page.locator('.el-table__body tr', { hasText: kiln.code }).locator('button, a').first().click()

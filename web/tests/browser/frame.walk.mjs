@@ -42,7 +42,7 @@ async function tabsKeepTheirContents() {
   await settled(page)
   await page.click('.strip >> text=待办')
   if (await page.getAttribute('[role=tab]:has-text("已办")', 'aria-selected') !== 'true') faults.push('the tab forgot what was chosen in it')
-  await page.click('[aria-label="关闭 待办事项"]')
+  await page.click('[aria-label="关闭 我的待办"]')
   if (await page.locator('.strip >> text=待办').count() !== 0) faults.push('the closed tab is still there')
   await context.close()
   return [...faults, ...take()]

@@ -17,8 +17,9 @@ internal static class InboxEndpoints
         inbox.MapGet("/counts", CountAll).Requires(Permission.SignedIn).WithSummary("待办各栏的数量");
         inbox.MapGet("/open", CountOpen).Requires(Permission.SignedIn).WithSummary("还没有办完的各栏的数量");
         inbox.MapGet("/kinds", ListKinds).Requires(Permission.SignedIn).WithSummary("待办一栏中各类事项的数量");
-        var workbench = app.MapGroup("/api/workbench").WithTags("工作台");
-        workbench.MapGet("/box", ShowBox).Requires(Permission.SignedIn).WithSummary("工作台上的一栏，不分页");
+        var workbench = app.MapGroup("/api/workbench").WithTags("我的待办");
+        workbench.MapGet("/box", ShowBox).Requires(Permission.SignedIn).WithSummary("我的待办的一栏，不分页");
+        workbench.MapGet("/uncounted", ListUncounted.Handle).Requires(Permission.SignedIn).WithSummary("未到办理时间和等待他人的事项");
         workbench.MapGet("/signing", ListSigning.Handle).Requires(Permission.ReadCases).WithSummary("等本人签批的事项，各附一段据以决定的摘要");
         workbench.MapGet("/team", ShowTeam).Requires(Permission.ReadCases).WithSummary("辖区内在办的信访、线索、任务、问题和案件");
     }
@@ -47,8 +48,10 @@ internal static class InboxEndpoints
     private static async Task<Ok<InboxSlice>> ShowBox(
         WholeInbox inbox,
         CancellationToken ct,
-        [FromQuery(Name = "box")] EnumParameter<InboxBox>? named = null
-    ) => TypedResults.Ok(await inbox.Read(named?.Value ?? InboxBox.Todo, kind: null, MaxOnWorkbench, ct));
+        [FromQuery(Name = "box")] EnumParameter<InboxBox>? named = null,
+        string? kind = null,
+        int size = MaxOnWorkbench
+    ) => TypedResults.Ok(await inbox.Read(named?.Value ?? InboxBox.Todo, kind, Math.Clamp(size, 1, WholeInbox.DeepestRow), ct));
 
     private static async Task<Ok<InboxSlice>> ShowTeam(StoredInbox turns, CancellationToken ct, string? step = null) =>
         TypedResults.Ok(await turns.ListTeamWork(step, MaxOnWorkbench, ct));

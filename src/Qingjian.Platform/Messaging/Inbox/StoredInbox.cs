@@ -103,6 +103,23 @@ internal sealed class StoredInbox(PlatformDb db, CachedInbox cache)
         return [.. rows.Where(row => !FallsToAnotherPost(row, db.Caller)).Select(row => row.ObjectId).Distinct()];
     }
 
+    /// <summary>The caller's own steps that begin after now and by the given instant, the earliest first. Each line arrives when its step begins. A step that
+    /// is shown only once it is late is left out, and so is an entity that is in his 待办 already.</summary>
+    public async Task<List<InboxItem>> ListComing(DateTimeOffset until, CancellationToken ct)
+    {
+        var (now, open) = (db.Now, QueryOpen().Where(row => row.Box == InboxBox.Todo));
+        var rows = await QueryAddressed()
+            .Where(row => row.Box == InboxBox.Todo && row.ShowsFrom > now && row.ShowsFrom <= until && (row.DueAt == null || row.DueAt > row.ShowsFrom))
+            .Where(row => !open.Any(other => other.ObjectType == row.ObjectType && other.ObjectId == row.ObjectId))
+            .OrderBy(row => row.ShowsFrom)
+            .ThenBy(row => row.ObjectId)
+            .ThenBy(row => row.Ordinal)
+            .Take(InboxEndpoints.MaxOnWorkbench)
+            .ToListAsync(ct);
+        var lines = rows.Select(row => ToItem(row, InboxBox.Todo) with { ArrivedAt = row.ShowsFrom!.Value });
+        return [.. lines.Where(line => !line.OfAnotherPost).DistinctBy(line => line.Id)];
+    }
+
     /// <summary>How many lines of each kind a box has.</summary>
     public async Task<Dictionary<string, int>> CountByKind(InboxBox box, CancellationToken ct) =>
         (await FindCached(box, kind: null, 0, ct))?.AggregateBy(some => some.Kind, 0, (sum, some) => sum + some.Count).ToDictionary()
@@ -277,12 +294,18 @@ internal sealed class StoredInbox(PlatformDb db, CachedInbox cache)
 
     private IQueryable<TurnRow> QueryOpen()
     {
+        var now = db.Now;
+        return QueryAddressed().Where(row => row.ShowsFrom == null || row.ShowsFrom <= now);
+    }
+
+    // The entries for the caller that have not lapsed, including those whose time has not come.
+    private IQueryable<TurnRow> QueryAddressed()
+    {
         var (me, now) = (db.Caller, db.Now);
         var (mark, former) = ($"|{me.PersonId}|", $"|{me.FirstPersonId}|");
         return QueryVisible()
             .Where(row =>
                 row.Box != InboxBox.Done
-                && (row.ShowsFrom == null || row.ShowsFrom <= now)
                 && (row.ShowsUntil == null || row.ShowsUntil > now)
                 && (row.People == "" || row.People.Contains(mark) || row.People.Contains(former))
                 && !row.NotPeople.Contains(mark)

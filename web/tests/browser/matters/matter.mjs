@@ -3,28 +3,22 @@ import { openRow, picture } from '../hands.mjs'
 import { go, openWindow, settled, visit } from '../house.mjs'
 import { ask, expectText, openLine, until } from '../stations.mjs'
 
-const rowsOfPage = 20
-
-/** Opens the row of a box that leads to `path` and names `step`. Other walks fill the same inbox, so its page is looked for anew until it is there. */
+/** Opens the row of a box that leads to `path` and names `step`. Other walks fill the same inbox, and the row may still be on its way. */
 async function openFromInbox(page, path, step, box) {
-  const row = page.locator('.inbox tr', { has: page.locator(`a[href="${path}"]`), hasText: step })
+  const row = page.locator('.work .row', { has: page.locator(`a[href="${path}"]`), hasText: step })
   let items = []
-  await go(page, `/inbox?box=${box}`)
+  await go(page, `/?box=${box}&q=`)
   await until(`“${step}” in the inbox`, async () => {
     ({ items } = await ask(page, `/api/inbox?box=${box}&size=200`))
-    const at = items.findIndex(item => [item, ...item.others].some(one => one.path === path && one.step?.includes(step)))
-    if (at < 0) return false
+    const isThere = items.some(item => [item, ...item.others].some(one => one.path === path && one.step?.includes(step)))
+    if (!isThere) return false
     // On a busy machine a click can open the row and still run out of time.
     if (new URL(page.url()).pathname === path) return true
-    const number = page.locator('.inbox .el-pager').getByText(String(Math.floor(at / rowsOfPage) + 1), { exact: true })
-    if (await number.count() > 0) await number.click()
-    // Where the pointer rests, the whole title of a row opens over its neighbour.
-    await page.mouse.move(0, 0)
     return row.locator(`a[href="${path}"]`).first().click({ timeout: 5_000 }).then(() => true, () => false)
   }, 60).catch(fault => {
     throw new Error(`${fault.message}; of ${path} lies there: ${items.filter(item => item.path === path).map(item => item.step).join('、') || 'nothing'}`)
   })
-  await page.locator('.inbox').waitFor({ state: 'detached' })
+  await page.locator('.work').waitFor({ state: 'detached' })
 }
 
 /** @param name Its pictures lie in the folder of this name in `out`. */

@@ -1,13 +1,13 @@
-// From the proposed filing to the decision, in the county of five. Each person begins on his workbench, as he does after signing in.
+// From the proposed filing to the decision, in the county of five. Each person begins on 我的待办, as he does after signing in.
 import { doAct, fill, picture, press, tick } from '../hands.mjs'
 import { settled, visit } from '../house.mjs'
 import { expectText } from '../stations.mjs'
 
-/** The row of the workbench that has these words; it may still be on its way. */
+/** The row of 我的待办 that has these words; it may still be on its way. */
 export async function rowOf(page, words) {
   await visit(page, '/')
   const row = page.locator('main .work li', { hasText: words }).first()
-  await row.waitFor().catch(async () => { throw new Error(`no ${words} on the workbench: ${await page.innerText('main')}`) })
+  await row.waitFor().catch(async () => { throw new Error(`no ${words} among the to-dos: ${await page.innerText('main')}`) })
   return row
 }
 

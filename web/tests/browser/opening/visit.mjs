@@ -116,8 +116,8 @@ export async function orderOnline(phone) {
 
 /** From the officer's inbox to the page of the case. Nothing is typed. */
 export async function proposeFromVisit(page, party = workshop) {
-  await visit(page, '/inbox')
-  const row = page.locator('.inbox tr', { hasText: '提出立案' }).first()
+  await visit(page, '/inbox?q=')
+  const row = page.locator('.work .row', { hasText: '提出立案' }).first()
   await row.waitFor()
   await openStep(row, '提出立案')
   await doAct(page, '提出立案')

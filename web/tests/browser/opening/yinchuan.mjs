@@ -51,11 +51,11 @@ const as = async (name, post) => inPost(await desk(name), post)
 
 /** Opens the line of the inbox that has all these words; it may still be on its way. */
 async function fromInbox(page, ...words) {
-  await visit(page, '/inbox')
-  const row = words.reduce((rows, word) => rows.filter({ hasText: word }), page.locator('.inbox tr')).first()
-  await row.waitFor({ timeout: 180_000 }).catch(async () => { throw new Error(`no ${words.join(' ')} in the inbox: ${await page.innerText('.inbox')}`) })
+  await visit(page, '/inbox?q=')
+  const row = words.reduce((rows, word) => rows.filter({ hasText: word }), page.locator('.work .row')).first()
+  await row.waitFor({ timeout: 180_000 }).catch(async () => { throw new Error(`no ${words.join(' ')} in the inbox: ${await page.innerText('.work')}`) })
   await openStep(row, words.at(-1))
-  await page.locator('.inbox').waitFor({ state: 'detached' })
+  await page.locator('.work').waitFor({ state: 'detached' })
   await settled(page)
   return page
 }

@@ -37,7 +37,7 @@ const toggleFullscreen = () => (document.fullscreenElement ? document.exitFullsc
       <button v-if="session.may('watchCrews')" type="button" class="plain" @click="isConfirming = true">{{ hungUntil ? '续期' : '挂屏' }}</button>
       <span v-if="hungUntil" class="quiet">挂屏至 {{ dayText(hungUntil) }}</span>
       <button v-if="hungUntil && session.post" type="button" class="plain" @click="changeScreenKey(() => call('DELETE', '/api/screen/key'))">结束挂屏</button>
-      <RouterLink to="/">返回工作台</RouterLink>
+      <RouterLink to="/">返回我的待办</RouterLink>
     </template>
   </nav>
 </template>

@@ -12,7 +12,7 @@ import { showProblem } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, DAY, plainText, today, toMillis } from '@/ui/format'
+import { dateText, DAY, plainText, shortText, stretchText, today, toMillis } from '@/ui/format'
 import TaskActs from './TaskActs.vue'
 import { priorities, taskStates, type TaskFileView } from './task'
 
@@ -39,6 +39,9 @@ function visibleVisits(person: Person, day: string) {
   const all = visitsOf(person, day)
   return all.length > 2 && expandedCell.value !== person.personId + day ? all.slice(0, 1) : all
 }
+// The hours of a visit as its record states them.
+const hoursOf = (entry: Entry) => load.data.value!.recorded.filter(one => one.task.id === entry.id)
+  .map(({ startedAt, endedAt }) => (endedAt ? stretchText(startedAt, endedAt) : `${shortText(startedAt)} 到场`))[0]
 function startDrag(event: DragEvent, entry: Entry) {
   event.dataTransfer?.setData('text/plain', entry.target)
   heldEntry.value = entry
@@ -107,6 +110,7 @@ async function assignTask(person: Person, day: string) {
                   @dragend="heldEntry = undefined">
                   <RouterLink :to="`/tasks/${one.id}`" draggable="false" :title="plainText(one.target)">{{ plainText(one.target) }}</RouterLink>
                   <p><StateTag v-bind="taskStates[one.state]" /></p>
+                  <p v-if="hoursOf(one)" class="hint">{{ hoursOf(one) }}</p>
                 </div>
                 <button v-if="visitsOf(person, day).length > 2" type="button" class="as-link more"
                   @click="expandedCell = expandedCell === person.personId + day ? '' : person.personId + day">

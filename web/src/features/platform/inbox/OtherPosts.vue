@@ -7,7 +7,6 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 
 /** Lists the person's other posts that have pending work not shown in this inbox, each with a button that switches to the post. */
-withDefaults(defineProps<{ then?: string }>(), { then: '/inbox' })
 const session = useSession()
 const switchPost = useSwitchPost()
 const load = useLoad(() => get('/api/session/waiting'))
@@ -21,7 +20,7 @@ const postsWithWork = computed(() => session.posts.flatMap(post => {
 <template>
   <p v-for="{ post, todo } in postsWithWork" :key="post.id" class="other" role="status">
     <span>您的另一个岗位“{{ post.organisation === session.post?.organisation ? '' : `${post.organisation} ` }}{{ post.title }}”有 {{ todo }} 件待办。</span>
-    <el-button type="primary" @click="switchPost(post, then)">切换到{{ post.title }}</el-button>
+    <el-button @click="switchPost(post)">切换到{{ post.title }}</el-button>
   </p>
 </template>
 

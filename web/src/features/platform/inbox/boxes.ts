@@ -2,23 +2,27 @@ import { defineStore } from 'pinia'
 import { computed, shallowRef } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { allStepsOf } from '@/features/platform/workbench/rows'
+import { allStepsOf, type Shows } from '@/features/platform/workbench/rows'
 import { declaredWith } from '@/frame/catalogue'
 
-export type BoxKey = 'todo' | 'done' | 'urged' | 'returned' | 'forwarded' | 'extended' | 'waiting' | 'started' | 'copied' | 'overdue'
+export type BoxKey = 'todo' | 'done' | 'urged' | 'returned' | 'forwarded' | 'extended' | 'waiting' | 'started' | 'copied' | 'overdue' | 'team'
 
-/** The inbox's boxes under their customary names; `calls` marks those that require action from the user. */
-export const boxes: readonly { key: BoxKey, word: string, empty: string, calls: boolean }[] = [
-  { key: 'todo', word: '待办', empty: '没有等您办理的事项。新事项到达时这里会自动出现。', calls: true },
-  { key: 'overdue', word: '逾期', empty: '您的待办都在时限之内。', calls: true },
-  { key: 'waiting', word: '在办', empty: '您办过的事项都不在等别人。', calls: false },
-  { key: 'started', word: '我发起的', empty: '您尚未发起过事项。', calls: false },
-  { key: 'copied', word: '抄送我', empty: '没有抄送您、或者请您协同的任务。', calls: false },
-  { key: 'done', word: '已办', empty: '您尚未办理过事项。办过的每一步都会留在这里。', calls: false },
-  { key: 'urged', word: '督办', empty: '没有被督办的事项。上级催办或超期升级的事项会出现在这里。', calls: true },
-  { key: 'returned', word: '退回', empty: '没有被退回的事项。审核不通过退回补正的事项会出现在这里。', calls: true },
-  { key: 'forwarded', word: '转办', empty: '没有转办给您的事项。', calls: true },
-  { key: 'extended', word: '延期', empty: '没有申请延期或已延期的事项。', calls: true },
+/** `calls` marks a box that requires the user's attention, and `isHistory` one of things that he has handled. */
+export interface Box { key: BoxKey, word: string, empty: string, calls?: boolean, isHistory?: boolean, shows?: Shows }
+
+/** The boxes of 我的待办 under their customary names. */
+export const boxes: readonly Box[] = [
+  { key: 'todo', word: '待办', empty: '暂无待办事项', calls: true },
+  { key: 'overdue', word: '逾期', empty: '暂无逾期事项', calls: true },
+  { key: 'done', word: '已办', empty: '您尚未办理过事项', isHistory: true, shows: 'state' },
+  { key: 'urged', word: '督办', empty: '暂无被催办或超期升级的事项', calls: true, shows: 'step' },
+  { key: 'returned', word: '退回', empty: '暂无退回补正的事项', calls: true },
+  { key: 'forwarded', word: '转办', empty: '暂无转办给您的事项', calls: true },
+  { key: 'extended', word: '延期', empty: '暂无延期的事项', calls: true, shows: 'step' },
+  { key: 'copied', word: '抄送我', empty: '暂无抄送您或请您协同的事项', shows: 'step' },
+  { key: 'waiting', word: '等待他人', empty: '暂无等待他人办理的事项', isHistory: true, shows: 'step' },
+  { key: 'started', word: '我发起的', empty: '您尚未发起过事项', isHistory: true, shows: 'state' },
+  { key: 'team', word: '全队在办', empty: '全队暂无在办事项', shows: 'step' },
 ]
 
 export type InboxItem = Schemas['InboxItem']

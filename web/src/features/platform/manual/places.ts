@@ -7,7 +7,6 @@ const commonPlaces: Places = {
   'administration#自己的口令和动态码': '/me /password /factor /sign-in',
   'administration#消息提醒': '/messages',
   'administration#核验证据包': '/evidence/verify',
-  'workbench#待办事项': '/inbox',
   'workbench#菜单常用和全部功能': '/no-right',
   'phone': '/phone',
   'recognition': '/files',

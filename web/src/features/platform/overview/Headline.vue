@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { Answer } from '@/api/served'
 
 /** Summarises the current state in one sentence. It says that nothing exceeds a limit only if values have arrived and all of them are judged. */
-const props = defineProps<{ now: Answer<'/api/overview/today'> }>()
+const props = defineProps<{ now: Answer<'/api/overview/today'>, as?: string }>()
 const clauses = computed(() => {
   const { over, unjudged, overdue, compared } = props.now
   const parts: { text: string, figure?: { path: string, definition: string }, tone?: string }[] = []
@@ -15,10 +15,10 @@ const clauses = computed(() => {
 </script>
 
 <template>
-  <h1>
+  <component :is="as ?? 'h1'">
     <template v-for="(part, at) in clauses" :key="at">{{ at ? '，' : '' }}<RouterLink v-if="part.figure" :to="part.figure.path" :title="part.figure.definition"
       :class="part.tone">{{ part.text }}</RouterLink><template v-else>{{ part.text }}</template></template>
-  </h1>
+  </component>
 </template>
 
 <style scoped>

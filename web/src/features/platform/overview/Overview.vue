@@ -7,7 +7,6 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { minuteText, monthAndDay, today, weekdayOf } from '@/ui/format'
 import AreasPanel from './AreasPanel.vue'
-import FirstThings from './FirstThings.vue'
 import Headline from './Headline.vue'
 import MonthPanel from './MonthPanel.vue'
 import NearLimits from './NearLimits.vue'
@@ -15,7 +14,7 @@ import StagesPanel from './StagesPanel.vue'
 import StartHere from './StartHere.vue'
 import TodayPanel from './TodayPanel.vue'
 
-/** Overview of today's state and of the work that awaits the user. The panels load independently in a fixed grid, so the layout does not jump. */
+/** Overview of today's state. The panels load independently in a fixed grid, so the layout does not jump. */
 const [divisions, choices] = [useDivisions(), useMenuChoices()]
 const load = useLoad(() => get('/api/overview/today', divisions.scope))
 watch(() => divisions.scope, () => void load.reload())
@@ -31,7 +30,7 @@ const todayLabel = computed(() => `${monthAndDay(today())} 周${'一二三四五
   <div v-if="choices.noLoggers" class="card">
     <h1>本局不接收自动监测数据</h1>
     <p>
-      这一页汇总自动监测和督办的情况，登记第一台监测设备后显示。今天要办的事在<RouterLink to="/">工作台</RouterLink>，检查和办案的数字在<RouterLink
+      这一页汇总自动监测和督办的情况，登记第一台监测设备后显示。今天要办的事在<RouterLink to="/">我的待办</RouterLink>，检查和办案的数字在<RouterLink
         to="/evaluation">效能评估</RouterLink>。
     </p>
   </div>
@@ -48,9 +47,9 @@ const todayLabel = computed(() => `${monthAndDay(today())} 周${'一二三四五
       </span>
     </header>
     <StartHere v-if="hasNoOutlets" />
-    <FirstThings v-else />
+    <NearLimits v-else class="tall" />
     <TodayPanel :load="load" :waits-for="placeholder('接入满一周后，和平日比较')" />
-    <NearLimits :waits-for="placeholder('有了小时值，最危险的排在最前')" />
+    <NearLimits v-if="hasNoOutlets" waits-for="有了小时值，最危险的排在最前" />
     <MonthPanel :waits-for="placeholder('每天一根柱，点开看是哪些小时')" />
     <StagesPanel :waits-for="placeholder('第一张督办单发出后，看每一步用了几天')" />
     <AreasPanel :waits-for="placeholder('超限、传输和反馈放在一起比')" />
@@ -64,6 +63,7 @@ const todayLabel = computed(() => `${monthAndDay(today())} 周${'一二三四五
 }
 header { display: flex; flex-wrap: wrap; grid-column: 1 / -1; align-items: baseline; justify-content: space-between; gap: 2px var(--gap-4); }
 h1 { font-size: 22px; line-height: 1.4; }
+.tall { grid-row: span 2; }
 .stamp { color: var(--ink-2); font-size: 13px; }
 .bone { width: 380px; height: 22px; margin: 5px 0 4px; border-radius: 2px; background: #dfe5e2; }
 @media (max-height: 800px) { .overview { grid-template-rows: auto 220px minmax(186px, 1fr) 186px; gap: 10px var(--gap-3); } }

@@ -8,7 +8,7 @@ import SettingRow from './SettingRow.vue'
 import { useSetting } from './useSetting'
 
 const title = '停用本局不用的功能'
-const purpose = '停用的功能不再出现在菜单、全部功能、搜索和工作台的图表里，随时可以重新启用。'
+const purpose = '停用的功能不再出现在菜单、全部功能、搜索和首页的卡片中，随时可以重新启用。'
 const { load, open, form, edit } = useSetting('parts', () => get('/api/settings/parts'), view => ({ off: [...view.off] }))
 const save = () => call('PUT', '/api/settings/parts', form.value!)
 const parts = Object.keys(words.Part) as Schemas['Part'][]

@@ -6,14 +6,14 @@ import { perform } from '@/ui/feedback'
 import { useNow } from '@/ui/useNow'
 import { dateText, dayText, plainText, shortText, today, toMillis } from '@/ui/format'
 import OtherSteps from './OtherSteps.vue'
-import { aboutOf, clockOf, leadOf } from './rows'
+import { aboutOf, clockOf, headOf } from './rows'
 import { routineOf, type Signing, type SigningRow } from './useSigning'
 
 /** One item to sign: who is waiting and until when, the summary to decide on, and the action. The title opens the item. */
-const props = defineProps<{ row: SigningRow, signing: Signing }>()
+const props = defineProps<{ row: SigningRow, signing: Signing, first: boolean }>()
 const now = useNow()
 const routine = computed(() => routineOf(props.row))
-const title = computed(() => plainText(props.row.brief?.title ?? `${props.row.item.step}：${leadOf(props.row.item)}`))
+const title = computed(() => plainText(props.row.brief?.title ?? `${props.row.item.step}：${headOf(props.row.item)}`))
 const skipReason = computed(() => props.signing.leftOut.find(one => one.id === props.row.item.id)?.why)
 const clock = computed(() => {
   const { item, brief } = props.row
@@ -36,7 +36,7 @@ async function sendBack() {
 </script>
 
 <template>
-  <li class="line" :class="clock.state">
+  <li class="line" :class="[clock.state, { first }]">
     <span class="tick">
       <el-checkbox v-if="routine" :model-value="signing.has(row)" :disabled="signing.running" :aria-label="`选择${title}`"
         @change="on => signing.tick([row], Boolean(on))" />
@@ -60,7 +60,7 @@ async function sendBack() {
     <span class="ends">
       <button v-if="routine?.back" type="button" class="as-link" :disabled="signing.running" @click="sendBack">退回</button>
       <button v-if="routine" type="button" class="act" :disabled="signing.running" @click="perform(() => signing.signOne(row))">{{ routine.word }}</button>
-      <RouterLink v-else :to="row.item.path" class="act read">审阅</RouterLink>
+      <RouterLink v-else :to="row.item.path" class="act">审阅</RouterLink>
     </span>
   </li>
 </template>
@@ -82,7 +82,7 @@ async function sendBack() {
   width: 84px; height: 30px; margin-left: 12px; padding: 0; border: 1px solid #cfd7d3; border-radius: var(--radius); background: var(--surface);
   color: var(--ink); font: inherit; line-height: 28px; text-align: center; text-decoration: none; cursor: pointer;
 }
-.act:hover, .read { border-color: var(--accent); color: var(--accent); } .read { font-weight: 600; }
+.act:hover { border-color: var(--accent); color: var(--accent); } .first .act { border-color: var(--accent); background: var(--accent); color: #fff; }
 @media (max-width: 700px) {
   .line { grid-template-columns: 18px minmax(0, 1fr); } .what, .ends { grid-column: 2; } .ends { margin-top: 6px; }
   .when > * { display: inline; margin-right: 8px; }

@@ -8,7 +8,7 @@ import PageButton from '@/ui/PageButton.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { single, type Item } from './rows'
+import { plainSection, type Item } from './rows'
 import WorkSections from './WorkSections.vue'
 
 /** All matters of the area that wait for one kind of step, whoever has to take it. With `hasMore`, the page lists further work below. */
@@ -17,11 +17,10 @@ const load = useLoad(() => Promise.all(props.parts.map(part => get('/api/workben
 useLive('turns', () => void load.reload())
 const inbox = useInbox()
 const isOwn = (item: Item) => inbox.todo.some(own => own.id === item.id && own.step === item.step)
-const makeSection = (title: string, items: Item[], looks: boolean) => ({ title, count: items.length, rows: items.map(item => single(item)), looks })
 const sections = computed(() => {
   const parts = (load.data.value ?? []).map(({ items }) => items)
-  const otherSections = parts.map((items, at) => makeSection(props.parts[at]!.title, items.filter(item => !isOwn(item)), true))
-  return [makeSection(props.ownTitle ?? '等您办理', parts.flat().filter(isOwn), false), ...otherSections].filter(one => one.count > 0)
+  const otherSections = parts.flatMap((items, at) => plainSection(props.parts[at]!.title, items.filter(item => !isOwn(item)), 'step'))
+  return [...plainSection(props.ownTitle ?? '等您办理', parts.flat().filter(isOwn)), ...otherSections]
 })
 </script>
 

@@ -1,33 +1,46 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import type { Section } from './rows'
+import { byDeadline, type Section } from './rows'
 import WorkRow from './WorkRow.vue'
 
-/** Rows under their headings. A long section shows only its first rows and the rows that bundle several matters, to leave room for the other sections. */
-const props = defineProps<{ sections: readonly (Section & { looks?: boolean })[], past?: boolean }>()
+/** Rows under their headings. A long section shows its first rows and those that bundle several matters, and a folded one none. `quiet` fills no button. */
+const props = defineProps<{ sections: readonly Section[], quiet?: boolean }>()
 defineEmits<{ done: [] }>()
-const expandedTitles = ref<string[]>([])
-const maxRows = computed(() => (props.sections.length > 3 ? 4 : props.sections.length > 1 ? 6 : 50))
+const expandedTitles = ref(new Set<string>())
+const maxRows = computed(() => (props.sections.length > 4 ? 4 : props.sections.length > 1 ? 10 : 50))
+const isOpen = (section: Section) => expandedTitles.value.has(section.title)
+const toggle = (section: Section) => expandedTitles.value.delete(section.title) || expandedTitles.value.add(section.title)
 const shownRows = (section: Section) =>
-  section.rows.filter((row, at) => expandedTitles.value.includes(section.title) || at < maxRows.value || row.items.length > 1)
+  section.rows.filter((row, at) => isOpen(section) || (section.folded === undefined && (at < maxRows.value || row.items.length > 1)))
 const hiddenCount = (section: Section) => section.count - shownRows(section).reduce((sum, row) => sum + row.items.length, 0)
-const firstKey = computed(() => props.sections.find(section => !section.looks)?.rows[0]?.key)
+const urgentKey = computed(() => {
+  const firstRows = props.sections.filter(section => !props.quiet && !section.shows && section.folded === undefined).map(section => section.rows[0]!)
+  return firstRows.sort((a, b) => byDeadline(a.items[0]!, b.items[0]!))[0]?.key
+})
 </script>
 
 <template>
   <section v-for="section in sections" :key="section.title" :aria-label="section.title">
-    <h3>{{ section.title }} <small>{{ section.count }}</small></h3>
+    <header>
+      <h2>{{ section.title }} <small>{{ section.count }} 件</small></h2>
+      <template v-if="section.folded !== undefined">
+        <small class="note">{{ section.folded }}</small>
+        <button type="button" class="as-link" :aria-expanded="isOpen(section)" @click="toggle(section)">{{ isOpen(section) ? '收起' : '展开' }}</button>
+      </template>
+    </header>
     <ul>
-      <WorkRow v-for="row in shownRows(section)" :key="row.key" :row="row" :first="row.key === firstKey" :looks="section.looks" :past="past"
-        @done="$emit('done')" />
+      <WorkRow v-for="row in shownRows(section)" :key="row.key" :row="row" :first="row.key === urgentKey" :shows="section.shows" @done="$emit('done')" />
     </ul>
-    <button v-if="hiddenCount(section)" type="button" class="as-link rest" @click="expandedTitles.push(section.title)">其余 {{ hiddenCount(section) }} 件</button>
+    <button v-if="section.folded === undefined && hiddenCount(section)" type="button" class="as-link rest" @click="toggle(section)">
+      其余 {{ hiddenCount(section) }} 件
+    </button>
   </section>
 </template>
 
 <style scoped>
-h3 { padding: 5px 14px; border-top: 1px solid var(--line); background: var(--page); font-size: 13px; }
-small { margin-left: 4px; color: var(--ink-2); font-size: 13px; font-weight: 400; }
+header { display: flex; gap: var(--gap-3); padding: 6px 14px; border-top: 1px solid var(--line); background: var(--page); font-size: 13px; white-space: nowrap; }
+h2 { font-size: 13px; } small { margin-left: 4px; color: var(--ink-2); font-size: 13px; font-weight: 400; }
+.note { flex: 1; overflow: hidden; text-overflow: ellipsis; }
 ul { margin: 0; padding: 0; list-style: none; }
-.rest { display: block; padding: 2px 14px 8px 102px; font-size: 13px; }
+.rest { display: block; width: 100%; padding: 8px; border-top: 1px solid var(--line); font-size: 13px; text-align: center; }
 </style>

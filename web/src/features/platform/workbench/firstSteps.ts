@@ -8,7 +8,7 @@ const sources = step('/sources', '查看一源一档', '可以先核对辖区内
 const overview = step('/overview', '查看今日总览', '可以先了解辖区今天的情况。')
 const transfers = step('/transfers', '查看移送的案件', '可以查看生态环境部门已经移送的案件。')
 
-/** The suggested first step for each role. Enterprises, grid workers, third parties and guests have home pages of their own. */
+/** The suggested first step for each role. Third parties and guests have home pages of their own. */
 export const firstSteps: Partial<Record<Schemas['Role'], FirstStep>> = {
   enforcementOfficer: step('/clues/new', '登记线索', '巡查中发现了问题，可以先登记为线索。'),
   enforcementLead: step('/sources', '选择企业安排检查', '要安排日常检查，请打开一家企业的档案，点“派发检查”。'),
@@ -22,6 +22,7 @@ export const firstSteps: Partial<Record<Schemas['Role'], FirstStep>> = {
   systemAdministrator: step('/backups', '检查备份', '可以先确认最近一次备份是否成功。'),
   securityAdministrator: step('/accounts', '核对账号与岗位', '可以先核对每个人的岗位是否与现在的分工一致。'),
   auditAdministrator: step('/audit', '查看操作记录', '可以先查看最近的登录和操作记录。'),
+  gridWorker: step('/grids', '开始网格巡查', '巡查中发现问题时，请在“网格巡查”中上报。'),
   police: transfers,
   prosecutor: transfers,
 }
