@@ -22,7 +22,7 @@ internal static class CrowdPages
     public static Page Clues { get; } = new("clues", [new([$"/api/clues?sort=-registeredAt&{FirstPage}"], ["clues"]), new(["/api/clues/sources"], [])]);
 
     private static readonly Part Month = new(
-        [.. "inspections complaints cases penalties".Split(' ').Select(key => $"/api/datasets/{key}/table?measures=count&from={Today:yyyy-MM}-01&to={Today:O}")],
+        [.. "inspections complaints cases penalties".Split(' ').Select(of => $"/api/datasets/{of}/table?measures=count&from={Today:yyyy-MM}-01&to={Today:O}")],
         []
     );
 

@@ -44,7 +44,9 @@ useLive(['marks', 'disclosures'], () => void dues.reload())
 </script>
 
 <template>
-  <SideCard v-if="overview" title="排放情况" :hint="overview.until ? `数据至${shortText(overview.until)}` : ''"><Headline :now="overview" as="p" class="says" /></SideCard>
+  <SideCard v-if="overview" title="排放情况" :hint="overview.until ? `数据至${shortText(overview.until)}` : ''">
+    <Headline :now="overview" as="p" class="says" />
+  </SideCard>
   <SideCard title="待补信息" hint="信息披露、自行监测、数据标记" :lines="dues.data.value ?? []" :fault="dues.problem.value?.title" />
   <NearLimits :own="!session.together" class="near" />
   <SideCard title="生态环境部门掌握的本单位情况" :lines="known.data.value ?? []" :fault="known.problem.value?.title" />
@@ -53,5 +55,5 @@ useLive(['marks', 'disclosures'], () => void dues.reload())
 
 <style scoped>
 .says { padding: 0 14px 12px; font-weight: 600; }
-.near { min-height: 256px; }
+.near { height: 256px; }
 </style>

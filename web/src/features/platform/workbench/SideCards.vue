@@ -44,7 +44,7 @@ const month = useLoad(() => Promise.all(Object.entries(datasets).map(async ([key
   <MorningPanel v-if="hasMonitoring && session.may('reviewData')" />
   <CrossPanel v-else-if="!hasMonitoring && dispatches" />
   <NearLimits v-if="hasMonitoring && session.may('reviewData') && !session.may('triageClues')" class="near-limits" />
-  <SideCard title="等待他人" :hint="`${uncounted?.allWaiting} 件，不计入待办`" :lines="waitingLines(uncounted, now)" to="/?box=waiting" />
+  <SideCard title="等待他人" :hint="`${uncounted?.allWaiting} 件，不计入待办`" :lines="waitingLines(uncounted, session.name, now)" to="/?box=waiting" />
   <SideCard v-if="month.data.value?.some(one => one.value)" title="本局本月" hint="截至今天">
     <div class="figures">
       <RouterLink v-for="one in month.data.value" :key="one.word" :to="one.path" :title="one.definition">
@@ -57,7 +57,7 @@ const month = useLoad(() => Promise.all(Object.entries(datasets).map(async ([key
 </template>
 
 <style scoped>
-.near-limits { min-height: 260px; }
+.near-limits { height: 260px; }
 .figures { display: flex; padding: 10px 14px; border-top: 1px solid var(--line); }
 a { display: grid; flex: 1; color: var(--ink-2); white-space: nowrap; } a:hover { text-decoration: none; }
 b { color: var(--accent); font-size: 24px; line-height: 1.3; }

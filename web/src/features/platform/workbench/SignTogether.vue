@@ -44,7 +44,7 @@ async function sign() {
 
 <style scoped>
 .together { flex: none; overflow: hidden; background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
-.ready { border-color: var(--accent); }
+.ready { position: sticky; top: 0; z-index: 1; border-color: var(--accent); }
 header { display: flex; align-items: baseline; padding: 10px 14px; white-space: nowrap; }
 h2 { margin-right: var(--gap-2); font-size: 15px; } header button { margin-left: auto; font-size: 13px; }
 ul { margin: 0; padding: 4px 14px; border-top: 1px solid var(--line); list-style: none; }
@@ -54,5 +54,5 @@ small { color: var(--ink-2); font-size: 12px; }
 form { display: grid; gap: var(--gap-2); padding: 12px 14px; border-top: 1px solid var(--line); background: var(--page); }
 label { display: grid; grid-template-columns: 44px minmax(0, 1fr); align-items: center; font-size: 13px; }
 .fault { color: var(--overdue-text); font-size: 13px; }
-@media (max-width: 1100px) { .ready { position: fixed; right: 8px; bottom: 8px; z-index: 10; width: 340px; max-width: 94vw; } .ready ul { display: none; } }
+@media (max-width: 1100px) { .ready { position: fixed; top: auto; right: 8px; bottom: 8px; z-index: 10; width: 340px; max-width: 94vw; } .ready ul { display: none; } }
 </style>

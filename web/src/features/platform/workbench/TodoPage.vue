@@ -13,7 +13,7 @@ import { useLoad } from '@/ui/useLoad'
 import { useNow } from '@/ui/useNow'
 import { monthAndDay, today, weekdayOf } from '@/ui/format'
 import { firstStepOf } from './firstSteps'
-import { byKind, gather, headlineOf, plainSection } from './rows'
+import { byKind, gather, headlineOf, isLate, plainSection } from './rows'
 import SideCards from './SideCards.vue'
 import SigningSections from './SigningSections.vue'
 import SignTogether from './SignTogether.vue'
@@ -47,9 +47,10 @@ watch([box, finds, kind, showsAll], load.reload)
 useLive('inbox', () => void load.reload())
 useLive(isHead ? ['inbox', 'turns'] : 'inbox', () => { void uncounted.reload(); if (box.value.key === 'team') void load.reload() }, 5_000)
 if (session.may('inspect')) useLive(['inbox', 'tasks'], () => void trips.reload())
-void inbox.ask()
 
 const items = computed(() => load.data.value?.rest.items ?? [])
+// Nothing is signalled when a deadline passes, so the counts are fetched again whenever another row becomes late.
+watch(() => items.value.filter(item => isLate(item, now.value)).length, () => void inbox.ask())
 const days = computed(() => ({ now: now.value, today: today(), visits: new Map(trips.data.value?.items.map(trip => [trip.id, trip.on])) }))
 const sections = computed(() => {
   if (isTodo.value) return gather(items.value, days.value, uncounted.data.value?.coming)
@@ -59,7 +60,7 @@ const headline = computed(() => {
   if (!isTodo.value || !load.data.value || finds.value) return inbox.own ? `共 ${inbox.own} 件待办` : '我的待办'
   return headlineOf(inbox.own, signing.rows.map(row => row.item), items.value, days.value)
 })
-const counts = computed<Partial<Record<BoxKey, number | null>>>(() => ({ ...inbox.counts, waiting: uncounted.data.value?.allWaiting }))
+const counts = computed<Partial<Record<BoxKey, number | null>>>(() => ({ ...inbox.counts, waiting: uncounted.data.value?.allWaiting ?? 0 }))
 const isOffered = (key: BoxKey) => (key === 'team' ? isHead : key !== 'overdue' && counts.value[key] !== 0)
 const tabs = computed(() => boxes.filter(one => one === box.value || one.key === 'todo' || isOffered(one.key)))
 const firstStep = computed(() => (isTodo.value && session.post?.role ? firstStepOf(session.post.role, functions.value) : undefined))
@@ -107,7 +108,7 @@ function moveFocus(event: Event, among: string, offset: number) {
         </p>
       </LoadState>
     </section>
-    <aside>
+    <aside :class="{ wide: session.post?.enterpriseId || (session.may('reviewData') && !isHead) }">
       <SignTogether v-if="signing.rows.length || signing.leftOut.length" :signing="signing" />
       <FirmCards v-if="session.post?.enterpriseId" />
       <SideCards v-else-if="session.may('readCases')" :trips="trips.data.value" :uncounted="uncounted.data.value" />
@@ -121,11 +122,14 @@ header { display: flex; flex-wrap: wrap; grid-column: 1 / -1; align-items: basel
 h1 { font-size: 22px; line-height: 1.4; } h1 a { color: var(--overdue-text); }
 .work { background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
 .bar { display: flex; flex-wrap: wrap; align-items: baseline; justify-content: space-between; padding: 0 14px; } .bar > button { font-size: 13px; }
-[role=tab] { margin-right: 20px; padding: 12px 0 10px; border: 0; border-bottom: 2px solid transparent; background: none; color: var(--ink-2); cursor: pointer; }
+[role=tab] {
+  margin-right: 20px; padding: 12px 0 10px; border: 0; border-bottom: 2px solid transparent; background: none; color: var(--ink-2); cursor: pointer;
+}
 [role=tab][aria-selected=true] { border-bottom-color: var(--accent); color: var(--accent); font-weight: 600; }
 .quiet { padding: 60px 24px; border-top: 1px solid var(--line); text-align: center; }
 .quiet h2 { font-size: 18px; } .quiet p { margin: var(--gap-4) 0 var(--gap-3); }
 .beyond { padding: 10px 14px; border-top: 1px solid var(--line); }
-aside > :deep(section) { width: 350px; margin: 0 0 var(--gap-3) var(--gap-3); }
+aside { --card: 350px; align-self: stretch; } .wide { --card: 460px; }
+aside > :deep(section) { width: var(--card); margin: 0 0 var(--gap-3) var(--gap-3); }
 @media (max-width: 1100px) { .todo { grid-template-columns: minmax(0, 1fr); } aside > :deep(section) { width: auto; margin-left: 0; } }
 </style>

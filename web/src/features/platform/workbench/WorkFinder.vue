@@ -33,14 +33,16 @@ const tickable = computed(() => found.value.filter(canTick))
   </div>
   <ul>
     <WorkRow v-for="item in found" :key="item.kind + item.id" :row="single(item)" :shows="box.shows">
-      <el-checkbox v-if="canTick(item)" :model-value="bulk.has(item.id)" :aria-label="`选择${item.title}`" @change="on => bulk.tick([pickedOf(item)], Boolean(on))" />
+      <el-checkbox v-if="canTick(item)" :model-value="bulk.has(item.id)" :aria-label="`选择${item.title}`"
+        @change="on => bulk.tick([pickedOf(item)], Boolean(on))" />
     </WorkRow>
   </ul>
-  <BulkBar :many="bulk" />
+  <BulkBar :many="bulk" class="bar" />
 </template>
 
 <style scoped>
-.tools { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); padding: 8px 14px; border-top: 1px solid var(--line); background: var(--page); }
+.tools { display: flex; flex-wrap: wrap; align-items: center; gap: 8px 12px; padding: 8px 14px; border-top: 1px solid var(--line); background: var(--page); }
 .el-input { width: 260px; } .el-select { width: 180px; }
+.bar { position: sticky; bottom: 0; z-index: 2; }
 ul { margin: 0; padding: 0; list-style: none; }
 </style>

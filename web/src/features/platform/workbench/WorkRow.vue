@@ -15,7 +15,7 @@ const item = computed(() => props.row.items[0]!)
 const hasSeveral = computed(() => props.row.items.length > 1)
 const errand = computed(() => (props.shows === 'state' || session.post?.enterpriseId ? undefined : errandOf(item.value)))
 // An enterprise need not read its own name in every row.
-const lead = computed(() => (session.post?.enterpriseId && !hasSeveral.value ? leadOf(item.value) : props.row.lead))
+const lead = computed(() => (session.post?.enterpriseId && !hasSeveral.value ? leadOf(item.value).replace(/^\S+?公司[ ：](?=.)/, '') : props.row.lead))
 const about = computed(() => [session.together && session.plantOf(item.value.enterpriseId), props.row.about].filter(Boolean).join(' · '))
 const clock = computed(() => {
   if (props.shows === 'state' || props.shows === 'start') return { state: 'none', word: dayText(item.value.arrivedAt) + (props.shows === 'start' ? '起' : '') }
@@ -52,7 +52,7 @@ const clock = computed(() => {
 
 <style scoped>
 .row {
-  display: grid; grid-template-columns: minmax(84px, auto) 60px minmax(0, 1fr) auto; align-items: center; gap: 0 10px; padding: 11px 14px 11px 11px;
+  display: grid; grid-template-columns: minmax(84px, auto) 84px minmax(0, 1fr) auto; align-items: center; gap: 0 10px; padding: 11px 14px 11px 11px;
   border-top: 1px solid var(--line); border-left: 3px solid transparent;
 }
 .row.overdue { border-left-color: var(--overdue); background: #fdf5f4; } .row.near { border-left-color: var(--near); }

@@ -38,7 +38,7 @@ const urgentKey = computed(() => {
 </template>
 
 <style scoped>
-header { display: flex; gap: var(--gap-3); padding: 6px 14px; border-top: 1px solid var(--line); background: var(--page); font-size: 13px; white-space: nowrap; }
+header { display: flex; gap: 12px; padding: 6px 14px; border-top: 1px solid var(--line); background: var(--page); font-size: 13px; white-space: nowrap; }
 h2 { font-size: 13px; } small { margin-left: 4px; color: var(--ink-2); font-size: 13px; font-weight: 400; }
 .note { flex: 1; overflow: hidden; text-overflow: ellipsis; }
 ul { margin: 0; padding: 0; list-style: none; }

@@ -20,15 +20,17 @@ export function rosterLines(week: Schemas['ReadWeekWeek'] | undefined, day: stri
   const visits = week?.planned.filter(one => one.visitOn === day) ?? []
   if (!week || visits.length + week.allWaiting === 0) return []
   const free = week.people.filter(one => one.inspects && !one.off.includes(day) && !visits.some(visit => visit.crew.includes(one.personId)))
-  const about = free.length ? `今天未安排检查：${free.map(one => one.name).join('、')}` : ''
-  return [{ lead: `今天安排检查 ${visits.length} 项，待派发 ${week.allWaiting} 项`, about, word: '排班', path: '/tasks/week' }]
+  const about = free.length ? `今天无检查任务的人员：${free.map(one => one.name).join('、')}` : ''
+  const lead = [visits.length && `今天安排检查 ${visits.length} 项`, week.allWaiting && `待派发任务 ${week.allWaiting} 项`].filter(Boolean).join('，')
+  return [{ lead, about, word: '排班', path: '/tasks/week' }]
 }
 
-export const waitingLines = (uncounted: Schemas['ListUncountedAnswer'] | undefined, now: number): CardLine[] =>
-  (uncounted?.waiting ?? []).slice(0, MAX_LINES).map(({ item, next }) => {
+/** The latest things that wait for others. A later step of the user himself, whose name is `me`, is left out. */
+export const waitingLines = (uncounted: Schemas['ListUncountedAnswer'] | undefined, me: string, now: number): CardLine[] =>
+  (uncounted?.waiting ?? []).filter(one => !one.next?.awaited.includes(me)).slice(0, MAX_LINES).map(({ item, next }) => {
     const [step, names] = [next?.step ?? item.step, next?.awaited ?? []]
     const lead = step.startsWith('等待') ? step : `待${names[0] ?? ''}${names.length > 1 ? '等人' : ''}${step}`
-    return { lead, about: `${waitedText(item, now)} · ${whoseOf(item)}`, path: item.path }
+    return { lead, about: `${waitedText(item, now)} · ${item.kind} · ${whoseOf(item)}`, path: item.path }
   })
 
 /** The officer's certificate if it ends by `lastDay`, and the devices whose calibration will soon be due. */

@@ -42,7 +42,7 @@ export function headOf(item: Item) {
   const kind = /^[^：]+：/.exec(matter)?.[0] ?? ''
   if (kind && whose.startsWith(kind)) return `${whose.slice(kind.length)}（${kind.slice(0, -1)}）：${matter.slice(kind.length)}`
   const party = shortName(whose.split(matter.slice(0, 4))[0]!.trim())
-  return party ? `${party}：${matter}` : matter
+  return party ? `${party}：${matter.replace('：', '，')}` : matter
 }
 
 /** The last day of the step, the origin, the sender and the item's number. */
@@ -200,7 +200,8 @@ export function headlineOf(total: number, toSign: readonly Item[], items: readon
   const own = items.filter(item => !item.ofAnotherPost)
   const lastDayOf = (item: Item) => (item.dueAt ? dateText(toMillis(item.dueAt) - 1) : undefined)
   // The row of a campaign stands for an unknown number of sites.
-  const sites = new Set(own.filter(item => errandOf(item) && item.type !== 'campaign' && (visits?.get(item.id) ?? lastDayOf(item) ?? '~') <= today).map(whoseOf))
+  const errands = own.filter(item => errandOf(item) && item.type !== 'campaign')
+  const sites = new Set(errands.filter(item => (visits?.get(item.id) ?? lastDayOf(item) ?? '~') <= today).map(whoseOf))
   if (sites.size) return `今天要去 ${sites.size} 处现场`
   const dueToday = own.filter(item => !isLate(item, now) && lastDayOf(item) === today).length
   return dueToday ? `${dueToday} 件今天到期` : total ? `共 ${total} 件待办` : '暂无待办事项'
