@@ -7,14 +7,15 @@ import WorkRow from './WorkRow.vue'
 const props = defineProps<{ sections: readonly Section[], quiet?: boolean }>()
 defineEmits<{ done: [] }>()
 const expandedTitles = ref(new Set<string>())
-const maxRows = computed(() => (props.sections.length > 4 ? 4 : props.sections.length > 1 ? 10 : 50))
+const unfolded = computed(() => props.sections.filter(section => section.folded === undefined))
+const maxRows = computed(() => (unfolded.value.length > 3 ? 4 : unfolded.value.length > 1 ? 10 : 50))
 const isOpen = (section: Section) => expandedTitles.value.has(section.title)
 const toggle = (section: Section) => expandedTitles.value.delete(section.title) || expandedTitles.value.add(section.title)
 const shownRows = (section: Section) =>
   section.rows.filter((row, at) => isOpen(section) || (section.folded === undefined && (at < maxRows.value || row.items.length > 1)))
 const hiddenCount = (section: Section) => section.count - shownRows(section).reduce((sum, row) => sum + row.items.length, 0)
 const urgentKey = computed(() => {
-  const firstRows = props.sections.filter(section => !props.quiet && !section.shows && section.folded === undefined).map(section => section.rows[0]!)
+  const firstRows = unfolded.value.filter(section => !props.quiet && !section.shows).map(section => section.rows[0]!)
   return firstRows.sort((a, b) => byDeadline(a.items[0]!, b.items[0]!))[0]?.key
 })
 </script>

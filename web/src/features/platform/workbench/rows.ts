@@ -149,7 +149,7 @@ export function single(item: Item, on?: string): Row {
 }
 
 export const plainSection = (title: string, items: readonly Item[], shows?: Shows, folded?: string): Section[] =>
-  (items.length ? [{ title, count: items.length, rows: items.map(item => single(item)), shows, folded }] : [])
+  (items.length ? [{ title, count: items.length, rows: items.map(item => (shows ? { ...single(item), about: aboutOf(item) } : single(item))), shows, folded }] : [])
 
 /** The work of a team: what is late, and then one section for each kind. */
 export function byKind(items: readonly Item[], now: number) {
