@@ -7,16 +7,30 @@ namespace Qingjian.Insight.Boards;
 /// <summary>The built-in boards. They can be read, exported and scheduled as they are, but must be copied to be changed.</summary>
 internal static class BoardTemplates
 {
+    /// <summary>The board that holds the blocks of the overview.</summary>
+    public const string OverviewId = "overview";
+
+    // Penalties are counted as in the statutory yearly report, so that the two agree.
+    private const string InForce = "stands:yes";
+
     /// <summary>The blocks of the overview, in its order. The pages draw them.</summary>
     public static readonly IReadOnlyList<string> Blocks = ["first", "today", "near", "month", "stages", "areas"];
 
     public static readonly IReadOnlyList<Board> All =
     [
         CreateBoard(
-            "overview",
-            "总览",
+            "summary",
+            "执法概况",
             AnalysisPeriod.ThisMonth,
-            [.. Blocks.Select((block, at) => new BoardPiece("", at % 2 == 0 ? 7 : 5, 2, Question: null, OwnPeriod: false, block))]
+            [
+                .. SummaryPieces(Before, ownPeriod: null),
+                .. SummaryPieces(YearBefore, AnalysisPeriod.ThisYear),
+                CreatePiece("各月现场检查", 6, Bar, "inspections", "count", "month", None, AnalysisPeriod.TwelveMonths),
+                CreatePiece("各月信访举报", 6, Bar, "complaints", "count", "month", None, AnalysisPeriod.TwelveMonths),
+                CreatePiece("各月立案", 4, Bar, "cases", "count", "month", None, AnalysisPeriod.TwelveMonths),
+                CreatePiece("各月行政处罚", 4, Bar, "penalties", "count", "month", None, AnalysisPeriod.TwelveMonths, InForce),
+                CreatePiece("各月罚没金额", 4, Bar, "penalties", "amount", "month", None, AnalysisPeriod.TwelveMonths, InForce),
+            ]
         ),
         CreateBoard(
             "weekly",
@@ -60,6 +74,12 @@ internal static class BoardTemplates
                 CreatePiece("各区县办案时长", 6, Table, "decisions", "median-days,p90-days", "county"),
             ]
         ),
+        CreateBoard(
+            OverviewId,
+            "总览",
+            AnalysisPeriod.ThisMonth,
+            [.. Blocks.Select((block, at) => new BoardPiece("", at % 2 == 0 ? 7 : 5, 2, Question: null, OwnPeriod: false, block))]
+        ),
     ];
 
     /// <summary>A template, or somebody's board.</summary>
@@ -74,9 +94,17 @@ internal static class BoardTemplates
             CreateFinesPiece(3, Figure, compare),
         ];
 
-    // Asks what the statutory yearly report asks, so that the two agree.
+    private static BoardPiece[] SummaryPieces(AnalysisCompare compare, AnalysisPeriod? ownPeriod) =>
+        [
+            CreatePiece("现场检查", 2, Figure, "inspections", "count", "", compare, ownPeriod),
+            CreatePiece("信访举报", 2, Figure, "complaints", "count", "", compare, ownPeriod),
+            CreatePiece("立案", 2, Figure, "cases", "count", "", compare, ownPeriod),
+            CreatePiece("行政处罚", 2, Figure, "penalties", "count", "", compare, ownPeriod, InForce),
+            CreatePiece("罚没金额", 4, Figure, "penalties", "amount", "", compare, ownPeriod, InForce),
+        ];
+
     private static BoardPiece CreateFinesPiece(int width, AnalysisShape shape, AnalysisCompare compare) =>
-        CreatePiece("罚没金额", width, shape, "penalties", "amount", "", compare, where: "stands:yes");
+        CreatePiece("罚没金额", width, shape, "penalties", "amount", "", compare, where: InForce);
 
     private static BoardPiece[] ReviewPieces() =>
         [

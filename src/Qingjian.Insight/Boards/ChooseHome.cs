@@ -20,7 +20,7 @@ internal static class ChooseHome
 
     private static async Task<Refusal?> Choose(Choice choice, InsightDb db, CancellationToken ct)
     {
-        if (await db.FindBoard(choice.BoardId.Length > 0 ? choice.BoardId : BoardTemplates.All[0].Id, ct) is not { } board)
+        if (await db.FindBoard(choice.BoardId.Length > 0 ? choice.BoardId : BoardTemplates.OverviewId, ct) is not { } board)
             return Refusal.NotFound;
         if (await db.FindAsync<HomeBoard>([db.Caller.PersonId], ct) is { } home)
             home.BoardId = choice.BoardId;

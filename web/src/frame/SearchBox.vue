@@ -1,11 +1,13 @@
 <script setup lang="ts">
-import { Document, Grid, Help, OfficeBuilding, Reading, Search, User } from '@element-plus/icons-vue'
+import { Document, Grid, Help, OfficeBuilding, Plus, Reading, Search, User } from '@element-plus/icons-vue'
 import { useEventListener } from '@vueuse/core'
+import { ElMessage } from 'element-plus'
 import { computed, nextTick, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import CodeLink from '@/ui/CodeLink.vue'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import { recall, remember } from '@/ui/remembered'
+import { pressWhenShown } from './search/acts'
 import MarkedText from './search/MarkedText.vue'
 import { wordsOf, type Result } from './search/results'
 import SearchPreview from './search/SearchPreview.vue'
@@ -13,7 +15,7 @@ import { useSearch } from './search/useSearch'
 
 const router = useRouter()
 const { typed, text, only, sections, counts, more, answers, problem, asking } = useSearch()
-const icons = { 事项: Document, 污染源: OfficeBuilding, 人员: User, 扫描件: Document, 功能: Grid, 法条: Reading, 帮助: Help }
+const icons = { 办理: Plus, 事项: Document, 污染源: OfficeBuilding, 人员: User, 扫描件: Document, 功能: Grid, 法条: Reading, 帮助: Help }
 const isApple = /Mac|iPhone|iPad/.test(navigator.platform)
 const open = ref(false)
 const input = ref<HTMLInputElement>()
@@ -28,7 +30,7 @@ const matters = computed(() => answers.value.matters)
 let enterPending = false
 
 watch([text, only], () => { pickedKey.value = undefined; enterPending = false }, { flush: 'sync' })
-watch(asking, now => { if (!now && enterPending) openResult(activeResult.value) })
+watch(asking, now => { if (!now && enterPending) void openResult(activeResult.value) })
 
 function openSearch() {
   recent.value = recall<string[]>('searched') ?? []
@@ -38,19 +40,21 @@ function openSearch() {
 // The dialog takes the focus first; this moves the focus to the field, so that the user can type at once.
 const takeFocus = () => setTimeout(() => { input.value?.focus(); input.value?.select() })
 
-function openResult(result: Result | undefined) {
+async function openResult(result: Result | undefined) {
   enterPending = false
   if (!result) return
   remember('searched', [text.value, ...recent.value.filter(each => each !== text.value)].slice(0, 5))
   open.value = false
-  void router.push(result.path)
+  await router.push(result.path)
+  if (result.act?.button) await pressWhenShown(result.act.button)
+  if (result.act?.choose) ElMessage({ message: result.act.choose, duration: 6_000 })
 }
 
 // An Enter that ends pinyin input opens nothing. An Enter pressed before the results arrive waits for them.
 function onEnter(event: KeyboardEvent) {
   if (event.isComposing) return
   if (asking.value && pickedKey.value === undefined) enterPending = true
-  else openResult(activeResult.value)
+  else void openResult(activeResult.value)
 }
 
 function moveSelection(by: number) {
@@ -72,7 +76,7 @@ useEventListener('keydown', onShortcut)
 <template>
   <button type="button" class="search-opener" @click="openSearch">
     <el-icon><Search /></el-icon>
-    <span class="words">搜编号、企业、人员、功能、法条</span>
+    <span class="words">搜企业、文号、功能或要办的事</span>
     <kbd>{{ isApple ? '⌘' : 'Ctrl' }} K</kbd>
   </button>
   <el-dialog v-model="open" class="search-dialog" width="min(1000px, 94vw)" top="8px" :show-close="false" append-to-body aria-label="搜索"
@@ -80,7 +84,7 @@ useEventListener('keydown', onShortcut)
     <template #header>
       <div class="search-line">
         <el-icon :size="20"><Search /></el-icon>
-        <input ref="input" v-model="typed" type="text" placeholder="工单号、文号、企业、人员、功能、法条" aria-label="搜索内容" autocomplete="off" maxlength="60"
+        <input ref="input" v-model="typed" type="text" placeholder="企业、文号、人员、功能、法条，或要办的事" aria-label="搜索内容" autocomplete="off" maxlength="60"
           role="combobox" aria-expanded="true" aria-controls="search-hits" :aria-activedescendant="activeResult && idOf(activeResult)"
           @keydown.down.prevent="moveSelection(1)" @keydown.up.prevent="moveSelection(-1)" @keydown.enter.prevent="onEnter">
         <span class="hint">只搜您有权查看的</span>

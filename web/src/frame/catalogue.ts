@@ -136,12 +136,11 @@ export const catalogue: Record<Group, Declared[]> = {
     declareFunction('执法稽查', '/oversights /oversight-findings', '稽查 执法监督 层级监督', 'appraisal'),
   ],
   统计分析: [
-    declareFunction('自助分析', '/analysis /board-issues /canvasses', '执法台账 台账 统计 报表 月报 执法数据 调度'),
+    declareFunction('执法统计', '/analysis /board-issues /canvasses', '自助分析 看板 仪表盘 图表 执法工作年报 执法台账 台账 统计 报表 月报 执法数据 调度'),
     declareFunction('执法统计年报', '/yearly-reports', '行政执法统计年报 年报 年度报告 执法数据公开'),
     declareFunction('效能评估', '/evaluation /evaluations /improvements /indicators', '考核 绩效 评估 执法效能 指标', 'appraisal'),
     declareFunction('传输有效率', '/rates', '传输率 有效率 有效传输率 完整率', 'monitoring'),
     declareFunction('监控报告', '/reports', '日报 周报 简报 监控月报', 'monitoring'),
-    declareFunction('看板', '/boards', '仪表盘 图表 自定义首页 执法工作年报'),
     declareFunction('驾驶舱', '/screen', '大屏 指挥大屏 领导驾驶舱', 'command'),
     declareFunction('外部系统录入', '/entering /outside-entries /outside-systems', '重复填报 补录 国发平台 省执法系统 互联网+监管 案件办理信息系统 抄录', 'upward'),
     declareFunction('数据上报', '/upward-batches /returned-rows /parcels /open-data', '上报 省平台 部平台 报送上级 数据共享 跨省移送 协作单位', 'upward'),

@@ -216,35 +216,47 @@ internal sealed class MatterSearch(
 
     private IQueryable<Paper> NumberedPapers() => db.Set<Paper>().AsNoTracking().Where(paper => paper.Number != null);
 
-    private async Task<List<MatterHit>> LoadPaperHits(IQueryable<Paper> papers, int max, CancellationToken ct) =>
-        !db.Caller.May(ReadPaper.Reads)
-            ? []
-            : (
-                await papers
-                    .OrderBy(paper => paper.Number!.Length)
-                    .ThenByDescending(paper => paper.IssuedAt)
-                    .Take(max)
-                    .Select(paper => new
-                    {
-                        paper.Id,
-                        paper.Title,
-                        paper.Number,
-                        paper.OwnerId,
-                        paper.PrintedOn,
-                        paper.IssuedByName,
-                        Cancelled = paper.CancelledReason != null,
-                    })
-                    .ToListAsync(ct)
-            ).ConvertAll(paper => new MatterHit(
-                paper.Id,
-                "文书",
-                paper.Title,
-                [paper.Number!],
-                paper.Cancelled ? "已作废" : "已制发",
-                $"/papers/{paper.Id}",
-                [new("文号", paper.Number!), new("日期", BeijingTime.InChinese(paper.PrintedOn)), new("制作人", paper.IssuedByName)]
-            )
+    private async Task<List<MatterHit>> LoadPaperHits(IQueryable<Paper> papers, int max, CancellationToken ct)
+    {
+        if (!db.Caller.May(ReadPaper.Reads))
+            return [];
+        var found = await papers
+            .OrderBy(paper => paper.Number!.Length)
+            .ThenByDescending(paper => paper.IssuedAt)
+            .ThenBy(paper => paper.Id)
+            .Take(max)
+            .Select(paper => new
             {
-                OwnerId = paper.OwnerId,
-            });
+                paper.Id,
+                paper.Title,
+                paper.Number,
+                paper.OwnerId,
+                paper.PrintedOn,
+                paper.IssuedByName,
+                Cancelled = paper.CancelledReason != null,
+            })
+            .ToListAsync(ct);
+        var owners = await LoadTurnRows(IsOfficial ? found.ConvertAll(paper => paper.OwnerId) : [], ct);
+        return found.ConvertAll(paper => new MatterHit(
+            paper.Id,
+            "文书",
+            NamePaper(paper.Title, owners[paper.OwnerId].FirstOrDefault(row => row.Ordinal == 0)?.Title),
+            [paper.Number!],
+            paper.Cancelled ? "已作废" : "已制发",
+            $"/papers/{paper.Id}",
+            [new("文号", paper.Number!), new("日期", BeijingTime.InChinese(paper.PrintedOn)), new("制作人", paper.IssuedByName)]
+        )
+        {
+            OwnerId = paper.OwnerId,
+        });
+    }
+
+    // The title of a paper's matter names the party. The matter's own number is left out, because it would be mistaken for that of the paper.
+    private static string NamePaper(string title, string? matterTitle) =>
+        matterTitle?.Split(' ', 2) switch
+        {
+            null => title,
+            [[.., '号'], var party] => $"{title}：{party}",
+            _ => $"{title}：{matterTitle}",
+        };
 }

@@ -105,7 +105,7 @@ public abstract class AnalysisTests(HostFixture host) : MessageScenes(host)
 
         Sheets(await city.GetByteArrayAsync("/api/analysis/file?dataset=complaints&period=thisQuarter&by=kind&shape=pie"), charts: 1)
             .ShouldContain("举报件数10件");
-        foreach (var template in BoardTemplates.All.Skip(1))
+        foreach (var template in BoardTemplates.All.Where(board => board.Id != BoardTemplates.OverviewId))
             Paper(await city.GetByteArrayAsync($"/api/boards/{template.Id}/file?period=thisYear")).ShouldNotContain("未能统计", customMessage: template.Id);
     }
 

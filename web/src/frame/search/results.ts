@@ -2,8 +2,10 @@ import type { Schemas } from '@/api/served'
 import { shown } from '@/api/shown'
 import type { Hit as HelpHit } from '@/features/platform/manual/parts'
 import { findFunctions, type OfficeFunction } from '../functions'
+import { findActs, type Act } from './acts'
+import { findFigures, findTopic } from './questions'
 
-export const sorts = ['事项', '污染源', '人员', '扫描件', '功能', '法条', '帮助'] as const
+export const sorts = ['办理', '事项', '污染源', '人员', '扫描件', '功能', '法条', '帮助'] as const
 export type Sort = typeof sorts[number]
 
 /** One line of the search, with what its preview shows. */
@@ -23,6 +25,7 @@ export interface Result {
   filePath?: string | null
   /** The function's key, for the favourite star. */
   favourite?: string
+  act?: Act
 }
 
 export interface Section { heading: string, sort: Sort, results: Result[] }
@@ -33,6 +36,8 @@ export interface Article { law: string, inForceFrom: string, holds: boolean, art
 export interface Answers {
   matters?: Schemas['FoundMatters']
   named?: Schemas['SearchHit'][]
+  /** What is found by the name in a question about a firm. */
+  firms?: Schemas['SearchHit'][]
   articles?: Article[]
   help?: HelpHit[]
 }
@@ -82,6 +87,32 @@ function functionResults(all: readonly OfficeFunction[], text: string): Result[]
   })
 }
 
+/** Whether the user may open an address, and has a further permission. */
+type MayOpen = (path: string, permission?: string) => boolean
+
+/** An act on a file is also found by one of several words; its list then opens with the other words as its search. */
+function actResults(text: string, mayOpen: MayOpen): Result[] {
+  const words = text.split(/\s+/)
+  const onFiles = words.flatMap(word => findActs(word).filter(act => act.choose).map(act => ({ act, rest: words.filter(other => other !== word).join(' ') })))
+  const found = [...findActs(text).map(act => ({ act, rest: '' })), ...onFiles]
+  return found.filter(({ act }, at) => found.findIndex(other => other.act === act) === at && mayOpen(act.path, act.permission)).map(({ act, rest }) => ({
+    key: act.word, sort: '办理', kind: '办理', title: act.word, below: act.choose ?? '直接打开表单，提交前不会保存', act,
+    path: rest ? `${act.path}${act.path.includes('?') ? '&' : '?'}q=${encodeURIComponent(rest)}` : act.path,
+  }))
+}
+
+function topicResults(text: string, hits: readonly Schemas['SearchHit'][]): Result[] {
+  const topic = findTopic(text)
+  return hits.flatMap(hit => (topic && hit.kind === '企业'
+    ? [{ ...namedResult(hit), key: topic.title + hit.id, title: `${hit.title} › ${topic.title}`, path: topic.pathOf(hit) }]
+    : []))
+}
+
+function figureResults(text: string): Result[] {
+  const path = findFigures(text)
+  return path ? [{ key: path, sort: '功能', kind: '功能', title: '执法统计', below: '检查、举报、立案、处罚的数量和罚没金额，点击数字可查看明细', path }] : []
+}
+
 const article = ({ law, inForceFrom, holds, article }: Article, words: readonly string[]): Result => ({
   key: law + inForceFrom + article.label, sort: '法条', kind: '法条', title: `${law} ${article.label}`, below: around(article.paragraphs.join(''), words),
   state: holds ? '现行' : '非现行', paragraphs: article.paragraphs,
@@ -93,8 +124,8 @@ const helpResult = (hit: HelpHit): Result => ({
   below: hit.before.slice(-12) + hit.found + hit.after, paragraphs: [hit.before + hit.found + hit.after],
 })
 
-/** The most certain matches come first: a matching number, then a function or a name that was typed in full. */
-export function sectionsOf(text: string, answers: Answers, all: readonly OfficeFunction[]): Section[] {
+/** Answers to questions and acts come first. Then come the most certain matches: a function that was typed in full, a matching number, a name. */
+export function sectionsOf(text: string, answers: Answers, all: readonly OfficeFunction[], mayOpen: MayOpen): Section[] {
   const words = wordsOf(text)
   const { hits = [], related = [], sources: concerned = [] } = answers.matters ?? {}
   const byNumber = hits.filter(hit => hit.byNumber)
@@ -103,11 +134,15 @@ export function sectionsOf(text: string, answers: Answers, all: readonly OfficeF
   const section = (heading: string, sort: Sort, results: Result[]) => ({ heading, sort, results })
   const matters = (some: typeof hits) => some.map(hit => matterResult(hit, words))
   const pages = section('功能', '功能', functionResults(all, text))
+  const offered = section('办理', '办理', actResults(text, mayOpen))
   const law = section('法条', '法条', (answers.articles ?? []).map(each => article(each, words)))
   const topSection = findFunctions(all, text).some(each => each.one.may && each.as.toLowerCase() === text.toLowerCase()) ? pages
     : /(法典|法|条例|办法)\s*第?[\d一二三四五六七八九十百千]/.test(text) ? law : undefined
   return [
-    ...topSection ? [topSection] : [],
+    section('企业档案', '污染源', topicResults(text, answers.firms ?? []).filter(one => mayOpen(one.path))),
+    section('统计', '功能', figureResults(text).filter(one => mayOpen(one.path))),
+    // Whoever types the whole name of a page wants that page.
+    ...all.some(one => one.may && one.title === text) ? [pages, offered] : [offered, ...topSection ? [topSection] : []],
     section('编号相符', '事项', [...matters(byNumber), ...names.filter(one => one.sort === '事项')]),
     section('与它相关的', '事项', matters(related)),
     section('污染源', '污染源', sources),
@@ -117,7 +152,8 @@ export function sectionsOf(text: string, answers: Answers, all: readonly OfficeF
       .map(({ id, name, count }) => namedResult({ kind: '企业', id, title: name, subtitle: `找到的事项里有 ${count} 件`, path: `/sources/${id}` }))
       .filter(one => !sources.some(other => other.key === one.key))),
     section('扫描件', '扫描件', names.filter(one => one.sort === '扫描件')),
-    ...[pages, law].filter(each => each !== topSection),
+    pages,
+    law,
     section('帮助', '帮助', (answers.help ?? []).map(helpResult)),
-  ].filter(each => each.results.length > 0)
+  ].filter((each, at, sections) => each.results.length > 0 && sections.indexOf(each) === at)
 }

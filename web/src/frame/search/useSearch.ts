@@ -1,8 +1,10 @@
 import { computed, ref, shallowRef, watch } from 'vue'
+import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import { asProblem, type Problem } from '@/api/problem'
-import { useFunctions } from '../functions'
+import { functionAt, useFunctions } from '../functions'
 import { useSession } from '../session'
+import { findTopic } from './questions'
 import { sectionsOf, sorts, wordsOf, type Answers, type Sort } from './results'
 
 const perSection = 3
@@ -10,7 +12,7 @@ const most = 100
 
 /** Searches the server and the manual as the user types. */
 export function useSearch() {
-  const [session, functions] = [useSession(), useFunctions()]
+  const [router, session, functions] = [useRouter(), useSession(), useFunctions()]
   const typed = ref('')
   const text = computed(() => typed.value.replace(/[０-９Ａ-Ｚａ-ｚ]/g, sign => sign.normalize('NFKC')).trim())
   const only = ref<Sort>()
@@ -25,8 +27,10 @@ export function useSearch() {
     // A long number belongs to an order or a hotline, and appears in no statute.
     const words = wordsOf(q).filter(word => !/\d{5}/.test(word)).join(' ')
     const inLaw = session.may('readSettings') && /[\u3400-\u9fff]{2}|^[1-9]\d{1,3}$|voc|cod|so2|nox/.test(words) && !/\d号$/.test(words)
+    const firm = findTopic(q)?.firm
     const outcomes = await Promise.allSettled([
       get('/api/search', { q, matters: false, most: only.value ? most : undefined }).then(named => mergeAnswers({ named })),
+      firm && get('/api/search', { q: firm, matters: false }).then(firms => mergeAnswers({ firms })),
       get('/api/search/matters', { q: typed.value.trim(), most: only.value === '事项' ? most : undefined }).then(matters => mergeAnswers({ matters })),
       inLaw ? get('/api/statutes/search', { q: words }).then(found => mergeAnswers({ articles: found.partly ? [] : found.hits }))
         : mergeAnswers({ articles: [] }),
@@ -49,9 +53,13 @@ export function useSearch() {
     if (q) timer = setTimeout(() => void runSearch(q, requestNo), 200)
   })
 
+  function mayOpen(address: string, permission?: string) {
+    const { path, meta } = router.resolve(address)
+    return session.may(meta.permission) && session.may(permission) && !functionAt(functions.value, path)?.off
+  }
   const allSections = computed(() => {
     const isOfficial = session.may('readSettings')
-    return text.value ? sectionsOf(text.value, answers.value, functions.value.filter(one => one.may || isOfficial)) : []
+    return text.value ? sectionsOf(text.value, answers.value, functions.value.filter(one => one.may || isOfficial), mayOpen) : []
   })
   const counts = computed(() => sorts.flatMap(sort => {
     const { total = 0, hits = [] } = sort === '事项' ? answers.value.matters ?? {} : {}

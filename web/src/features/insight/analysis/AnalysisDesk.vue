@@ -1,22 +1,24 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import { download } from '@/api/client'
+import { download, get } from '@/api/client'
 import PinDialog from '@/features/insight/boards/PinDialog.vue'
 import { useDivisions } from '@/frame/divisions'
 import EmptyState from '@/ui/EmptyState.vue'
 import { plainText } from '@/ui/format'
+import LoadState from '@/ui/LoadState.vue'
+import { useLoad } from '@/ui/useLoad'
 import AnswerTable from './AnswerTable.vue'
 import AnswerView from './AnswerView.vue'
 import FileButton from './FileButton.vue'
 import QuestionForm from './QuestionForm.vue'
 import ShapePicker from './ShapePicker.vue'
 import ShareButton from './ShareButton.vue'
-import { addressOf, asked, firstQuestion, questionOf, type Dataset } from './question'
+import { addressOf, asked, firstQuestion, questionOf } from './question'
 import { useAnswer } from './useAnswer'
 
 /** 自助分析: the question at the left, its answer beside it. The whole question is stored in the URL. */
-defineProps<{ datasets: readonly Dataset[] }>()
+const datasets = useLoad(() => get('/api/datasets'))
 const [route, router, divisions] = [useRoute(), useRouter(), useDivisions()]
 const question = ref(firstQuestion(divisions.area))
 /** The scope comes from the URL until the user chooses another at the top of the page. */
@@ -47,7 +49,9 @@ const isPinOpen = ref(false)
     <el-button type="primary" :disabled="!answer || Boolean(problem)" @click="isPinOpen = true">放到看板</el-button>
   </header>
   <div class="desk">
-    <aside class="card no-print" aria-label="问题"><QuestionForm v-model="question" :datasets="datasets" :answer="answer" /></aside>
+    <aside class="card no-print" aria-label="问题">
+      <LoadState v-slot="{ data }" :load="datasets"><QuestionForm v-model="question" :datasets="data" :answer="answer" /></LoadState>
+    </aside>
     <section class="card answer" aria-label="结果" :aria-busy="loading">
       <EmptyState v-if="problem" kind="nothing-found" :title="problem.title" :code="problem.code">
         <el-button v-if="problem.code === 'analysis-area'" @click="scope = divisions.scope">改看本辖区</el-button>

@@ -20,7 +20,7 @@ let nextKey = original.pieces.length
 const editedBoard = computed(() => ({ ...original, title: title.value, period: period.value, pieces: layout.value.map(one => one.piece) }))
 reportUploads(computed(() => ({ going: 0, failed: 0, typed: Number(JSON.stringify(editedBoard.value) !== JSON.stringify(original)) })))
 
-const widths = { 3: '1/4宽', 4: '1/3宽', 5: '5/12宽', 6: '半宽', 7: '7/12宽', 8: '2/3宽', 12: '整行' }
+const widths = { 2: '1/6宽', 3: '1/4宽', 4: '1/3宽', 5: '5/12宽', 6: '半宽', 7: '7/12宽', 8: '2/3宽', 12: '整行' }
 const heights = { 1: '矮', 2: '中', 3: '高', 4: '很高' }
 const periods = Object.entries(words.AnalysisPeriod).filter(([key]) => key !== 'days')
 const nameOf = (at: number) => `第${at + 1}块`

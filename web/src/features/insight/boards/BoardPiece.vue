@@ -6,12 +6,14 @@ import type { Piece } from './board'
 
 /** A piece in its place on the board. The slot is rendered above the piece. */
 defineProps<{ piece: Piece, days: Days }>()
+defineEmits<{ caveat: [title: string, note: string] }>()
 </script>
 
 <template>
   <div class="piece" :style="{ '--width': piece.width, '--height': piece.height }">
     <slot />
-    <QuestionPiece v-if="piece.question" :title="piece.title" :question="piece.ownPeriod ? piece.question : { ...piece.question, ...days }" />
+    <QuestionPiece v-if="piece.question" :title="piece.title" :question="piece.ownPeriod ? piece.question : { ...piece.question, ...days }"
+      @caveat="(title, note) => $emit('caveat', title, note)" />
     <OverviewBlock v-else :block="piece.block" />
   </div>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
-import { useRoute, useRouter } from 'vue-router'
+import { computed, reactive, ref, watch } from 'vue'
+import { useRouter, type LocationQuery } from 'vue-router'
 import { download, get } from '@/api/client'
 import FileButton from '@/features/insight/analysis/FileButton.vue'
 import PeriodPicker from '@/features/insight/analysis/PeriodPicker.vue'
@@ -15,37 +15,35 @@ import { plainText } from '@/ui/format'
 import ArrangeBoard from './ArrangeBoard.vue'
 import BoardPiece from './BoardPiece.vue'
 import ScheduleDialog from './ScheduleDialog.vue'
-import { periodOf, useBoards, type Board } from './board'
+import { joinCaveats, pathOf, periodOf, useBoards, type Board } from './board'
 
 /** Shows a board within the viewer's area and permissions. The chosen period is stored in the URL. */
-const props = defineProps<{ id: string }>()
-const emit = defineEmits<{ named: [title: string], removed: [] }>()
-const [route, router, boards, divisions] = [useRoute(), useRouter(), useBoards(), useDivisions()]
+const props = defineProps<{ id: string, query: LocationQuery }>()
+const [router, boards, divisions] = [useRouter(), useBoards(), useDivisions()]
 const load = useLoad(() => get(`/api/boards/${props.id}`))
 const [isArranging, isScheduleOpen, isRemoving] = [ref(false), ref(false), ref(false)]
 watch(() => boards.changes, () => { if (!isRemoving.value) void load.reload() })
-watch(load.data, board => { if (board) emit('named', board.title) })
 
 const defaultPeriod = () => periodOf({ id: props.id, period: load.data.value?.period ?? 'thisMonth' })
 const days = computed({
-  get: () => daysOf(route.query, defaultPeriod()),
-  set: (chosen: Days) => { void router.replace({ query: addressOf(chosen) }) },
+  get: () => daysOf(props.query, defaultPeriod()),
+  set: (chosen: Days) => { void router.replace({ query: addressOf({ board: props.query.board, ...chosen }) }) },
 })
 const hasQuestions = computed(() => load.data.value?.pieces.some(piece => piece.question))
+/** The notes of the pieces on incomplete records, by their places. */
+const caveats = reactive<{ title: string, note: string }[]>([])
+const caveat = computed(() => joinCaveats(caveats.slice(0, load.data.value?.pieces.length).filter(one => one.note)))
 const isHome = computed(() => (boards.home || 'overview') === props.id)
 
 async function copy({ title, period, pieces }: Board) {
   const newBoard = await perform(() => boards.keep({ title: `我的${title}`.slice(0, 40), period, pieces }), '已复制为我的看板')
-  if (newBoard) await router.push(`/boards/${newBoard.id}`)
+  if (newBoard) await router.push(pathOf(newBoard.id))
 }
 async function remove(board: Board) {
   if (!await confirmAction(`删除看板“${board.title}”？别人拿到的网址随之失效，定时报告不再生成；已经生成的报告保留。`, '删除')) return
   isRemoving.value = true
-  await perform(async () => {
-    await boards.remove(board.id)
-    emit('removed')
-  }, '已删除')
-  isRemoving.value = false
+  if (await perform(() => boards.remove(board.id).then(() => true), '已删除')) await router.push('/analysis')
+  else isRemoving.value = false
 }
 </script>
 
@@ -60,16 +58,18 @@ async function remove(board: Board) {
           <span class="hint end">{{ divisions.chosenName }} · {{ data.mine ? '我的看板' : data.ownerName ? `${plainText(data.ownerName)}的看板` : '内置模板' }}</span>
           <el-button v-if="!isHome" @click="perform(() => boards.chooseHome(id === 'overview' ? '' : id), '今日总览改为这个看板')">设为我的总览</el-button>
           <el-button v-else-if="boards.home" @click="perform(() => boards.chooseHome(''), '已恢复默认总览')">恢复默认总览</el-button>
-          <ShareButton :to="{ path: `/boards/${id}`, query: route.query }" />
+          <ShareButton :to="{ path: '/analysis', query: { ...query, board: id } }" />
           <template v-if="hasQuestions">
             <FileButton :save="format => download(`/api/boards/${id}/file`, { ...asked(days), ...divisions.scope, format })" />
             <el-button @click="isScheduleOpen = true">定时报告</el-button>
           </template>
           <el-button v-if="data.mine" type="primary" @click="isArranging = true">编排</el-button>
-          <el-button v-else type="primary" @click="copy(data)">复制为我的</el-button>
+          <el-button v-else @click="copy(data)">复制为我的</el-button>
         </header>
+        <p v-if="caveat" class="hint caveat">{{ caveat }}</p>
         <div v-if="data.pieces.length" class="board">
-          <BoardPiece v-for="(piece, at) in data.pieces" :key="`${data.version}-${at}`" :piece="piece" :days="days" />
+          <BoardPiece v-for="(piece, at) in data.pieces" :key="`${data.version}-${at}`" :piece="piece" :days="days"
+            @caveat="(title: string, note: string) => { caveats[at] = { title, note } }" />
         </div>
         <EmptyState v-else kind="empty" title="看板暂无内容" detail="可以放数字、图表、地图，也可以放总览里的板块。">
           <el-button v-if="data.mine" type="primary" @click="isArranging = true">开始编排</el-button>

@@ -8,7 +8,7 @@ import { perform, confirmAction } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
-import { useBoards } from './board'
+import { pathOf, useBoards } from './board'
 
 /** The user's report schedules and the reports generated for the user. */
 const boards = useBoards()
@@ -26,12 +26,12 @@ async function stopSchedule(one: Schemas['ManageSchedulesView']) {
 
 <template>
   <ListPage name="board-issues" path="/api/board-issues" :by-division="false" search-for="报告名称" :row-path="row => `/board-issues/${row.id}`"
-    :empty="{ title: '尚未生成过报告', detail: '打开一个看板或者周报、月报、季报、年报的模板，点“定时报告”。' }">
-    <template #actions><el-button type="primary" @click="$router.push('/boards')">选看板或者模板</el-button></template>
+    :empty="{ title: '尚未生成过报告', detail: '请在“执法统计”中打开周报、月报或其他看板，再点击“定时报告”。' }">
+    <template #actions><el-button type="primary" @click="$router.push('/analysis')">选看板或者模板</el-button></template>
     <template #above>
       <ul v-if="schedules?.length" aria-label="我的定时">
         <li v-for="one in schedules" :key="one.id" class="card">
-          <RouterLink :to="`/boards/${one.boardId}`">{{ plainText(one.title) }}</RouterLink>
+          <RouterLink :to="pathOf(one.boardId)">{{ plainText(one.title) }}</RouterLink>
           <span class="hint">{{ words.Rhythm[one.rhythm].word }} · 下一期 {{ one.dueOn }}</span>
           <span v-if="one.halted" class="halted">未能生成：{{ one.halted }}</span>
           <button type="button" class="as-link" :aria-label="`停止${one.title}`" @click="stopSchedule(one)">停止</button>

@@ -20,7 +20,7 @@ const exportFile = (format: 'docx' | 'xlsx') => perform(() => download(`/api/boa
       <header class="head">
         <h1>{{ plainText(data.title) }}</h1>
         <span class="hint end">{{ minuteText(data.madeAt) }} 生成，此后不再变动</span>
-        <el-button @click="$router.push(`/boards/${data.boardId}?period=days&from=${data.fromDay}&to=${data.toDay}`)">在看板中看图表和明细</el-button>
+        <el-button @click="$router.push(`/analysis?board=${data.boardId}&period=days&from=${data.fromDay}&to=${data.toDay}`)">查看图表和明细</el-button>
         <el-button @click="exportFile('xlsx')">下载 Excel</el-button>
         <el-button type="primary" @click="exportFile('docx')">下载 Word</el-button>
       </header>

@@ -7,7 +7,7 @@ import type { Question } from '@/features/insight/analysis/question'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
-import { pieceOf, useBoards } from './board'
+import { pathOf, pieceOf, useBoards } from './board'
 
 /** Puts a question on one of the person's boards, or on a new one, and opens it. */
 const props = defineProps<{ question: Question, title: string }>()
@@ -22,7 +22,7 @@ async function save() {
   const board = boardId === 'new' ? { title, period, pieces: [] } : await get(`/api/boards/${boardId}`)
   const savedBoard = await boards.keep({ ...board, pieces: [...board.pieces, pieceOf(props.question, heading, ownPeriod)] })
   open.value = false
-  await router.push(`/boards/${savedBoard.id}`)
+  await router.push(pathOf(savedBoard.id))
 }
 </script>
 

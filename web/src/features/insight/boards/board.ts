@@ -17,6 +17,17 @@ export const blocks: Readonly<Record<string, string>> = {
 /** The period on which a board opens. In January the yearly report is written about the year that has ended. */
 export const periodOf = ({ id, period }: Pick<Board, 'id' | 'period'>) => (id === 'yearly' && usualPeriod() !== 'thisYear' ? 'lastYear' : period)
 
+/** The address of a board in 执法统计. */
+export const pathOf = (id: string) => (id === 'summary' ? '/analysis' : `/analysis?board=${id}`)
+
+/** Joins the notes on incomplete records, by the titles of their pieces. All notes share their first clause and their last sentence, which are said once. */
+export function joinCaveats(caveats: readonly { title: string, note: string }[]) {
+  const parts = caveats.map(({ title, note }) => ({ title: `“${title}”`, clauses: /^(.*?，)(.*)(。.*。)$/.exec(note) ?? [note, '', note, ''] }))
+  const briefs = [...new Set(parts.map(one => one.clauses[2]))]
+    .map(brief => [...new Set(parts.filter(one => one.clauses[2] === brief).map(one => one.title)), brief].join(''))
+  return parts[0] ? parts[0].clauses[1] + briefs.join('；') + parts[0].clauses[3] : ''
+}
+
 export const pieceOf = (question: Question, title = '', ownPeriod = false): Piece =>
   ({ title, question, ownPeriod, block: '', ...(question.shape === 'figure' ? { width: 3, height: 1 } : { width: 6, height: 3 }) })
 

@@ -23,7 +23,7 @@ const queryParam = (name: string) => (route.query[name] ? String(route.query[nam
 const from = ref<string | undefined>(queryParam('from') ?? usualDays().from)
 const to = ref<string | undefined>(queryParam('to') ?? today())
 const period = ref<string | undefined>(queryParam('period') ?? (queryParam('from') ? undefined : usualPeriod()))
-const part = ref(queryParam('part') ?? 'whole')
+const part = ref(queryParam('part') ?? 'gauges')
 watch([from, to, period, part], () => void router.replace({ query: { from: from.value, to: to.value, period: period.value, part: part.value } }))
 watch(() => route.query, () => {
   [from.value, to.value, part.value] = [queryParam('from') ?? from.value, queryParam('to') ?? to.value, queryParam('part') ?? part.value]

@@ -1,22 +1,28 @@
 <script setup lang="ts">
-import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import { minuteText } from '@/ui/format'
 import BreakdownChart from './BreakdownChart.vue'
 import { daysText } from './figures'
 import GaugeTable from './GaugeTable.vue'
-import GaugeTile from './GaugeTile.vue'
-import MonthColumns from './MonthColumns.vue'
-import SourceShares from './SourceShares.vue'
 
 /** The figures of an evaluation, current or stored. The default slot is shown in the part 薄弱环节. */
 const props = defineProps<{ sheet: Schemas['EvaluationSheet'] }>()
-const part = defineModel<string>('part', { default: 'whole' })
+const part = defineModel<string>('part', { default: 'gauges' })
 
-const parts = { whole: '概况', gauges: '全部指标', places: '地区和机构', officers: '执法人员', weak: '薄弱环节' }
-const tileKeys = ['decisions.count', 'decisions.fines', 'inspections.person-times', 'decisions.per-head', 'inspections.find-rate', 'fines.paid-rate']
-const tiles = computed(() => tileKeys.flatMap(key => props.sheet.gauges.filter(one => one.head.key === key)))
+const parts = { gauges: '全部指标', makeUp: '构成和逐月变化', places: '地区和机构', officers: '执法人员', weak: '薄弱环节' }
 const tables = (...keys: string[]) => keys.flatMap(key => props.sheet.breakdowns.filter(one => one.key === key))
+
+/** The sources of one level's cases, with their shares and the reference shares if the area has a reference. */
+function sourcesOf({ name, cases, shares }: Schemas['SourceLevel']): Schemas['Breakdown'] {
+  const heads = [['立案', '件'], ['占比', '%'], ...props.sheet.reference ? [['参照', '%']] as const : []] as const
+  const cellsOf = (counted: typeof cases, ...percents: (number | null)[]) =>
+    [counted, ...percents.map(value => ({ ...counted, value, rows: 0 }))].slice(0, heads.length)
+  return {
+    key: name, title: `案件来源（${name}）`, heading: '来源', total: cellsOf(cases, cases.rows ? 100 : null, 100),
+    columns: heads.map(([title, unit]) => ({ key: title, title, unit, definition: '', how: 'count' })),
+    lines: shares.map(one => ({ key: one.name, name: one.name, cells: cellsOf(one.cases, one.percent, one.reference), about: null, warning: null })),
+  }
+}
 </script>
 
 <template>
@@ -28,7 +34,13 @@ const tables = (...keys: string[]) => keys.flatMap(key => props.sheet.breakdowns
       <p class="hint">{{ sheet.area }}；上期为 {{ daysText(sheet.before) }}；统计于 {{ minuteText(sheet.asOf) }}</p>
     </div>
     <p v-if="sheet.incomplete" class="card incomplete">{{ sheet.incomplete }}各指标有哪些时间的数据，见“全部指标”。<slot name="incomplete" /></p>
-    <GaugeTable v-if="part === 'gauges'" :gauges="sheet.gauges" />
+    <template v-if="part === 'makeUp'">
+      <div class="pairs">
+        <BreakdownChart v-for="table in [...sheet.sources.map(sourcesOf), ...tables('months', 'triggers', 'kinds', 'mobile', 'articles', 'causes')]"
+          :key="table.key" :table="table" :size="12" />
+      </div>
+      <p class="hint">案件的层级按第一承办人所在的机构确定。<template v-if="sheet.reference">案件来源的参照：{{ sheet.reference }}。</template></p>
+    </template>
     <template v-else-if="part === 'places'">
       <BreakdownChart v-for="table in tables('counties', 'units')" :key="table.key" :table="table" />
       <p class="hint">案件按承办人现在所在的机构计，两个机构合办的各计一件；检查按承办机构计。</p>
@@ -43,13 +55,8 @@ const tables = (...keys: string[]) => keys.flatMap(key => props.sheet.breakdowns
       <slot />
     </template>
     <template v-else>
-      <div class="tiles"><GaugeTile v-for="gauge in tiles" :key="gauge.head.key" :gauge="gauge" /></div>
+      <GaugeTable :gauges="sheet.gauges" />
       <p class="hint">罚没款执行率不计还没有到缴款期限的欠款，按统计当天的台账计算，含期末以后的缴款和加处罚款，所以期间结束后还会变化。导入的已结案决定计入罚款金额，不计入台账和执行率。</p>
-      <MonthColumns v-for="table in tables('months')" :key="table.key" :table="table" />
-      <div class="pairs">
-        <SourceShares :levels="sheet.sources" :reference="sheet.reference" />
-        <BreakdownChart v-for="table in tables('triggers', 'kinds', 'mobile', 'articles', 'causes')" :key="table.key" :table="table" />
-      </div>
     </template>
   </div>
 </template>
@@ -58,7 +65,6 @@ const tables = (...keys: string[]) => keys.flatMap(key => props.sheet.breakdowns
 .sheet { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
 .top { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: var(--gap-2); }
 .incomplete { padding: var(--gap-2) var(--gap-4); font-size: 13px; }
-.tiles { display: grid; grid-template-columns: repeat(auto-fit, minmax(170px, 1fr)); gap: var(--gap-3); }
 .pairs { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(460px, 100%), 1fr)); gap: var(--gap-3); }
 .sheet :deep(h2) { margin-bottom: var(--gap-2); font-size: 15px; }
 .sheet :deep(.good) { color: var(--in-time-text); } .sheet :deep(.bad) { color: var(--overdue-text); }

@@ -32,7 +32,7 @@ const todayLabel = computed(() => `${monthAndDay(today())} 周${'一二三四五
     <h1>本局不接收自动监测数据</h1>
     <p>
       这一页汇总自动监测和督办的情况，登记第一台监测设备后显示。今天要办的事在<RouterLink to="/">工作台</RouterLink>，检查和办案的数字在<RouterLink
-        to="/evaluation">效能评估</RouterLink>。
+        to="/analysis">执法统计</RouterLink>。
     </p>
   </div>
   <div v-else class="overview">

@@ -11,7 +11,7 @@ const percentOf = (part: number, whole: number) => `${Math.min(100, part / Math.
 </script>
 
 <template>
-  <OverviewPanel title="本季度进度" hint="竖线是按计划今天应到的位置" :load="load" to="/analysis" more="自助分析">
+  <OverviewPanel title="本季度进度" hint="竖线是按计划今天应到的位置" :load="load" to="/analysis" more="执法统计">
     <template #default="{ data }">
       <div class="lines">
         <RouterLink v-for="line in data" :key="line.path" :to="line.path">
