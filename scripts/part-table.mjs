@@ -103,7 +103,7 @@ const walkGroups = [
   ['walks-video', ['cameras', 'video-call']],
   ['walks-ambient', ['ambient-quality', 'forecasts', 'laboratory', 'open-data', 'sites', 'tracing']],
   ['walks-staff', ['equipment', 'officers', 'oversight', 'practice', 'training']],
-  ['walks-frame', ['frame', 'lists', 'old-browsers', 'public']],
+  ['walks-frame', ['frame', 'lists', 'old-browsers', 'public', 'search']],
   ['hostile-text', ['hostile-text']],
   ['demo', ['demo']],
 ]

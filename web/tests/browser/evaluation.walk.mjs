@@ -16,13 +16,14 @@ async function conclude() {
   await lead.getByRole('row', { name: /^平均在岗人数/ }).getByRole('link').first().click()
   await expectText(lead, '平均在岗人数明细', '秦雪峰')
 
-  // In January the preset period has thirteen months, and the charts then have another heading.
   await visit(lead, `/evaluation?from=${today().slice(0, 4)}-01-01`)
   await open(lead, '作出评估结论')
   await fill(lead, '名称', '年度执法效能评估')
   await fill(lead, '评估结论', '人均办案量偏低。')
   await submit(lead, '作出结论')
-  await expectText(lead, '作出结论时的数据', '各月决定数')
+  await expectText(lead, '作出结论时的数据', '人均办案量')
+  await lead.getByText('构成和逐月变化').last().click()
+  await expectText(lead, '案件来源（合计）', '决定数')
   await open(lead, '交办改进事项')
   await fill(lead, '薄弱环节', '办案偏少')
   await fill(lead, '改进要求', '从超标线索中查办案件')

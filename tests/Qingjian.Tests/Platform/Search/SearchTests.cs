@@ -6,6 +6,7 @@ using Qingjian.Platform.Core.Access;
 using Qingjian.Platform.Core.Search;
 using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Core.Workflows;
+using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
 using Qingjian.Tests.Registry;
@@ -81,6 +82,15 @@ public abstract class SearchTests(HostFixture host)
             foreach (var text in new[] { "1500123", "砂石料", "2026" })
                 (await Find(who, text)).Each("hits", "id").ShouldBeEmpty($"{role} {text}");
         }
+    }
+
+    [Fact]
+    public async Task A_decision_is_listed_with_its_party()
+    {
+        var story = await CaseStory.Begin(host);
+        await story.ToServed();
+        var title = (await Find(story.Officer, "行政处罚决定书")).Each("hits", "title").First();
+        title.ShouldStartWith("行政处罚决定书：演示丹江水质净化有限公司");
     }
 
     [Fact]

@@ -53,7 +53,7 @@ export const acts: readonly Act[] = [
   byPage('修改密码', '/password', '口令 改口令 修改口令 换密码 更改密码'),
 ]
 
-const verbs = /^(我要|我想|怎么|怎样|如何|在哪里?)?(新建|新增|添加|增加|创建|登记|录入|填写|发起|安排)?(一[个件条家次])?/
+export const verbs = /^(我要|我想|怎么|怎样|如何|在哪里?)?(新建|新增|添加|增加|创建|登记|录入|填写|发起|安排)?(一[个件条家次])?/
 
 /** The acts that a text asks for, the one that it names in full first. After a verb such as 新建, a longer name of the thing is understood too. */
 export function findActs(text: string): Act[] {

@@ -1,3 +1,5 @@
+import { verbs } from './acts'
+
 interface Firm { id: string, title: string }
 
 const listOf = (list: string) => ({ title }: Firm) => `${list}?q=${encodeURIComponent(title)}`
@@ -19,8 +21,9 @@ const topics = [
   { title: '超标督办', words: '超标(?:记录)?|督办单?', pathOf: listOf('/orders') },
 ]
 
-/** Splits a text such as 同济水泥 许可证 or 同济水泥的案件 into the firm's name and the topic. */
+/** Splits a text such as 同济水泥 许可证 or 同济水泥的案件 into the firm's name and the topic. A topic alone, or after a verb, names no firm. */
 export function findTopic(text: string) {
+  if (topics.some(topic => new RegExp(`^(${topic.words})$`).test(text.replace(verbs, '')))) return undefined
   for (const topic of topics) {
     const [, before, after] = new RegExp(`^(?:(.{2,}?)[\\s的]*(?:${topic.words})|(?:${topic.words})\\s+(.{2,}))$`).exec(text) ?? []
     const firm = before ?? after
