@@ -50,6 +50,8 @@ export function around(text: string, words: readonly string[]) {
   return at > 16 && at < text.length ? `……${text.slice(at - 12)}` : text
 }
 
+const partyLabel = /^((案件)?当事人|企业(名称)?|(检查|调查)?对象|被检查人|被反映(方|对象))$/
+
 function matterResult(hit: Schemas['MatterHit'], words: readonly string[]): Result {
   const numbers = hit.numbers.filter(number => !hit.title.includes(number))
   const title = hit.matter ?? hit.title
@@ -57,7 +59,8 @@ function matterResult(hit: Schemas['MatterHit'], words: readonly string[]): Resu
   // Where a search word is in neither title nor numbers, the line shows the field that contains it.
   const missing = words.filter(word => !shownText.includes(word))
   const matchedFact = hit.facts.find(fact => missing.some(word => fact.text.toLowerCase().includes(word)))
-  const below = [hit.kind, ...numbers, hit.matter && hit.title, matchedFact && around(matchedFact.text, missing)].filter(Boolean).join(' · ')
+  const party = hit.facts.find(fact => partyLabel.test(fact.label) && fact !== matchedFact && !shownText.includes(fact.text.toLowerCase()))?.text
+  const below = [hit.kind, party, ...numbers, hit.matter && hit.title, matchedFact && around(matchedFact.text, missing)].filter(Boolean).join(' · ')
   const facts = hit.facts.filter(fact => fact.text !== hit.state && fact.text !== title)
   return { key: hit.id, sort: '事项', kind: hit.kind, title, below, state: hit.state, dueAt: hit.dueAt, path: hit.path, facts, filePath: hit.filePath }
 }

@@ -33,7 +33,7 @@ function sourcesOf({ name, cases, shares }: Schemas['SourceLevel']): Schemas['Br
       </el-radio-group>
       <p class="hint">{{ sheet.area }}；上期为 {{ daysText(sheet.before) }}；统计于 {{ minuteText(sheet.asOf) }}</p>
     </div>
-    <p v-if="sheet.incomplete" class="card incomplete">{{ sheet.incomplete }}各指标有哪些时间的数据，见“全部指标”。<slot name="incomplete" /></p>
+    <p v-if="sheet.incomplete" class="card incomplete">{{ sheet.incomplete }}<slot name="incomplete" /></p>
     <template v-if="part === 'makeUp'">
       <div class="pairs">
         <BreakdownChart v-for="table in [...sheet.sources.map(sourcesOf), ...tables('months', 'triggers', 'kinds', 'mobile', 'articles', 'causes')]"
