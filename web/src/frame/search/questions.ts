@@ -29,6 +29,7 @@ export function findTopic(text: string) {
     const firm = before ?? after
     if (firm) return { ...topic, firm }
   }
+  return undefined
 }
 
 const periods = { 本周: 'thisWeek', 上周: 'lastWeek', 上月: 'lastMonth', 本季度: 'thisQuarter', 上季度: 'lastQuarter', 去年: 'lastYear' }
