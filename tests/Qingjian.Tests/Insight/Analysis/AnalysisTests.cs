@@ -105,7 +105,7 @@ public abstract class AnalysisTests(HostFixture host) : MessageScenes(host)
 
         Sheets(await city.GetByteArrayAsync("/api/analysis/file?dataset=complaints&period=thisQuarter&by=kind&shape=pie"), charts: 1)
             .ShouldContain("举报件数10件");
-        foreach (var template in BoardTemplates.All.Skip(1))
+        foreach (var template in BoardTemplates.All.Where(board => board.Id != BoardTemplates.OverviewId))
             Paper(await city.GetByteArrayAsync($"/api/boards/{template.Id}/file?period=thisYear")).ShouldNotContain("未能统计", customMessage: template.Id);
     }
 
@@ -144,6 +144,7 @@ public abstract class AnalysisTests(HostFixture host) : MessageScenes(host)
         wish = wish with { version = 1, pieces = [piece, piece with { title = "本年累计", ownPeriod = true }] };
         (await county.PutAsJsonAsync(board, wish).Code()).ShouldBe("board-foreign");
         (await city.PutAsJsonAsync(board, wish with { pieces = [piece with { width = 13 }] }).Code()).ShouldBe("board-piece-size");
+        await city.PostAsJsonAsync("/api/boards", await city.GetAsync("/api/boards/summary").Done()).Done();
         await city.PutAsJsonAsync(board, wish).Done();
         (await city.PutAsJsonAsync(board, wish).Code()).ShouldBe("changed-by-other");
         (await county.GetStringAsync("/api/boards")).ShouldNotContain(id);
