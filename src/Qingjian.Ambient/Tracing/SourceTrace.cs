@@ -84,7 +84,7 @@ internal sealed class SourceTrace : IStateful<TraceState>, INumbered
             Pages + Id,
             State switch
             {
-                TraceState.Open => [new InboxEntry("研判", BegunAt) { Permission = Permission.TriageClues }],
+                TraceState.Open => [new InboxEntry("研判", BegunAt) { Permission = Permission.TriageClues, Act = "respond" }],
                 TraceState.Answered => [new InboxEntry("办结", AnsweredAt ?? BegunAt) { Permission = Permission.TriageClues }],
                 _ => [],
             }

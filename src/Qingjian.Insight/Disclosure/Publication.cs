@@ -100,7 +100,12 @@ internal sealed class Publication : IStateful<PublicationState>
         if (State == PublicationState.Published && Hold is not null)
             yield return new InboxEntry("监测结果有变化，核对是否撤回公开", HeldAt ?? PreparedAt) { Permission = Permission.Publish };
         if (State == PublicationState.Prepared && Hold is null)
-            yield return new InboxEntry("核对脱敏文本并公开", PreparedAt) { Permission = Permission.Publish, Due = ToEndOfDay(DueOn) };
+            yield return new InboxEntry("核对脱敏文本并公开", PreparedAt)
+            {
+                Permission = Permission.Publish,
+                Act = "publish",
+                Due = ToEndOfDay(DueOn),
+            };
         if (State == PublicationState.Withholding)
             yield return new InboxEntry("批准不予公开", PreparedAt)
             {

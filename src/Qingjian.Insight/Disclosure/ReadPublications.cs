@@ -36,7 +36,8 @@ internal static class ReadPublications
         string? WithdrawnByName,
         string? WithdrawnReason,
         IReadOnlyList<StepView> Steps,
-        IReadOnlyList<NextAction> Next
+        IReadOnlyList<NextAction> Next,
+        EntityProgress Progress
     )
     {
         public bool NoPenalty { get; init; }
@@ -98,7 +99,8 @@ internal static class ReadPublications
             p.WithdrawnByName,
             p.WithdrawnReason,
             await db.Steps.AsNoTracking().ToHistory([id]).ToListAsync(ct),
-            await workflow.NextActions(p, ct)
+            await workflow.NextActions(p, ct),
+            await workflow.ReadProgress(p, ct)
         )
         {
             NoPenalty = p.NoPenalty,

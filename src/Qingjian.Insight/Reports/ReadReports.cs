@@ -36,7 +36,8 @@ internal static class ReadReports
         IReadOnlyList<StepView> Steps,
         string? DocxSha256,
         IReadOnlyList<string> Acts,
-        IReadOnlyList<NextAction> Next
+        IReadOnlyList<NextAction> Next,
+        EntityProgress Progress
     );
 
     private static readonly ListDefinition<Report, Row> Definition = new("分析报告", Permission.ReadReports, ("report.export", "list", "reports"), QueryReports)
@@ -93,7 +94,8 @@ internal static class ReadReports
             steps,
             r.DocxSha256,
             [.. next.Where(each => each.Blocked is null).Select(each => each.Act)],
-            next
+            next,
+            await workflow.ReadProgress(r, ct)
         );
     }
 

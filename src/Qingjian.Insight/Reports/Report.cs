@@ -88,7 +88,7 @@ internal sealed class Report : IStateful<ReportState>
 
     private IEnumerable<InboxEntry> InboxEntries()
     {
-        var writerEntry = new InboxEntry("修改并提交审批", StandsSince) { Permission = Permission.WriteReports };
+        var writerEntry = new InboxEntry("修改并提交审批", StandsSince) { Permission = Permission.WriteReports, Act = "submit" };
         switch (State)
         {
             case ReportState.Draft:
@@ -106,6 +106,7 @@ internal sealed class Report : IStateful<ReportState>
                 yield return writerEntry with
                 {
                     Step = "发送",
+                    Act = "send",
                 };
                 break;
             case ReportState.Sent:

@@ -122,12 +122,13 @@ internal sealed class CreditRating : IStateful<RatingState>, IOfEnterprise
         {
             case RatingState.Told when Untold:
                 yield return new InboxEntry("登记书面告知", RatedAt) { Permission = Permission.EditSources };
-                yield return new InboxEntry("提出异议", RatedAt) { Permission = Permission.AnswerOrders };
+                yield return new InboxEntry("提出异议", RatedAt) { Permission = Permission.AnswerOrders, Optional = true };
                 break;
             case RatingState.Told:
                 yield return new InboxEntry("提出异议", RatedAt)
                 {
                     Permission = Permission.AnswerOrders,
+                    Optional = true,
                     Due = objectionEnd,
                     ShowsUntil = objectionEnd,
                 };

@@ -16,7 +16,7 @@ import { leadIn, type Progress } from './progress'
 import { useNow } from './useNow'
 import type { StateWord } from './tone'
 import type { Why } from './why'
-import { plainText, type Instant } from './format'
+import { factText, plainText, type Instant } from './format'
 
 export interface FileSection {
   key: string
@@ -94,7 +94,7 @@ const otherPage = computed(() => (turn.value?.path !== route?.path && !props.act
         <p v-if="turn" class="lead no-print">{{ plainText(leadIn(turn, now)) }}<b :class="{ mine: turn.mine }">{{ turn.step }}</b></p>
         <div class="about">
           <h1>{{ plainText(title) }} <StateTag v-if="isWithdrawn" word="已撤回" tone="paused" /><StateTag v-else-if="state" v-bind="state" /></h1>
-          <p v-if="subtitle" class="hint">{{ plainText(subtitle) }}</p>
+          <p v-if="subtitle" class="hint">{{ plainText(factText(subtitle)) }}</p>
           <p v-if="showsDue && isDueApart && due" class="hint">
             办理期限 <DeadlineTag :due="due" :paused="paused" :provisional="provisional" :why="dueWhy" />
           </p>
@@ -107,8 +107,7 @@ const otherPage = computed(() => (turn.value?.path !== route?.path && !props.act
       <ActionButtons :acts="acts ?? []" :turns="progress?.turns" @act="key => emit('act', key)"><slot name="acts" /></ActionButtons>
       <CorrectionBar v-if="thingId" :id="thingId" ref="bar" @withdrawn="is => { isWithdrawn = is }" />
     </header>
-    <ProgressStrip v-if="progress && state && !isWithdrawn && (turn || progress.ahead.length || progress.passed.length > 1)" :progress="progress"
-      :state="state" />
+    <ProgressStrip v-if="progress && state && !isWithdrawn && progress.passed.length > (turn ? 0 : 1)" :progress="progress" :state="state" />
     <div class="body">
       <nav v-if="filledSections.length > 5" class="anchors no-print" aria-label="本页各部分">
         <button v-for="section in filledSections" :key="section.key" type="button" @click="goTo(section.key)">{{ section.title }}</button>

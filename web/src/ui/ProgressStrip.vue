@@ -31,7 +31,7 @@ const since = computed(() => props.progress.passed.at(-1)?.at)
         <b>{{ state.word }}</b>
         <div v-if="progress.turns.length" class="turns">
           <p v-for="turn in progress.turns" :key="turn.step" :class="{ mine: turn.mine }">
-            <span>{{ turn.step }}</span><span>{{ plainText(turn.who) }}</span>
+            <span>{{ turn.optional ? '可以' : '' }}{{ turn.step }}</span><span>{{ plainText(turn.who) }}</span>
             <span>{{ !turn.dueAt ? '' : deadlineEnd(turn.dueAt) < now ? `应于${dueWord(turn.dueAt, now)}完成` : dueWord(turn.dueAt, now) }}</span>
           </p>
         </div>

@@ -5,7 +5,8 @@ import { leadIn, rankActions, type Turn } from './progress'
 
 const now = Date.parse(`${thisYear()}-03-10T12:00:00+08:00`)
 const at = (text: string) => `${thisYear()}-${text}+08:00`
-const turn = (differs: Partial<Turn> = {}): Turn => ({ step: '提交材料', act: 'give', mine: true, who: '您', dueAt: null, path: null, ...differs })
+const turn = (differs: Partial<Turn> = {}): Turn =>
+  ({ step: '提交材料', act: 'give', mine: true, who: '您', dueAt: null, path: null, optional: false, ...differs })
 
 it.each([
   [{ dueAt: at('03-10T14:10:00') }, '请您在今天 14:10 前'],
@@ -14,6 +15,8 @@ it.each([
   [{ dueAt: at('03-09T10:00:00') }, '请您尽快'],
   [{ dueAt: at('03-09T10:00:00'), mine: false, who: '企业' }, '待企业'],
   [{ act: null }, '请您办理：'],
+  [{ dueAt: at('03-21T00:00:00'), optional: true }, '您可以在3月20日前'],
+  [{ optional: true, mine: false, who: '企业' }, '企业可以'],
 ])('says who must act by when: %o', (differs, words) => {
   expect(leadIn(turn(differs), now)).toBe(words)
 })
@@ -29,8 +32,8 @@ it('puts the reader\'s turn first and refused actions last', () => {
 })
 
 it('fills one button for whose turn it is, and none for others', () => {
-  expect([filled([turn()]), filled([turn({ act: null })]), filled(), filled([turn({ mine: false })]), filled([])])
-    .toEqual([['give'], ['plan'], ['plan'], [], []])
+  expect([filled([turn()]), filled([turn({ act: null })]), filled(), filled([turn({ mine: false })]), filled([]), filled([turn({ optional: true })])])
+    .toEqual([['give'], ['plan'], ['plan'], [], [], ['plan']])
 })
 
 it('folds the system\'s entries unless they changed the state or urged somebody', () => {

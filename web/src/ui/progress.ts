@@ -26,17 +26,18 @@ export function dueWord(due: Instant, now: number) {
 /** The words before a turn's step. A step without an action may be no verb, so it follows a colon. */
 export function leadIn(turn: Turn, now: number) {
   const isLate = turn.dueAt !== null && deadlineEnd(turn.dueAt) < now
+  if (turn.optional) return `${turn.mine ? '您' : turn.who}可以${turn.dueAt && !isLate ? `在${dueWord(turn.dueAt, now)}` : ''}`
   const opening = (turn.mine ? '请您' : `待${turn.who}`) + (!turn.dueAt ? '' : !isLate ? `在${dueWord(turn.dueAt, now)}` : turn.mine ? '尽快' : '')
   return turn.act || turn.step === '办理' ? opening : `${opening}办理：`
 }
 
 /**
  * Puts the actions in the order of their use: the reader's turns, the page's usual steps, those that issue a paper, the rest, those that end badly, and the
- * refused. One at most is primary: the reader's earliest turn or, where no turns are known or his names no action, the first usual step.
+ * refused. One at most is primary: the reader's earliest turn or, where no turns are known or his names no duty, the first usual step.
  */
 export function rankActions(acts: readonly PageAction[], turns?: readonly Turn[]): PageAction[] {
   const ownTurns = turns?.filter(turn => turn.mine)
-  const awaited = ownTurns?.flatMap(turn => acts.filter(act => act.key === turn.act)) ?? []
+  const awaited = ownTurns?.flatMap(turn => acts.filter(act => act.key === turn.act && !turn.optional)) ?? []
   const usual = ownTurns?.length === 0 ? [] : acts.filter(act => act.primary)
   const primary = [...awaited, ...usual].find(act => !act.refused) ?? awaited[0] ?? usual[0]
   const rankOf = (act: PageAction) =>

@@ -72,7 +72,8 @@ internal static class ReadInspection
         bool MayAmend,
         IReadOnlyList<NextAction> Next,
         bool ByPhone,
-        bool OnPhone
+        bool OnPhone,
+        EntityProgress Progress
     );
 
     public static void Map(RouteGroupBuilder records) => records.MapGet("/{id}", Handle).Requires(Permission.ReadClues).WithSummary("检查笔录详情");
@@ -82,6 +83,7 @@ internal static class ReadInspection
         MattersDb db,
         IDivisions divisions,
         Workflow<Inspection> workflow,
+        Workflow<FieldTask> tasks,
         CancellationToken ct
     )
     {
@@ -98,7 +100,9 @@ internal static class ReadInspection
             .OrderBy(c => c.RegisteredAt)
             .Select(c => new SourceView(c.Number, c.Content, c.OrderId, c.OrderNumber))
             .ToListAsync(ct);
-        var task = await db.Tasks.AsNoTracking().Where(t => t.Id == r.TaskId).Select(t => t.Number).FirstOrDefaultAsync(ct);
+        var task = await db.Tasks.AsNoTracking().FirstOrDefaultAsync(t => t.Id == r.TaskId, ct);
+        // A record has no inbox entries of its own: the work on it is awaited in its task.
+        var turns = task is null || r.State == InspectionState.Discarded ? [] : (await tasks.ReadProgress(task, ct)).Turns;
         var steps = await db.Steps.AsNoTracking().ToHistory([r.Id]).ToListAsync(ct);
         var next = await workflow.NextActions(r, ct);
         return new RecordFile(
@@ -107,7 +111,7 @@ internal static class ReadInspection
             r.State,
             r.Version,
             r.TaskId,
-            task ?? "无",
+            task?.Number ?? "无",
             r.ClueId,
             r.EnterpriseId,
             r.Target,
@@ -150,7 +154,11 @@ internal static class ReadInspection
             next.Any(each => each.Act == "amend"),
             next,
             r.NotebookId is not null,
-            r.OnPhone
+            r.OnPhone,
+            await workflow.ReadProgress(r, ct) with
+            {
+                Turns = [.. turns.Select(turn => turn with { Path = turn.Mine ? turn.Path ?? $"/tasks/{r.TaskId}" : null })],
+            }
         );
     }
 }

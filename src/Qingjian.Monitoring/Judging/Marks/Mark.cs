@@ -101,7 +101,7 @@ internal sealed class Mark : IStateful<MarkState>, IOfEnterprise, ISequenced
     private IEnumerable<InboxEntry> InboxEntries()
     {
         if (WantsReview)
-            yield return new InboxEntry("审核", MadeAt) { Permission = Permission.ReviewData };
+            yield return new InboxEntry("审核", MadeAt) { Permission = Permission.ReviewData, Act = "accept" };
         if (State == MarkState.Refused)
             yield return new InboxEntry("核对", EndedAt ?? MadeAt)
             {

@@ -11,7 +11,8 @@ internal static class ReadMark
     /// <param name="Files">Its proof.</param>
     /// <param name="Steps">The latest first.</param>
     /// <param name="ReplacedBy">The mark that stands in its place.</param>
-    internal sealed record MarkFile(MarkView Mark, IReadOnlyList<FileLine> Files, IReadOnlyList<StepView> Steps, string? ReplacedBy);
+    /// <param name="Progress">Whose turn it is, and the steps before and after.</param>
+    internal sealed record MarkFile(MarkView Mark, IReadOnlyList<FileLine> Files, IReadOnlyList<StepView> Steps, string? ReplacedBy, EntityProgress Progress);
 
     public static void Map(RouteGroupBuilder marks) => marks.MapGet("/{id}", Handle).Requires(Permission.ReadReadings).WithSummary("数据标记详情");
 
@@ -41,7 +42,8 @@ internal static class ReadMark
             MarkView.Of(mark, await workflow.NextActions(mark, ct)),
             [.. (await files.Find([.. mark.FileIds], ct)).Select(file => new FileLine(file.Id, file.Name, file.Type, file.Size))],
             [.. steps.Select(step => new StepView(step.Id, step.At, step.PersonName, step.Post, step.Kind, step.Title, step.Reason))],
-            replacedById
+            replacedById,
+            await workflow.ReadProgress(mark, ct)
         );
     }
 }

@@ -88,7 +88,12 @@ internal sealed class Card : IStateful<CardState>, IOfEnterprise
         if (State == CardState.Published && CorrectionDue is null)
             yield return new InboxEntry("责令整改", PublishedAt ?? CreatedAt) { Permission = Permission.CheckOrders };
         if (State == CardState.Published && CorrectionDue is { } due)
-            yield return new InboxEntry("核查整改", BeijingTime.StartOf(due)) { Permission = Permission.CheckOrders, ShowsFrom = BeijingTime.StartOf(due) };
+            yield return new InboxEntry("核查整改", BeijingTime.StartOf(due))
+            {
+                Permission = Permission.CheckOrders,
+                Act = "verify",
+                ShowsFrom = BeijingTime.StartOf(due),
+            };
     }
 }
 

@@ -35,7 +35,8 @@ internal static class ListCards
         IReadOnlyList<string> Working,
         IReadOnlyList<CardDay> Days,
         IReadOnlyList<CardStep> Steps,
-        IReadOnlyList<NextAction> Next
+        IReadOnlyList<NextAction> Next,
+        EntityProgress Progress
     );
 
     /// <param name="By">The person's name and post.</param>
@@ -113,7 +114,8 @@ internal static class ListCards
                     step.Reason
                 )),
             ],
-            await workflow.NextActions(card, ct)
+            await workflow.NextActions(card, ct),
+            await workflow.ReadProgress(card, ct)
         );
     }
 

@@ -20,7 +20,8 @@ public sealed record PassedStage(string Word, string Who, DateTimeOffset At);
 /// <param name="Who">Whom it waits for, e.g. 您、邹子涵等 4 人.</param>
 /// <param name="DueAt">When it is due.</param>
 /// <param name="Path">The page on which the caller takes the step, if that is not the entity's own.</param>
-public sealed record AwaitedTurn(string Step, string? Act, bool Mine, string Who, DateTimeOffset? DueAt, string? Path);
+/// <param name="Optional">The step is a right that may be left unused.</param>
+public sealed record AwaitedTurn(string Step, string? Act, bool Mine, string Who, DateTimeOffset? DueAt, string? Path, bool Optional);
 
 /// <summary>An action that is still to come.</summary>
 /// <param name="Act">Its name, as in <see cref="NextAction"/>.</param>

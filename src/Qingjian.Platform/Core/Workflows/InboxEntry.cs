@@ -54,6 +54,9 @@ public sealed record InboxEntry(string Step, DateTimeOffset Since, WorkGroup? Gr
     /// <summary>Name in camel case of the action that the step leads to, for a page that takes its primary action from the reader's entry.</summary>
     public string? Act { get; init; }
 
+    /// <summary>The step is a right that may be left unused, such as an objection.</summary>
+    public bool Optional { get; init; }
+
     /// <summary>Posts with this permission; null where only <see cref="People"/> decide.</summary>
     public Permission? Permission { get; init; }
 

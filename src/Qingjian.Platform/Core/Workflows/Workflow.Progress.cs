@@ -21,7 +21,8 @@ public sealed partial class Workflow<T>
         if (await IsWithdrawn(entity, ct))
             return new(passed, [], []);
         var turns = await ListTurns(entity, ct);
-        return new(passed, turns, turns.Count == 0 ? [] : stateMachine.FindWayAhead(entity, [.. turns.Select(turn => turn.Act).OfType<string>()]));
+        var awaitedActs = turns.Where(turn => !turn.Optional).Select(turn => turn.Act).OfType<string>();
+        return new(passed, turns, turns.Count == 0 ? [] : stateMachine.FindWayAhead(entity, [.. awaitedActs]));
     }
 
     private async Task<bool> IsWithdrawn(T entity, CancellationToken ct) =>
@@ -68,11 +69,11 @@ public sealed partial class Workflow<T>
                 own is not null ? JoinNames(["您", .. others])
                 : isOfEnterprise ? (reader.EnterpriseId is not null && first.Permission == Permission.SignStatements ? "企业负责人" : "企业")
                 : JoinNames(others);
-            turns.Add(new(alike.Key, FindAct(entity, first), own is not null, who, first.Due, own?.Path));
+            turns.Add(new(alike.Key, FindAct(entity, first), own is not null, who, first.Due, own?.Path, first.Optional));
         }
         if (waitsForBureau && turns.Count == 0)
-            return [new("办理", Act: null, Mine: false, "生态环境部门", DueAt: null, Path: null)];
-        return [.. turns.OrderByDescending(turn => turn.Mine).ThenBy(turn => turn.DueAt ?? DateTimeOffset.MaxValue)];
+            return [new("办理", Act: null, Mine: false, "生态环境部门", DueAt: null, Path: null, Optional: false)];
+        return [.. turns.OrderByDescending(turn => turn.Mine).ThenBy(turn => turn.Optional).ThenBy(turn => turn.DueAt ?? DateTimeOffset.MaxValue)];
 
         string DivisionOf(InboxEntry entry) => entry.Division ?? entity.Division;
 

@@ -50,6 +50,8 @@ public abstract class CreditTests(HostFixture host)
         deduction.Text("what").ShouldContain((await engineer.GetAsync($"/api{deduction.Text("path")}").Done()).Text("number"));
 
         (await lead.PostAsJsonAsync($"{path}/publish", new { version = 1 }).Refused()).Problem.Text("title").ShouldContain("2027年1月19日以前可以提出异议");
+        var turn = (await firm.Read(path)).GetProperty("progress").GetProperty("turns").EnumerateArray().ShouldHaveSingleItem();
+        (turn.Text("step"), turn.GetProperty("optional").GetBoolean()).ShouldBe(("提出异议", true));
         await firm.PostAsJsonAsync($"{path}/object", new { version = 1, reason = "当日为标准气校准" }).Done();
         (await engineer.Take(path, "withdraw-objection", new { reason = "选错了企业" }).Code()).ShouldBe("rating-objection-own");
         using var officer = await host.As(Role.SupervisionOfficer, "611000");

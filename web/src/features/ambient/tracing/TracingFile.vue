@@ -52,9 +52,10 @@ async function respond(enterpriseId: string) {
 
 <template>
   <LoadState :load="load">
-    <template #default="{ data: { thing, report, beyond, responses, next, steps, version } }">
+    <template #default="{ data: { thing, report, beyond, responses, next, steps, version, progress } }">
       <DetailPage :title="`${thing.siteName} ${thing.factorName}溯源`" :subtitle="`${thing.number} · ${stretchText(thing.fromAt, thing.untilAt)}`"
-        :state="words.TraceState[thing.state]" :acts="actionButtons(next.filter(one => one.act !== 'respond'))" :sections="[]" @act="onAction" />
+        :state="words.TraceState[thing.state]" :acts="actionButtons(next.filter(one => one.act !== 'respond'))" :progress="progress" :sections="[]"
+        @act="onAction" />
       <div class="tracing">
         <section class="card verdict" aria-label="升高情况">
           <p class="said"><StateTag v-bind="words.RiseExtent[thing.extent]" /> {{ report.rise.words }}</p>

@@ -78,6 +78,14 @@ const acts = computed<PageAction[]>(() => [
 ])
 const openClock = computed(() => load.data.value?.clocks.filter(clock => clock.key === 'statement' && !clock.doneOn && !lapsed(clock))[0])
 const demand = computed(() => (load.data.value?.debt?.total ? load.data.value.clocks.find(clock => clock.key === 'demand' && !clock.doneOn) : undefined))
+/** What the party may or must do. The bureau's own steps are not shown to it. */
+const progress = computed(() => {
+  const { mayState, debt } = load.data.value ?? {}
+  const own = { mine: true, who: '您', path: null }
+  const statement = { ...own, step: '陈述申辩', act: 'state', dueAt: openClock.value?.dueOn ?? null, optional: true }
+  const payment = { ...own, step: '缴纳罚款', act: 'pay', dueAt: demand.value?.dueOn ?? debt?.dueOn ?? null, optional: false }
+  return { passed: [], ahead: [], turns: debt?.total ? [payment] : mayState && openClock.value ? [statement] : [] }
+})
 const toneOf = (word: string) => Object.values(caseStates).find(state => state.word === word)?.tone ?? 'accent'
 async function acknowledge(paper: string, version: number) {
   await perform(() => call('POST', `${base}/papers/${paper}/acknowledge`, { version }), '已确认收到')
@@ -93,7 +101,7 @@ function openForm(key: string) {
   <LoadState :load="load">
     <template #default="{ data: file }">
       <DetailPage :title="file.title" :subtitle="`${file.agency} · 联系电话 ${file.agencyPhone}`" :state="{ word: file.stateWord, tone: toneOf(file.stateWord) }"
-        :due="openClock ? openClock.dueOn ?? null : undefined" :acts="acts"
+        :due="openClock ? openClock.dueOn ?? null : undefined" :progress="progress.turns.length ? progress : undefined" :acts="acts"
         :sections="[{ key: 'now', title: '情况' }, { key: 'papers', title: '文书', count: file.papers.length }, { key: 'clocks', title: '期限' }]" @act="openForm">
         <template #section-now>
           <p v-for="(said, at) in file.undone" :key="at" class="undone">{{ plainText(said) }}。</p>

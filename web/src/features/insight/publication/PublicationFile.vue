@@ -31,7 +31,7 @@ useLive('publications', () => void load.reload())
 const mayEdit = computed(() => load.data.value?.next.some(one => one.act === 'edit' && !one.blocked) ?? false)
 // The buttons of these two actions are shown beside the words that they affect.
 const inlineActs = ['edit', 'decide']
-const looks = { publish: { primary: true }, withdraw: { danger: true }, withhold: { primary: true, confirm: '批准后，这份决定不公开，也不报送信用平台。' } }
+const looks = { withdraw: { danger: true }, withhold: { confirm: '批准后，这份决定不公开，也不报送信用平台。' } }
 const acts = computed(() => actionButtons(load.data.value?.next.filter(one => !inlineActs.includes(one.act)), looks))
 const editableKeys = ['party', 'legalRepresentative', 'cause', 'facts', 'place', 'basis']
 const editedKey = ref('')
@@ -83,7 +83,7 @@ async function decide(piece: Piece, toHide: boolean) {
   <LoadState :load="load">
     <template #default="{ data }">
       <DetailPage :title="data.head.number" :subtitle="data.head.title" :state="publicationStates[data.head.state]" v-bind="dueOf(data.head)"
-        :provisional="data.head.provisional" :due-why="dueWorking" :acts="acts" :time-line="historyOf(data.steps)"
+        :provisional="data.head.provisional" :due-why="dueWorking" :progress="data.progress" :acts="acts" :time-line="historyOf(data.steps)"
         :sections="[{ key: 'text', title: '公开文本' }, { key: 'after', title: '报送、惩戒与修复' }]" @act="onAction">
         <template #acts>
           <RouterLink v-if="data.onTheSpot" :to="`/spot-penalties/${data.head.caseId}`">当场处罚</RouterLink>

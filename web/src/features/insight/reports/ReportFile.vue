@@ -4,6 +4,7 @@ import { download, get, pathOf, take } from '@/api/client'
 import { usePage } from '@/frame/usePage'
 import DetailPage from '@/ui/DetailPage.vue'
 import { ownField } from '@/ui/formOptions'
+import { historyOf } from '@/ui/history'
 import LoadState from '@/ui/LoadState.vue'
 import { actionButtons } from '@/ui/nextActions'
 import RequestForm from '@/ui/RequestForm.vue'
@@ -22,16 +23,9 @@ useLive('reports', () => void load.reload())
 
 const acts = computed(() => actionButtons(load.data.value?.next, {
   recount: { confirm: '重新统计会用最新数据重写文字，已做的修改将丢失。确定吗？' },
-  submit: { primary: true },
-  approve: { primary: true },
-  send: { primary: true, confirm: '发送后，辖区各级在待办的“转办”里看到，已订阅的收到提醒。确定发送吗？' },
+  send: { confirm: '发送后，辖区各级在待办的“转办”里看到，已订阅的收到提醒。确定发送吗？' },
 }))
-const timeLine = computed(
-  () =>
-    load.data.value?.steps
-      .map((step, reportPath) => ({ id: String(reportPath), at: step.at, title: step.title, who: `${step.who} · ${step.post}`, reason: step.reason }))
-      .reverse() ?? [],
-)
+const timeLine = computed(() => historyOf((load.data.value?.steps ?? []).map(step => ({ ...step, personName: step.who, kind: '' })).reverse()))
 const isEditing = ref(false)
 const dialogAct = ref<keyof typeof dialogs>()
 const dialogs = {
@@ -51,7 +45,7 @@ function onAction(key: string) {
   <LoadState :load="load">
     <template #default="{ data }">
       <DetailPage :title="data.head.title" :subtitle="`${data.head.number} · ${data.agency} · ${data.head.fromDay} 至 ${data.head.toDay}`"
-        :state="reportStates[data.head.state]" :acts="acts" :time-line="timeLine" @act="onAction"
+        :state="reportStates[data.head.state]" :progress="data.progress" :acts="acts" :time-line="timeLine" @act="onAction"
         :sections="[...data.sections.map((one, index) => ({ key: `s${index}`, title: one.heading })), { key: 'figures', title: '数据' }]">
         <template #acts><el-button @click="perform(() => download(`/api/reports/${id}/docx`))">下载 Word 文档</el-button></template>
         <template v-for="(one, index) in data.sections" :key="index" #[`section-s${index}`]>

@@ -39,6 +39,10 @@ const router = useRouter()
 const session = useSession()
 /** The clue behind the inspection. A record that found a violation links to the clue's case. */
 const clue = useLoad(async () => (props.file.state === 'sealed' && props.file.clueId ? get(`/api/clues/${props.file.clueId}`) : undefined))
+/** Once the task waits for nobody, a violation that was found waits in its clue. */
+const progress = computed(() => (props.file.progress.turns.length || !c.value.found || !clue.data.value
+  ? props.file.progress
+  : { ...props.file.progress, turns: clue.data.value.progress.turns.map(turn => ({ ...turn, path: turn.mine ? `/clues/${props.file.clueId}` : null })) }))
 const acts = computed(() => [
   ...actionButtons(clue.data.value?.next.filter(next => next.act === 'openCase' && !next.blocked && c.value.found), { openCase: { primary: true } }),
   ...(c.value.found && clue.data.value?.next.some(next => next.act === 'openCase' && !next.blocked) ? [{ key: 'spot', word: '当场处罚' }] : []),
@@ -65,7 +69,7 @@ function runAction(key: string) {
 
 <template>
   <DetailPage :title="`现场检查（勘察）笔录 ${file.number}`" :subtitle="`${file.target} · ${file.divisionName}`" :state="recordStates[file.state]" :acts="acts"
-    :time-line="historyOf(file.steps)" @act="runAction"
+    :progress="progress" :time-line="historyOf(file.steps)" @act="runAction"
     :sections="[
       { key: 'head', title: '检查与告知' },
       ...file.onPhone ? [{ key: 'phones', title: '手机传来的' }] : [],

@@ -26,7 +26,7 @@ const effects: Record<string, string> = {
   approve: '审定后可以公布和责令整改。', drop: '写明不列入的理由，记入办理记录。', orderCorrection: '逾期未改正的，下一季度列为红牌。',
   publish: '公布后任何人可以在公开网站上看到单位名称和计算依据。', verify: '认定已改正，从名单上解除。',
 }
-const acts = computed(() => actionButtons(load.data.value?.next, { approve: { primary: true }, publish: { primary: true } }))
+const acts = computed(() => actionButtons(load.data.value?.next))
 const act = ref('')
 const verb = computed(() => acts.value.find(one => one.key === act.value)?.word ?? '')
 const onlyExceeding = ref(false)
@@ -50,7 +50,7 @@ const correctionFields = [
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <DetailPage
+      <DetailPage :progress="data.progress"
         :title="data.card.enterpriseName" :state="cardStates[data.card.state]" :acts="acts" :time-line="timelineEntries" @act="key => { act = key }"
         :subtitle="`${data.card.period}${data.card.preview ? '（季度未结束，预测算）' : ''} · 超标比例 ${percent(data.card.share)}`"
         :sections="[{ key: 'working', title: '计算过程' }, { key: 'correction', title: '整改' }, { key: 'days', title: '每一个日均值', count: data.days.length }]"

@@ -26,7 +26,7 @@ useLive('marks', () => void load.reload())
 
 const currentAct = ref<keyof typeof dialogTexts>()
 const mark = computed(() => load.data.value?.mark)
-const acts = computed(() => actionButtons(mark.value?.next, { accept: { primary: true }, refuse: { danger: true } }))
+const acts = computed(() => actionButtons(mark.value?.next, { refuse: { danger: true } }))
 const dialogTexts = {
   accept: { title: '采纳标记', verb: '采纳', next: '标记生效，所涉小时和当日重新判定，原判定保留备查。', hint: '例如：校准记录与时段一致。' },
   refuse: { title: '不予采纳', verb: '不予采纳', next: '标记不生效或者失效，所涉小时和当日照常判定；企业在退回箱看到理由。', hint: '例如：标记期间烟气流量和炉温表明设施在运行。' },
@@ -45,7 +45,7 @@ function runAction(key: string) {
     <template #default="{ data }">
       <DetailPage :title="`${data.mark.name}（${levelWords[data.mark.level]}标记）`"
         :subtitle="`${plainText(data.mark.enterpriseName)} · ${plainText(data.mark.outletName)}`" :state="markStates[data.mark.state]" :acts="acts"
-        :time-line="historyOf(data.steps)"
+        :progress="data.progress" :time-line="historyOf(data.steps)"
         :sections="[
           { key: 'facts', title: '标记' },
           { key: 'doubts', title: '疑点', count: data.mark.doubts.length },
@@ -54,7 +54,7 @@ function runAction(key: string) {
         @act="runAction">
         <template #head>
           <StateTag v-if="data.mark.late" word="逾期标记" tone="near" />
-          <StateTag v-if="data.mark.wantsReview && data.mark.state === 'standing'" word="与数据不符，待审核" tone="bad" />
+          <StateTag v-if="data.mark.wantsReview && data.mark.state === 'standing'" word="与数据不符" tone="bad" />
         </template>
         <template #section-facts>
           <el-descriptions :column="2" border size="small">
