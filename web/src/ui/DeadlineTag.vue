@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { readClock } from './clock'
+import { deadlineEnd, readClock } from './clock'
 import { openWhy, type Why } from './why'
 import { useNow } from './useNow'
-import { fullText, type Instant } from './format'
+import { dueText, paperDate, type Instant } from './format'
 
 /** A deadline: green in time, yellow near, red overdue, grey paused, each with its label; 依据 shows how it was calculated. */
 const props = defineProps<{
@@ -22,9 +22,8 @@ const props = defineProps<{
 
 const now = useNow()
 const reading = computed(() => readClock(props.due, now.value, props))
-const tooltip = computed(() => (props.due === null || props.due === undefined
-  ? undefined
-  : typeof props.due === 'string' && props.due.length === 10 ? `截止 ${props.due}` : `截止 ${fullText(props.due)}`))
+const end = computed(() => deadlineEnd(props.due ?? NaN))
+const tooltip = computed(() => (end.value ? dueText(end.value)!.replace(/^\S+/, `截止 ${paperDate(end.value - 1)}`) : undefined))
 </script>
 
 <template>
@@ -48,4 +47,5 @@ const tooltip = computed(() => (props.due === null || props.due === undefined
 .dated { flex-wrap: wrap; max-height: 20px; line-height: 20px; overflow: hidden; vertical-align: middle; }
 .day { color: var(--ink-2); font-size: 12px; font-weight: 400; }
 .mark { padding: 0 5px; border: 1px dashed var(--near); border-radius: 3px; color: var(--near-text); font-size: 12px; font-weight: 400; }
+@media print { .in-time > *, .near > *, .overdue > * { display: none; } .in-time::after, .near::after, .overdue::after { content: attr(title); } }
 </style>

@@ -27,7 +27,9 @@ export function describe(
   const below = marks.length > 0
   const units = series.length > 0 ? [...new Set(series.map(one => one.unit ?? ''))] : ['']
   const spans = whole ?? [...series.flatMap(one => one.points.map(point => point[0])), ...bands.flatMap(band => [band.from, band.to])]
-  const sides = { left: 64, right: units.length > 1 ? 64 : 30, outerBoundsMode: 'none' as const }
+  // Charts of a fixed period stand one above the other, and all keep room for the names of limits beside the curve.
+  const hasMargin = whole !== undefined && units.length === 1
+  const sides = { left: 64, right: units.length > 1 ? 64 : hasMargin ? 96 : 30, outerBoundsMode: 'none' as const }
   const range = spans.length > 0 ? { min: toAxis(Math.min(...spans)), max: toAxis(Math.max(...spans)) } : {}
   const highest = Math.max(0, ...limits.map(limit => limit.value))
 
@@ -53,7 +55,7 @@ export function describe(
     yAxis: [
       ...units.slice(0, 2).map((unit, index) => ({
         type: 'value', name: unit, position: index === 0 ? 'left' : 'right', splitNumber: small ? 2 : 5,
-        nameTextStyle: { color: ink2, align: index === 0 ? 'left' : 'right' },
+        nameTextStyle: { color: ink2, align: index === 0 ? 'right' : 'left' },
         axisLabel: { color: ink2, formatter: (value: number) => numberText(value) },
         splitLine: { show: index === 0, lineStyle: { color: '#e9edeb' } },
         // The axis ends on a round number, so that its label is not close to the label below.
@@ -76,7 +78,7 @@ export function describe(
         symbolSize: (value: [number, number | null, string?]) => (value[2] ? 7 : one.reckoned || one.points.length > 200 ? 0 : 4), showAllSymbol: true,
         lineStyle: { width: 1.6, type: one.substituted ? 'dotted' : one.reckoned ? 'dashed' : 'solid' },
         data: one.points.map(([at, value, flag]) => [toAxis(at), value, flag ?? undefined]),
-        ...(index === 0 ? { markLine: limitLines(limits), markArea: namedAreas(gaps, marks) } : {}),
+        ...(index === 0 ? { markLine: limitLines(limits, hasMargin), markArea: namedAreas(gaps, marks) } : {}),
       })),
       ...series.flatMap(spreadOf),
       ...(below ? [markBands(marks, Math.max(1, Math.min(2, units.length)))] : []),
@@ -97,13 +99,15 @@ function spreadOf({ key, spread }: ChartSeries, index: number) {
   ]
 }
 
-function limitLines(limits: readonly LimitLine[]) {
+function limitLines(limits: readonly LimitLine[], inMargin: boolean) {
+  const highest = Math.max(...limits.map(limit => limit.value))
   return {
     silent: true, symbol: 'none', lineStyle: { color: '#c0392b', type: 'dashed', width: 1.4 },
-    label: { color: '#a93226' },
-    // Two limits may lie close together, so their names stand at opposite ends.
+    label: { color: '#a93226', formatter: '{b}' },
+    // Two limits may lie close together, so their names stand at opposite ends, or in the margin above and below their lines.
     data: limits.map((limit, at) => ({
-      yAxis: limit.value, label: { formatter: `${limit.label} ${numberText(limit.value)}`, position: at % 2 ? 'insideStartTop' : 'insideEndTop' },
+      yAxis: limit.value, name: `${limit.label} ${numberText(limit.value)}`,
+      label: inMargin ? { verticalAlign: limit.value === highest ? 'bottom' : 'top' } : { position: at % 2 ? 'insideStartTop' : 'insideEndTop' },
     })),
   }
 }
@@ -120,19 +124,20 @@ function axisAroundLimits(limits: readonly LimitLine[]) {
 }
 
 function namedAreas(gaps: readonly ChartBand[], marks: readonly ChartBand[]) {
-  // Labels of neighbouring gaps would overlap, so each label appears once, in its longest gap, on a line of its own.
+  // Labels of neighbouring gaps would overlap, so each label appears once, above its longest gap, and neighbours take turns on two lines.
   const wordOf = (gap: ChartBand) => gap.label ?? bandWords[gap.kind]
   const longest = [...new Map([...gaps].sort((a, b) => a.to - a.from - (b.to - b.from)).map(gap => [wordOf(gap), gap])).values()]
+    .sort((a, b) => a.from - b.from)
   return {
     silent: true,
-    label: { show: true, position: 'insideBottom', color: ink2, fontSize: 12 },
+    label: { show: true, position: 'top', color: ink2, fontSize: 12 },
     data: [
       // A mark says its name in the band below the axis; here its colour shows which values it covers.
       ...marks.map(mark => [{ xAxis: toAxis(mark.from), label: { show: false }, itemStyle: { color: 'rgba(47,111,183,.16)' } }, { xAxis: toAxis(mark.to) }]),
       ...gaps.map(gap => [
         {
           xAxis: toAxis(gap.from), name: wordOf(gap), itemStyle: { color: hatch(gap.kind) },
-          label: { show: longest.includes(gap), distance: 5 + 14 * (Math.max(0, longest.indexOf(gap)) % 4) },
+          label: { show: longest.includes(gap), distance: longest.indexOf(gap) % 2 ? 14 : 1 },
         },
         { xAxis: toAxis(gap.to) },
       ]),

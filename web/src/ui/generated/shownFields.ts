@@ -1,5 +1,6 @@
+import { deadlineEnd } from '../clock'
 import { wordsOf, type ShownColumn } from '../list/declared'
-import { dateText, minuteText, numberText, type Instant } from '../format'
+import { dayText, dueText, numberText, shortText, type Instant } from '../format'
 
 /** A row whose fields only the interface document knows. */
 export type ShownRow = Readonly<Record<string, unknown>>
@@ -10,9 +11,8 @@ export function textOf(field: ShownColumn, row: ShownRow): string {
   if (value === null || value === undefined) return ''
   if (typeof value === 'boolean') return value ? '是' : '否'
   if (field.words) return wordsOf(field)[String(value)]?.word ?? String(value)
-  if (field.kind === 'time') return minuteText(value)
-  if (field.kind === 'date') return dateText(value)
-  // A deadline's last day is stored as that day or as its last instant, and is shown as a day.
-  if (field.kind === 'due') return String(value).includes('T') && !minuteText(value).endsWith('23:59') ? minuteText(value) : dateText(value)
+  if (field.kind === 'time') return shortText(value)
+  if (field.kind === 'date') return dayText(value)
+  if (field.kind === 'due') return dueText(deadlineEnd(value))!
   return typeof value === 'number' ? numberText(value) : String(value)
 }

@@ -19,7 +19,7 @@ const state = computed(() => props.column.words?.[String(value.value)] ?? { word
 <template>
   <DeadlineTag v-if="column.kind === 'due' && !(isAbsent && column.none)" :due="instant" :done="column.done?.(row)" dated />
   <span v-else-if="isAbsent" class="hint">{{ absentText }}</span>
-  <DateTimeText v-else-if="column.kind === 'time'" :value="instant" form="cell" />
+  <DateTimeText v-else-if="column.kind === 'time'" :value="instant" />
   <DateTimeText v-else-if="column.kind === 'date'" :value="instant" form="date" />
   <Money v-else-if="column.kind === 'money'" :fen="Number(value)" bare />
   <template v-else-if="column.kind === 'number'">{{ typeof value === 'number' ? numberText(value) : value }}</template>

@@ -55,7 +55,7 @@ export const headOf = <Row>({ label, unit, kind }: Column<Row>) => {
 
 export const isFigure = <Row>({ kind }: Column<Row>) => kind === 'number' || kind === 'money'
 
-const widths: Partial<Record<CellKind, number>> = { number: 112, money: 116, time: 132, date: 104, state: 96, due: 156 }
+const widths: Partial<Record<CellKind, number>> = { number: 112, money: 116, time: 158, date: 122, state: 96, due: 156 }
 
 /** Room for the head and the usual content, so that neither is cut. */
 export function roomOf<Row>(column: Column<Row>): number {

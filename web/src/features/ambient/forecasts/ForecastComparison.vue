@@ -45,16 +45,16 @@ const formatAccuracy = (of: Schemas['CompareForecastsAccuracy']) => (of.days ? `
     </header>
     <LoadState v-slot="{ data }" :load="load">
       <p>
-        {{ data.name }}有实况的{{ data.days.length }}天中，重污染（AQI高于{{ data.rules.heavyAbove }}）{{ data.days.filter(day => day.heavy).length }}天。
-        <template v-if="data.late">有{{ data.late }}条正式预报是事后录入或者订正的，不计入。</template>
+        本页将空气质量预报与实测结果逐日对比，统计预报的准确率。所选时段内，{{ data.name }}共{{ data.days.length }}天有实测结果，其中重污染（AQI高于{{ data.rules.heavyAbove }}）{{
+          data.days.filter(day => day.heavy).length }}天。{{ data.late ? `另有${data.late}条预报为事后录入或订正，不参与统计。` : '' }}
       </p>
-      <EmptyState v-if="!data.scores.length" kind="empty" class="card" title="暂无可以检验的预报" detail="预报的那一天结束、本地区的评价点有了实况以后，在这里对照。" />
+      <EmptyState v-if="!data.scores.length" kind="empty" class="card" title="暂无可对比的预报" detail="请在预报日之前录入正式预报。当天结束并取得实测结果后，本页自动对比。" />
       <template v-else>
         <section class="card rolls">
           <table class="figures">
             <thead>
               <tr>
-                <th class="words">时效</th><th>检验天数</th><th>重污染报中</th><th>漏报</th><th>空报</th><th>重污染而无预报</th>
+                <th class="words">预报提前量</th><th>对比天数</th><th>重污染报中（天）</th><th>漏报（天）</th><th>空报（天）</th><th>重污染当天无预报（天）</th>
                 <th>AQI范围准确率</th><th>级别准确率</th><th>首要污染物准确率</th>
               </tr>
             </thead>
@@ -69,8 +69,8 @@ const formatAccuracy = (of: Schemas['CompareForecastsAccuracy']) => (of.days ? `
           </table>
         </section>
         <p class="hint">
-          正式预报按录入本系统的时间计算：“提前1天”是前一天结束时的内容，“当天”是当天{{ data.rules.sameDayUntilHour }}时的内容；范围的上限达到重污染就算报了重污染。
-          只报了一个数的，按它上下{{ data.rules.rangePercent }}%判断范围。
+          漏报指出现重污染但未报出，空报指预报重污染但未出现；预报范围的上限达到重污染即视为报出。预报仅有一个数值时，按上下{{ data.rules.rangePercent }}%确定范围。
+          “提前1天”取前一天结束前录入的预报，“当天”取当天{{ data.rules.sameDayUntilHour }}时前录入的预报。
         </p>
         <section class="card rolls">
           <header>
@@ -81,7 +81,7 @@ const formatAccuracy = (of: Schemas['CompareForecastsAccuracy']) => (of.days ? `
             </el-radio-group>
           </header>
           <table class="figures">
-            <thead><tr><th class="words">日期</th><th class="words">实况</th><th class="words">正式预报</th></tr></thead>
+            <thead><tr><th class="words">日期</th><th class="words">实测</th><th class="words">正式预报</th></tr></thead>
             <tbody>
               <tr v-for="day in days" :key="day.day">
                 <td class="words">{{ dayName(day.day) }}</td>

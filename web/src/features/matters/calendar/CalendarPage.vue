@@ -71,7 +71,7 @@ const menu = useMenuChoices()
                 <p v-if="shown.year.loadings.length === 0" class="hint">{{ shown.year.provisional ? '没有载入过，按周末和固定日期的节日推算。' : '随程序发布，没有另外载入过。' }}</p>
                 <article v-for="row in shown.year.loadings" :key="row.at" class="loading">
                   <p>
-                    <DateTimeText :value="row.at" form="full" /> {{ plainText(row.byName) }}
+                    <DateTimeText :value="row.at" /> {{ plainText(row.byName) }}
                     载入{{ row.provisional ? '暂定日历' : '正式日历' }}：{{ plainText(row.document) }}
                   </p>
                   <table v-if="row.moved.length" class="moved">

@@ -75,7 +75,7 @@ const view = ref<'standings' | 'steps' | 'changes'>('standings')
         <section v-else class="card">
           <h2>修改记录</h2>
           <article v-for="change in data.changes" :key="change.at" class="change">
-            <p><DateTimeText :value="change.at" form="full" /> {{ plainText(change.by) }}（{{ plainText(change.post) }}）：{{ plainText(change.reason) }}</p>
+            <p><DateTimeText :value="change.at" /> {{ plainText(change.by) }}（{{ plainText(change.post) }}）：{{ plainText(change.reason) }}</p>
             <p v-if="change.beforeSay" class="hint">修改前：{{ plainText(change.beforeSay) }}</p>
             <p class="hint">{{ change.beforeSay ? '修改后' : '设置为' }}：{{ plainText(change.afterSay) }}</p>
           </article>

@@ -12,7 +12,7 @@ defineProps<{ trial: Trial }>()
 <template>
   <div class="trial">
     <p>
-      <DateTimeText :value="trial.from" form="full" /> 至 <DateTimeText :value="trial.until" form="full" />：范围内 {{ trial.outlets }} 个排放口，{{ trial.withData }}
+      <DateTimeText :value="trial.from" /> 至 <DateTimeText :value="trial.until" />：范围内 {{ trial.outlets }} 个排放口，{{ trial.withData }}
       个有这些数据；<b>{{ trial.raised }} 个会触发，共 {{ trial.times }} 次</b>（含升级和重复）。
     </p>
     <el-table :data="trial.steps" size="small" max-height="360" empty-text="这段时间的数据不会触发">

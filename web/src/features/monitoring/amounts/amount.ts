@@ -7,8 +7,8 @@ export type AmountState = Schemas['AmountState']
 
 export const stateWords: Record<AmountState, string> = { valid: '实测', missing: '缺失', invalid: '无效', outOfControl: '失控', calibration: '校准', stopped: '停运' }
 
-/** Kilograms as people read them: tonnes from one tonne on. */
-export const weight = (kilograms: number) => (kilograms >= 1000 ? `${numberText(kilograms / 1000, 3)} t` : `${numberText(kilograms, 3)} kg`)
+/** Kilograms in tonnes, the unit of permits. A small amount keeps three significant digits. */
+export const weight = (kilograms: number) => `${kilograms >= 1000 ? numberText(kilograms / 1000, 2) : numberText(Number(kilograms.toPrecision(3)) / 1000, 6)} t`
 
 /** Nothing was measured or substituted, and hours are unaccounted for: the amount is not known to be nought. */
 export const isUnknown = (row: Pick<AmountRow, 'total' | 'unreplaced'>) => !row.total && row.unreplaced > 0

@@ -50,10 +50,10 @@ const mayAnswer = () => session.may('answerOrders')
           <dt>限值</dt>
           <dd>{{ short(row.limit) }} {{ unitText(row.unit) }}（{{ row.limitName }}）</dd>
           <dt>提醒时间</dt>
-          <dd><DateTimeText :value="row.at" form="full" /></dd>
+          <dd><DateTimeText :value="row.at" /></dd>
           <dt>企业查看</dt>
           <dd>
-            <template v-if="row.seenAt"><DateTimeText :value="row.seenAt" form="full" /> {{ plainText(row.seenBy ?? '') }}</template>
+            <template v-if="row.seenAt"><DateTimeText :value="row.seenAt" /> {{ plainText(row.seenBy ?? '') }}</template>
             <template v-else>未查看</template>
           </dd>
           <dt>之后</dt>

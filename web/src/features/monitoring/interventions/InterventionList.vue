@@ -23,14 +23,14 @@ const tabs: StateTab[] = [{ key: 'high', word: '高风险' }, { key: 'medium', w
         <dt>风险</dt>
         <dd><StateTag v-bind="words.InterventionRisk[row.risk]" /></dd>
         <dt>时间</dt>
-        <dd><DateTimeText :value="row.at" form="full" /></dd>
+        <dd><DateTimeText :value="row.at" /></dd>
         <dt>人员</dt>
         <dd>{{ plainText(row.person) }}（{{ plainText(row.post) }}）</dd>
         <dt>企业</dt>
         <dd>{{ row.enterpriseName ? plainText(row.enterpriseName) : '不涉及' }} {{ row.outletName ? plainText(row.outletName) : '' }}</dd>
         <template v-if="row.dataFrom && row.dataTo">
           <dt>数据时段</dt>
-          <dd><DateTimeText :value="row.dataFrom" form="full" /> 至 <DateTimeText :value="row.dataTo" form="full" /></dd>
+          <dd><DateTimeText :value="row.dataFrom" /> 至 <DateTimeText :value="row.dataTo" /></dd>
         </template>
         <dt>之前</dt>
         <dd>{{ plainText(row.before) }}</dd>

@@ -10,7 +10,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, DAY, fullText, isoText, today, toMillis, unitText } from '@/ui/format'
+import { dateText, DAY, dayText, isoText, shortText, today, toMillis, unitText } from '@/ui/format'
 import type { ChartBand, ChartSeries, LimitLine } from '@/ui/chart/series'
 import { flagNote, type FactorSeries } from '@/features/monitoring/readings/series'
 import PageTitle from '@/frame/PageTitle.vue'
@@ -152,9 +152,8 @@ async function onDone() {
       <template #default="{ data }">
         <template v-if="data">
           <p class="quiet">
-            {{ data.enterpriseName }} · {{ data.outletName }}；{{ data.industryName }}：{{ data.ruleTitle }}（{{ data.ruleDocument }}）。{{ data.day }} 的时段请在
-            {{ fullText(data.dueAt).slice(5, 16) }} 前标记
-            <StateTag :word="data.late ? '已过时限，标记须经审核' : '在时限内'" :tone="data.late ? 'near' : 'good'" />
+            {{ dayText(data.day) }}的数据，标记时限为{{ shortText(data.dueAt) }}。
+            <StateTag v-if="data.late" word="已过时限，标记须经审核" tone="near" /> 依据（{{ data.industryName }}）：{{ data.ruleTitle }}，{{ data.ruleDocument }}。
           </p>
           <div class="work" :class="{ wide: !data.mayMark }">
             <div class="left">

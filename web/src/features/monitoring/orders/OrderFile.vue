@@ -100,7 +100,7 @@ function runAction(key: string) {
               {{ data.multiple === null || data.multiple === undefined ? '不适用' : figure(data.multiple) }}
             </el-descriptions-item>
             <el-descriptions-item v-if="data.limitName" label="限值依据" :span="2">
-              {{ data.limitName }} <StateTag v-if="data.factor && data.trust !== 'text'" v-bind="trusts[data.trust]" />
+              {{ data.limitName }} <StateTag v-if="data.factor && data.trust !== 'text' && !session.post?.enterpriseId" v-bind="trusts[data.trust]" />
             </el-descriptions-item>
             <el-descriptions-item v-if="data.factor" label="近30日日均值超标">{{ data.daysExceededIn30 }} 天</el-descriptions-item>
             <el-descriptions-item label="督办层级">{{ data.levelName || '企业' }}{{ data.urged ? `，已催办 ${data.urged} 次` : '' }}</el-descriptions-item>

@@ -102,7 +102,7 @@ function onSaved() {
           <li v-for="one in sheet.decisions" :key="one.id">
             <p>
               <b>{{ one.clock }}时 认定{{ one.valid ? '有效' : '无效' }}</b> · {{ plainText(one.personName) }}（{{ plainText(one.post) }}）·
-              <DateTimeText :value="one.at" form="full" />
+              <DateTimeText :value="one.at" />
             </p>
             <p class="reason">{{ plainText(one.reason) }}</p>
             <p v-if="one.files.length">

@@ -43,7 +43,7 @@ const day = computed(() => (load.data.value ? dateText(load.data.value.startAt) 
             <h1>
               {{ titleText(data) }}
               <StateTag v-bind="outcomeOf(data)" /> <StateTag v-if="data.colour" v-bind="colours[data.colour]!" />
-              <StateTag v-if="data.trust !== 'text'" v-bind="trusts[data.trust]" />
+              <StateTag v-if="data.trust !== 'text' && !session.post?.enterpriseId" v-bind="trusts[data.trust]" />
             </h1>
             <p class="hint">
               <RouterLink :to="`/sources/${data.enterpriseId}`">{{ plainText(data.enterpriseName) }}</RouterLink> · {{ plainText(data.outletName) }} ·
