@@ -98,6 +98,7 @@ const walkGroups = [
   ['phone', ['field'], 5, /^web\/src\/field\/|\/Mobile\//],
   ['four-matters', ['four-matters'], 10, /^web\/src\/features\/(cases|matters)\//],
   ['laws', ['laws'], 3, /^web\/src\/features\/cases\/laws\//],
+  ['accessibility', ['accessibility'], 2, /^web\/src\/(ui|frame|styles|public)\//],
   ['walks-phone', ['clean-visit', 'found', 'on-the-spot', 'sample']],
   ['phone-campaign', ['field-campaign']],
   ['walks-video', ['cameras', 'video-call']],

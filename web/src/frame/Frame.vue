@@ -72,6 +72,10 @@ watch(() => [route.path, tabs.tabs.find(tab => tab.path === route.path)?.title],
   document.title = `${title ?? route.meta.title} - 清鉴`
 }, { immediate: true })
 
+// The link that was followed has left with its page, so the keyboard would start again from the top.
+const content = ref<HTMLElement>()
+watch(() => route.path, () => { if (document.activeElement === document.body) content.value?.focus({ preventScroll: true }) }, { flush: 'post' })
+
 function toggleMenu() {
   if (narrow.value) isOverlayOpen.value = !isOverlayOpen.value
   else folded.value = !folded.value
@@ -90,7 +94,7 @@ useLive('inbox', () => void inbox.ask())
 <template>
   <el-config-provider :locale="zhCn">
     <div class="frame print-whole">
-      <a class="skip" href="#content" @click.prevent="($refs.content as HTMLElement).focus()">跳到内容</a>
+      <a class="skip" href="#content" @click.prevent="content?.focus()">跳到内容</a>
       <header class="top no-print">
         <button type="button" class="fold" :aria-label="folded ? '展开菜单' : '收起菜单'" @click="toggleMenu">
           <el-icon :size="18"><Expand v-if="folded || narrow" /><Fold v-else /></el-icon>
