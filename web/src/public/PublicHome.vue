@@ -6,7 +6,7 @@ import { words } from '@/api/words'
 import PublicCounties from '@/features/ambient/quality/PublicCounties.vue'
 import WarningBanners from '@/features/ambient/forecasts/WarningBanners.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/format'
+import { paperDate, plainText } from '@/ui/format'
 
 /** The public home page: how a nearby plant is doing and where to report pollution, then the latest decisions and random draws. */
 const router = useRouter()
@@ -49,7 +49,7 @@ const hints: Record<string, string> = {
       <p v-if="decisions.problem.value" class="hint">{{ decisions.problem.value.title }}</p>
       <p v-else-if="decisions.data.value?.items.length === 0" class="hint">暂无公开的行政处罚决定。</p>
       <p v-for="row in decisions.data.value?.items" :key="row.id" class="row">
-        <RouterLink :to="`/decisions/${row.id}`">{{ plainText(row.party) }}，{{ plainText(row.cause) }}</RouterLink><span>{{ row.decidedOn }}</span>
+        <RouterLink :to="`/decisions/${row.id}`">{{ plainText(row.party) }}，{{ plainText(row.cause) }}</RouterLink><span>{{ paperDate(row.decidedOn) }}</span>
       </p>
     </section>
     <section>

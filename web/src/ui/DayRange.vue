@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { words } from '@/api/words'
 import { useMenuChoices } from '@/frame/menuChoices'
 import { daysOfPeriod, type Period } from './periods'
-import { cellOfDay } from './format'
+import { cellOfDay, dayText } from './format'
 
 /** A range of Beijing days, both ends included, as `yyyy-MM-dd`. A note appears if the range begins before the installation's first day. */
 defineProps<{
@@ -39,7 +39,7 @@ const periods = (Object.keys(words.AnalysisPeriod).filter(key => key !== 'days')
   <span class="day-range">
     <el-date-picker v-model="range" type="daterange" value-format="YYYY-MM-DD" start-placeholder="开始日期" end-placeholder="结束日期" range-separator="至" unlink-panels
       :shortcuts="planned ? undefined : periods" aria-label="日期范围" />
-    <small v-if="beginsEarly && !planned">本系统 {{ choices.firstDay }} 启用，<br>更早的记录不一定齐全</small>
+    <small v-if="beginsEarly && !planned">本系统 {{ dayText(choices.firstDay) }} 启用，<br>更早的记录不一定齐全</small>
   </span>
 </template>
 

@@ -2,7 +2,7 @@
 import { watch } from 'vue'
 import { get } from '@/api/client'
 import { useLoad } from './useLoad'
-import { minuteText, plainText } from './format'
+import { plainText, shortText } from './format'
 
 /** Shows what reviewers and approvers ticked on a case or a related entity; renders nothing until someone has. */
 const props = defineProps<{ id: string, version: number }>()
@@ -15,7 +15,7 @@ watch(() => props.version, () => void load.reload())
     <h3>审核记录</h3>
     <p v-if="load.problem.value" class="hint">没有读出：{{ load.problem.value.title }}</p>
     <table v-for="(taken, at) in load.data.value" :key="at">
-      <caption><b>{{ taken.word }}</b>　{{ plainText(taken.byName) }}　{{ minuteText(taken.at) }}</caption>
+      <caption><b>{{ taken.word }}</b>　{{ plainText(taken.byName) }}　{{ shortText(taken.at) }}</caption>
       <tbody>
         <tr v-for="item in taken.items" :key="item.name">
           <th scope="row">{{ item.name }}</th>

@@ -4,7 +4,7 @@ import { readableFiles, readingLimits } from '@/recognition/limits'
 import ActionDialog from '../ActionDialog.vue'
 import StateTag from '../StateTag.vue'
 import { perform, showSuccess } from '../feedback'
-import { plainText } from '../format'
+import { dayText, plainText } from '../format'
 import StackPageCard from './StackPageCard.vue'
 import { useScanStack, type StackPage } from './useScanStack'
 import { takesScan, type PaperCopies } from './useSignedCopies'
@@ -48,7 +48,7 @@ async function confirm() {
     </section>
     <section v-for="{ paper, pages: own, answer, isGuessed, doubt, present } in groups" :key="paper.paperId" :aria-label="paper.title">
       <h3>
-        {{ paper.title }} {{ paper.number }} <small class="hint">{{ plainText(paper.party ?? '') }} {{ paper.printedOn }}，{{ own.length }} 页</small>
+        {{ paper.title }} {{ paper.number }} <small class="hint">{{ plainText(paper.party ?? '') }} {{ dayText(paper.printedOn) }}，{{ own.length }} 页</small>
         <StateTag v-if="isOfOtherMatter(paper)" word="其他事项的文书" tone="near" /><StateTag v-if="answer.isSaved" word="已上传" tone="good" />
       </h3>
       <div class="pages">

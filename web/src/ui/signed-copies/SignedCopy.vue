@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import FileLinks from '../FileLinks.vue'
 import RequestForm from '../RequestForm.vue'
 import StateTag from '../StateTag.vue'
-import { minuteText, plainText } from '../format'
+import { plainText, shortText } from '../format'
 import { presentCopyOf, type PaperCopies } from './useSignedCopies'
 
 /** Shows whether a paper has its signed or stamped copy, and lets those who handle the matter add, replace and withdraw it. */
@@ -32,11 +32,11 @@ const isWithdrawing = ref(false)
       <section v-for="copy in paper.copies" :key="copy.id" class="copy">
         <p>
           <StateTag v-if="copy.endedAt" word="不再使用" tone="paused" /><StateTag v-else word="在卷" tone="good" />
-          {{ plainText(copy.addedByName) }} {{ minuteText(copy.addedAt) }} 上传
+          {{ plainText(copy.addedByName) }} {{ shortText(copy.addedAt) }} 上传
         </p>
         <FileLinks :ids="copy.fileIds" />
         <p v-if="copy.endedAt" class="hint">
-          {{ plainText(copy.endedByName ?? '') }} {{ minuteText(copy.endedAt) }} 撤下，理由：{{ plainText(copy.endedReason ?? '') }}
+          {{ plainText(copy.endedByName ?? '') }} {{ shortText(copy.endedAt) }} 撤下，理由：{{ plainText(copy.endedReason ?? '') }}
         </p>
       </section>
       <p v-if="paper.blocked" class="hint">{{ paper.blocked }}</p>

@@ -10,7 +10,7 @@ import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, thisYear } from '@/ui/format'
+import { dayText, thisYear } from '@/ui/format'
 import CountySheet from './CountySheet.vue'
 
 const [route, router] = [useRoute(), useRouter()]
@@ -34,7 +34,7 @@ const exportSheet = () => perform(() => download('/api/monitoring-appraisals/she
       <p>
         <span class="hint">下面按现在的数据计算，未经审定。</span>
         <RouterLink v-for="one in yearAppraisals" :key="one.id" :to="`/monitoring-appraisals/${one.id}`">
-          {{ dateText(one.submittedAt) }} 提交的评分表 <StateTag v-bind="words.YearAppraisalState[one.state]" />
+          {{ dayText(one.submittedAt) }} 提交的评分表 <StateTag v-bind="words.YearAppraisalState[one.state]" />
         </RouterLink>
       </p>
       <RequestButton v-if="yearAppraisals.every(one => one.state === 'withdrawn')" path="/api/monitoring-appraisals" word="提交审定" permission="writeReports"

@@ -4,7 +4,7 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import EmptyState from '@/ui/EmptyState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { minuteText, numberText, plainText } from '@/ui/format'
+import { numberText, plainText, shortText } from '@/ui/format'
 
 type County = Schemas['CountyScoresCounty']
 
@@ -22,7 +22,7 @@ function showFigure(county: County, at: number) { [opened.value, isDrawerOpen.va
 <template>
   <div class="sheet">
     <p class="hint">
-      数据截至 {{ minuteText(sheet.at) }}。依据：<RouterLink :to="`/rules/${sheet.digest}`">{{ sheet.source }}</RouterLink>
+      数据截至 {{ shortText(sheet.at) }}。依据：<RouterLink :to="`/rules/${sheet.digest}`">{{ sheet.source }}</RouterLink>
       <b v-if="sheet.exampleOnly" class="example">权重是示例，正式使用前请换成本市的评估办法。</b>
     </p>
     <figure v-if="scoredCounties.length">

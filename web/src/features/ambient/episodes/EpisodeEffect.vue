@@ -10,7 +10,7 @@ import TableColumn from '@/ui/TableColumn.vue'
 import type { StateWord } from '@/ui/tone'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 import SavedMasses from './SavedMasses.vue'
 
 /** The levels of an episode, which enterprises complied with their orders, and the estimated emission reduction. */
@@ -33,7 +33,7 @@ const orders = computed(() => filterOrders(resultFilter.value))
       <template v-if="data.stages.length > 0">
         <h2>停限产执行情况</h2>
         <p v-for="stage in data.stages" :key="stage.from" class="stage">
-          <StateTag v-bind="words.ControlLevel[stage.level]" /> {{ minuteText(stage.from) }} 至 {{ minuteText(stage.to) }}，停产{{ stage.stopped }}家，限产{{
+          <StateTag v-bind="words.ControlLevel[stage.level]" /> {{ shortText(stage.from) }} 至 {{ shortText(stage.to) }}，停产{{ stage.stopped }}家，限产{{
             stage.limited }}家
         </p>
         <template v-if="allOrders.length > 0">

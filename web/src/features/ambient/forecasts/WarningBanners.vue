@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import { minuteText } from '@/ui/format'
+import { shortText } from '@/ui/format'
 
 /** Heavy pollution warnings as shown to the public. */
 defineProps<{ warnings: readonly Schemas['PublicForecastWarning'][] }>()
@@ -10,7 +10,7 @@ defineProps<{ warnings: readonly Schemas['PublicForecastWarning'][] }>()
 <template>
   <section v-for="(warning, at) in warnings" :key="at" class="warning" :class="warning.level" role="status">
     <h2>{{ warning.areaName }}重污染天气{{ words.ControlLevel[warning.level].word }}预警</h2>
-    <p>{{ minuteText(warning.fromAt) }} 起，预计 {{ minuteText(warning.untilAt) }} 解除。</p>
+    <p>{{ shortText(warning.fromAt) }} 起，预计 {{ shortText(warning.untilAt) }} 解除。</p>
     <p>{{ warning.advice }}</p>
   </section>
 </template>

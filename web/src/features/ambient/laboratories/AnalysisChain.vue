@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { RowOf } from '@/api/served'
 import FileLinks from '@/ui/FileLinks.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { minuteText, plainText, shortText } from '@/ui/format'
+import { dayText, plainText, shortText } from '@/ui/format'
 
 /** One result with its chain of traceability: sample, method, instrument, analyst, review. */
 const props = defineProps<{ sample: RowOf<'/api/lab-samples'>, place: number }>()
@@ -20,17 +20,17 @@ const verdicts = { true: { word: '合格', tone: 'good' }, false: { word: '不�
       {{ plainText(record.item) }} <component :is="record.struck ? 's' : 'b'">{{ analysis.reported }} {{ record.unit }}</component>
       <StateTag v-if="record.overheld" :word="`超过保存期（${record.holdingHours}小时）`" tone="near" />
     </h4>
-    <p v-if="record.struck" class="hint">{{ minuteText(record.struck.at) }} 由{{ record.struck.by }}撤销：{{ plainText(record.struck.reason) }}</p>
+    <p v-if="record.struck" class="hint">{{ shortText(record.struck.at) }} 由{{ record.struck.by }}撤销：{{ plainText(record.struck.reason) }}</p>
     <ol>
       <li><small>样品</small>{{ plainText(sample.origin) }}<small>{{ shortText(sample.takenAt) }} 采样</small></li>
       <li>
         <small>方法</small><RouterLink :to="`/laboratories/${sample.laboratoryId}#items`">{{ plainText(record.method) }}</RouterLink>
-        <small>认定至 {{ record.accreditedUntil }}</small>
+        <small>认定至 {{ dayText(record.accreditedUntil) }}</small>
       </li>
       <li>
         <small>仪器</small><RouterLink
           :to="`/equipment/${record.instrument.id}`">{{ record.instrument.number }} {{ plainText(record.instrument.name) }}</RouterLink>
-        <small>{{ record.instrument.calibratedUntil ? `检定至 ${record.instrument.calibratedUntil}` : '登记为无需检定' }}</small>
+        <small>{{ record.instrument.calibratedUntil ? `检定至 ${dayText(record.instrument.calibratedUntil)}` : '登记为无需检定' }}</small>
       </li>
       <li><small>分析</small>{{ record.analyst.name }}<small>{{ shortText(record.analyst.at) }}</small></li>
       <li :class="{ open: !review }"><small>审核</small>{{ review?.name ?? '未审核' }}<small v-if="review">{{ shortText(review.at) }}</small></li>

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import StateTag from '@/ui/StateTag.vue'
-import { dateText, minuteText, numberText, plainText, shortText } from '@/ui/format'
+import { dateText, numberText, plainText, shortText } from '@/ui/format'
 
 /** One factor at one place: the departments side by side, with method, time and distance. */
 const props = defineProps<{ line: Schemas['ReleaseLine'] }>()
@@ -40,7 +40,7 @@ const valuesPath = (figure: Schemas['PlaceFiguresFigure']) =>
     </div>
     <p v-if="line.explanation" class="reason">
       {{ line.outdated ? '此前的说明' : '说明' }}：{{ plainText(line.explanation.reason) }}
-      <span class="hint">{{ plainText(line.explanation.by) }} {{ minuteText(line.explanation.at) }}</span>
+      <span class="hint">{{ plainText(line.explanation.by) }} {{ shortText(line.explanation.at) }}</span>
     </p>
   </section>
 </template>

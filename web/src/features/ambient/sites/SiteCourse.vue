@@ -12,7 +12,7 @@ import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { isoText, minuteText, numberText, shortText, toMillis } from '@/ui/format'
+import { isoText, numberText, shortText, toMillis } from '@/ui/format'
 import { cellText, curveOf, headOf, latestOf, type Course } from './course'
 import ReviewForm from './ReviewForm.vue'
 import { useAsked } from './useAsked'
@@ -83,7 +83,7 @@ function onRangeDrawn(first: number, last: number) {
         <SeriesChart v-bind="curve" :height="240" :selectable="session.may('reviewData')" @select="onRangeDrawn" />
         <el-table :data="rows" size="small">
           <TableColumn :of="rows" :label="data.period === 'hour' ? '时段开始' : '采样时间'" width="136" fixed="left">
-            <template #default="{ row }">{{ minuteText(row.at) }}</template>
+            <template #default="{ row }">{{ shortText(row.at) }}</template>
           </TableColumn>
           <TableColumn v-for="one in data.factors" :key="one.code" :of="rows" :label="headOf(one)" min-width="82" align="right">
             <template #default="{ row }">

@@ -7,7 +7,7 @@ import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import PurposeButton from './PurposeButton.vue'
 
 /** A site's current and past evaluation purposes, and its suspect hours. */
@@ -29,7 +29,7 @@ useLive('sites', () => void suspects.reload(), 5000)
     </p>
     <p v-for="one in entries" :key="one.entry" :class="{ hint: one.withdrawn }">
       {{ one.from ? `自 ${one.from} 起` : '从一开始' }}：{{ words.SitePurpose[one.purpose].word }}
-      <span class="hint">{{ plainText(one.basis) }} · {{ one.by }} {{ dateText(one.at) }}</span>
+      <span class="hint">{{ plainText(one.basis) }} · {{ one.by }} {{ dayText(one.at) }}</span>
       <template v-if="one.withdrawn">（{{ plainText(one.withdrawn) }}）</template>
       <button v-else-if="session.may('manageMonitors')" type="button" class="as-link" @click="withdrawal = { open: true, entry: one.entry }">撤回</button>
     </p>

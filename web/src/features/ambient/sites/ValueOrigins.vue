@@ -9,7 +9,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, minuteText, numberText, plainText } from '@/ui/format'
+import { numberText, plainText, shortText } from '@/ui/format'
 import type { Course } from './course'
 
 /** All submissions and reviews of one period's values, the latest first. */
@@ -27,12 +27,12 @@ async function inspect(id: string) { packet.value = await perform(() => get(`/ap
 </script>
 
 <template>
-  <el-drawer :model-value="Boolean(at)" :title="at ? `${minuteText(at)} 的数据来源` : ''" size="min(760px, 96vw)" append-to-body @close="emit('close')">
+  <el-drawer :model-value="Boolean(at)" :title="at ? `${shortText(at)} 的数据来源` : ''" size="min(760px, 96vw)" append-to-body @close="emit('close')">
     <LoadState v-if="at" :load="load">
       <template #default="{ data }">
         <section v-for="(entry, index) in data" :key="index">
           <p>
-            <b>{{ words.ValueWay[entry.way].word }}</b> {{ plainText(entry.by) }} <span class="hint">{{ fullText(entry.at) }}</span>
+            <b>{{ words.ValueWay[entry.way].word }}</b> {{ plainText(entry.by) }} <span class="hint">{{ shortText(entry.at) }}</span>
             <button v-if="entry.way === 'logger'" type="button" class="as-link" @click="inspect(entry.note)">原始报文</button>
             <span v-else>{{ plainText(entry.note) }}</span>
           </p>

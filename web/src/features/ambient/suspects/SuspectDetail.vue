@@ -8,7 +8,7 @@ import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 import SuspectChart from './SuspectChart.vue'
 import { daysText, effectOf, verbOf } from './suspects'
 
@@ -54,7 +54,7 @@ async function onDecided() {
       </div>
       <h3 v-if="data.decisions.length">核实记录</h3>
       <p v-for="one in data.decisions" :key="one.id" :class="{ hint: one.undone }">
-        {{ minuteText(one.at) }} {{ one.byName }}将{{ daysText(one) }}{{ one.factors }}的 {{ one.hours }} 个小时{{ verbOf(one.valid) }}：{{ plainText(one.reason) }}
+        {{ shortText(one.at) }} {{ one.byName }}将{{ daysText(one) }}{{ one.factors }}的 {{ one.hours }} 个小时{{ verbOf(one.valid) }}：{{ plainText(one.reason) }}
         <template v-if="one.undone">（{{ plainText(one.undone) }}）</template>
         <button v-else-if="!data.blocked && session.may('reviewData')" type="button" class="as-link" @click="undoForm = { open: true, decisionId: one.id }">
           撤销

@@ -6,7 +6,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText, sizeText } from '@/ui/format'
+import { dayText, plainText, shortText, sizeText } from '@/ui/format'
 import TransferButton from './TransferButton.vue'
 
 /** The archive packages of a case with their reports and receipts. With `brief`, as on the case page, only the newest is shown, without its report. */
@@ -37,7 +37,7 @@ useLive(['case-volumes', 'cases'], () => void load.reload())
         <article v-for="(one, at) in brief ? editions.slice(0, 1) : editions" :key="one.ordinal">
           <header>
             <b>档案包第{{ one.ordinal }}版</b>
-            <span class="hint">{{ minuteText(one.madeAt) }} · {{ one.pieces }} 件 · {{ one.pages }} 页 · {{ sizeText(one.size) }}</span>
+            <span class="hint">{{ shortText(one.madeAt) }} · {{ one.pieces }} 件 · {{ one.pages }} 页 · {{ sizeText(one.size) }}</span>
             <a v-if="session.may('closeCases')" :href="`/api/case-volumes/${volume?.id}/package?edition=${one.ordinal}`" download>下载档案包</a>
             <TransferButton v-if="volume && at === 0 && !outdated" :rows="[volume]" />
           </header>
@@ -46,7 +46,7 @@ useLive(['case-volumes', 'cases'], () => void load.reload())
             <template v-else>{{ sent.number }}</template>
             · {{ plainText(sent.archive) }} ·
             <template v-if="sent.returnedFor">退回：{{ plainText(sent.returnedFor) }}</template>
-            <template v-else-if="sent.receivedOn">{{ plainText(sent.receiver ?? '') }}于 {{ sent.receivedOn }} 签收</template>
+            <template v-else-if="sent.receivedOn">{{ plainText(sent.receiver ?? '') }}于 {{ dayText(sent.receivedOn) }} 签收</template>
             <template v-else>等待签收</template>
           </p>
           <p v-if="!brief" class="hint digest">摘要（SHA-256）{{ one.sha256 }}</p>

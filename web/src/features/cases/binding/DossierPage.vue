@@ -11,7 +11,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { useStamps } from '@/ui/useStamps'
-import { minuteText, plainText } from '@/ui/format'
+import { dayText, plainText, shortText } from '@/ui/format'
 import DossierButton from './DossierButton.vue'
 
 /** The contents of a case file, in the order of binding, beside the case's history checked against the evidence log. */
@@ -52,7 +52,7 @@ useLive('cases', () => void load.reload())
                     </div>
                   </td>
                   <td class="hint">{{ item.number ?? plainText(item.by) }}</td>
-                  <td class="short hint">{{ item.day }}</td>
+                  <td class="short hint">{{ dayText(item.day) }}</td>
                 </tr>
               </template>
             </tbody>
@@ -66,7 +66,7 @@ useLive('cases', () => void load.reload())
             <thead><tr><th scope="col">时间</th><th scope="col">步骤</th><th scope="col" class="short">日志序号</th><th scope="col">核对</th></tr></thead>
             <tbody>
               <tr v-for="step in file.steps" :key="step.id">
-                <td class="short hint">{{ minuteText(step.at) }}</td>
+                <td class="short hint">{{ shortText(step.at) }}</td>
                 <td>{{ plainText(step.title) }} <span class="hint">{{ plainText(step.personName) }}</span></td>
                 <td>{{ step.logIndex ?? '尚无' }}</td>
                 <td class="short"><StateTag v-bind="words.StepProof[step.proof]" /></td>

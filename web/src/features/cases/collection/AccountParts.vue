@@ -5,7 +5,7 @@ import FileLinks from '@/ui/FileLinks.vue'
 import Money from '@/ui/Money.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { openWhy } from '@/ui/why'
-import { plainText } from '@/ui/format'
+import { dayText, factText, plainText } from '@/ui/format'
 import { yuan } from '../ordinary/case'
 import FineEquation from './FineEquation.vue'
 import PaymentVoucher from './PaymentVoucher.vue'
@@ -34,20 +34,20 @@ function explain() {
   <div class="account">
     <FineEquation :sums="sumsOf(account.balance)" />
     <p v-if="account.deferral">
-      <b>{{ account.deferral.appliedOn }} 申请延期（分期）缴纳</b>：{{ plainText(account.deferral.wish) }}（{{ plainText(account.deferral.hardship) }}）
+      <b>{{ dayText(account.deferral.appliedOn) }} 申请延期（分期）缴纳</b>：{{ plainText(account.deferral.wish) }}（{{ plainText(account.deferral.hardship) }}）
       <FileLinks v-if="ownerId" :ids="account.deferral.fileIds" />
-      <b>{{ !account.deferral.answeredOn ? '待答复' : `${account.deferral.answeredOn} ${account.deferral.plan.length ? '同意' : '不同意'}` }}</b>
+      <b>{{ !account.deferral.answeredOn ? '待答复' : `${dayText(account.deferral.answeredOn)} ${account.deferral.plan.length ? '同意' : '不同意'}` }}</b>
       <template v-if="account.deferral.answer">：{{ plainText(account.deferral.answer) }}</template>
     </p>
     <p v-for="(one, at) in account.objections" :key="at">
       <b>{{ one.on }} 催告后陈述申辩</b>：{{ plainText(one.text) }}
       <FileLinks v-if="ownerId" :ids="one.fileIds" />
-      <b>{{ !one.answeredOn ? '待复核' : `${one.answeredOn} ${one.accepted ? '予以采纳' : '不予采纳'}` }}</b>
+      <b>{{ !one.answeredOn ? '待复核' : `${dayText(one.answeredOn)} ${one.accepted ? '予以采纳' : '不予采纳'}` }}</b>
       <template v-if="one.answer">：{{ plainText(one.answer) }}</template>
     </p>
     <el-table v-if="parts.length" :data="parts" size="small">
       <TableColumn v-slot="{ row }" :of="parts" label="应缴">{{ row.name }}</TableColumn>
-      <TableColumn v-slot="{ row }" :of="parts" label="缴纳期限">{{ row.dueOn ?? '待定' }}</TableColumn>
+      <TableColumn v-slot="{ row }" :of="parts" label="缴纳期限">{{ factText(row.dueOn ?? '待定') }}</TableColumn>
       <TableColumn v-slot="{ row }" :of="parts" label="金额（元）" align="right"><Money :fen="fen(row.amount)" bare /></TableColumn>
       <TableColumn v-slot="{ row }" :of="parts" label="已缴（元）" align="right"><Money :fen="fen(row.paid)" bare /></TableColumn>
       <TableColumn v-slot="{ row }" :of="parts" label="加处罚款（元）" align="right">
@@ -58,7 +58,7 @@ function explain() {
     <ul>
       <li v-if="account.debt?.confiscated">没收的违法所得待缴 {{ yuan(account.debt.confiscated) }}，不计加处罚款</li>
       <li v-for="one in account.contests" :key="one.trackId">
-        {{ one.word }}期间（{{ one.from }} 至{{ one.until ? ` ${one.until}` : '今' }}）不计加处罚款{{ one.stayed && !one.until ? '，已停止执行' : '' }}
+        {{ one.word }}期间（{{ dayText(one.from) }} 至{{ one.until ? ` ${dayText(one.until)}` : '今' }}）不计加处罚款{{ one.stayed && !one.until ? '，已停止执行' : '' }}
         <b v-if="one.result">{{ plainText(one.result) }}</b>
       </li>
       <li v-for="({ number, payment }, at) in account.payments" :key="at">

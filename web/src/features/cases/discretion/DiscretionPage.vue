@@ -12,7 +12,7 @@ import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import FindPenalty from './FindPenalty.vue'
 import { keepsTables } from './tables'
 
@@ -45,7 +45,7 @@ useLive('cases', () => void groundCounts.reload())
             <ul>
               <li v-for="one in data.items" :key="one.id">
                 <RouterLink :to="`/discretion-tables/${one.id}`">{{ plainText(one.title) }}</RouterLink> <StateTag v-bind="words.OwnTableState[one.state]" />
-                <p class="hint">{{ plainText(one.document) }} · {{ one.firstDay }} 起施行 · {{ one.causes || (one.cited ? '没有对应案由' : '全部案由') }}</p>
+                <p class="hint">{{ plainText(one.document) }} · {{ dayText(one.firstDay) }} 起施行 · {{ one.causes || (one.cited ? '没有对应案由' : '全部案由') }}</p>
               </li>
             </ul>
           </template>

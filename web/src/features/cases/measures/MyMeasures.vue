@@ -7,7 +7,7 @@ import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import ClockTable from '../ordinary/ClockTable.vue'
 import { filingFit } from './filings'
 
@@ -39,7 +39,7 @@ function openForm(path: string, act: string, word: string, version: number) {
             </el-button>
           </div>
           <p>{{ plainText(one.demands) }}</p>
-          <p class="hint">{{ one.facts.from }} 起{{ one.facts.endedOn ? `，${one.facts.endedOn} 解除` : one.facts.until ? `，至 ${one.facts.until}` : '，至解除之日' }}</p>
+          <p class="hint">{{ dayText(one.facts.from) }} 起{{ one.facts.endedOn ? `，${dayText(one.facts.endedOn)} 解除` : one.facts.until ? `，至 ${dayText(one.facts.until)}` : '，至解除之日' }}</p>
           <p v-for="next in one.next.filter(each => each.blocked)" :key="next.act" class="hint">{{ next.blocked }}</p>
           <ClockTable :clocks="one.clocks" />
         </section>

@@ -2,7 +2,7 @@
 import { ref, watch } from 'vue'
 import { get } from '@/api/client'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/format'
+import { paperDate, plainText } from '@/ui/format'
 
 /** The orders to rectify behind each published daily fine; nothing while there is none. */
 const page = ref(1)
@@ -16,7 +16,7 @@ watch(page, () => void reload())
     <article v-for="row in data.items" :key="row.id" class="card">
       <b>{{ plainText(row.partyName) || '自然人' }}</b> {{ plainText(row.violation) }}
       <p v-for="order in row.orders" :key="order.number">
-        {{ order.number }} 责令改正，{{ order.servedOn }} 送达；{{ order.reinspectedOn }} 复查时拒不改正，计罚 {{ order.days }} 日
+        {{ order.number }} 责令改正，{{ paperDate(order.servedOn) }} 送达；{{ paperDate(order.reinspectedOn) }} 复查时拒不改正，计罚 {{ order.days }} 日
       </p>
       <p class="hint">{{ row.agency }} {{ row.number }}</p>
     </article>

@@ -3,7 +3,7 @@ import { ref, watch } from 'vue'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/format'
+import { paperDate, plainText } from '@/ui/format'
 import PublicDailyFines from './PublicDailyFines.vue'
 
 /** Seizures and orders on production, each with its extension and its end. */
@@ -40,8 +40,8 @@ function search() {
         <b>{{ plainText(row.partyName) }}</b> {{ row.measure }}{{ row.endedOn ? '（已解除）' : '' }}
         <p>{{ row.ground }}</p>
         <p class="hint">
-          {{ row.agency }} {{ row.number }}；{{ row.from }} 起{{ row.until ? `，期限至 ${row.until}` : '' }}{{ row.extendedOn ? `（${row.extendedOn} 批准延长）` : ''
-          }}{{ row.partsReleasedOn.map(day => `；${day} 部分解除`).join('') }}{{ row.endedOn ? `；${row.endedOn} 解除` : '' }}
+          {{ row.agency }} {{ row.number }}；{{ paperDate(row.from) }} 起{{ row.until ? `，期限至 ${paperDate(row.until)}` : '' }}{{ row.extendedOn ? `（${paperDate(row.extendedOn)} 批准延长）` : ''
+          }}{{ row.partsReleasedOn.map(day => `；${day} 部分解除`).join('') }}{{ row.endedOn ? `；${paperDate(row.endedOn)} 解除` : '' }}
         </p>
       </article>
       <p v-if="data.total > data.size" class="line">

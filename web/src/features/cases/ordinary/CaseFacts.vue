@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import { originOf, roleWords, type CaseFileView } from './case'
 import { kindOf, partyWords } from './party'
 import { several, titled } from './violations'
@@ -24,8 +24,8 @@ const words = computed(() => props.file.case.party.form ? partyWords[props.file.
     <div><dt>{{ words?.address ?? '地址' }}</dt><dd>{{ plainText(file.case.party.address) || '未登记' }}</dd></div>
     <template v-for="one in file.violations" :key="one.number">
       <div :class="{ first: several(file) }"><dt>{{ titled('案由', file, one.number) }}</dt><dd>{{ one.causeName }}</dd></div>
-      <div><dt>违法行为起止</dt><dd>{{ one.actFrom }} 至 {{ one.actTo }}</dd></div>
-      <div><dt>发现日期</dt><dd>{{ one.foundOn }}<template v-if="one.number === 1">（{{ file.sourceWord }}）</template></dd></div>
+      <div><dt>违法行为起止</dt><dd>{{ dayText(one.actFrom) }} 至 {{ dayText(one.actTo) }}</dd></div>
+      <div><dt>发现日期</dt><dd>{{ dayText(one.foundOn) }}<template v-if="one.number === 1">（{{ file.sourceWord }}）</template></dd></div>
       <div><dt>违法地点</dt><dd>{{ plainText(one.place) }}</dd></div>
       <div class="wide"><dt>违法事实</dt><dd class="text">{{ plainText(one.facts) }}</dd></div>
     </template>

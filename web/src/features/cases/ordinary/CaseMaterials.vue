@@ -51,7 +51,7 @@ const provenCount = computed(() => props.file.elements.filter(one => one.evidenc
       </h3>
       <dl>
         <dt>案由</dt><dd>{{ plainText(one.title ?? one.causeName) }}</dd>
-        <dt>起止</dt><dd>{{ one.actFrom }}{{ one.actTo === one.actFrom ? '' : ` 至 ${one.actTo}` }}</dd>
+        <dt>起止</dt><dd>{{ dayText(one.actFrom) }}{{ one.actTo === one.actFrom ? '' : ` 至 ${dayText(one.actTo)}` }}</dd>
         <template v-if="one.law"><dt>罚则</dt><dd>{{ plainText(one.law.chosen.penaltyLaw) }}</dd></template>
       </dl>
     </div>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import FileLinks from '@/ui/FileLinks.vue'
-import { fullText, plainText } from '@/ui/format'
+import { dayText, factText, plainText, shortText } from '@/ui/format'
 import { answerWord } from './answers'
 import { findingWords, penaltyText, type CaseFileView } from './case'
 import { titled } from './violations'
@@ -18,10 +18,10 @@ const countVotes = (agrees: boolean) => c.value.discussion?.votes.filter(vote =>
       <dt>立案</dt>
       <dd>
         {{ plainText(c.filing.reason) }}<br>
-        <span v-if="file.importedOn" class="hint">{{ c.filedOn }} 立案</span>
+        <span v-if="file.importedOn" class="hint">{{ dayText(c.filedOn) }} 立案</span>
         <span v-else class="hint">
           {{ c.filing.proposedByName }}
-          提请<template v-if="c.filing.decidedByName">；{{ c.filing.decidedByName }}：{{ plainText(c.filing.opinion ?? '') }}（{{ c.filedOn ?? '未立案' }}）</template>
+          提请<template v-if="c.filing.decidedByName">；{{ c.filing.decidedByName }}：{{ plainText(c.filing.opinion ?? '') }}（{{ factText(c.filedOn ?? '未立案') }}）</template>
         </span>
       </dd>
     </div>
@@ -42,11 +42,11 @@ const countVotes = (agrees: boolean) => c.value.discussion?.votes.filter(vote =>
     <div v-if="c.rectification">
       <dt>责令改正</dt>
       <dd>
-        {{ plainText(c.rectification.content) }}（期限 {{ c.rectification.due }}）<br>
+        {{ plainText(c.rectification.content) }}（期限 {{ dayText(c.rectification.due) }}）<br>
         <span class="hint">
-          {{ c.rectification.servedOn ? `${c.rectification.servedOn} 送达` : '未送达' }}；{{
+          {{ c.rectification.servedOn ? `${dayText(c.rectification.servedOn)} 送达` : '未送达' }}；{{
             c.rectification.reinspectedOn
-              ? `${c.rectification.reinspectedOn} 复查：${findingWords[c.rectification.finding!]}。${c.rectification.findingNote ?? ''}`
+              ? `${dayText(c.rectification.reinspectedOn)} 复查：${findingWords[c.rectification.finding!]}。${c.rectification.findingNote ?? ''}`
               : '未复查'
           }}
         </span>
@@ -75,7 +75,7 @@ const countVotes = (agrees: boolean) => c.value.discussion?.votes.filter(vote =>
             {{ answerWord(one) }}：{{ plainText(one.argument) }}（{{ plainText(one.reason) }}）
           </li>
         </ul>
-        <p class="hint">{{ round.endedOn }} 重新办理</p>
+        <p class="hint">{{ dayText(round.endedOn) }} 重新办理</p>
       </dd>
     </div>
     <div v-if="c.report">
@@ -86,14 +86,14 @@ const countVotes = (agrees: boolean) => c.value.discussion?.votes.filter(vote =>
       <dt>案件审查</dt>
       <dd>
         {{ file.reviewStands || c.notice ? '通过' : '事实或证据已变化，须重新审查' }}：{{ plainText(c.review.opinion) }}<br>
-        <span class="hint">{{ c.review.byName }} {{ fullText(c.review.at) }}</span>
+        <span class="hint">{{ c.review.byName }} {{ shortText(c.review.at) }}</span>
       </dd>
     </div>
     <div v-if="c.notice">
       <dt>事先告知</dt>
       <dd>
         {{ penaltyText(c.notice.penalty) }}；{{ c.notice.hearingOffered ? '告知听证权利' : '不告知听证' }}<br>
-        <span class="hint">{{ c.notice.hearingReason }}；{{ c.notice.receivedOn ? `${c.notice.receivedOn} 收到` : '未送达' }}</span>
+        <span class="hint">{{ c.notice.hearingReason }}；{{ c.notice.receivedOn ? `${dayText(c.notice.receivedOn)} 收到` : '未送达' }}</span>
       </dd>
     </div>
     <div v-if="c.defence">
@@ -104,7 +104,7 @@ const countVotes = (agrees: boolean) => c.value.discussion?.votes.filter(vote =>
         <template v-else>未陈述申辩</template>
         <span v-if="c.defence.hearingAskedAt" class="hint">；已申请听证</span>
         <span v-if="c.defence.hearingGranted" class="hint">；负责人已准予听证</span>
-        <span v-if="c.defence.hearingWithdrawnOn" class="hint">；{{ c.defence.hearingWithdrawnOn }} 撤回听证申请</span>
+        <span v-if="c.defence.hearingWithdrawnOn" class="hint">；{{ dayText(c.defence.hearingWithdrawnOn) }} 撤回听证申请</span>
         <span v-else-if="c.defence.statement && c.defence.hearingWaived" class="hint">；已放弃听证</span>
         <span v-if="c.defence.agents.length" class="hint">，代理人 {{ plainText(c.defence.agents.map(one => one.name).join('、')) }}</span>
         <FileLinks :ids="[...c.defence.fileIds, c.defence.waiverFileId ?? [], c.defence.hearingWaiverFileId ?? []].flat()" />
@@ -118,7 +118,7 @@ const countVotes = (agrees: boolean) => c.value.discussion?.votes.filter(vote =>
     <div v-if="c.hearing">
       <dt>听证</dt>
       <dd>
-        {{ fullText(c.hearing.at) }} {{ plainText(c.hearing.place) }}，主持人 {{ c.hearing.chairName }}<br>
+        {{ shortText(c.hearing.at) }} {{ plainText(c.hearing.place) }}，主持人 {{ c.hearing.chairName }}<br>
         <template v-if="c.hearing.assessors.length">听证员 {{ c.hearing.assessors.map(one => one.name).join('、') }}<br></template>
         <template v-if="c.hearing.secret">不公开举行：{{ plainText(c.hearing.secretReason ?? '') }}<br></template>
         <span class="hint">{{ c.hearing.recordedAt ? plainText(c.hearing.opinion ?? '') : '未举行' }}</span>
@@ -148,7 +148,7 @@ const countVotes = (agrees: boolean) => c.value.discussion?.votes.filter(vote =>
         <b>{{ c.decision.number }}</b> {{ penaltyText(c.decision.penalty) }}<br>
         <span class="hint">
           {{ c.decision.byName }}
-          {{ c.decision.on }}；{{ c.decision.receivedOn ? `${c.decision.receivedOn} 收到` : '未送达' }}；{{ c.publishedOn ? `${c.publishedOn} 公开`
+          {{ dayText(c.decision.on) }}；{{ c.decision.receivedOn ? `${dayText(c.decision.receivedOn)} 收到` : '未送达' }}；{{ c.publishedOn ? `${dayText(c.publishedOn)} 公开`
             : c.decision.paperId ? '未公开' : '历史导入' }}
         </span>
       </dd>

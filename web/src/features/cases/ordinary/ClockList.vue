@@ -4,6 +4,7 @@ import { get } from '@/api/client'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { useLoad } from '@/ui/useLoad'
+import { dayText } from '@/ui/format'
 import { whyOf } from './case'
 import ClockDays from './ClockDays.vue'
 import WhatIf from './WhatIf.vue'
@@ -34,7 +35,7 @@ const sides = { agency: '本机关', party: '当事人', outside: '其他机关'
         @choose="day => { filter.from = day; filter.to = day }" />
     </template>
     <template #cell-due="{ row }">
-      {{ row.clock.dueOn ?? (row.clock.notBefore ? `不早于 ${row.clock.notBefore}` : '') }}
+      {{ row.clock.dueOn ? dayText(row.clock.dueOn) : row.clock.notBefore ? `不早于 ${dayText(row.clock.notBefore)}` : '' }}
       <DeadlineTag :due="row.clock.dueAt ?? row.clock.dueOn ?? row.clock.notBefore" :provisional="row.clock.provisional" :paused="row.paused"
         :why="whyOf(row.clock)" />
     </template>

@@ -2,7 +2,7 @@
 import { ref, shallowRef } from 'vue'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import { daysLate } from '@/ui/clock'
-import { today } from '@/ui/format'
+import { dayText, today } from '@/ui/format'
 import { lapsed, pauseOf, whyOf, type Clock } from './case'
 import WhatIf from './WhatIf.vue'
 
@@ -20,13 +20,13 @@ const isWhatIfOpen = ref(false)
       <tr v-for="clock in clocks" :key="clock.id">
         <td>{{ clock.name }}</td>
         <td>
-          {{ clock.startOn }}
+          {{ dayText(clock.startOn) }}
           <button v-if="!clock.dueAt" type="button" class="as-link no-print" :aria-label="`试算${clock.name}`"
             @click="whatIfClock = clock; isWhatIfOpen = true">试算</button>
         </td>
         <td>
-          {{ clock.dueOn ?? (clock.notBefore ? `不早于 ${clock.notBefore}` : '不能确定') }}<span v-if="clock.unshiftedOn && clock.unshiftedOn !== clock.dueOn"
-            class="hint">（原 {{ clock.unshiftedOn }}，顺延）</span>
+          {{ clock.dueOn ? dayText(clock.dueOn) : clock.notBefore ? `不早于 ${dayText(clock.notBefore)}` : '不能确定' }}<span v-if="clock.unshiftedOn && clock.unshiftedOn !== clock.dueOn"
+            class="hint">（原 {{ dayText(clock.unshiftedOn) }}，顺延）</span>
           <span v-for="(was, at) in clock.earlier" :key="at" class="hint was">原为{{ was.shown }}：{{ was.because }}</span>
         </td>
         <td>
@@ -34,7 +34,7 @@ const isWhatIfOpen = ref(false)
           <DeadlineTag v-else-if="!clock.doneOn" :due="clock.dueAt ?? clock.dueOn ?? clock.notBefore" :provisional="clock.provisional"
             :paused="!!pauseOf(clock, today())" :why="whyOf(clock)" />
           <DeadlineTag v-else done :late="clock.result?.includes('逾期') ? daysLate(clock.dueOn, clock.doneOn) : 0" :due="clock.dueOn" :why="whyOf(clock)" />
-          <span v-if="clock.doneOn" class="hint when">{{ clock.doneOn }} {{ clock.result }}</span>
+          <span v-if="clock.doneOn" class="hint when">{{ dayText(clock.doneOn) }} {{ clock.result }}</span>
         </td>
       </tr>
     </tbody>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import type { NextAction } from '@/ui/nextActions'
-import { plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import type { Evidence } from './case'
 
 defineProps<{ evidence: readonly Evidence[], samplings?: readonly Schemas['Sampling'][] }>()
@@ -23,7 +23,7 @@ defineEmits<{ act: [next: NextAction, id: string] }>()
           <p v-if="one.evidence.tradeSecret" class="told">涉及商业秘密，装入副卷</p>
           <p v-if="one.excluded" class="told fault">已排除：{{ plainText(one.excluded) }}</p>
           <p v-else-if="one.evidence.monitoringReport || one.evidence.resultToldOn || one.next.length" class="told">
-            <template v-if="one.evidence.resultToldOn">结果 {{ one.evidence.resultToldOn }} 告知当事人</template>
+            <template v-if="one.evidence.resultToldOn">结果 {{ dayText(one.evidence.resultToldOn) }} 告知当事人</template>
             <template v-else>
               <span class="fault">结果未告知当事人</span> <template v-for="next in one.next" :key="next.act">
                 <span v-if="next.blocked" :title="next.blocked">告知书待送达</span>
@@ -36,7 +36,7 @@ defineEmits<{ act: [next: NextAction, id: string] }>()
           </p>
         </td>
         <td>{{ one.kindWord }}</td>
-        <td>{{ one.evidence.takenOn }}<br>{{ plainText(one.evidence.provider) }}</td>
+        <td>{{ dayText(one.evidence.takenOn) }}<br>{{ plainText(one.evidence.provider) }}</td>
         <td>{{ plainText(one.evidence.proves) }}</td>
       </tr>
     </tbody>

@@ -111,8 +111,8 @@ function openForm(key: string) {
             <div v-if="file.rectification">
               <dt>责令改正</dt>
               <dd>
-                {{ plainText(file.rectification.content) }}（{{ file.rectification.due }}
-                前）；{{ file.rectification.reinspectedOn ? `${file.rectification.reinspectedOn} 复查：${file.rectification.finding}` : '待复查' }}
+                {{ plainText(file.rectification.content) }}（{{ dayText(file.rectification.due) }}
+                前）；{{ file.rectification.reinspectedOn ? `${dayText(file.rectification.reinspectedOn)} 复查：${file.rectification.finding}` : '待复查' }}
               </dd>
             </div>
             <div v-if="file.notice && !file.decision">
@@ -152,7 +152,7 @@ function openForm(key: string) {
             <div v-if="file.debt?.total">
               <dt>缴款</dt>
               <dd>
-                {{ file.debt.dueOn ? `${file.debt.dueOn} 前缴纳` : '期限待定'
+                {{ file.debt.dueOn ? `${dayText(file.debt.dueOn)} 前缴纳` : '期限待定'
                 }}{{ file.debt.expected < file.debt.principal ? `本期罚款 ${yuan(file.debt.expected)}；共` : '；' }}待缴 {{ yuan(file.debt.total) }}
               </dd>
             </div>

@@ -10,6 +10,7 @@ import { useSignedCopies } from '@/ui/signed-copies/useSignedCopies'
 import StampState from '@/ui/StampState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { useStamps } from '@/ui/useStamps'
+import { dayText } from '@/ui/format'
 import SignaturePage from '../../platform/official-seals/SignaturePage.vue'
 
 /** A paper as it reads, for the screen and the browser's print. */
@@ -35,7 +36,7 @@ const print = () => window.print()
     <template #default="{ data: paper }">
       <div class="tools no-print">
         <span class="hint">
-          {{ paper.issuedByName }} {{ paper.printedOn }} 制作 · 摘要 <span class="code" :title="paper.docxSha256">{{ paper.docxSha256.slice(0, 16) }}</span>
+          {{ paper.issuedByName }} {{ dayText(paper.printedOn) }} 制作 · 摘要 <span class="code" :title="paper.docxSha256">{{ paper.docxSha256.slice(0, 16) }}</span>
         </span>
         <StampState :stamp="stamps.of(paper.id)" @asked="stamps.reload()" />
         <SignedCopy :paper="copies.of(paper.id)" @changed="copies.reload()" />
@@ -57,7 +58,7 @@ const print = () => window.print()
         本补正书补正的文书：<RouterLink :to="paperPath(paper.corrects.id)">{{ paper.corrects.title }} {{ paper.corrects.number }}</RouterLink>
       </p>
       <p v-for="one in paper.correctedBy" :key="one.id" class="near">
-        本文书已有补正，须与补正书一并阅读：<RouterLink :to="paperPath(one.id)">{{ one.title }} {{ one.number }}</RouterLink>（{{ one.printedOn }}）
+        本文书已有补正，须与补正书一并阅读：<RouterLink :to="paperPath(one.id)">{{ one.title }} {{ one.number }}</RouterLink>（{{ dayText(one.printedOn) }}）
       </p>
       <div :class="{ beside: plain.data.value?.sheet }">
         <PaperSheet :agency="paper.agency" :title="paper.title" :number="paper.number" :lines="paper.lines" :head="paper.head"

@@ -9,6 +9,7 @@ import { useSignedCopies } from '@/ui/signed-copies/useSignedCopies'
 import StampState from '@/ui/StampState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useStamps } from '@/ui/useStamps'
+import { dayText } from '@/ui/format'
 import type { PaperRow } from './case'
 
 /** Papers of a case: number, state of seal and service, and the files. */
@@ -49,7 +50,7 @@ const numberOf = (id?: string | null) => props.papers.find(paper => paper.id ===
             {{ papers.filter(one => one.correctsId === paper.id).map(one => one.number).join('、') }}</span>
         </td>
         <td>{{ paper.number ?? '不编号' }}</td>
-        <td>{{ paper.printedOn }}</td>
+        <td>{{ dayText(paper.printedOn) }}</td>
         <td>
           <StateTag v-if="paper.cancelledReason" word="已作废" tone="paused" :title="paper.cancelledReason" />
           <StateTag v-else-if="paper.service && paper.unproved" :word="`${paper.service.receivedOn} 收到，缺送达凭证`" tone="near" :title="`缺${paper.unproved}`" />

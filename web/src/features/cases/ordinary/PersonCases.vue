@@ -5,7 +5,7 @@ import { useSession } from '@/frame/session'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/format'
+import { factText, plainText } from '@/ui/format'
 
 const props = defineProps<{ person: string }>()
 const canRead = useSession().may('readCases')
@@ -16,7 +16,7 @@ const load = useLoad(() => get('/api/cases', { person: props.person, size: 5 }),
   <p v-if="!canRead" class="hint">您的岗位不查看案件。</p>
   <LoadState v-else v-slot="{ data }" :load="load">
     <p v-for="one in data.items" :key="one.id" class="line">
-      <span>{{ one.filedOn ?? '未立案' }}</span><RouterLink :to="`/cases/${one.id}`">{{ plainText(one.title) }}</RouterLink>
+      <span>{{ factText(one.filedOn ?? '未立案') }}</span><RouterLink :to="`/cases/${one.id}`">{{ plainText(one.title) }}</RouterLink>
       <StateTag v-bind="words.CaseState[one.state]" />
     </p>
     <p class="hint">

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import StateTag from '@/ui/StateTag.vue'
-import { plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import { yuan, type CaseFileView } from './case'
 import type { Offer } from './next'
 import { rangeText } from './range'
@@ -26,7 +26,7 @@ const startAction = (next: CaseFileView['next'][number], { number }: Violation) 
       <li v-for="one in file.violations" :key="one.number">
         <b>{{ ordinalOf(one.number) }}</b>
         <div>
-          <b>{{ one.causeName }}</b> <span class="hint">{{ one.actFrom }} 至 {{ one.actTo }} · {{ plainText(one.place) }}</span>
+          <b>{{ one.causeName }}</b> <span class="hint">{{ dayText(one.actFrom) }} 至 {{ dayText(one.actTo) }} · {{ plainText(one.place) }}</span>
           <p>{{ plainText(one.facts) }}</p>
           <p class="does no-print">
             <button v-for="next in actsOf(one)" :key="next.act" type="button" class="as-link" @click="startAction(next, one)">{{ next.word }}</button>

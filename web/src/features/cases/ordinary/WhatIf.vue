@@ -3,7 +3,7 @@ import { computed, reactive, shallowRef, watch } from 'vue'
 import { get } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
-import { today } from '@/ui/format'
+import { factText, today } from '@/ui/format'
 
 /** 假如某日送达: the deadlines that would follow, each with its calculation. Nothing is stored. */
 const props = defineProps<{ limit?: string, on?: string }>()
@@ -43,7 +43,7 @@ watch([open, query], async (_, __, cleanUp) => {
     </div>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
     <details v-for="(one, at) in answers" :key="one.name" :open="at === 0">
-      <summary>{{ one.name }} <span class="hint">{{ one.length }}</span> <b>{{ one.dueOn ?? '不能确定' }}{{ one.provisional ? '（暂定）' : '' }}</b></summary>
+      <summary>{{ one.name }} <span class="hint">{{ one.length }}</span> <b>{{ factText(one.dueOn ?? '不能确定') }}{{ one.provisional ? '（暂定）' : '' }}</b></summary>
       <ol><li v-for="(line, number) in one.why.lines" :key="number">{{ line.text }}</li></ol>
     </details>
     <p class="hint">试算不改动任何案件。</p>

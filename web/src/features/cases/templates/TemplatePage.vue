@@ -10,7 +10,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { perform, confirmAction, showSuccess } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 import FormEditor from './FormEditor.vue'
 
 type Kind = Schemas['ReadTemplatesKind']
@@ -95,9 +95,9 @@ async function toggleEdition(edition: Edition) {
             <tbody>
               <tr v-for="edition in kind.editions" :key="edition.id">
                 <td><button type="button" class="as-link" @click="viewedId = edition.id">第{{ edition.number }}版</button> {{ plainText(edition.fileName) }}</td>
-                <td>{{ edition.uploadedByName }} {{ minuteText(edition.uploadedAt) }}</td>
+                <td>{{ edition.uploadedByName }} {{ shortText(edition.uploadedAt) }}</td>
                 <td>
-                  <StateTag v-if="edition.inForce" word="使用中" tone="good" :title="`${edition.putByName} ${minuteText(edition.putAt!)} 启用`" />
+                  <StateTag v-if="edition.inForce" word="使用中" tone="good" :title="`${edition.putByName} ${shortText(edition.putAt!)} 启用`" />
                   <StateTag v-else :word="edition.putAt ? '已停用' : '未启用'" :tone="edition.putAt ? 'paused' : 'near'" />
                 </td>
                 <td class="ways">

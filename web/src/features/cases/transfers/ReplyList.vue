@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
-import { plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import EnclosureLink from './EnclosureLink.vue'
 
 /** The correspondence between the bureau and another authority. */
@@ -13,7 +13,7 @@ defineProps<{ path: string, replies: readonly Schemas['TransferReply'][] }>()
     <ol class="replies">
       <li v-for="(reply, at) in replies" :key="at">
         <b>{{ reply.on }} {{ reply.word }}</b>
-        <span class="hint">{{ plainText([reply.number, reply.by, reply.fromPaper ? `依文书登记，${reply.toldOn} 收到` : ''].filter(Boolean).join(' · ')) }}</span>
+        <span class="hint">{{ plainText([reply.number, reply.by, reply.fromPaper ? `依文书登记，${dayText(reply.toldOn)} 收到` : ''].filter(Boolean).join(' · ')) }}</span>
         <p>{{ plainText(reply.text) }}</p>
         <p v-for="item in reply.files" :key="item.id"><EnclosureLink :path="path" :item="item" /></p>
       </li>

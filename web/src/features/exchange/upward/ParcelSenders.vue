@@ -7,7 +7,7 @@ import RequestButton from '@/ui/RequestButton.vue'
 import { perform, confirmAction } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import PartnerBatch from './PartnerBatch.vue'
 
 /** The senders whose parcels this bureau accepts, and the area code and key that others need to accept this bureau's parcels. */
@@ -29,7 +29,7 @@ async function removeSender(sender: Schemas['KnowSenderSender']) {
       <b>下级的发送方</b>
       <span v-if="!lowerSenders.length" class="hint">暂无。登记以后才能接收它的交换包。</span>
       <el-tag v-for="one in lowerSenders" :key="one.id" :closable="session.may('reportUpward')" @close="removeSender(one)">
-        {{ plainText(one.name) }}（{{ dateText(one.knownAt) }} 登记）
+        {{ plainText(one.name) }}（{{ dayText(one.knownAt) }} 登记）
       </el-tag>
       <RequestButton path="/api/parcel-senders" word="登记发送方" size="small" permission="reportUpward" next="同一区划再次登记，即更换它的公钥。" @done="reload" />
     </p>

@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText } from '@/ui/format'
+import { shortText } from '@/ui/format'
 import PublicityLines from '../publication/PublicityLines.vue'
 
 /** On the page of a case, shows the published information about the case and the notices that can be posted now. */
@@ -16,7 +16,7 @@ const offers = computed(() => {
   const [view, base] = [load.data.value, `/api/case-publicity/${props.file.case.id}`]
   if (!view || !session.may('serveDocuments')) return []
   return [
-    ...(view.hearing ? [{ path: `${base}/hearing`, word: `公告 ${minuteText(view.hearing)} 的听证` }] : []),
+    ...(view.hearing ? [{ path: `${base}/hearing`, word: `公告 ${shortText(view.hearing)} 的听证` }] : []),
     ...view.unserved.map(paper => ({ path: `${base}/papers/${paper.paperId}`, word: `公告送达${paper.name}` })),
   ]
 })

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { get } from '@/api/client'
-import { dateText, plainText } from '@/ui/format'
+import { paperDate, plainText } from '@/ui/format'
 import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
 </script>
 
@@ -12,7 +12,7 @@ import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
       <h2>{{ plainText(row.title) }}</h2>
       <p class="text">{{ plainText(row.text) }}</p>
       <p class="hint">
-        {{ row.agency }} · {{ dateText(row.postedAt) }} 发布 · 公告至 {{ row.lastDay }} ·
+        {{ row.agency }} · {{ paperDate(row.postedAt) }} 发布 · 公告至 {{ paperDate(row.lastDay) }} ·
         <RouterLink class="no-print" :to="{ path: '/proof', query: { sha256: row.sha256 } }">核验是否被改动</RouterLink>
       </p>
     </article>

@@ -7,7 +7,7 @@ import ListPage from '@/ui/ListPage.vue'
 import { perform, confirmAction } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import { useBoards } from './board'
 
 /** The user's report schedules and the reports generated for the user. */
@@ -32,7 +32,7 @@ async function stopSchedule(one: Schemas['ManageSchedulesView']) {
       <ul v-if="schedules?.length" aria-label="我的定时">
         <li v-for="one in schedules" :key="one.id" class="card">
           <RouterLink :to="`/boards/${one.boardId}`">{{ plainText(one.title) }}</RouterLink>
-          <span class="hint">{{ words.Rhythm[one.rhythm].word }} · 下一期 {{ one.dueOn }}</span>
+          <span class="hint">{{ words.Rhythm[one.rhythm].word }} · 下一期 {{ dayText(one.dueOn) }}</span>
           <span v-if="one.halted" class="halted">未能生成：{{ one.halted }}</span>
           <button type="button" class="as-link" :aria-label="`停止${one.title}`" @click="stopSchedule(one)">停止</button>
         </li>

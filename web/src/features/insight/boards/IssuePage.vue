@@ -5,7 +5,7 @@ import { usePage } from '@/frame/usePage'
 import LoadState from '@/ui/LoadState.vue'
 import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 
 /** The page that the email links to: the text of a report as it was generated, and its files. */
 const id = String(useRoute().params.id)
@@ -19,7 +19,7 @@ const exportFile = (format: 'docx' | 'xlsx') => perform(() => download(`/api/boa
     <template #default="{ data }">
       <header class="head">
         <h1>{{ plainText(data.title) }}</h1>
-        <span class="hint end">{{ minuteText(data.madeAt) }} 生成，此后不再变动</span>
+        <span class="hint end">{{ shortText(data.madeAt) }} 生成，此后不再变动</span>
         <el-button @click="$router.push(`/boards/${data.boardId}?period=days&from=${data.fromDay}&to=${data.toDay}`)">在看板中看图表和明细</el-button>
         <el-button @click="exportFile('xlsx')">下载 Excel</el-button>
         <el-button type="primary" @click="exportFile('docx')">下载 Word</el-button>

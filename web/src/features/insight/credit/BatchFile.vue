@@ -8,7 +8,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/format'
+import { factText, plainText, today } from '@/ui/format'
 
 /** One batch for a credit platform: its decisions, what they lack, and its file. */
 const id = String(useRoute().params.id)
@@ -37,7 +37,7 @@ const exportFile = (format: string) => perform(() => download(`/api/credit-batch
               <tr v-for="line in data" :key="line.publicationId">
                 <td><RouterLink :to="`/publication/${line.publicationId}`">{{ line.number }}</RouterLink><br>{{ plainText(line.party) }}</td>
                 <td>{{ plainText(line.remark ?? line.result) }}</td>
-                <td class="day">{{ line.dueOn ?? '未定' }}</td>
+                <td class="day">{{ factText(line.dueOn ?? '未定') }}</td>
                 <td :class="{ gap: line.gaps.length }">{{ line.gaps.join('、') || '齐全' }}</td>
               </tr>
             </tbody>

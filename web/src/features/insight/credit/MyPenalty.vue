@@ -10,7 +10,7 @@ import type { PageAction } from '@/ui/nextActions'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, dayText, plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import RepairConditions from './RepairConditions.vue'
 import { shownStates } from './shown'
 
@@ -38,8 +38,8 @@ const acts = computed<PageAction[]>(() =>
           <p v-else>{{ data.decision.state === 'fallen' ? '这份决定已被变更或者撤销，公开信息即将撤回，不需要申请。' : '这份决定已不再公示。' }}</p>
           <RepairConditions :conditions="data.conditions" />
           <p v-for="one in data.applications" :key="one.id" class="asked">
-            {{ dateText(one.askedAt) }} 申请 <StateTag v-bind="words.CreditRepairState[one.state]" />
-            {{ one.answer ? plainText(one.answer) : `${dateText(one.dueAt)} 前答复` }}
+            {{ dayText(one.askedAt) }} 申请 <StateTag v-bind="words.CreditRepairState[one.state]" />
+            {{ one.answer ? plainText(one.answer) : `${dayText(one.dueAt)} 前答复` }}
           </p>
         </template>
       </DetailPage>

@@ -4,7 +4,7 @@ import { download } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
 import { perform } from '@/ui/feedback'
-import { minuteText, numberText, plainText } from '@/ui/format'
+import { numberText, plainText, shortText } from '@/ui/format'
 
 /** Ranks officers by points. Each value counted from work records opens its rows. */
 const props = defineProps<{ drill: Schemas['ReadDrillsRow'], ranks: Schemas['DrillRanks'] }>()
@@ -53,7 +53,7 @@ const mayImport = computed(() => session.may('runTraining') && props.drill.state
   </div>
   <el-pagination v-model:current-page="page" :total="shownOfficers.length" :page-size="size" layout="total, prev, pager, next" size="small"
     hide-on-single-page />
-  <p class="hint foot">统计于 {{ minuteText(ranks.asOf) }}{{ drill.state === 'closed' ? '，名次不再变动' : '' }}。保密案件不参与计分。</p>
+  <p class="hint foot">统计于 {{ shortText(ranks.asOf) }}{{ drill.state === 'closed' ? '，名次不再变动' : '' }}。保密案件不参与计分。</p>
 </template>
 
 <style scoped>

@@ -9,7 +9,7 @@ import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, plainText, shortText } from '@/ui/format'
+import { dayText, plainText, shortText } from '@/ui/format'
 import { useOwnerField, valueText } from './figures'
 import SheetParts from './SheetParts.vue'
 
@@ -38,7 +38,7 @@ const rules = computed(() => sheet.data.value?.rules.map(rule => `${rule.title}�
         <p v-if="items.data.value?.length === 0" class="hint">尚未交办。每个薄弱环节交给一位责任人，定下期限和衡量的指标。</p>
         <p v-for="item in items.data.value" :key="item.id" class="item">
           <RouterLink :to="`/improvements/${item.id}`">{{ plainText(item.title) }}</RouterLink>
-          <span>{{ item.ownerName }}，{{ dateText(item.dueAt) }} 前</span>
+          <span>{{ item.ownerName }}，{{ dayText(item.dueAt) }} 前</span>
           <StateTag v-bind="words.ImprovementState[item.state]" />
         </p>
         <p class="files no-print">

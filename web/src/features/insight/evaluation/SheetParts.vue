@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
-import { minuteText } from '@/ui/format'
+import { shortText } from '@/ui/format'
 import BreakdownChart from './BreakdownChart.vue'
 import { daysText } from './figures'
 import GaugeTable from './GaugeTable.vue'
@@ -25,7 +25,7 @@ const tables = (...keys: string[]) => keys.flatMap(key => props.sheet.breakdowns
       <el-radio-group v-model="part" aria-label="评估的各部分">
         <el-radio-button v-for="(word, key) in parts" :key="key" :value="key">{{ word }}</el-radio-button>
       </el-radio-group>
-      <p class="hint">{{ sheet.area }}；上期为 {{ daysText(sheet.before) }}；统计于 {{ minuteText(sheet.asOf) }}</p>
+      <p class="hint">{{ sheet.area }}；上期为 {{ daysText(sheet.before) }}；统计于 {{ shortText(sheet.asOf) }}</p>
     </div>
     <p v-if="sheet.incomplete" class="card incomplete">{{ sheet.incomplete }}各指标有哪些时间的数据，见“全部指标”。<slot name="incomplete" /></p>
     <GaugeTable v-if="part === 'gauges'" :gauges="sheet.gauges" />

@@ -9,7 +9,7 @@ import { perform } from '@/ui/feedback'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, thisYear } from '@/ui/format'
+import { shortText, thisYear } from '@/ui/format'
 import IndicatorCard from './IndicatorCard.vue'
 
 /** 规划指标: the indicators of the current plan and of the previous plan, each compared with its target. */
@@ -33,7 +33,7 @@ const isMet = ({ standing }: { standing: string }) => standing === 'met' || stan
       <el-select v-model="year" aria-label="年度" class="year no-print">
         <el-option v-for="one in years" :key="one" :value="one" :label="`${one}年`" />
       </el-select>
-      <span v-if="load.data.value" class="hint">统计于 {{ minuteText(load.data.value.asOf) }}</span>
+      <span v-if="load.data.value" class="hint">统计于 {{ shortText(load.data.value.asOf) }}</span>
       <el-button class="no-print" @click="perform(() => download('/api/indicators/export', query), '已导出')">导出</el-button>
     </header>
     <LoadState :load="load">

@@ -7,7 +7,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import { pairsText, sum, type Pairs } from './tried'
 
 /** The thresholds inside one model. Running the model again over past data takes a while, so a trial starts only when the button is pressed. */
@@ -77,7 +77,7 @@ watch(outcome, now => emit('said', now.join('')), { immediate: true })
           <TableColumn v-slot="{ row }" :of="data.rows" label="实际的结论" width="120">
             <StateTag v-if="row.verdict" v-bind="words.ModelVerdict[row.verdict]" /><span v-else class="hint">不知道</span>
           </TableColumn>
-          <TableColumn v-slot="{ row }" :of="data.rows" label="日期" width="104">{{ dateText(row.at) }}</TableColumn>
+          <TableColumn v-slot="{ row }" :of="data.rows" label="日期" width="104">{{ dayText(row.at) }}</TableColumn>
           <TableColumn v-slot="{ row }" :of="data.rows" label="看到了什么" min-width="360" show-overflow-tooltip>
             {{ row.factor }}：{{ plainText(row.say) }}
           </TableColumn>

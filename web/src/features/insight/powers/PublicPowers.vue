@@ -7,6 +7,7 @@ import { words } from '@/api/words'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
+import { paperDate } from '@/ui/format'
 import FactTable from './FactTable.vue'
 
 /** Shows who may enforce, with which powers, in which steps, and how to object. The URL names the one part that is shown. */
@@ -48,7 +49,7 @@ const limitRows = (all: readonly Schemas['PublicPowersLimit'][]) => all.map(one 
       </template>
       <template v-else-if="part === 'powers'">
         <input v-model="q" type="search" aria-label="查找处罚事项" placeholder="违法行为、法律名称">
-        <p class="hint">{{ data.day }} 施行的法律法规，共 {{ powers.length }} 项。只列市、县生态环境部门可以实施的；与其他部门分工或者须经指定的另有注明。以法律条文为准。</p>
+        <p class="hint">{{ paperDate(data.day) }} 施行的法律法规，共 {{ powers.length }} 项。只列市、县生态环境部门可以实施的；与其他部门分工或者须经指定的另有注明。以法律条文为准。</p>
         <FactTable :heads="['违法行为', '违反', '处罚依据', '罚款', '其他处理']" :rows="powers" />
       </template>
       <template v-else-if="part === 'procedure'">

@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, fullText, plainText } from '@/ui/format'
+import { paperDate, plainText, shortText } from '@/ui/format'
 
 /** One decision as published. After a withdrawal or the end of its term, only its number, its dates and the reason remain. */
 const route = useRoute()
@@ -16,8 +16,8 @@ const load = useLoad(() => get(`/api/public/decisions/${String(route.params.id)}
       <p><RouterLink to="/decisions">‹ 全部处罚决定</RouterLink></p>
       <article class="card">
         <h1>{{ one.number }}</h1>
-        <p v-if="one.withdrawnAt" class="gone">本决定的公开已于 {{ fullText(one.withdrawnAt) }} 撤回。理由：{{ plainText(one.withdrawnReason ?? '') }}</p>
-        <p v-else-if="one.endedAt" class="ended">{{ dateText(one.endedAt) }}：{{ one.endNote }}</p>
+        <p v-if="one.withdrawnAt" class="gone">本决定的公开已于 {{ shortText(one.withdrawnAt) }} 撤回。理由：{{ plainText(one.withdrawnReason ?? '') }}</p>
+        <p v-else-if="one.endedAt" class="ended">{{ paperDate(one.endedAt) }}：{{ one.endNote }}</p>
         <dl>
           <template v-if="!one.withdrawnAt && !one.endedAt">
             <div><dt>当事人</dt><dd>{{ plainText(one.party ?? '') }}</dd></div>
@@ -33,9 +33,9 @@ const load = useLoad(() => get(`/api/public/decisions/${String(route.params.id)}
             <div><dt>处罚结果</dt><dd><b>{{ one.result }}</b></dd></div>
           </template>
           <div><dt>作出决定的机关</dt><dd>{{ one.agency }}</dd></div>
-          <div><dt>决定日期</dt><dd>{{ one.decidedOn }}</dd></div>
-          <div><dt>公开时间</dt><dd>{{ fullText(one.publishedAt) }}</dd></div>
-          <div v-if="one.shownUntil"><dt>公示至</dt><dd>{{ one.shownUntil }}</dd></div>
+          <div><dt>决定日期</dt><dd>{{ paperDate(one.decidedOn) }}</dd></div>
+          <div><dt>公开时间</dt><dd>{{ shortText(one.publishedAt) }}</dd></div>
+          <div v-if="one.shownUntil"><dt>公示至</dt><dd>{{ paperDate(one.shownUntil) }}</dd></div>
           <div v-if="one.sha256">
             <dt>公开文本摘要</dt>
             <dd>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { get } from '@/api/client'
-import { plainText } from '@/ui/format'
+import { paperDate, plainText } from '@/ui/format'
 import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
 </script>
 
@@ -11,7 +11,7 @@ import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
     empty="目前没有公开的处罚决定。决定作出后依法在这里公开，可按当事人、文号查找。">
     <article v-for="row in rows" :key="row.id" class="card">
       <RouterLink :to="`/decisions/${row.id}`"><b>{{ plainText(row.party) }}</b> {{ row.number }}</RouterLink>
-      <p>{{ plainText(row.cause) }}；{{ row.result }}</p><p class="hint">{{ row.agency }} · {{ row.decidedOn }} 作出</p>
+      <p>{{ plainText(row.cause) }}；{{ row.result }}</p><p class="hint">{{ row.agency }} · {{ paperDate(row.decidedOn) }} 作出</p>
     </article>
   </PublicList>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { get } from '@/api/client'
-import { dateText, plainText } from '@/ui/format'
+import { paperDate, plainText } from '@/ui/format'
 import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
 </script>
 
@@ -12,7 +12,7 @@ import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
     <article v-for="row in rows" :key="row.id" class="card">
       <RouterLink :to="`/decisions/${row.id}`"><b>{{ row.number }}</b></RouterLink>
       <p>{{ plainText(row.reason ?? '') }}</p>
-      <p class="hint">{{ row.agency }} · {{ row.decidedOn }} 作出<template v-if="row.withdrawnAt"> · {{ dateText(row.withdrawnAt) }} 撤回</template></p>
+      <p class="hint">{{ row.agency }} · {{ paperDate(row.decidedOn) }} 作出<template v-if="row.withdrawnAt"> · {{ paperDate(row.withdrawnAt) }} 撤回</template></p>
     </article>
   </PublicList>
 </template>

@@ -3,7 +3,7 @@ import { ref, shallowRef } from 'vue'
 import { get, Problem } from '@/api/client'
 import type { Answer } from '@/api/served'
 import { words } from '@/api/words'
-import { dayText, fullText, plainText } from '@/ui/format'
+import { dayText, plainText, shortText } from '@/ui/format'
 
 /** Looks up the answer to a question about a figure, by the code that the sender received. */
 const code = ref('')
@@ -28,11 +28,11 @@ async function lookUp() {
   <p v-if="fault" role="alert">{{ fault }}</p>
   <section v-if="doubt" class="card">
     <h2>{{ plainText(doubt.enterpriseName) }}</h2>
-    <p>{{ plainText(doubt.figure) }} · {{ fullText(doubt.raisedAt) }} 提出</p>
+    <p>{{ plainText(doubt.figure) }} · {{ shortText(doubt.raisedAt) }} 提出</p>
     <p>{{ plainText(doubt.text) }}</p>
     <p><b>{{ words.DoubtState[doubt.state].word }}</b><template v-if="doubt.state === 'raised'">，将在 {{ dayText(doubt.dueAt) }}前答复</template></p>
     <p v-if="doubt.answer">{{ plainText(doubt.answer) }}</p>
-    <p v-if="doubt.answeredAt" class="by">{{ plainText(doubt.answeredBy) }} · {{ fullText(doubt.answeredAt) }}</p>
+    <p v-if="doubt.answeredAt" class="by">{{ plainText(doubt.answeredBy) }} · {{ shortText(doubt.answeredAt) }}</p>
   </section>
 </template>
 

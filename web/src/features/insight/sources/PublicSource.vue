@@ -4,7 +4,7 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, dayName, minuteText, plainText, shortNumber, unitText } from '@/ui/format'
+import { dayName, minuteText, paperDate, plainText, shortNumber, shortText, unitText } from '@/ui/format'
 import DoubtForm from './DoubtForm.vue'
 import ThirtyDays from './ThirtyDays.vue'
 
@@ -42,7 +42,7 @@ const figures = computed(() => [
           <section v-for="outlet in data.figures.outlets" :key="outlet.name">
             <div class="title">
               <h2>{{ plainText(outlet.name) }}</h2>
-              <span>{{ outlet.at ? `${minuteText(outlet.at)} 起的小时均值，未经审核` : '近 24 小时没有数据' }}</span>
+              <span>{{ outlet.at ? `${shortText(outlet.at)} 起的小时均值，未经审核` : '近 24 小时没有数据' }}</span>
             </div>
             <ul v-if="outlet.values.length" class="values">
               <li v-for="value in outlet.values" :key="value.name">
@@ -77,7 +77,7 @@ const figures = computed(() => [
             </dl>
           </section>
           <section>
-            <div class="title"><h2>今年排了多少</h2><span v-if="data.figures.yearUntil">截至 {{ dateText(data.figures.yearUntil) }}</span></div>
+            <div class="title"><h2>今年排了多少</h2><span v-if="data.figures.yearUntil">截至 {{ paperDate(data.figures.yearUntil) }}</span></div>
             <p v-if="!data.figures.year.length" class="none">没有核定许可排放量，或者今年暂无数据。</p>
             <div v-for="row in data.figures.year" :key="row.name" class="year">
               <p><b>{{ shortNumber(row.tonnes) }}</b> 吨{{ row.name }}{{ row.incomplete ? '（数据不全）' : '' }}，许可 {{ shortNumber(row.permit) }} 吨</p>

@@ -3,7 +3,7 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, plainText } from '@/ui/format'
+import { paperDate, plainText } from '@/ui/format'
 
 const route = useRoute()
 const load = useLoad(() => get(`/api/public/typical-cases/${String(route.params.id)}`))
@@ -15,7 +15,7 @@ const load = useLoad(() => get(`/api/public/typical-cases/${String(route.params.
       <p><RouterLink to="/typical-cases">‹ 全部典型案例</RouterLink></p>
       <article v-if="text">
         <h1>{{ plainText(text.title) }}</h1>
-        <p class="hint">{{ text.cause }} · {{ text.agency }} · {{ dateText(text.publishedAt) }} 发布</p>
+        <p class="hint">{{ text.cause }} · {{ text.agency }} · {{ paperDate(text.publishedAt) }} 发布</p>
         <h2>基本案情</h2><p class="text">{{ plainText(text.facts) }}</p>
         <h2>查处情况</h2><p class="text">{{ plainText(text.handling) }}</p>
         <h2>案件启示</h2><p class="text">{{ plainText(text.lesson) }}</p>

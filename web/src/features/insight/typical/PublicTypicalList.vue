@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { get } from '@/api/client'
-import { dateText, plainText } from '@/ui/format'
+import { paperDate, plainText } from '@/ui/format'
 import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
 </script>
 
@@ -11,7 +11,7 @@ import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
     <article v-for="row in rows" :key="row.id" class="card">
       <RouterLink :to="`/typical-cases/${row.id}`"><b>{{ plainText(row.title) }}</b></RouterLink>
       <p class="lesson">{{ plainText(row.lesson) }}</p>
-      <p class="hint">{{ row.cause }} · {{ row.agency }} · {{ dateText(row.publishedAt) }} 发布</p>
+      <p class="hint">{{ row.cause }} · {{ row.agency }} · {{ paperDate(row.publishedAt) }} 发布</p>
     </article>
   </PublicList>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { get } from '@/api/client'
 import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
-import { plainText } from '@/ui/format'
+import { paperDate, plainText } from '@/ui/format'
 import YearlyTable from './YearlyTable.vue'
 </script>
 
@@ -10,7 +10,7 @@ import YearlyTable from './YearlyTable.vue'
   <PublicList v-slot="{ rows }" :read="(query: PublicQuery) => get('/api/public/yearly-reports', query)" label="查找年报" example="机关名称"
     empty="暂无公开的年报。上一年的行政执法统计年报在每年1月31日前公开。">
     <details v-for="(row, at) in rows" :key="row.id" class="card" :open="at === 0">
-      <summary><b>{{ plainText(row.title) }}</b> <span class="hint">{{ row.publishedOn }} 公开</span></summary>
+      <summary><b>{{ plainText(row.title) }}</b> <span class="hint">{{ paperDate(row.publishedOn) }} 公开</span></summary>
       <p class="text">{{ plainText(row.words) }}</p>
       <YearlyTable v-for="sheet in row.sheets" :key="sheet.title" v-slot="{ cell }" :sheet="sheet">{{ cell.text }}</YearlyTable>
       <p class="text hint">{{ plainText(row.remarks) }}</p>

@@ -9,7 +9,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, shortText, today } from '@/ui/format'
+import { dayText, plainText, shortText, today } from '@/ui/format'
 import YearlyFigures from './YearlyFigures.vue'
 import YearlyTable from './YearlyTable.vue'
 
@@ -48,7 +48,7 @@ const initialValues = (one: Report) => ({ ...one, sentTo: one.sentTo ?? '', sent
       <template #default="{ thing }">
         <p class="words">{{ plainText(`${thing.drafted}\n${thing.words}`) }}</p>
         <p v-if="thing.knownFrom && thing.state === 'draft'" class="blank">
-          本系统从 {{ thing.knownFrom }} 起才有记录。此前的处罚和检查只算导入的，请核对是否导全；标着“待填”的，请填写启用以前没有导入的数。
+          本系统从 {{ dayText(thing.knownFrom) }} 起才有记录。此前的处罚和检查只算导入的，请核对是否导全；标着“待填”的，请填写启用以前没有导入的数。
         </p>
         <p class="ways">
           <el-button class="no-print" @click="perform(() => download(`${reportPath}/paper`), '已下载')">下载年报</el-button>

@@ -18,7 +18,7 @@ import HistoryList from '@/ui/HistoryList.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { useNow } from '@/ui/useNow'
-import { dateText, minuteText, monthAndDay, plainText, today, toMillis } from '@/ui/format'
+import { dateText, dayText, monthAndDay, plainText, shortText, today, toMillis } from '@/ui/format'
 import { openOf, tally, type Narrowing } from './board'
 import CampaignMap from './CampaignMap.vue'
 import CampaignPlan from './CampaignPlan.vue'
@@ -110,13 +110,13 @@ function addSiteAt(lon: number, lat: number) {
           <p class="hint">
             <StateTag v-if="isWithdrawn" word="已撤回" tone="paused" /><StateTag v-else v-bind="words.CampaignState[file.thing.state]" />
             {{ plainText(headline === file.thing.title ? words.CampaignKind[file.thing.kind].word : file.thing.title) }}
-            · {{ file.thing.from }} 至 {{ file.thing.until }}
+            · {{ dayText(file.thing.from) }} 至 {{ dayText(file.thing.until) }}
             · <template v-if="sites.length">{{ sites.length }} 个考点，周边 {{ joinDistinct(sites.map(site => site.radius)) }} 米，</template>
             共 {{ progress.totals.points }} 个点位
           </p>
         </div>
         <p v-if="file.thing.state !== 'ended' && !isWithdrawn" class="clock">
-          <span class="hint">{{ !exam ? '行动结束' : headline === '正在考试' ? `${minuteText(exam.endsAt)} 考完` : `${minuteText(exam.beginsAt)} 开考` }}</span>
+          <span class="hint">{{ !exam ? '行动结束' : headline === '正在考试' ? `${shortText(exam.endsAt)} 考完` : `${shortText(exam.beginsAt)} 开考` }}</span>
           <DeadlineTag :due="!exam ? file.thing.until : headline === '正在考试' ? exam.endsAt : exam.beginsAt" />
         </p>
         <el-button v-if="findAction('start')?.blocked" type="primary" @click="onAction('approve', { on: today() })">登记批准</el-button>

@@ -7,7 +7,7 @@ import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 
 type Point = Schemas['GuestPointsPoint']
 
@@ -37,7 +37,7 @@ function openForm(point: Point) {
       <section v-for="one in data" :key="one.id" class="card joined">
         <h1>{{ plainText(one.title) }}：{{ countWaiting(one.points) ? `还有 ${countWaiting(one.points)} 个点位未检查` : '没有待查的点位' }}</h1>
         <p class="hint">
-          {{ one.from }} 至 {{ one.until }} · {{ plainText(one.group ?? '全部点位') }} · 派发给本地执法人员的点位，在他们到场后显示
+          {{ dayText(one.from) }} 至 {{ dayText(one.until) }} · {{ plainText(one.group ?? '全部点位') }} · 派发给本地执法人员的点位，在他们到场后显示
           <button type="button" class="as-link" @click="load.reload()">刷新</button>
         </p>
         <details><summary>行动方案</summary><p class="said">{{ plainText(one.scheme) }}</p></details>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { get } from '@/api/client'
 import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
-import { plainText } from '@/ui/format'
+import { paperDate, plainText } from '@/ui/format'
 </script>
 
 <template>
@@ -10,7 +10,7 @@ import { plainText } from '@/ui/format'
     empty="暂无公布的专项检查。专项检查经批准、备案后在这里公布。">
     <article v-for="row in rows" :key="row.id" class="card">
       <h2>{{ plainText(row.title) }}</h2>
-      <p>{{ row.area }}，{{ row.approval.from }} 至 {{ row.approval.until }}</p>
+      <p>{{ row.area }}，{{ paperDate(row.approval.from) }} 至 {{ paperDate(row.approval.until) }}</p>
       <p class="text">{{ plainText(row.notice.text) }}</p>
       <p class="hint">
         {{ plainText(row.approval.by) }}于 {{ row.approval.on }} {{ row.approval.fromAbove ? '部署' : '批准' }}（{{ plainText(row.approval.number) }}） ·

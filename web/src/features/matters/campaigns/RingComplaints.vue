@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { words } from '@/api/words'
 import StateTag from '@/ui/StateTag.vue'
-import { hoursText, minuteText, plainText, toMillis } from '@/ui/format'
+import { hoursText, plainText, shortText, toMillis } from '@/ui/format'
 import type { Board } from './board'
 
 /** The complaints within all rings or the chosen ring, and how soon officers arrived. */
@@ -29,7 +29,7 @@ const slowestHours = computed(() => Math.max(...rows.value.map(one => one.hours 
       <thead><tr><th>对象</th><th>考点</th><th>登记时间</th><th>登记后多久到场</th><th>状态</th></tr></thead>
       <tbody><tr v-for="one in rows" :key="one.clueId">
         <td><RouterLink :to="`/clues/${one.clueId}`" @click="open = false">{{ plainText(one.target) }}</RouterLink><p class="hint">{{ one.number }}</p></td>
-        <td>{{ plainText(one.near) }}</td><td>{{ minuteText(one.registeredAt) }}</td>
+        <td>{{ plainText(one.near) }}</td><td>{{ shortText(one.registeredAt) }}</td>
         <td>{{ one.hours === null ? '没有到场记录' : one.hours < 0 ? '登记以前已到场' : hoursText(one.hours) }}</td>
         <td><StateTag v-bind="words.ClueState[one.state]" /></td>
       </tr></tbody>

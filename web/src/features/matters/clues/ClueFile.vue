@@ -22,7 +22,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { historyOf } from '@/ui/history'
 import { useLiveFor } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, sizeText, today } from '@/ui/format'
+import { factText, plainText, sizeText, today } from '@/ui/format'
 import ClueActs from './ClueActs.vue'
 import LookAtInformant from './LookAtInformant.vue'
 import { clueStates } from './clue'
@@ -137,7 +137,7 @@ function onAction(key: string) {
             <el-descriptions-item label="当前环节">
               {{ data.transfer.awaits }} <DeadlineTag v-if="data.transfer.dueOn" :due="data.transfer.dueOn" dated />
             </el-descriptions-item>
-            <el-descriptions-item label="签收日期">{{ data.transfer.receivedOn ?? '未签收' }}</el-descriptions-item>
+            <el-descriptions-item label="签收日期">{{ factText(data.transfer.receivedOn ?? '未签收') }}</el-descriptions-item>
             <el-descriptions-item label="办理结果">{{ plainText(data.transfer.outcome ?? '未反馈') }}</el-descriptions-item>
           </el-descriptions>
           <PartnerNote v-if="data.transfer?.unit && session.may('readReports')" :unit="data.transfer.unit" :version="data.version" />

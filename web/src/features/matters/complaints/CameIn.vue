@@ -73,7 +73,7 @@ async function noteSecrecy() {
         </a>
       </div>
     </template>
-    <p v-if="beside.filesRemovedAt" class="hint">不予受理后保留期满，举报人上传的照片和录像已于 {{ dateText(beside.filesRemovedAt) }} 删除。</p>
+    <p v-if="beside.filesRemovedAt" class="hint">不予受理后保留期满，举报人上传的照片和录像已于 {{ dayText(beside.filesRemovedAt) }} 删除。</p>
     <RegionMap v-if="pin" v-model:look="mapView" class="map" :region="one.division.slice(0, 6)" label="反映的位置和周围 300 米" :marks="marks"
       :reach="[borderOf({ middle: pin, km: 0.3 })]" :base="bases.data.value?.[0]" />
     <div>

@@ -5,7 +5,7 @@ import type { Schemas } from '@/api/served'
 import ImportPage from '@/features/registry/imports/ImportPage.vue'
 import PageTitle from '@/frame/PageTitle.vue'
 import { confirmAction, perform } from '@/ui/feedback'
-import { plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import OwnTableForm from './OwnTableForm.vue'
@@ -57,7 +57,7 @@ async function remove(table: Table) {
     <p v-for="table in tables" :key="table.id">
       <b>{{ plainText(table.name) }}</b>
       <span class="hint">
-        {{ table.columns.length }} 列，{{ table.exportedOn ? `${table.exportedOn} 导出` : '还没有导入' }}{{
+        {{ table.columns.length }} 列，{{ table.exportedOn ? `${dayText(table.exportedOn)} 导出` : '还没有导入' }}{{
           table.checks.length ? `，用于${plainText(table.checks.join('、'))}` : '' }}
       </span>
       <template v-if="table.mayChange">

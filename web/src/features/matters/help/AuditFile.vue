@@ -7,7 +7,7 @@ import FileLinks from '@/ui/FileLinks.vue'
 import { ownField, type FormOptions } from '@/ui/formOptions'
 import WorkflowPage from '@/ui/WorkflowPage.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { dateText, plainText, shortText } from '@/ui/format'
+import { dayText, plainText, shortText } from '@/ui/format'
 
 /** One self-check: its problems first, then all answers. */
 type Audit = RowOf<'/api/self-audits'>
@@ -34,7 +34,7 @@ function buildMendForm({ problems }: Audit): Partial<FormOptions> {
             <StateTag :word="one.mended ? '已整改' : '待整改'" :tone="one.mended ? 'good' : 'near'" /> <b>{{ one.question }}</b>
             <p>{{ plainText(one.found) }}</p>
             <p v-if="one.mended">
-              {{ dateText(one.mendedAt!) }} 整改：{{ plainText(one.mended) }}
+              {{ dayText(one.mendedAt!) }} 整改：{{ plainText(one.mended) }}
               <FileLinks :ids="one.fileIds" />
             </p>
           </li>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
-import { minuteText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 
 /** Values whose instrument was not calibrated when they were measured. */
 defineProps<{ values: readonly Schemas['UnfitValue'][], /** Each names its record. */ named?: boolean }>()
@@ -11,7 +11,7 @@ defineProps<{ values: readonly Schemas['UnfitValue'][], /** Each names its recor
     <b>{{ values.length }} 个现场测量值不能作为证据：测量当天仪器没有有效的检定</b>
     <p v-for="({ value, instrumentNumber, why, path }, at) in values" :key="at">
       <template v-if="named"><RouterLink :to="`/inspections/${value.recordId}`">{{ value.recordNumber }}</RouterLink> {{ plainText(value.target) }}，</template>
-      {{ plainText(value.words) }}（{{ minuteText(value.at) }}）。仪器
+      {{ plainText(value.words) }}（{{ shortText(value.at) }}）。仪器
       <RouterLink v-if="path" :to="path">{{ instrumentNumber }}</RouterLink><template v-else>{{ instrumentNumber }}</template> {{ why }}。
     </p>
   </div>

@@ -6,7 +6,7 @@ import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { DAY, dayName, plainText, toMillis } from '@/ui/format'
+import { DAY, dayName, dayText, plainText, toMillis } from '@/ui/format'
 import DueActs from './DueActs.vue'
 import { unsettled, type Due, type Gap } from './permit'
 
@@ -80,7 +80,7 @@ function describeDue(due: Due) {
       </span>
       <b :title="duty.article">{{ plainText(duty.name) }}</b>
       <span>
-        {{ due.period ? `${due.period}的，` : '' }}{{ due.dueOn }} 前
+        {{ due.period ? `${due.period}的，` : '' }}{{ dayText(due.dueOn) }} 前
         <small>{{ plainText(due.remark) || duty.origin }}{{ due.remindedOn ? `；${dayName(due.remindedOn)}已提醒` : '' }}</small>
       </span>
       <span class="year">

@@ -6,7 +6,7 @@ import { percent } from '@/features/monitoring/rates/rate'
 import LoadState from '@/ui/LoadState.vue'
 import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { numberText, thisYear } from '@/ui/format'
+import { dayText, numberText, thisYear } from '@/ui/format'
 import AmountBars from './AmountBars.vue'
 import AmountHours from './AmountHours.vue'
 import FlowBasis from './FlowBasis.vue'
@@ -32,7 +32,7 @@ const showDay = (day: string) => { if (!byMonth.value && props.row.outletId) cho
     <ul class="working">
       <li v-if="isUnknown(row)">本年还没有可以计入的数据，累计和预计都无法核算。</li>
       <li v-else>
-        本年累计 = 实测 {{ weight(row.measured) }} + 替代 {{ weight(row.substituted) }} = {{ weight(row.total) }}（{{ row.firstDay ? `自 ${row.firstDay} 起，` : '' }}统计了
+        本年累计 = 实测 {{ weight(row.measured) }} + 替代 {{ weight(row.substituted) }} = {{ weight(row.total) }}（{{ row.firstDay ? `自 ${dayText(row.firstDay)} 起，` : '' }}统计了
         {{ row.days }} 天）
       </li>
       <li>

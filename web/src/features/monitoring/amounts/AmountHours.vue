@@ -3,7 +3,7 @@ import { get } from '@/api/client'
 import { trustWord } from '@/features/registry/sources/source'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, numberText } from '@/ui/format'
+import { numberText, shortText } from '@/ui/format'
 import { stateWords } from './amount'
 
 /** One outlet's hourly amounts for a day: the measured value, or the substitute value and the reason for it. */
@@ -27,7 +27,7 @@ const load = useLoad(() => get('/api/amounts/hours', { outletId: props.outlet, f
         </tbody>
       </table>
       <p class="hint">
-        替代规则：{{ data.rule || '没有载入' }} {{ data.clause }}（{{ trustWord[data.trust] ?? '未载入' }}）。替代值只用于排放量，不用于超标判定。{{ fullText(data.countedAt) }}
+        替代规则：{{ data.rule || '没有载入' }} {{ data.clause }}（{{ trustWord[data.trust] ?? '未载入' }}）。替代值只用于排放量，不用于超标判定。{{ shortText(data.countedAt) }}
         统计（{{ data.why }}）。<template v-if="data.flow">{{ data.flow }}。</template>
       </p>
     </template>

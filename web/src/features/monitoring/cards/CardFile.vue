@@ -11,7 +11,7 @@ import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/format'
+import { dayText, factText, plainText } from '@/ui/format'
 import { ownField, reasonField } from '@/ui/formOptions'
 import PercentInput from '../meters/PercentInput.vue'
 import { cardStates, colours, percent } from './card'
@@ -60,8 +60,8 @@ const correctionFields = [
         <template #section-correction>
           <el-descriptions :column="2" border size="small">
             <el-descriptions-item label="责令内容" :span="2">{{ data.measure ? plainText(data.measure) : '暂无责令整改' }}</el-descriptions-item>
-            <el-descriptions-item label="整改期限">{{ data.card.correctionDue ?? '未定' }}</el-descriptions-item>
-            <el-descriptions-item label="认定改正">{{ data.card.correctedOn ?? '尚未' }}</el-descriptions-item>
+            <el-descriptions-item label="整改期限">{{ factText(data.card.correctionDue ?? '未定') }}</el-descriptions-item>
+            <el-descriptions-item label="认定改正">{{ factText(data.card.correctedOn ?? '尚未') }}</el-descriptions-item>
             <el-descriptions-item label="停限产" :span="2">
               <template v-if="data.control">
                 <RouterLink :to="`/control-orders/${data.control.id}`">{{ data.control.number }}</RouterLink>
@@ -75,7 +75,7 @@ const correctionFields = [
         <template #section-days>
           <el-checkbox v-model="onlyExceeding" label="只看超标的" />
           <el-table :data="days" size="small" max-height="420" empty-text="没有日均值">
-            <TableColumn v-slot="{ row }" :of="days" label="日期" width="120">{{ row.day }}</TableColumn>
+            <TableColumn v-slot="{ row }" :of="days" label="日期" width="120">{{ dayText(row.day) }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="days" label="排放口" min-width="180">{{ row.outlet }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="days" label="因子" width="120">{{ row.factor }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="days" label="结果" width="120">

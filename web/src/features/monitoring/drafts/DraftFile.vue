@@ -12,7 +12,7 @@ import HistoryList from '@/ui/HistoryList.vue'
 import { historyOf } from '@/ui/history'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/format'
+import { dayText, plainText, today } from '@/ui/format'
 import { reasonField } from '@/ui/formOptions'
 import RuleContent from '../verdicts/RuleContent.vue'
 import TrialTable from './TrialTable.vue'
@@ -48,7 +48,7 @@ const endFields = computed(() =>
           <div>
             <h1>{{ data.draft.title }} <StateTag v-bind="draftStates[data.draft.state]" /></h1>
             <p class="hint">
-              {{ data.draft.kindWord }} · {{ ruleHeader.issuer }} · {{ data.draft.document }} · 自 {{ data.draft.inForceFrom }} 施行
+              {{ data.draft.kindWord }} · {{ ruleHeader.issuer }} · {{ data.draft.document }} · 自 {{ dayText(data.draft.inForceFrom) }} 施行
               <template v-if="ruleHeader.in_force_until">，至 {{ ruleHeader.in_force_until }}</template><template v-if="ruleHeader.corrects"> · 更正已有的一版</template>
             </p>
           </div>

@@ -8,7 +8,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 
 /** 本地规则: for each kind of rule, the bureau's uploads, the drafts awaiting a second person's check, and what applies without an upload. */
 const kinds = [
@@ -55,7 +55,7 @@ const ofKind = <T extends { kind: string }>(rows: readonly T[], law: string) => 
             </li>
             <li v-for="rule in ofKind(data.rules, kind.law)" :key="rule.digest">
               <StateTag v-bind="words.LawStanding[rule.standing]" /> <RouterLink :to="`/rules/${rule.digest}`">{{ plainText(rule.title) }}</RouterLink>
-              <span class="hint">{{ plainText(rule.document) }} · 自 {{ rule.inForceFrom }} 起 · {{ rule.confirmedBy }}核对</span>
+              <span class="hint">{{ plainText(rule.document) }} · 自 {{ dayText(rule.inForceFrom) }} 起 · {{ rule.confirmedBy }}核对</span>
             </li>
           </ul>
           <details v-if="kind.law === 'limits'">

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { fullText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 import AlarmPictures from './AlarmPictures.vue'
 </script>
 
@@ -12,9 +12,9 @@ import AlarmPictures from './AlarmPictures.vue'
     <template #filters="{ filter }"><DayRange v-model:from="filter.from" v-model:to="filter.to" /></template>
     <template #drawer="{ row }">
       <p v-for="line in row.sentence.split('\n')" :key="line">{{ plainText(line) }}</p>
-      <p class="hint">{{ plainText(row.enterpriseName) }} · {{ fullText(row.at) }}</p>
+      <p class="hint">{{ plainText(row.enterpriseName) }} · {{ shortText(row.at) }}</p>
       <AlarmPictures :key="row.id" :alarm="row.id" />
-      <p v-if="row.acknowledgedAt">{{ plainText(row.acknowledgedBy ?? '') }} 于 {{ fullText(row.acknowledgedAt) }} 处置：{{ plainText(row.note ?? '') }}</p>
+      <p v-if="row.acknowledgedAt">{{ plainText(row.acknowledgedBy ?? '') }} 于 {{ shortText(row.acknowledgedAt) }} 处置：{{ plainText(row.note ?? '') }}</p>
       <p><RouterLink :to="row.path">查看详情 ›</RouterLink></p>
     </template>
   </ListPage>

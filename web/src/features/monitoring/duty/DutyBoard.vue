@@ -14,7 +14,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { showSuccess } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText, spanText, toMillis } from '@/ui/format'
+import { plainText, shortText, spanText, toMillis } from '@/ui/format'
 import { useNow } from '@/ui/useNow'
 import type { FormValues } from '@/ui/formOptions'
 import AlarmPictures from './AlarmPictures.vue'
@@ -105,7 +105,7 @@ function onDone() {
                 <p v-for="line in alarm.sentence.split('\n')" :key="line">{{ plainText(line) }}</p>
                 <AlarmPictures :alarm="alarm.id" />
                 <OutletVideo :outlet="alarm.outletId" />
-                <p class="hint">{{ fullText(alarm.at) }} · 警情{{ alarm.position }} · <RouterLink :to="alarm.path">查看详情</RouterLink></p>
+                <p class="hint">{{ shortText(alarm.at) }} · 警情{{ alarm.position }} · <RouterLink :to="alarm.path">查看详情</RouterLink></p>
               </div>
               <el-button v-if="session.may('standDuty')" size="small" type="primary" class="act" @click="openForm([alarm])">处置</el-button>
             </li>

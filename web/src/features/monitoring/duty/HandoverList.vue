@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { fullText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 </script>
 
 <template>
@@ -15,14 +15,14 @@ import { fullText, plainText } from '@/ui/format'
         <p>{{ plainText(row.note) }}</p>
         <dl class="facts">
           <dt>值班时段</dt>
-          <dd>{{ fullText(row.fromAt) }} 至 {{ fullText(row.toAt) }}</dd>
+          <dd>{{ shortText(row.fromAt) }} 至 {{ shortText(row.toAt) }}</dd>
           <dt>处置警情</dt>
           <dd>{{ row.handled }} 条</dd>
           <dt>交班</dt>
-          <dd>{{ plainText(row.givenBy) }}，{{ fullText(row.givenAt) }}</dd>
+          <dd>{{ plainText(row.givenBy) }}，{{ shortText(row.givenAt) }}</dd>
           <dt>接班</dt>
           <dd v-if="row.takenAt">
-            {{ plainText(row.takenBy ?? '') }}，{{ fullText(row.takenAt) }}<span v-if="row.takenNote">：{{ plainText(row.takenNote) }}</span>
+            {{ plainText(row.takenBy ?? '') }}，{{ shortText(row.takenAt) }}<span v-if="row.takenNote">：{{ plainText(row.takenNote) }}</span>
           </dd>
           <dd v-else>待接班</dd>
         </dl>

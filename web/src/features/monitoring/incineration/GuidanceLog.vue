@@ -3,7 +3,7 @@ import { get } from '@/api/client'
 import RequestButton from '@/ui/RequestButton.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/format'
+import { dayText, plainText, today } from '@/ui/format'
 
 /** 云端帮扶: the advice that officers gave a plant remotely, by day. */
 const props = defineProps<{ enterpriseId: string }>()
@@ -23,7 +23,7 @@ const load = useLoad(() => get(`/api/incineration/plants/${props.enterpriseId}/g
         <p v-if="!data.lines.length" class="hint">暂无帮扶记录。远程查看数据、指出问题、给出意见后，在这里记一次。</p>
         <ul>
           <li v-for="line in data.lines" :key="line.id">
-            <b>{{ line.day }} {{ plainText(line.topic) }}</b>
+            <b>{{ dayText(line.day) }} {{ plainText(line.topic) }}</b>
             {{ ' ' }}<span class="hint">{{ plainText(line.personName) }} · {{ line.post }}，核查 {{ line.dataCount }} 条</span>
             <p>问题：{{ plainText(line.found) }}</p><p>意见：{{ plainText(line.advice) }}</p>
           </li>

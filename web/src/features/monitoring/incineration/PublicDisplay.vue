@@ -4,7 +4,7 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, numberText, plainText, shortText, unitText } from '@/ui/format'
+import { numberText, plainText, shortText, unitText } from '@/ui/format'
 
 /** The public display of one plant, which other sites may embed. */
 const route = useRoute()
@@ -51,7 +51,7 @@ const formatValue = (value: number | null | undefined) => (value === null || val
             </table>
           </div>
         </article>
-        <p class="hint">数据由自动监测设备上传，均为折算后浓度，未经人工审核；更新于 {{ minuteText(data.at) }}，每分钟更新。</p>
+        <p class="hint">数据由自动监测设备上传，均为折算后浓度，未经人工审核；更新于 {{ shortText(data.at) }}，每分钟更新。</p>
       </section>
     </template>
   </LoadState>

@@ -9,7 +9,7 @@ import ListPage from '@/ui/ListPage.vue'
 import { usualYear } from '@/ui/periods'
 import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
-import { plainText, thisYear, today } from '@/ui/format'
+import { dayText, plainText, thisYear, today } from '@/ui/format'
 
 type Row = RowOf<'/api/self-monitoring/units'>
 
@@ -37,7 +37,7 @@ async function openCheck(row: Row, from: 'lines' | 'measured') {
     <template #drawer="{ row }">
       <p>
         方案要求 {{ row.due }} 次，按期监测 {{ row.done }} 次；监测结果 {{ row.results }} 项，{{
-          row.checkedOn ? `${row.checkedOn} 核对时已公开 ${row.published} 项` : '公开情况尚未核对'
+          row.checkedOn ? `${dayText(row.checkedOn)} 核对时已公开 ${row.published} 项` : '公开情况尚未核对'
         }}{{ row.checkedOn && row.unchecked ? `，此后的 ${row.unchecked} 项待核对` : '' }}。
       </p>
       <p class="acts">

@@ -6,7 +6,7 @@ import MeasurementTable from '@/features/monitoring/measurements/MeasurementTabl
 import { useSession } from '@/frame/session'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { dateText, fullText, plainText, unitText } from '@/ui/format'
+import { dayText, plainText, shortText, unitText } from '@/ui/format'
 
 /** 手工监测: the results of samples and the readings on site, judged by the registered limits. */
 const session = useSession()
@@ -25,7 +25,7 @@ function resultText(row: RowOf<'/api/manual-results'>) {
     :shows="['enterpriseName', 'outletName', 'sampledAt', 'factorName', 'valueText', 'registeredLimit', 'exceeded', 'limitSource', 'purpose', 'laboratory']"
     :row-title="row => `${row.enterpriseName} ${row.factorName}`"
     :looks="{
-      sampledAt: { text: row => (row.hourKnown ? fullText(row.sampledAt) : dateText(row.sampledAt)) },
+      sampledAt: { text: row => (row.hourKnown ? shortText(row.sampledAt) : dayText(row.sampledAt)) },
       factorName: { includes: ['sample'], text: row => (row.sample ? `${row.factorName}（${row.sample}）` : row.factorName) },
       valueText: { includes: ['unit', 'convertedText'], text: resultText },
       limitText: { label: '报告所列限值' },

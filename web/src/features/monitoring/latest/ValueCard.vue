@@ -5,7 +5,7 @@ import { useSession } from '@/frame/session'
 import SparkLine from '@/ui/chart/SparkLine.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { isoText, minuteText, numberText, plainText, toMillis, unitText } from '@/ui/format'
+import { isoText, minuteText, numberText, plainText, shortText, toMillis, unitText } from '@/ui/format'
 import type { LatestRow } from './latest'
 
 /** Details of one value: its curve, since when it has exceeded the limit, which limit applies, and links to related pages. */
@@ -55,7 +55,7 @@ const cardPosition = computed(() => {
         :height="86" />
       <p v-else class="quiet">{{ load.loading.value ? '正在读取曲线' : '这段时间没有小时值' }}</p>
       <p v-if="points.length" class="ends">
-        <span>{{ minuteText(points[0]!.at).slice(5) }}</span><span>{{ minuteText(points[points.length - 1]!.at).slice(11) }}</span>
+        <span>{{ shortText(points[0]!.at) }}</span><span>{{ minuteText(points[points.length - 1]!.at).slice(11) }}</span>
       </p>
       <p>
         <template v-if="exceedanceRun">{{ exceedanceRun.from }} 起连续超过限值 {{ exceedanceRun.hours }} 小时<br></template>

@@ -3,7 +3,7 @@ import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 import { stateOf } from './ledger'
 
 /** The entries and corrections for an outlet's day, and the result of each balance, newest first. */
@@ -19,7 +19,7 @@ const load = useLoad(() => get('/api/ledgers/history', { outletId: props.outlet,
       <ul v-else>
         <li v-for="one in data.balances" :key="one.id" :class="{ earlier: one.supersededAt }">
           <StateTag v-bind="stateOf(one.state)" />
-          {{ plainText(one.say) }}。<span class="hint">{{ fullText(one.countedAt) }} 衡算{{ one.supersededAt ? '，已重新衡算' : '' }}</span>
+          {{ plainText(one.say) }}。<span class="hint">{{ shortText(one.countedAt) }} 衡算{{ one.supersededAt ? '，已重新衡算' : '' }}</span>
         </li>
       </ul>
       <h3>填报与更正</h3>
@@ -28,7 +28,7 @@ const load = useLoad(() => get('/api/ledgers/history', { outletId: props.outlet,
         <li v-for="one in data.lines" :key="one.id" :class="{ earlier: one.supersededAt }">
           {{ one.said }}<br>
           <span class="hint">
-            {{ plainText(one.madeBy) }}{{ one.madePost ? `（${one.madePost}）` : '' }} {{ fullText(one.madeAt) }}
+            {{ plainText(one.madeBy) }}{{ one.madePost ? `（${one.madePost}）` : '' }} {{ shortText(one.madeAt) }}
             {{ one.reason ? `更正：${plainText(one.reason)}` : '填报' }}{{ one.supersededAt ? '，已被更正' : '' }}
           </span>
         </li>

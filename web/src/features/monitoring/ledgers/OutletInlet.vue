@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { get } from '@/api/client'
 import RequestButton from '@/ui/RequestButton.vue'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText } from '@/ui/format'
+import { dayText, plainText, shortText } from '@/ui/format'
 import type { FieldOverrides } from '@/ui/formOptions'
 
 /** 进水口 of a water outlet: which logger measures the inflow, from a given day. */
@@ -23,9 +23,9 @@ async function onDone() { await load.reload(); emit('done') }
   <h3>进水口监测</h3>
   <p v-if="lines.length === 0" class="hint">没有登记进水口，按台账填报的进水衡算。</p>
   <p v-for="line in lines" :key="line.id" class="hint">
-    自 {{ line.fromOn }}
+    自 {{ dayText(line.fromOn) }}
     起{{ line.mn ? `为${plainText(line.name ?? '数采仪')}（${line.mn}）` : '没有进水口监测' }}{{ line.note ? `，${plainText(line.note)}` : '' }}。{{ plainText(line.setBy) }}，{{
-      fullText(line.setAt)
+      shortText(line.setAt)
     }}
   </p>
   <p>

@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
-import { dateText, minuteText, plainText, unitText } from '@/ui/format'
+import { dateText, plainText, shortText, unitText } from '@/ui/format'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
@@ -27,7 +27,7 @@ const mayReplace = session.may('dispatchTasks') || session.may('editSources')
 const mayChoose = (row: Measurement) => session.may('checkOrders') && (row.verdict.outcome === 'noLimit' || !row.outletId || mayReplace)
 
 const describePlace = (row: Measurement) =>
-  [row.point, row.sample, row.hourKnown ? minuteText(row.sampledAt) : dateText(row.sampledAt), words.SamplingMode[row.mode].word, row.method]
+  [row.point, row.sample, row.hourKnown ? shortText(row.sampledAt) : dateText(row.sampledAt), words.SamplingMode[row.mode].word, row.method]
     .filter(Boolean).join(' · ')
 
 function describeNoise({ background, calibratedBefore, calibratedAfter, windSpeed, precipitation }: Schemas['NoiseConditions']) {
@@ -61,7 +61,7 @@ function describeNoise({ background, calibratedBefore, calibratedAfter, windSpee
           <details v-if="row.earlier.length" class="hint">
             <summary>以前的 {{ row.earlier.length }} 次记录</summary>
             <p v-for="(earlier, at) in row.earlier" :key="at">
-              {{ plainText(earlier.sentence) }}（{{ minuteText(earlier.until) }} {{ plainText(earlier.by) }}{{ words.MeasurementChangeKind[earlier.why].word }}）
+              {{ plainText(earlier.sentence) }}（{{ shortText(earlier.until) }} {{ plainText(earlier.by) }}{{ words.MeasurementChangeKind[earlier.why].word }}）
             </p>
           </details>
         </li>

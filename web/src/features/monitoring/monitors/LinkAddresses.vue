@@ -5,7 +5,7 @@ import { useSession } from '@/frame/session'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { perform } from '@/ui/feedback'
-import { fullText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 import type { LinkFileView } from './link'
 
 /** The addresses that a logger's packets come from. MN and password are sent unencrypted, so an engineer confirms which addresses belong to the logger. */
@@ -38,11 +38,11 @@ async function reviewAddress(address: string, withdraw: boolean) {
       <TableColumn v-slot="{ row }" :of="peers" label="状态" width="120">
         <StateTag v-bind="row.known ? { word: row.confirmedBy ? '已核实' : '专线', tone: 'good' } : { word: '来源未核实', tone: 'near' }" />
       </TableColumn>
-      <TableColumn v-slot="{ row }" :of="peers" label="最近报文" width="170">{{ row.lastAt ? fullText(row.lastAt) : '近期没有' }}</TableColumn>
+      <TableColumn v-slot="{ row }" :of="peers" label="最近报文" width="170">{{ row.lastAt ? shortText(row.lastAt) : '近期没有' }}</TableColumn>
       <TableColumn v-slot="{ row }" :of="peers" label="核实" min-width="240">
         {{
           row.confirmedBy
-            ? `${row.confirmedBy}，${fullText(row.confirmedAt ?? '')}：${plainText(row.note)}`
+            ? `${row.confirmedBy}，${shortText(row.confirmedAt ?? '')}：${plainText(row.note)}`
             : row.known
               ? '在设置的专线网段内，无需核实'
               : '第一次见到的地址：请联系运维单位核对是否为该数采仪'

@@ -8,7 +8,7 @@ import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, numberText, shortText } from '@/ui/format'
+import { numberText, shortText } from '@/ui/format'
 import PacketTable from '../packets/PacketTable.vue'
 import BackfillOfMonitor from '../rates/BackfillOfMonitor.vue'
 import CommandDesk from './CommandDesk.vue'
@@ -51,14 +51,14 @@ const issues = computed(() => [
         <dt>当前连接</dt>
         <dd>{{ data.link.connections === 0 ? '未连接' : `${data.link.connections} 条` }}</dd>
         <dt>最近报文</dt>
-        <dd>{{ data.link.lastPacketAt ? `${fullText(data.link.lastPacketAt)} ${data.link.lastCommandName}` : '从未上报' }}</dd>
+        <dd>{{ data.link.lastPacketAt ? `${shortText(data.link.lastPacketAt)} ${data.link.lastCommandName}` : '从未上报' }}</dd>
         <dt>时钟</dt>
         <dd>{{ clockText(data.link.clockSeconds) ?? '未知' }}</dd>
         <dt>上次校时</dt>
         <dd>
-          {{ data.clockSet ? `${fullText(data.clockSet.at)}，${offText(data.clockSet.offSeconds)}（${data.clockSet.by}）` : '没有记录' }}
+          {{ data.clockSet ? `${shortText(data.clockSet.at)}，${offText(data.clockSet.offSeconds)}（${data.clockSet.by}）` : '没有记录' }}
           <p v-if="data.clockTried" class="failed">
-            {{ fullText(data.clockTried.at) }} 校时未成功，{{ offText(data.clockTried.offSeconds) }}：{{ data.clockTried.outcome }}
+            {{ shortText(data.clockTried.at) }} 校时未成功，{{ offText(data.clockTried.offSeconds) }}：{{ data.clockTried.outcome }}
           </p>
         </dd>
         <dt class="first">加密密钥</dt>

@@ -6,7 +6,7 @@ import { useSession } from '@/frame/session'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText } from '@/ui/format'
+import { dayText } from '@/ui/format'
 import { askKeys, stateSharing } from './keys'
 
 /** The status of one logger's key, with the buttons that change it. */
@@ -31,7 +31,7 @@ async function setSharing(shared: boolean) {
 <template>
   <div v-if="row" class="key">
     <StateTag v-bind="words.LoggerKeyState[row.state]" />
-    <span v-if="row.since">{{ dateText(row.since) }} 启用{{ row.dueAt ? `，${dateText(row.dueAt)} 到期` : '' }}</span>
+    <span v-if="row.since">{{ dayText(row.since) }} 启用{{ row.dueAt ? `，${dayText(row.dueAt)} 到期` : '' }}</span>
     <span v-if="row.note">{{ row.note }}</span>
     <span v-if="session.may('sendCommands')">
       <el-button v-if="row.shared !== false" size="small" @click="setSharing(false)">确认仅本平台使用</el-button>

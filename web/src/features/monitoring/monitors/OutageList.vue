@@ -2,15 +2,15 @@
 import RequestButton from '@/ui/RequestButton.vue'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { minuteText, spanText, toMillis } from '@/ui/format'
+import { shortText, spanText, toMillis } from '@/ui/format'
 </script>
 
 <template>
   <ListPage name="outages" path="/api/outages" :by-division="false" :initial="{ from: '', to: '' }" :row-path="row => `/outages/${row.id}`"
     search-for="说明" :shows="['since', 'endedAt', 'lasted', 'cause', 'state', 'note']"
     :looks="{
-      since: { kind: 'text', minWidth: 160, text: row => minuteText(row.since) },
-      endedAt: { kind: 'text', minWidth: 160, text: row => row.endedAt ? minuteText(row.endedAt) : '中断中' },
+      since: { kind: 'text', minWidth: 160, text: row => shortText(row.since) },
+      endedAt: { kind: 'text', minWidth: 160, text: row => row.endedAt ? shortText(row.endedAt) : '中断中' },
       lasted: { label: '持续', text: row => spanText(toMillis(row.endedAt ?? Date.now()) - toMillis(row.since)) },
     }"
     :empty="{ title: '没有中断', detail: '平台连续五分钟收不到任何数采仪的报文，或者网关没有工作的，记在这里。' }">

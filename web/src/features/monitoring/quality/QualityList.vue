@@ -10,7 +10,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { actionButtons } from '@/ui/nextActions'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, shortText } from '@/ui/format'
+import { shortText } from '@/ui/format'
 import { reasonField } from '@/ui/formOptions'
 import QualityForm from './QualityForm.vue'
 import { results, stateTabs, states, type QualityRow } from './quality'
@@ -54,7 +54,7 @@ async function reloadAll() { await Promise.all([list.value?.reload(), controlLoa
       <div class="card">
         <p class="tags">
           <StateTag v-bind="results[row.result]" /> <StateTag v-bind="states[row.state]" /> <span class="hint">
-            {{ fullText(row.madeOn) }}，{{ row.worker }}；{{ row.madeBy }}登记{{ loadControl(row) }}
+            {{ shortText(row.madeOn) }}，{{ row.worker }}；{{ row.madeBy }}登记{{ loadControl(row) }}
           </span> <RouterLink :to="`/quality-checks/${row.id}`">办理记录</RouterLink>
         </p>
         <p>{{ row.say }}</p>

@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, numberText, shortText } from '@/ui/format'
+import { numberText, shortText } from '@/ui/format'
 import { ref } from 'vue'
 import PacketAnatomy from '../packets/PacketAnatomy.vue'
 import type { InspectedPacket } from '../packets/packet'
@@ -51,7 +51,7 @@ async function openPacket(id: string) {
             <p v-if="!lines.length" class="hint">当日尚未日结。</p>
             <ul v-else>
               <li v-for="line in lines" :key="line.countedAt">
-                {{ fullText(line.countedAt) }} {{ line.why }}：应传 {{ line.due }}，实传 {{ line.received }}，有效
+                {{ shortText(line.countedAt) }} {{ line.why }}：应传 {{ line.due }}，实传 {{ line.received }}，有效
                 {{ line.valid }}<span class="hint">{{ line.supersededAt ? `（${shortText(line.supersededAt)} 被后一次统计代替）` : '（现行）' }}</span>
               </li>
             </ul>

@@ -7,7 +7,7 @@ import ListPage from '@/ui/ListPage.vue'
 import type { Filter } from '@/ui/list/useList'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { numberText, plainText } from '@/ui/format'
+import { dayText, numberText, plainText } from '@/ui/format'
 import RateCard from './RateCard.vue'
 import RatePeriod from './RatePeriod.vue'
 import { trustWord } from '@/features/registry/sources/source'
@@ -66,7 +66,7 @@ const summary = computed(() => load.data.value)
           <span class="hint">{{ summary.inTimeHour ? `次日${summary.inTimeHour}时前` : `${summary.windowDays}日内` }}到达的数据</span>
         </div>
         <p class="hint">
-          {{ summary.from }} 至 {{ summary.to }}；{{ summary.lastDay ? `已日结至 ${summary.lastDay}` : '尚未日结' }}。地区的率按各排放口的合计数算出。{{
+          {{ dayText(summary.from) }} 至 {{ dayText(summary.to) }}；{{ summary.lastDay ? `已日结至 ${dayText(summary.lastDay)}` : '尚未日结' }}。地区的率按各排放口的合计数算出。{{
             summary.inTimeHour ? `补全计入数据产生后${summary.windowDays}日内的补传和更正` : '补全计入所有补传和更正' }}{{
             summary.since ? `；本系统从 ${summary.since} 起接收数据，更早的数据不分即时和补传` : ''
           }}。依据：{{ summary.rule }}，{{ summary.clause }}（{{ trustWord[summary.trust] ?? '未载入' }}）。

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { get } from '@/api/client'
 import { useLoad } from '@/ui/useLoad'
+import { dayText } from '@/ui/format'
 
 /** Shows the date up to which the shipped law was checked, and its known omissions. */
 const { data: check } = useLoad(() => get('/api/rules/checked'))
@@ -9,7 +10,7 @@ const { data: check } = useLoad(() => get('/api/rules/checked'))
 <template>
   <details v-if="check" class="checked">
     <summary><b>随程序发布的法规核对到 {{ check.upTo }}</b>，不含此后的修改；已知缺少 {{ check.missing.length }} 项</summary>
-    <p>{{ check.day }} 核对。{{ check.scope }}</p>
+    <p>{{ dayText(check.day) }} 核对。{{ check.scope }}</p>
     <ul><li v-for="one in check.missing" :key="one">{{ one }}</li></ul>
   </details>
 </template>

@@ -10,7 +10,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { openWhy } from '@/ui/why'
-import { dateText, shortText, today } from '@/ui/format'
+import { dayText, shortText, today } from '@/ui/format'
 import { outcomes, type Period } from './verdict'
 
 /** Table of all an outlet's verdicts, compliant and unjudged ones included, by hour or day and by factor. Each cell opens its calculation. */
@@ -54,7 +54,7 @@ const explainVerdict = (row: Row, factor: string) => openWhy(() => get('/api/ver
             <thead><tr><th scope="col">时段</th><th v-for="[code, name] in factors" :key="code" scope="col">{{ name }}</th></tr></thead>
             <tbody>
               <tr v-for="row in data" :key="row.startAt">
-                <th scope="row">{{ period === 'day' ? dateText(row.startAt) : shortText(row.startAt) }}</th>
+                <th scope="row">{{ period === 'day' ? dayText(row.startAt) : shortText(row.startAt) }}</th>
                 <td v-for="[code] in factors" :key="code">
                   <button v-if="cellOf(row, code)" type="button" class="cell" @click="explainVerdict(row, code)">
                     <StateTag :word="cellOf(row, code)!.word" :tone="outcomes[cellOf(row, code)!.outcome].tone" />

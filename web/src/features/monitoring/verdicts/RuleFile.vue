@@ -8,7 +8,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import RuleContent from './RuleContent.vue'
 import { confirmWord, isSetting, ruleStates } from './rule'
 import { hasEnglish } from './ruleContent'
@@ -44,7 +44,7 @@ const keepIfChinese = (text?: string | null) => (text && /[一-龥]/.test(text) 
           <el-descriptions :column="2" border size="small">
             <el-descriptions-item label="发布机关">{{ data.rule.issuer }}</el-descriptions-item>
             <el-descriptions-item label="施行">
-              {{ data.rule.inForceFrom }} 起{{ data.rule.inForceUntil ? `，至 ${data.rule.inForceUntil}` : '' }}
+              {{ dayText(data.rule.inForceFrom) }} 起{{ data.rule.inForceUntil ? `，至 ${dayText(data.rule.inForceUntil)}` : '' }}
             </el-descriptions-item>
             <el-descriptions-item label="确认">
               <template v-if="data.rule.confirmedBy">

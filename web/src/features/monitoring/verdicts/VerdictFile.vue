@@ -14,7 +14,7 @@ import StateTag from '@/ui/StateTag.vue'
 import ExplanationSteps from '@/ui/ExplanationSteps.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, plainText, shortText, toMillis } from '@/ui/format'
+import { dateText, dayText, plainText, shortText, toMillis } from '@/ui/format'
 import RaiseClues from './RaiseClues.vue'
 import RejudgeDay from './RejudgeDay.vue'
 import ReviewHours from './ReviewHours.vue'
@@ -47,7 +47,7 @@ const day = computed(() => (load.data.value ? dateText(load.data.value.startAt) 
             </h1>
             <p class="hint">
               <RouterLink :to="`/sources/${data.enterpriseId}`">{{ plainText(data.enterpriseName) }}</RouterLink> · {{ plainText(data.outletName) }} ·
-              {{ data.period === 'day' ? dateText(data.startAt) : '' }}<DateTimeText v-if="data.period !== 'day'" :value="data.startAt" />
+              {{ data.period === 'day' ? dayText(data.startAt) : '' }}<DateTimeText v-if="data.period !== 'day'" :value="data.startAt" />
             </p>
           </div>
           <div class="acts no-print">

@@ -2,7 +2,7 @@
 import { useSession } from '@/frame/session'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { shortText, dateText, unitText } from '@/ui/format'
+import { dayText, shortText, unitText } from '@/ui/format'
 import UnjudgedNote from '../unjudged/UnjudgedNote.vue'
 import RaiseClues from './RaiseClues.vue'
 import VerdictCard from './VerdictCard.vue'
@@ -17,7 +17,7 @@ const session = useSession()
     :shows="['enterpriseName', 'outcome', 'outletName', 'factorName', 'period', 'startAt', 'value', 'limit', 'unit', 'multiple', 'colour']"
     :looks="{
       period: { text: meanText },
-      startAt: { kind: 'text', minWidth: 140, text: row => (row.period === 'day' ? dateText(row.startAt) : shortText(row.startAt)) },
+      startAt: { kind: 'text', minWidth: 140, text: row => (row.period === 'day' ? dayText(row.startAt) : shortText(row.startAt)) },
       value: { text: row => listedValue(row) },
       limit: { text: row => row.limit },
       unit: { text: row => unitText(row.unit) },

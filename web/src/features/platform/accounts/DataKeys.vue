@@ -6,7 +6,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 import { useAgain } from '../health/again'
 
 type Suite = keyof typeof words.CipherSuite
@@ -69,7 +69,7 @@ async function rotateKey() {
               <StateTag v-if="!key.opens" word="打不开" tone="bad" />
               <StateTag v-else-if="at === 0" word="在用" tone="good" />
               <StateTag v-else word="只用于读取" tone="paused" />
-              <p class="hint">{{ words.CipherSuite[key.suite].word }} · {{ minuteText(key.madeAt) }} · {{ plainText(key.madeBy) }}</p>
+              <p class="hint">{{ words.CipherSuite[key.suite].word }} · {{ shortText(key.madeAt) }} · {{ plainText(key.madeBy) }}</p>
             </li>
           </ul>
           <p class="hint">旧密钥一直保留。密钥本身不向任何人显示。</p>

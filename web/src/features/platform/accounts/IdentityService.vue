@@ -9,7 +9,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { perform, confirmAction } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 import IdentityServiceForm from './IdentityServiceForm.vue'
 
 const load = useLoad(() => get('/api/identity-service'))
@@ -53,7 +53,7 @@ async function remove() {
           <div v-if="data.service">
             <p>{{ plainText(data.service.name) }}，{{ words.IdentityProtocol[data.service.protocol].word }}，<code>{{ data.service.address }}</code></p>
             <p v-if="data.state.unreadable"><StateTag word="需重新设置" tone="bad" /> 保存的密钥无法解密，请重新填写。</p>
-            <p v-else-if="data.state.changedAt" class="hint">{{ plainText(data.state.changedBy ?? '') }} {{ minuteText(data.state.changedAt) }} 设置</p>
+            <p v-else-if="data.state.changedAt" class="hint">{{ plainText(data.state.changedBy ?? '') }} {{ shortText(data.state.changedAt) }} 设置</p>
           </div>
           <p v-else>照接入说明填写。保存后还不会出现在登录页。</p>
           <div v-if="menu.whole && !data.state.fixedBy">

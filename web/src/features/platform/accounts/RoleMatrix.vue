@@ -7,7 +7,7 @@ import { roleWords } from '@/frame/roles'
 import FormDrawer from '@/ui/FormDrawer.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 
 const load = useLoad(() => get('/api/roles'))
 const searchText = ref('')
@@ -63,7 +63,7 @@ function showRole(column: Schemas['RoleMatrixColumn']) {
         <ul>
           <li v-for="(holder, at) in chosenRole.holders" :key="at">
             {{ plainText(holder.name) }}
-            <span class="hint">{{ plainText(holder.title) }} · {{ holder.divisionName }}{{ holder.until ? ` · 至 ${holder.until}` : '' }}</span>
+            <span class="hint">{{ plainText(holder.title) }} · {{ holder.divisionName }}{{ holder.until ? ` · 至 ${dayText(holder.until)}` : '' }}</span>
           </li>
         </ul>
       </template>

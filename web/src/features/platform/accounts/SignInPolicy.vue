@@ -10,6 +10,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
+import { dayText } from '@/ui/format'
 import { policyGroups, type Policy } from './policyGroups'
 
 const session = useSession()
@@ -78,7 +79,7 @@ async function applyLevelThree() {
           <h2>对照等级保护三级</h2>
           <p><b class="figure">{{ checks.length - unmetChecks.length }}</b> / {{ checks.length }} 项达到</p>
           <el-progress :percentage="Math.round(100 - 100 * unmetChecks.length / checks.length)" :show-text="false" :stroke-width="8" aria-label="达到的比例" />
-          <p v-if="data.levelThreeOn && unmetChecks.some(check => check.field)">{{ data.levelThreeOn }} 起，不达标的各项自动设为三级。</p>
+          <p v-if="data.levelThreeOn && unmetChecks.some(check => check.field)">{{ dayText(data.levelThreeOn) }} 起，不达标的各项自动设为三级。</p>
           <el-button v-if="unmetChecks.some(check => check.field)" type="primary" plain @click="applyLevelThree">一键设为三级</el-button>
           <ul>
             <li v-for="check in unmetChecks" :key="check.word">

@@ -9,7 +9,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { perform, confirmAction } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import PasswordSlips from './PasswordSlips.vue'
 
 /** 管理员兼任: the head allows administrators to hold other posts, approves each such post, and restores access for an administrator who cannot sign in. */
@@ -46,7 +46,7 @@ async function setSmallOffice(small: boolean) {
           <div>
             <h2>{{ plainText(one.name) }}（{{ plainText(one.userName) }}）担任{{ roleWords[one.role] }}</h2>
             <p>{{ plainText(one.why) }}</p>
-            <p class="hint">{{ plainText(one.organisation) }} · 管辖{{ plainText(one.divisionName) }}{{ one.until ? ` · 至 ${one.until}` : '' }}</p>
+            <p class="hint">{{ plainText(one.organisation) }} · 管辖{{ plainText(one.divisionName) }}{{ one.until ? ` · 至 ${dayText(one.until)}` : '' }}</p>
           </div>
           <el-button type="primary" @click="approve(one.id)">批准</el-button>
           <el-button @click="refuse(one.id)">不批准</el-button>

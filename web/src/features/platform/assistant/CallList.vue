@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
-import { minuteText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 import CallTexts from './CallTexts.vue'
 
 const session = useSession()
@@ -11,7 +11,7 @@ const session = useSession()
   <ListPage name="assistant-calls" path="/api/assistant-calls" search-for="用途、使用人、事项编号"
     :empty="{ title: '暂无调用记录', detail: '智能助手默认关闭，由管理员在系统设置里接入模型后才能使用。每次使用，使用人、用途和结果都记在这里。', from: '/settings' }">
     <template #drawer="{ row }">
-      <p>{{ plainText(row.person) }}，{{ minuteText(row.at) }}</p>
+      <p>{{ plainText(row.person) }}，{{ shortText(row.at) }}</p>
       <p class="hint">模型 {{ plainText(row.model) }}，{{ row.service }}</p>
       <p v-if="row.failure">{{ row.failure }}</p>
       <p v-if="row.result === 'withheld'" class="hint">没有发出任何内容。</p>

@@ -4,7 +4,7 @@ import type { Schemas } from '@/api/served'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { perform } from '@/ui/feedback'
-import { fullText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 
 type Fact = Schemas['PendingEventsRow']
 
@@ -26,9 +26,9 @@ async function retry(fact: Fact, reload: () => Promise<void>) {
     <template #row-actions="{ row, reload }"><el-button size="small" @click="retry(row, reload)">立即重试</el-button></template>
     <template #drawer="{ row }">
       <dl>
-        <dt>发生时间</dt><dd>{{ fullText(row.since) }}</dd>
+        <dt>发生时间</dt><dd>{{ shortText(row.since) }}</dd>
         <dt>已试</dt><dd>{{ row.attempts }} 次</dd>
-        <dt>下次处理</dt><dd>{{ row.nextAt ? fullText(row.nextAt) : '即将处理' }}</dd>
+        <dt>下次处理</dt><dd>{{ row.nextAt ? shortText(row.nextAt) : '即将处理' }}</dd>
         <dt>失败原因</dt><dd class="fault">{{ plainText(row.fault ?? '') || '无' }}</dd>
         <dt>事项代号</dt><dd>{{ row.fact }}<p class="hint">联系技术支持时请一并提供。</p></dd>
       </dl>

@@ -2,7 +2,7 @@
 import { get } from '@/api/client'
 import { usePage } from '@/frame/usePage'
 import RecogniseFile from '@/recognition/RecogniseFile.vue'
-import { minuteText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 
@@ -20,7 +20,7 @@ const load = useLoad(() => get(`/api/files/${id}/text`))
         <p class="links">
           <a :href="`/api/files/${id}`" target="_blank" rel="noopener">打开原件</a>
           <RecogniseFile :id="id" :name="data.name" @stored="load.reload()" />
-          <span class="hint">{{ plainText(data.readBy) }}于 {{ minuteText(data.readAt) }} 读取</span>
+          <span class="hint">{{ plainText(data.readBy) }}于 {{ shortText(data.readAt) }} 读取</span>
         </p>
         <p class="caveat">{{ data.isRecognised ? '以下文字由机器识别，未经核对，仅供查找，请以原件为准。' : '以下文字取自文件本身，仅供查找，请以原件为准。' }}</p>
         <p v-for="(line, at) in data.text.split('\n')" :key="at">{{ plainText(line) }}</p>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import StateTag from '@/ui/StateTag.vue'
-import { minuteText, plainText, sizeText, spanText } from '@/ui/format'
+import { plainText, shortText, sizeText, spanText } from '@/ui/format'
 
 /** Shows each restore drill as a bar: its duration as a share of the target time. */
 defineProps<{ drills: Schemas['BackupEndpointsDrillRow'][] }>()
@@ -12,7 +12,7 @@ const formatSeconds = (seconds: number) => seconds < 600 ? `${seconds} 秒` : sp
 <template>
   <ul v-if="drills.length">
     <li v-for="drill in drills" :key="drill.id">
-      <span>{{ minuteText(drill.at) }}</span>
+      <span>{{ shortText(drill.at) }}</span>
       <StateTag :word="drill.fault ? '失败' : '通过'" :tone="drill.fault ? 'bad' : 'good'" />
       <span v-if="drill.fault" class="raw fault">{{ plainText(drill.fault) }}</span>
       <template v-else>

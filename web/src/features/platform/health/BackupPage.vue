@@ -9,7 +9,7 @@ import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { perform, confirmAction } from '@/ui/feedback'
-import { dateText, minuteText, plainText, sizeText, spanText, today } from '@/ui/format'
+import { dateText, minuteText, plainText, shortText, sizeText, spanText, today } from '@/ui/format'
 import BackupDrills from './BackupDrills.vue'
 import BackupProgress from './BackupProgress.vue'
 import { useBackups } from './useBackups'
@@ -45,7 +45,7 @@ const menu = useMenuChoices()
             <h2>只读副本</h2>
             <el-button v-if="menu.whole" type="primary" @click="confirmRestore">确认为正式系统</el-button>
           </header>
-          <p>本系统从备份恢复，数据截至 {{ minuteText(data.restoredFrom) }}。确认之前只能查看：不接收数据，不发送消息，不编号，也不备份。</p>
+          <p>本系统从备份恢复，数据截至 {{ shortText(data.restoredFrom) }}。确认之前只能查看：不接收数据，不发送消息，不编号，也不备份。</p>
         </section>
         <section class="card">
           <header>
@@ -87,7 +87,7 @@ const menu = useMenuChoices()
         </section>
         <section class="card">
           <el-table v-if="backups.length" :data="backups">
-            <TableColumn v-slot="{ row }" :of="backups" label="时间" width="150">{{ minuteText(row.at) }}</TableColumn>
+            <TableColumn v-slot="{ row }" :of="backups" label="时间" width="150">{{ shortText(row.at) }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="backups" label="状态" width="100"><StateTag v-bind="words.BackupState[row.state]" /></TableColumn>
             <TableColumn v-slot="{ row }" :of="backups" label="大小" width="96" align="right">{{ row.bytes === null ? '无' : sizeText(row.bytes) }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="backups" label="用时" width="84" align="right">
@@ -106,7 +106,7 @@ const menu = useMenuChoices()
                 @click="runAndReload(() => call('POST', `/api/backups/${row.id}/check`), '已开始核验')">
                 核验
               </el-button>
-              {{ row.checkedAt ? minuteText(row.checkedAt) : '未核验' }}
+              {{ row.checkedAt ? shortText(row.checkedAt) : '未核验' }}
               <p v-if="row.runs && row.checkedAt && minuteText(row.checkedAt) < minuteText(row.at)" class="hint">核验的是当天较早的一份</p>
             </TableColumn>
           </el-table>

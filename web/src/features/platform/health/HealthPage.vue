@@ -7,7 +7,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, numberText, shortText, sizeText } from '@/ui/format'
+import { numberText, shortText, sizeText } from '@/ui/format'
 import { useAgain } from './again'
 import HealthCurves from './HealthCurves.vue'
 import HealthTile from './HealthTile.vue'
@@ -37,7 +37,7 @@ async function forgetProgram(id: string, name: string) {
     <template #default="{ data }">
       <div class="health">
         <section class="card">
-          <PageTitle><StateTag v-bind="words.HealthLevel[data.state]" /> <span class="hint">{{ fullText(data.at) }}，每半分钟更新</span></PageTitle>
+          <PageTitle><StateTag v-bind="words.HealthLevel[data.state]" /> <span class="hint">{{ shortText(data.at) }}，每半分钟更新</span></PageTitle>
           <ul v-if="unhealthyParts.length" class="todo">
             <li v-for="(part, at) in unhealthyParts" :key="at" :class="part.state">
               <b>{{ part.name }}：{{ part.figure }}</b> <span v-if="part.machine" class="code">{{ part.machine }}</span>

@@ -5,7 +5,7 @@ import type { RowOf } from '@/api/served'
 import { useMenuChoices } from '@/frame/menuChoices'
 import ListPage from '@/ui/ListPage.vue'
 import { perform } from '@/ui/feedback'
-import { fullText, plainText, spanText } from '@/ui/format'
+import { plainText, shortText, spanText } from '@/ui/format'
 import { useAgain } from './again'
 
 type Job = RowOf<'/api/jobs'>
@@ -32,10 +32,10 @@ const menu = useMenuChoices()
       <el-descriptions :column="1" border size="small">
         <el-descriptions-item label="间隔">{{ intervalText(row) }}</el-descriptions-item>
         <el-descriptions-item label="上次运行">
-          {{ row.startedAt ? fullText(row.startedAt) : '尚未运行' }} <span v-if="row.machine" class="code">{{ row.machine }}</span>
+          {{ row.startedAt ? shortText(row.startedAt) : '尚未运行' }} <span v-if="row.machine" class="code">{{ row.machine }}</span>
         </el-descriptions-item>
         <el-descriptions-item label="启动以来">运行 {{ row.runs }} 次，失败 {{ row.failures }} 次</el-descriptions-item>
-        <el-descriptions-item label="最近失败">{{ row.faultAt ? fullText(row.faultAt) : '无' }}</el-descriptions-item>
+        <el-descriptions-item label="最近失败">{{ row.faultAt ? shortText(row.faultAt) : '无' }}</el-descriptions-item>
         <el-descriptions-item v-if="row.fault" label="失败原因"><span class="code">{{ plainText(row.fault) }}</span></el-descriptions-item>
         <el-descriptions-item label="任务代号"><span class="code">{{ row.key }}</span> 联系技术支持时请一并提供。</el-descriptions-item>
       </el-descriptions>

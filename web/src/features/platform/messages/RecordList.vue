@@ -3,7 +3,7 @@ import { call } from '@/api/client'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { perform } from '@/ui/feedback'
-import { fullText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 import type { MessageRow } from './message'
 
 async function resend(row: MessageRow, reload: () => Promise<void>) {
@@ -27,10 +27,10 @@ async function resend(row: MessageRow, reload: () => Promise<void>) {
         <dt>内容</dt><dd>{{ plainText(row.text) }}</dd>
         <dt>通道</dt><dd>{{ plainText(row.channelName) }} · {{ row.channelKind }}</dd>
         <dt>收件人</dt><dd>{{ plainText(row.contact) }} {{ row.address }}</dd>
-        <dt>生成</dt><dd>{{ fullText(row.madeAt) }}</dd>
-        <dt>发出</dt><dd>{{ row.sentAt ? fullText(row.sentAt) : '未发出' }}（已试 {{ row.attempts }} 次）</dd>
-        <dt>送达</dt><dd>{{ row.deliveredAt ? fullText(row.deliveredAt) : '没有回执' }}</dd>
-        <dt>下次发送</dt><dd>{{ row.nextAt ? fullText(row.nextAt) : '不再发送' }}</dd>
+        <dt>生成</dt><dd>{{ shortText(row.madeAt) }}</dd>
+        <dt>发出</dt><dd>{{ row.sentAt ? shortText(row.sentAt) : '未发出' }}（已试 {{ row.attempts }} 次）</dd>
+        <dt>送达</dt><dd>{{ row.deliveredAt ? shortText(row.deliveredAt) : '没有回执' }}</dd>
+        <dt>下次发送</dt><dd>{{ row.nextAt ? shortText(row.nextAt) : '不再发送' }}</dd>
         <dt>未送达原因</dt><dd>{{ plainText(row.fault ?? '') || '无' }}</dd>
       </dl>
     </template>

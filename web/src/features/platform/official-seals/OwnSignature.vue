@@ -9,7 +9,7 @@ import { perform, confirmAction, showSuccess } from '@/ui/feedback'
 import SignaturePad from '@/ui/SignaturePad.vue'
 import { gatherUploads, heldBack } from '@/ui/uploads'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText } from '@/ui/format'
+import { shortText } from '@/ui/format'
 
 const load = useLoad(() => get('/api/my/signature'))
 const files = ref<StoredFile[]>([])
@@ -40,7 +40,7 @@ async function remove() {
         <p class="hint">您本人登录后审批、签名时，它会印在您的意见旁。别人不能替您设置；更换后，已经制作的文书不变。</p>
         <p v-if="data.picture && data.savedAt" class="kept">
           <img :src="`data:image/png;base64,${data.picture}`" alt="现在的签名">
-          <span class="hint">{{ minuteText(data.savedAt) }} 保存</span>
+          <span class="hint">{{ shortText(data.savedAt) }} 保存</span>
           <el-button :disabled="!!heldBack(uploads)" @click="remove">删除签名</el-button>
           <span class="hint">{{ heldBack(uploads) }}</span>
         </p>

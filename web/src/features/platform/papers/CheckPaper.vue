@@ -6,7 +6,7 @@ import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import FileChoice from '@/ui/FileChoice.vue'
-import { fullText } from '@/ui/format'
+import { dayText, fullText } from '@/ui/format'
 import { digestOf } from './fileDigest'
 
 /** Verifies a paper by its check code or by its sealed file. The result names no party or person. */
@@ -98,7 +98,7 @@ onMounted(check)
       <dt>制作机关</dt>
       <dd>{{ paper.agency }}</dd>
       <dt>文书日期</dt>
-      <dd>{{ paper.printedOn }}</dd>
+      <dd>{{ dayText(paper.printedOn) }}</dd>
       <template v-if="sealCheck?.signer && sealCheck.signedAt">
         <dt>盖章时间</dt>
         <dd>{{ fullText(sealCheck.signedAt) }}</dd>

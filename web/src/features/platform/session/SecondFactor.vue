@@ -11,7 +11,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { copyText } from '@/ui/copyText'
 import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { dateText } from '@/ui/format'
+import { dayText } from '@/ui/format'
 
 const session = useSession()
 const route = useRoute()
@@ -85,7 +85,7 @@ const print = () => window.print()
         </FormPage>
         <div v-else class="set">
           <h1>动态码 <StateTag word="已启用" tone="good" /></h1>
-          <p>{{ dateText(data.since!) }} 设置。恢复码还剩 <b>{{ data.recoveryCodes }}</b> 个{{ data.recoveryCodes < 3 ? '，请重新生成' : '' }}。</p>
+          <p>{{ dayText(data.since!) }} 设置。恢复码还剩 <b>{{ data.recoveryCodes }}</b> 个{{ data.recoveryCodes < 3 ? '，请重新生成' : '' }}。</p>
           <p class="hint">换手机的，先解除再设置。手机和恢复码都丢了的，请安全管理员重置。</p>
           <p>
             <el-button type="primary" @click="leave">返回</el-button>

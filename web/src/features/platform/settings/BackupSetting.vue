@@ -6,7 +6,7 @@ import { words } from '@/api/words'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
-import { minuteText, plainText, spanText } from '@/ui/format'
+import { plainText, shortText, spanText } from '@/ui/format'
 import BackupProgress from '../health/BackupProgress.vue'
 import { useBackups } from '../health/useBackups'
 import FolderField from './FolderField.vue'
@@ -61,7 +61,7 @@ function changeKey() {
       <template v-else>
         <BackupProgress v-if="state?.doing" :doing="state.doing" :progress="state.progress" />
         <p v-else-if="lastBackup" role="status">
-          <StateTag v-bind="words.BackupState[lastBackup.state]" /> 最近一次备份 {{ minuteText(lastBackup.at) }} <RouterLink to="/backups">备份记录</RouterLink>
+          <StateTag v-bind="words.BackupState[lastBackup.state]" /> 最近一次备份 {{ shortText(lastBackup.at) }} <RouterLink to="/backups">备份记录</RouterLink>
           <span v-if="lastBackup.fault || lastBackup.secondFault" class="fault">{{ plainText(lastBackup.fault ?? `第二存放处：${lastBackup.secondFault}`) }}</span>
         </p>
         <p v-else-if="state"><StateTag word="暂无备份" tone="near" /></p>

@@ -3,7 +3,7 @@ import { useMenuChoices } from '@/frame/menuChoices'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import type { Load } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 import type { SettingState } from './useSetting'
 
 /** One setting on the page: its purpose, its current state, who set it, and a button for its form unless the value is fixed on the server. */
@@ -25,7 +25,7 @@ const menu = useMenuChoices()
             来自<span translate="no">{{ data.state.fixedBy }}</span>
           </details>
           <p v-else-if="data.state.unreadable"><StateTag word="需重新设置" tone="bad" /> 保存的密钥无法解密，请重新填写。</p>
-          <p v-else-if="data.state.changedAt" class="hint">{{ plainText(data.state.changedBy ?? '') }} {{ minuteText(data.state.changedAt) }} 设置</p>
+          <p v-else-if="data.state.changedAt" class="hint">{{ plainText(data.state.changedBy ?? '') }} {{ shortText(data.state.changedAt) }} 设置</p>
         </div>
         <p v-if="!menu.whole" class="hint">由上级的系统管理员设置</p>
         <div v-else class="buttons">

@@ -6,7 +6,7 @@ import { words } from '@/api/words'
 import LoadState from '@/ui/LoadState.vue'
 import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { dateText } from '@/ui/format'
+import { dayText } from '@/ui/format'
 import SigningKeyDialog from './SigningKeyDialog.vue'
 
 /** The keys with which seals sign, and their certificates. */
@@ -48,7 +48,7 @@ const downloadRequest = (key: Key) => perform(() => download(`/api/signing-keys/
             <p v-if="key.certificate">
               <template v-if="key.certificate.trial">试用（自签名）证书，不要用于正式文书。</template>
               <template v-else>证书由 {{ key.certificate.issuer }} 签发给 {{ key.certificate.subject }}。</template>
-              有效期 {{ dateText(key.certificate.notBefore) }} 至 {{ dateText(key.certificate.notAfter) }}
+              有效期 {{ dayText(key.certificate.notBefore) }} 至 {{ dayText(key.certificate.notAfter) }}
             </p>
             <p v-if="key.retired" class="hint">已停用</p>
             <p v-else-if="key.fault" class="fault">{{ key.fault }}</p>

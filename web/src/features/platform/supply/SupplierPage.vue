@@ -10,7 +10,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { copyText } from '@/ui/copyText'
 import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, fullText, plainText } from '@/ui/format'
+import { dayText, plainText, shortText } from '@/ui/format'
 import { choicesFrom, type FieldOverrides } from '@/ui/formOptions'
 
 /** 接入平台: other platforms that supply entries using a key of their own. */
@@ -29,7 +29,7 @@ function showKey(answer: unknown) {
 const copy = (key: string) => copyText(key)
 type Supplier = Answer<'/api/suppliers'>[number]
 async function disableSupplier({ id, name, lastAt }: Supplier) {
-  const lastUseNote = lastAt ? `它最近一次发送是 ${fullText(lastAt)}。` : '该平台尚未发送过。'
+  const lastUseNote = lastAt ? `它最近一次发送是 ${shortText(lastAt)}。` : '该平台尚未发送过。'
   if (!await confirmAction(`“${name}”的密钥立即失效，不能恢复，要重新接入只能生成新的密钥。${lastUseNote}`, '停用')) return
   await perform(() => call('POST', `/api/suppliers/${id}/end`), '已停用')
   await load.reload()
@@ -52,7 +52,7 @@ async function disableSupplier({ id, name, lastAt }: Supplier) {
         <section v-for="one in data" :key="one.id">
           <b>{{ plainText(one.name) }}</b> <StateTag :word="one.ended ? '已停用' : '在用'" :tone="one.ended ? 'paused' : 'good'" />
           <span>{{ one.origin }} · {{ one.divisionName }} · {{ one.kinds.join('、') }}</span>
-          <span>有效至 {{ dateText(one.endsAt) }}，{{ one.lastAt ? `最近发送 ${fullText(one.lastAt)}，已提供 ${one.brought} 条` : '尚未发送过' }}</span>
+          <span>有效至 {{ dayText(one.endsAt) }}，{{ one.lastAt ? `最近发送 ${shortText(one.lastAt)}，已提供 ${one.brought} 条` : '尚未发送过' }}</span>
           <el-button v-if="!one.ended" size="small" @click="disableSupplier(one)">停用</el-button>
         </section>
       </template>

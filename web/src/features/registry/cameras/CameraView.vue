@@ -10,7 +10,7 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import LivePlayer from '@/ui/video/LivePlayer.vue'
 import MediaMissing from '@/ui/video/MediaMissing.vue'
-import { fullText, type Instant, isoText, minuteText, plainText } from '@/ui/format'
+import { isoText, plainText, shortText, type Instant } from '@/ui/format'
 import CameraActs from './CameraActs.vue'
 import ClipLines from './ClipLines.vue'
 
@@ -37,7 +37,7 @@ async function takePicture() {
       <RouterLink :to="`/sources/${row.enterpriseId}?part=entries`" class="firm">{{ plainText(row.enterpriseName) }}</RouterLink>
       <span class="hint">{{ row.outlet }} {{ row.records ? row.recording : '未开启录像' }}</span>
     </p>
-    <p v-if="row.detail">{{ row.since ? `${minuteText(row.since)} 起：` : '' }}{{ row.detail }}。</p>
+    <p v-if="row.detail">{{ row.since ? `${shortText(row.since)} 起：` : '' }}{{ row.detail }}。</p>
     <p v-if="row.note" class="hint">{{ plainText(row.note) }}</p>
     <MediaMissing>
       <LivePlayer v-if="row.address" :key="row.stamp" :label="`${plainText(row.name)}的实时画面`"
@@ -49,7 +49,7 @@ async function takePicture() {
         next="从循环录像中截取，作为证据保存，不能删除。" :initial="() => ({ from: clipStart, minutes: 2 })" @open="clipStart = isoText(about ?? Date.now() - 120_000)" />
     </div>
     <figure v-if="snapshot">
-      <img :src="snapshot.picture" :alt="`${plainText(row.name)}的图片`"><figcaption class="hint">{{ fullText(snapshot.at) }} 的图片，没有留存</figcaption>
+      <img :src="snapshot.picture" :alt="`${plainText(row.name)}的图片`"><figcaption class="hint">{{ shortText(snapshot.at) }} 的图片，没有留存</figcaption>
     </figure>
     <CameraActs :cameras="[row]" @done="load.reload()" />
     <ClipLines :of="{ cameraId: camera.id }" />

@@ -8,7 +8,7 @@ import FormDrawer from '@/ui/FormDrawer.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dayText, minuteText, plainText, today } from '@/ui/format'
+import { dayText, plainText, shortText, today } from '@/ui/format'
 import EntryEdit from './EntryEdit.vue'
 import { answerText, entryTable, groupsOf, type Entry, type EntryKind } from './entries'
 
@@ -26,8 +26,8 @@ function cameraTag(entry: Entry) {
   if (props.past || entry.kind !== 'camera' || !entry.counts || (entry.until !== null && entry.until < today())) return undefined
   const state = cameras.data.value?.find(camera => camera.id === entry.id)
   return !state ? { word: '未接入', tone: 'paused' as const, title: '没有填写地址，或者地址不在管理员设置的摄像机网段内' }
-    : state.condition === 'silent' ? { word: `${minuteText(state.since)} 起无应答`, tone: 'bad' as const, title: state.fault }
-    : { ...words.CameraCondition[state.condition], title: state.detail || `自 ${minuteText(state.since)}` }
+    : state.condition === 'silent' ? { word: `${shortText(state.since)} 起无应答`, tone: 'bad' as const, title: state.fault }
+    : { ...words.CameraCondition[state.condition], title: state.detail || `自 ${shortText(state.since)}` }
 }
 const editTarget = shallowRef<{ kind: EntryKind, entry?: Entry }>()
 const entryToRemove = shallowRef<Entry>()
@@ -80,7 +80,7 @@ function onSaved() { editTarget.value = undefined; emit('changed') }
                   <td>
                     <StateTag v-if="renewalTag(entry)" v-bind="renewalTag(entry)!" :title="entry.article ?? ''" />
                     <StateTag v-else-if="cameraTag(entry)" v-bind="cameraTag(entry)!" />
-                    <template v-else>{{ entry.until ? `至 ${entry.until}` : entry.from ? `${entry.from} 起` : '现行' }}</template>
+                    <template v-else>{{ entry.until ? `至 ${dayText(entry.until)}` : entry.from ? `${dayText(entry.from)} 起` : '现行' }}</template>
                   </td>
                   <td class="acts">
                     <a v-for="file in entry.files" :key="file.id" :href="`/api/files/${file.id}`" :download="file.name">{{ plainText(file.name) }}</a>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { call, get } from '@/api/client'
 import { perform } from '@/ui/feedback'
-import { dateText, plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 
@@ -24,7 +24,7 @@ async function answerOffer(offerId: string, accept: boolean) {
     <div v-for="offer in load.data.value" :key="offer.id" class="offer">
       <p>
         {{ offer.label }}：{{ plainText(offer.former) || '未登记' }} → <b>{{ plainText(offer.offered) }}</b>
-        <small>{{ offer.origin }} {{ dateText(offer.offeredAt) }}</small>
+        <small>{{ offer.origin }} {{ dayText(offer.offeredAt) }}</small>
       </p>
       <el-button size="small" type="primary" @click="answerOffer(offer.id, true)">采纳</el-button>
       <el-button size="small" @click="answerOffer(offer.id, false)">不采纳</el-button>

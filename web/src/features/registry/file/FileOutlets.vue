@@ -7,7 +7,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { DAY, isoText, minuteText, plainText, shortNumber, toMillis, unitText } from '@/ui/format'
+import { DAY, isoText, plainText, shortNumber, shortText, toMillis, unitText } from '@/ui/format'
 import type { Outlet } from '../sources/source'
 
 /** The outlets with the last 24 hours of their limited factors. The worst outlet has curves; the others have one line each. */
@@ -52,7 +52,7 @@ const at = computed(() => load.data.value?.map(one => one.at).filter(Boolean).so
 <template>
   <section class="card outlets" aria-label="排放口">
     <header>
-      <h2>排放口 <small v-if="at">{{ minuteText(at).slice(5) }} 小时值和前 24 小时</small></h2>
+      <h2>排放口 <small v-if="at">{{ shortText(at) }} 小时值和前 24 小时</small></h2>
       <RouterLink v-if="shownOutlets.length" :to="`/readings?outlets=${shownOutlets.map(outlet => outlet.id).slice(0, 6).join(',')}`">在图表中打开 ›</RouterLink>
     </header>
     <p v-if="!shownOutlets.length" class="hint empty">没有受限值约束的排放口。登记排放口和限值后，这里显示最近 24 小时。</p>

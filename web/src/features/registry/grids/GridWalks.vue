@@ -2,7 +2,7 @@
 import { get, getAll } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 
 /** The rounds through a grid, newest first, with their photos and what was reported on them. */
 const props = defineProps<{ id: string }>()
@@ -17,7 +17,7 @@ const load = useLoad(async () => {
     <template #default="{ data }">
       <p v-if="!data.rounds.length" class="hint">暂无巡查记录。</p>
       <article v-for="round in data.rounds" :key="round.id">
-        <RouterLink :to="`/grids/patrols/${round.id}`"><b>{{ fullText(round.at) }}</b></RouterLink>
+        <RouterLink :to="`/grids/patrols/${round.id}`"><b>{{ shortText(round.at) }}</b></RouterLink>
         {{ plainText(round.by) }}，{{ round.minutes ? `${round.minutes} 分钟` : '巡查中' }}<template v-if="round.problems">，发现问题 {{ round.problems }} 个</template>
         <p>{{ plainText(round.seen) }}</p>
         <a v-for="(file, at) in round.files" :key="file" :href="`/api/files/${file}`" target="_blank">照片 {{ at + 1 }}</a>

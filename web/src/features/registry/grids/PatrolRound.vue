@@ -10,7 +10,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { useNow } from '@/ui/useNow'
-import { fullText, plainText, toMillis } from '@/ui/format'
+import { plainText, shortText, toMillis } from '@/ui/format'
 import ProblemReport from './ProblemReport.vue'
 
 /** 一次巡查: lets the user report problems during a patrol and end the patrol. Designed for a phone. */
@@ -31,7 +31,7 @@ const isEndOpen = ref(false)
     <template #default="{ data: { gridName, patrol, mine } }">
       <section class="card">
         <h1>{{ plainText(gridName) }} <StateTag v-bind="patrol.minutes ? { word: '已结束', tone: 'good' } : { word: '巡查中', tone: 'accent' }" /></h1>
-        <p>{{ plainText(patrol.by) }}，{{ fullText(patrol.at) }} 开始，{{ patrol.minutes ? `用时 ${patrol.minutes} 分钟` : `已 ${minutesElapsed} 分钟` }}</p>
+        <p>{{ plainText(patrol.by) }}，{{ shortText(patrol.at) }} 开始，{{ patrol.minutes ? `用时 ${patrol.minutes} 分钟` : `已 ${minutesElapsed} 分钟` }}</p>
         <div v-if="session.may('registerClues')" class="acts">
           <el-button type="primary" size="large" @click="isReportOpen = true">上报问题</el-button>
           <el-button v-if="!patrol.minutes && mine" size="large" @click="isEndOpen = true">结束巡查</el-button>

@@ -9,7 +9,7 @@ import PageTitle from '@/frame/PageTitle.vue'
 import CodeLink from '@/ui/CodeLink.vue'
 import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
-import { minuteText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 import { carriedOver, type Answer, type Batch, type Doubt } from './batch'
 import ImportCheck from './ImportCheck.vue'
 import ImportFiles from './ImportFiles.vue'
@@ -244,7 +244,7 @@ useLive('imports', () => void refreshProgress())
       </li>
     </ol>
     <p v-if="unfinished && !brought && !batch && !columns && !multiBatch" class="hint">
-      {{ minuteText(unfinished.at) }} 上传的“{{ plainText(unfinished.fileName) }}”还有 {{ unfinished.rows }} 行没有导入。
+      {{ shortText(unfinished.at) }} 上传的“{{ plainText(unfinished.fileName) }}”还有 {{ unfinished.rows }} 行没有导入。
       <button type="button" class="as-link" @click="resume(unfinished.id)">接着核对</button>
     </p>
     <p v-if="problem" class="refused" role="alert">

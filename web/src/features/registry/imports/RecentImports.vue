@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useLoad } from '@/ui/useLoad'
-import { fullText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 import JudgingProgress from './JudgingProgress.vue'
 import UndoImport from './UndoImport.vue'
 
@@ -37,9 +37,9 @@ function onUndone() {
     <p v-else-if="!rows.length && !searchLoad.loading.value" class="hint">{{ showsAll ? '没有找到导入记录。' : '您尚未导入过。' }}</p>
     <ul class="past">
       <li v-for="one in rows" :key="one.id">
-        <span>{{ fullText(one.takenAt) }}</span> <b>{{ one.kindName }}</b>
+        <span>{{ shortText(one.takenAt) }}</span> <b>{{ one.kindName }}</b>
         <span>{{ plainText(one.fileName) }}，{{ showsAll ? plainText(one.by ?? '') : '' }}导入 {{ one.taken }} 行</span>
-        <span v-if="one.undoneAt" class="hint">{{ plainText(one.undoneBy ?? '') }}已于 {{ fullText(one.undoneAt) }} 撤销</span>
+        <span v-if="one.undoneAt" class="hint">{{ plainText(one.undoneBy ?? '') }}已于 {{ shortText(one.undoneAt) }} 撤销</span>
         <span v-else-if="one.undoUnfinished" class="unfinished">撤销未完成，其余的行仍在使用</span>
         <span v-else-if="one.importUnfinished" class="unfinished">导入未完成，已导入的行正在使用</span>
         <span v-else-if="!one.canBeUndone" class="hint">没有可以撤销的内容</span>

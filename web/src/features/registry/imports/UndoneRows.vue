@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { Schemas } from '@/api/served'
-import { fullText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 
 /** Shows what undoing an import will do or has done. The rows that are kept come first, each with its reason. */
 const props = defineProps<{ undone: Schemas['UndoImportUndone'], ofPeople: boolean, done?: boolean }>()
@@ -25,7 +25,7 @@ const rowLimit = ref(200)
           <a v-if="row.path && (fate.stays || !done)" :href="row.path" target="_blank" rel="noopener">{{ plainText(row.name) || '查看' }}</a>
           <span v-else>{{ plainText(row.name) }}</span>
           <div v-if="row.why" class="hint">
-            {{ plainText(row.why) }}<template v-if="row.by && row.at">最后经手：{{ plainText(row.by) }}，{{ fullText(row.at) }}。</template>
+            {{ plainText(row.why) }}<template v-if="row.by && row.at">最后经手：{{ plainText(row.by) }}，{{ shortText(row.at) }}。</template>
           </div>
         </li>
         <li v-if="fate.rows.named.length > rowLimit"><button type="button" class="as-link" @click="rowLimit += 500">列出更多</button></li>

@@ -3,7 +3,7 @@ import { call, get } from '@/api/client'
 import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText } from '@/ui/format'
+import { plainText, shortText } from '@/ui/format'
 
 /** Shows unfinished batches of files, data that earlier versions may have stored wrongly, and the folder whose files are imported automatically. */
 const props = defineProps<{ kind: string }>()
@@ -21,7 +21,7 @@ async function saveFolder(watched: boolean, judges: boolean) {
     <section v-if="folder.data.value.open.length" class="waiting" aria-label="没有导完的批次">
       <h2>没有导完的批次</h2>
       <p v-for="one in folder.data.value.open" :key="one.id">
-        {{ minuteText(one.at) }} {{ plainText(one.name) }}：还有 {{ one.files }} 个文件。
+        {{ shortText(one.at) }} {{ plainText(one.name) }}：还有 {{ one.files }} 个文件。
         <button type="button" class="as-link" @click="emit('open', one.id)">接着核对</button>
       </p>
     </section>

@@ -9,7 +9,7 @@ import DivisionSelect from '@/ui/DivisionSelect.vue'
 import FormPage from '@/ui/FormPage.vue'
 import { showSuccess } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import { kindWord, type Organisation } from './person'
 
 const props = defineProps<{
@@ -79,7 +79,7 @@ async function save() {
     </template>
     <template v-if="terms">
       <dt>委托书</dt>
-      <dd>{{ plainText(terms.number) }}，{{ terms.from }} 至 {{ terms.until }}</dd>
+      <dd>{{ plainText(terms.number) }}，{{ dayText(terms.from) }} 至 {{ dayText(terms.until) }}</dd>
     </template>
     <dt>在岗</dt>
     <dd>{{ organisation.people }} 人</dd>

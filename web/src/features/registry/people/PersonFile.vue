@@ -69,7 +69,7 @@ async function removeAbsence(absenceId: string) {
             <template v-if="data.legalStanding">
               <dt>法制审核资格</dt><dd>{{ words.LegalStanding[data.legalStanding].word }} {{ plainText(data.legalProof ?? '') }}</dd>
             </template>
-            <dt>状态</dt><dd>{{ data.leftOn ? `${data.leftOn} 离岗` : '在职' }}</dd>
+            <dt>状态</dt><dd>{{ data.leftOn ? `${dayText(data.leftOn)} 离岗` : '在职' }}</dd>
             <template v-if="mayManage"><dt>账号</dt><dd><PersonAccount :person="id" /></dd></template>
           </dl>
         </template>
@@ -80,7 +80,7 @@ async function removeAbsence(absenceId: string) {
             <TableColumn v-slot="{ row }" :of="data.certificates" label="证号" min-width="150"><span class="code">{{ row.number }}</span></TableColumn>
             <TableColumn v-slot="{ row }" :of="data.certificates" label="状态" width="116"><StateTag v-bind="certificateStates[row.state]!" /></TableColumn>
             <TableColumn v-slot="{ row }" :of="data.certificates" label="有效期" min-width="190">
-              {{ row.validFrom }} 至 {{ row.validTo }}<small v-if="row.state === 'expiring'">（剩 {{ row.daysLeft }} 天）</small>
+              {{ dayText(row.validFrom) }} 至 {{ dayText(row.validTo) }}<small v-if="row.state === 'expiring'">（剩 {{ row.daysLeft }} 天）</small>
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="data.certificates" label="有效区域" min-width="120">{{ row.areaName }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="data.certificates" label="发证机关" min-width="140">{{ plainText(row.issuer) || '未登记' }}</TableColumn>

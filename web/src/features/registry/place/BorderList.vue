@@ -6,7 +6,7 @@ import RegionMap from '@/ui/RegionMap.vue'
 import { perform, confirmAction } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { dateText, plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import ZoneForm from './ZoneForm.vue'
 
 /** Lists the counties and zones of the installation, each with the origin of its border, beside a map of them. */
@@ -56,7 +56,7 @@ async function removeZone(one: Part) {
         </TableColumn>
         <TableColumn v-slot="{ row }" :of="parts" label="边界" min-width="190">
           <StateTag :word="row.bordered ? '已载入' : '没有'" :tone="row.bordered ? 'good' : 'near'" />
-          <span v-if="row.origin && row.loadedAt" class="hint origin">{{ plainText(row.origin) }}，{{ dateText(row.loadedAt) }}</span>
+          <span v-if="row.origin && row.loadedAt" class="hint origin">{{ plainText(row.origin) }}，{{ dayText(row.loadedAt) }}</span>
           <span v-else-if="row.bordered" class="hint origin">系统自带，或者由下级区域拼成</span>
         </TableColumn>
         <TableColumn v-slot="{ row }" :of="parts" label="操作" width="240">

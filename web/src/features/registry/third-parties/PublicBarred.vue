@@ -2,7 +2,7 @@
 import { getAll } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/format'
+import { paperDate, plainText } from '@/ui/format'
 
 /** Environmental service bodies that may not be chosen now, and why. */
 const load = useLoad(() => getAll('/api/public/barred'))
@@ -17,7 +17,7 @@ const load = useLoad(() => getAll('/api/public/barred'))
       <article v-for="row in data" :key="row.id" class="card">
         <b>{{ plainText(row.name) }}</b>
         <p>{{ plainText(row.barredFor) }}</p>
-        <p class="hint">{{ row.barredOn }} 至 {{ row.barredUntil }}</p>
+        <p class="hint">{{ paperDate(row.barredOn) }} 至 {{ paperDate(row.barredUntil) }}</p>
       </article>
     </template>
   </LoadState>

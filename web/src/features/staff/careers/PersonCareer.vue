@@ -9,7 +9,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { perform, confirmAction } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/format'
+import { dayText, plainText, today } from '@/ui/format'
 import KeeperButton from '../qualifying/KeeperButton.vue'
 
 type Note = Schemas['ReadCareerNote']
@@ -67,7 +67,7 @@ async function removeNote(note: Note) {
           <StateTag v-bind="words.CareerNoteKind[note.kind]" />
           <span class="what">{{ plainText(note.title) }} <span class="hint">{{ plainText(note.detail) }}</span></span>
           <span class="hint">
-            {{ note.firstDay }}{{ !note.lasts ? '' : note.lastDay ? ` 至 ${note.lastDay}` : ' 起' }}{{ note.days ? `，已 ${note.days} 天` : '' }}
+            {{ dayText(note.firstDay) }}{{ !note.lasts ? '' : note.lastDay ? ` 至 ${dayText(note.lastDay)}` : ' 起' }}{{ note.days ? `，已 ${note.days} 天` : '' }}
           </span>
           <KeeperButton v-if="note.lasts && (note.lastDay ?? today()) >= today()" :path="`${path}/notes/${note.id}/end`" word="结束" :title="`结束：${note.title}`"
             look="link" :initial="{ lastDay: today() }" @done="load.reload" />

@@ -8,6 +8,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { perform, confirmAction } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
+import { dayText } from '@/ui/format'
 import IssueUniform from './IssueUniform.vue'
 
 const props = defineProps<{ person: string }>()
@@ -33,7 +34,7 @@ async function remove(issue: RowOf<'/api/uniforms'>) {
       <ul>
         <li v-for="issue in data" :key="issue.id">
           <span>{{ issue.name }} {{ issue.pieces }}{{ issue.unit }}</span><StateTag v-bind="words.UniformState[issue.state]" />
-          <span class="hint">{{ issue.dueOn }} 换发</span>
+          <span class="hint">{{ dayText(issue.dueOn) }} 换发</span>
           <button v-if="session.may('keepStaffFiles')" type="button" class="as-link no-print" @click="remove(issue)">删除</button>
         </li>
       </ul>

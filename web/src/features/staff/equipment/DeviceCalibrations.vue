@@ -9,7 +9,7 @@ import { useSession } from '@/frame/session'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, shortText } from '@/ui/format'
+import { dayText, plainText, shortText } from '@/ui/format'
 
 /** Shows whether a device's measurements are valid: its calibration certificates, the values measured when no certificate applied, and the label that shows its
  * status on site. */
@@ -34,7 +34,7 @@ watch(() => props.device, () => void Promise.all([reload(), reloadUnfit()]))
         </TableColumn>
         <TableColumn v-slot="{ row }" :of="device.calibrations" label="检定机构" min-width="140">{{ plainText(row.body) || '未填' }}</TableColumn>
         <TableColumn v-slot="{ row }" :of="device.calibrations" label="有效期" min-width="190">
-          <component :is="row.withdrawnFor ? 's' : 'span'">{{ row.on }} 至 {{ row.until }}</component>
+          <component :is="row.withdrawnFor ? 's' : 'span'">{{ dayText(row.on) }} 至 {{ dayText(row.until) }}</component>
         </TableColumn>
       </el-table>
       <p v-else class="hint">{{ device.needsCalibration ? '暂无检定记录：登记之前不能借出，测得的数值不能作为证据。' : '这件装备登记为无需检定。' }}</p>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import TableColumn from '@/ui/TableColumn.vue'
-import { moneyText, plainText } from '@/ui/format'
+import { dayText, moneyText, plainText } from '@/ui/format'
 
 defineProps<{ device: Schemas['ReadDeviceView'] }>()
 </script>
@@ -15,7 +15,7 @@ defineProps<{ device: Schemas['ReadDeviceView'] }>()
       </span>
     </h3>
     <el-table :data="device.repairs" size="small">
-      <TableColumn v-slot="{ row }" :of="device.repairs" label="送出至取回" width="200">{{ row.sentOn }} 至 {{ row.backOn }}</TableColumn>
+      <TableColumn v-slot="{ row }" :of="device.repairs" label="送出至取回" width="200">{{ dayText(row.sentOn) }} 至 {{ dayText(row.backOn) }}</TableColumn>
       <TableColumn v-slot="{ row }" :of="device.repairs" label="情况">{{ plainText(row.what) }}</TableColumn>
       <TableColumn v-slot="{ row }" :of="device.repairs" label="费用" width="130" align="right">
         {{ row.costFen === null ? '未知' : moneyText(row.costFen) }}

@@ -3,7 +3,7 @@ import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import SittingResult from './SittingResult.vue'
 
 const props = defineProps<{ person: string }>()
@@ -19,11 +19,11 @@ useLive('sittings', () => void load.reload())
     <p v-if="!results" class="hint">成绩只给本人、管理档案和组织培训的人员看。</p>
     <template v-else>
       <p v-for="one in results" :key="one.id" class="line">
-        <span>{{ dateText(one.begunAt) }}</span><RouterLink :to="`/exams/${one.examId}`">{{ plainText(one.examTitle) }}</RouterLink>
+        <span>{{ dayText(one.begunAt) }}</span><RouterLink :to="`/exams/${one.examId}`">{{ plainText(one.examTitle) }}</RouterLink>
         <SittingResult :sitting="one" />
       </p>
       <p v-for="one in runs.items" :key="one.id" class="line">
-        <span>{{ dateText(one.begunAt) }}</span>
+        <span>{{ dayText(one.begunAt) }}</span>
         <RouterLink :to="`/scene-runs?person=${person}`">模拟实训：{{ plainText(one.title) }}</RouterLink><span><b>{{ one.score }}</b> / 100 分</span>
       </p>
       <p v-if="!results.length && !runs.total" class="hint">尚未参加过考试和模拟实训。</p>

@@ -8,7 +8,7 @@ import WorkflowPage from '@/ui/WorkflowPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import { fieldsText, rolesText, type Expert } from './expert'
 import ExpertForm from './ExpertForm.vue'
 
@@ -35,7 +35,7 @@ const facts = (one: Expert) => [
         <h3>咨询记录 <RouterLink v-if="asked.total" :to="`/expert-invitations?expertId=${id}`">全部 {{ asked.total }} 次</RouterLink></h3>
         <p v-if="!asked.total" class="hint">尚未受到邀请。承办人在案件或任务的页面上邀请专家。</p>
         <p v-for="one in asked.items" :key="one.id" class="line">
-          <span>{{ dateText(one.invitedAt) }}</span><RouterLink :to="`/expert-invitations/${one.id}`">{{ plainText(one.matter) }}</RouterLink>
+          <span>{{ dayText(one.invitedAt) }}</span><RouterLink :to="`/expert-invitations/${one.id}`">{{ plainText(one.matter) }}</RouterLink>
           <StateTag v-bind="words.InvitationState[one.state]" />
         </p>
       </template>
@@ -43,7 +43,7 @@ const facts = (one: Expert) => [
         <h3>授课记录</h3>
         <p v-if="!sessions.length" class="hint">尚未授过课。</p>
         <p v-for="one in sessions" :key="one.id" class="line">
-          <span>{{ dateText(one.startsAt) }}</span><RouterLink :to="`/training-sessions/${one.id}`">{{ plainText(one.title) }}</RouterLink>
+          <span>{{ dayText(one.startsAt) }}</span><RouterLink :to="`/training-sessions/${one.id}`">{{ plainText(one.title) }}</RouterLink>
           <StateTag v-bind="words.TrainingSessionState[one.state]" />
         </p>
       </template>

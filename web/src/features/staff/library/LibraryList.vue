@@ -9,7 +9,7 @@ import RequestForm from '@/ui/RequestForm.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { perform, confirmAction } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
-import { dateText, plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import { useKinds } from './choices'
 import ChoiceSelect from './ChoiceSelect.vue'
 import GuideFiles from './GuideFiles.vue'
@@ -50,7 +50,7 @@ async function remove(item: Item, close: () => void) {
     <template #drawer="{ row, close }">
       <p class="about">
         <StateTag v-bind="words.LibraryShelf[row.shelf]" /><StateTag v-for="name in row.about" :key="name" :word="name" />
-        <span class="hint">{{ plainText(row.byName) }} {{ dateText(row.at) }}</span>
+        <span class="hint">{{ plainText(row.byName) }} {{ dayText(row.at) }}</span>
       </p>
       <p v-for="(line, at) in row.text.split('\n')" :key="at" class="text">{{ plainText(line) }}</p>
       <GuideFiles :files="row.files" :at="`/api/equipment-library/${row.id}`" />

@@ -9,7 +9,7 @@ import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/format'
+import { dayText, factText, plainText } from '@/ui/format'
 import EnterQualification from './EnterQualification.vue'
 import KeeperButton from './KeeperButton.vue'
 
@@ -43,7 +43,7 @@ function trainingStatus(rows: readonly RowOf<'/api/qualifications'>[]) {
         <TableColumn v-slot="{ row }" :of="data" label="状态" width="96">
           <StateTag v-bind="words.QualificationStanding[row.state]" /><div v-if="row.withdrawnFor" class="hint">{{ plainText(row.withdrawnFor) }}</div>
         </TableColumn>
-        <TableColumn v-slot="{ row }" :of="data" label="有效期" min-width="180">{{ row.validFrom }} 至 {{ row.lastDay ?? '长期' }}</TableColumn>
+        <TableColumn v-slot="{ row }" :of="data" label="有效期" min-width="180">{{ dayText(row.validFrom) }} 至 {{ factText(row.lastDay ?? '长期') }}</TableColumn>
         <TableColumn v-slot="{ row }" :of="data" label="证书" min-width="140">
           {{ plainText(row.issuer) }}<div class="code">{{ plainText(row.number) }}</div>
         </TableColumn>
