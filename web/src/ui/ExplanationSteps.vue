@@ -27,7 +27,8 @@ defineProps<{ why: Why }>()
         <p class="hint">
           <template v-if="rule.issuer">{{ rule.issuer }}　</template>
           <template v-if="rule.version">版本 {{ rule.version }}　</template>
-          <template v-if="rule.effectiveFrom">自 {{ dayText(rule.effectiveFrom) }} 起施行{{ rule.effectiveUntil ? `，至 ${dayText(rule.effectiveUntil)}` : '' }}</template>
+          <template v-if="rule.effectiveFrom">自 {{ dayText(rule.effectiveFrom) }} 起施行{{
+            rule.effectiveUntil ? `，至 ${dayText(rule.effectiveUntil)}` : '' }}</template>
         </p>
         <p v-if="rule.source" class="hint">出处：{{ rule.source }}</p>
         <p v-if="rule.digest" class="code">规则摘要 {{ rule.digest }}</p>

@@ -11,6 +11,7 @@ import ActionDialog from './ActionDialog.vue'
 import RequestForm from './RequestForm.vue'
 import { fieldsOf, isTicked, type FormOptions, type FormValues, type FieldOverrides } from './formOptions'
 import DetailPage, { type FileSection } from './DetailPage.vue'
+import FactList, { type Fact } from './FactList.vue'
 import FormField from './FormField.vue'
 import LoadState from './LoadState.vue'
 import { actionButtons, type PageAction, type NextAction } from './nextActions'
@@ -23,7 +24,7 @@ import type { StateWord } from './tone'
 import { useLive } from './useLive'
 import { useLoad } from './useLoad'
 import { rankActions } from './progress'
-import { factText, plainText, type Instant } from './format'
+import type { Instant } from './format'
 
 type Thing = EntityOf<P>
 
@@ -40,7 +41,7 @@ const props = defineProps<{
   /** The deadline of an open step that the entity's list does not show, such as an appeal. It replaces `due`. */
   otherDue?: (thing: Thing) => Instant | null | undefined
   /** Label and text of each fact; what is not known is left out. */
-  facts: (thing: Thing) => readonly (readonly [label: string, text: string | number | null | undefined])[]
+  facts: (thing: Thing) => readonly Fact[]
   /** Further sections, each with a slot `section-<key>`. */
   sections?: (thing: Thing) => readonly FileSection[]
   /** The live topic that makes the page reload. */
@@ -82,8 +83,6 @@ const isFormOpen = ref(false)
 const actionPath = computed(() => pathOf(props.path, action.value?.act ?? ''))
 const model = ref({ reason: '' })
 const acts = computed(() => actionButtons(load.data.value?.next.filter(one => !props.beside?.includes(one.act)), props.looks))
-const listFacts = (thing: Thing) => props.facts(thing)
-  .flatMap(([label, fact]) => (fact === null || fact === undefined || fact === '' ? [] : [{ label, text: plainText(factText(fact)) }]))
 const needsReason = computed(() => action.value?.asks === 'reason')
 
 /** The action without a form that is being sent: the second half of a double click sends nothing. */
@@ -138,11 +137,7 @@ defineExpose({ reload: load.reload })
           <slot :name="`section-${section.key}`" :thing="data.thing" :reload="load.reload" />
         </template>
         <template #section-facts>
-          <dl class="file-facts">
-            <div v-for="{ label, text } in listFacts(data.thing)" :key="label" :class="{ wide: text.length > 14, whole: text.length > 32 }">
-              <dt>{{ label }}</dt><dd>{{ text }}</dd>
-            </div>
-          </dl>
+          <FactList :facts="facts(data.thing)" />
           <slot name="texts" :thing="data.thing" />
           <PaperLinks v-if="typeof ownPapers === 'function' ? !ownPapers(data.thing) : !ownPapers" :papers="data.papers" />
           <slot :thing="data.thing" :reload="load.reload" />
@@ -168,10 +163,5 @@ defineExpose({ reload: load.reload })
 </template>
 
 <style scoped>
-.file-facts { display: grid; grid-template-columns: repeat(4, minmax(0, 1fr)); gap: var(--gap-3) var(--gap-4); margin: 0; }
-.file-facts:not(:last-child):not(:empty) { margin-bottom: var(--gap-3); }
-.wide { grid-column: span 2; } .whole { grid-column: 1 / -1; }
-dt { color: var(--ink-2); font-size: 12px; } dd { margin: 0; white-space: pre-wrap; overflow-wrap: anywhere; }
-@media (max-width: 700px) { .file-facts { grid-template-columns: repeat(2, minmax(0, 1fr)); } }
 .ticks { margin-top: var(--gap-4); }
 </style>

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
 import { openHouse } from './field/ownHouse.mjs'
-import { doAct, fill, picture, press, submit, today } from './hands.mjs'
+import { doAct, fill, picture, press, shownDay, submit, today } from './hands.mjs'
 import { patience, visit } from './house.mjs'
 import { county, countyDoor, openCounty, staff } from './opening/county.mjs'
 import { approve, decide, notify, openCase, review, waive } from './opening/decision.mjs'
@@ -74,7 +74,7 @@ async function defineTable() {
   await press(page, '导入 2 行')
   await page.locator('.check h2', { hasText: '已导入 2 行' }).waitFor()
   await press(page, '‹ 导入别的表格')
-  await expectText(page, `5 列，${today()} 导出`)
+  await expectText(page, `5 列，${shownDay(today())} 导出`)
   await picture(page, 'cross-check/00-own-tables')
   await visit(page, '/cross-checks')
 }

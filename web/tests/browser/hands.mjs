@@ -166,6 +166,8 @@ export async function setDay(page, label, day) {
 }
 
 export const today = () => new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 10)
+/** A day as the pages show it, without the year: 3月5日. */
+export const shownDay = day => `${Number(day.slice(5, 7))}月${Number(day.slice(8))}日`
 export const inDays = days => new Date(Date.parse(today()) + days * 86_400_000).toISOString().slice(0, 10)
 
 /** Opens the matter of a row of the inbox at one of its steps, which may be named inside the row. */

@@ -1,6 +1,6 @@
 // An order of 12345 with its clicks counted, and a citizen's complaint that joins it.
 // They end in 不予处罚 and a reward: the enterprise mends at once what was its first offence.
-import { choose, doAct, fill, inDays, press, setDay, submit } from '../hands.mjs'
+import { choose, doAct, fill, inDays, press, setDay, shownDay, submit } from '../hands.mjs'
 import { go, visit } from '../house.mjs'
 import { ask, expectText } from '../stations.mjs'
 import { dispatch, take } from '../visits.mjs'
@@ -105,7 +105,7 @@ async function mend() {
     await fill(lead, '整改要求', '全部入棚或者遮盖。')
     await setDay(lead, '整改期限', inDays(10))
   }, '交办')
-  const party = await fromInbox('qiye3', problem, '整改', { says: ['全部入棚或者遮盖。', inDays(10)] })
+  const party = await fromInbox('qiye3', problem, '整改', { says: ['全部入棚或者遮盖。', shownDay(inDays(10))] })
   await doAct(party, '提交整改', async () => {
     await fill(party, '整改情况', '已全部入棚。')
     await party.locator('.el-dialog:visible input[type=file]').setInputFiles({ name: '入棚.png', mimeType: 'image/png', buffer: await party.screenshot() })

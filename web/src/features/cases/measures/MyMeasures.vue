@@ -39,7 +39,8 @@ function openForm(path: string, act: string, word: string, version: number) {
             </el-button>
           </div>
           <p>{{ plainText(one.demands) }}</p>
-          <p class="hint">{{ dayText(one.facts.from) }} 起{{ one.facts.endedOn ? `，${dayText(one.facts.endedOn)} 解除` : one.facts.until ? `，至 ${dayText(one.facts.until)}` : '，至解除之日' }}</p>
+          <p class="hint">{{ dayText(one.facts.from) }} 起{{
+            one.facts.endedOn ? `，${dayText(one.facts.endedOn)} 解除` : one.facts.until ? `，至 ${dayText(one.facts.until)}` : '，至解除之日' }}</p>
           <p v-for="next in one.next.filter(each => each.blocked)" :key="next.act" class="hint">{{ next.blocked }}</p>
           <ClockTable :clocks="one.clocks" />
         </section>

@@ -40,7 +40,8 @@ function search() {
         <b>{{ plainText(row.partyName) }}</b> {{ row.measure }}{{ row.endedOn ? '（已解除）' : '' }}
         <p>{{ row.ground }}</p>
         <p class="hint">
-          {{ row.agency }} {{ row.number }}；{{ paperDate(row.from) }} 起{{ row.until ? `，期限至 ${paperDate(row.until)}` : '' }}{{ row.extendedOn ? `（${paperDate(row.extendedOn)} 批准延长）` : ''
+          {{ row.agency }} {{ row.number }}；{{ paperDate(row.from) }} 起{{ row.until ? `，期限至 ${paperDate(row.until)}` : '' }}{{
+            row.extendedOn ? `（${paperDate(row.extendedOn)} 批准延长）` : ''
           }}{{ row.partsReleasedOn.map(day => `；${day} 部分解除`).join('') }}{{ row.endedOn ? `；${paperDate(row.endedOn)} 解除` : '' }}
         </p>
       </article>

@@ -21,7 +21,8 @@ const countVotes = (agrees: boolean) => c.value.discussion?.votes.filter(vote =>
         <span v-if="file.importedOn" class="hint">{{ dayText(c.filedOn) }} 立案</span>
         <span v-else class="hint">
           {{ c.filing.proposedByName }}
-          提请<template v-if="c.filing.decidedByName">；{{ c.filing.decidedByName }}：{{ plainText(c.filing.opinion ?? '') }}（{{ factText(c.filedOn ?? '未立案') }}）</template>
+          提请<template v-if="c.filing.decidedByName">；{{ c.filing.decidedByName }}：{{ plainText(c.filing.opinion ?? '') }}（{{
+            factText(c.filedOn ?? '未立案') }}）</template>
         </span>
       </dd>
     </div>
@@ -148,7 +149,8 @@ const countVotes = (agrees: boolean) => c.value.discussion?.votes.filter(vote =>
         <b>{{ c.decision.number }}</b> {{ penaltyText(c.decision.penalty) }}<br>
         <span class="hint">
           {{ c.decision.byName }}
-          {{ dayText(c.decision.on) }}；{{ c.decision.receivedOn ? `${dayText(c.decision.receivedOn)} 收到` : '未送达' }}；{{ c.publishedOn ? `${dayText(c.publishedOn)} 公开`
+          {{ dayText(c.decision.on) }}；{{ c.decision.receivedOn ? `${dayText(c.decision.receivedOn)} 收到` : '未送达' }}；{{
+            c.publishedOn ? `${dayText(c.publishedOn)} 公开`
             : c.decision.paperId ? '未公开' : '历史导入' }}
         </span>
       </dd>

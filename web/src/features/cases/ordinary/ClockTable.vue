@@ -25,7 +25,8 @@ const isWhatIfOpen = ref(false)
             @click="whatIfClock = clock; isWhatIfOpen = true">试算</button>
         </td>
         <td>
-          {{ clock.dueOn ? dayText(clock.dueOn) : clock.notBefore ? `不早于 ${dayText(clock.notBefore)}` : '不能确定' }}<span v-if="clock.unshiftedOn && clock.unshiftedOn !== clock.dueOn"
+          {{ clock.dueOn ? dayText(clock.dueOn) : clock.notBefore ? `不早于 ${dayText(clock.notBefore)}` : '不能确定' }}<span
+            v-if="clock.unshiftedOn && clock.unshiftedOn !== clock.dueOn"
             class="hint">（原 {{ dayText(clock.unshiftedOn) }}，顺延）</span>
           <span v-for="(was, at) in clock.earlier" :key="at" class="hint was">原为{{ was.shown }}：{{ was.because }}</span>
         </td>

@@ -36,7 +36,8 @@ const print = () => window.print()
     <template #default="{ data: paper }">
       <div class="tools no-print">
         <span class="hint">
-          {{ paper.issuedByName }} {{ dayText(paper.printedOn) }} 制作 · 摘要 <span class="code" :title="paper.docxSha256">{{ paper.docxSha256.slice(0, 16) }}</span>
+          {{ paper.issuedByName }} {{ dayText(paper.printedOn) }} 制作 · 摘要
+          <span class="code" :title="paper.docxSha256">{{ paper.docxSha256.slice(0, 16) }}</span>
         </span>
         <StampState :stamp="stamps.of(paper.id)" @asked="stamps.reload()" />
         <SignedCopy :paper="copies.of(paper.id)" @changed="copies.reload()" />

@@ -45,7 +45,8 @@ function describeDate({ standing, to, name }: Stage) {
     </ol>
     <p v-if="clocks.length" class="clocks">
       <span v-for="one in clocks" :key="one.name" :class="{ late: one.rest < 0 }">
-        <b>{{ one.name }}</b> 至 {{ dayText(one.to) }}，{{ one.rest < 0 ? `逾期 ${-one.rest} 天` : one.rest ? `剩 ${one.rest} 天` : '今天届满' }}
+        <b>{{ one.name }}</b> 至 {{ dayText(one.to) }}<span class="no-print">，{{
+          one.rest < 0 ? `逾期 ${-one.rest} 天` : one.rest ? `剩 ${one.rest} 天` : '今天届满' }}</span>
       </span>
     </p>
   </section>

@@ -13,7 +13,8 @@ defineProps<{ path: string, replies: readonly Schemas['TransferReply'][] }>()
     <ol class="replies">
       <li v-for="(reply, at) in replies" :key="at">
         <b>{{ reply.on }} {{ reply.word }}</b>
-        <span class="hint">{{ plainText([reply.number, reply.by, reply.fromPaper ? `依文书登记，${dayText(reply.toldOn)} 收到` : ''].filter(Boolean).join(' · ')) }}</span>
+        <span class="hint">{{ plainText([reply.number, reply.by, reply.fromPaper ? `依文书登记，${dayText(reply.toldOn)} 收到` : '']
+          .filter(Boolean).join(' · ')) }}</span>
         <p>{{ plainText(reply.text) }}</p>
         <p v-for="item in reply.files" :key="item.id"><EnclosureLink :path="path" :item="item" /></p>
       </li>

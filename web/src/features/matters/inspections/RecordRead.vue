@@ -12,6 +12,7 @@ import { asked } from '@/ui/answers'
 import { saidText } from '@/ui/findings'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import DetailPage from '@/ui/DetailPage.vue'
+import FactList from '@/ui/FactList.vue'
 import RequestForm from '@/ui/RequestForm.vue'
 import { actionButtons } from '@/ui/nextActions'
 import { perform } from '@/ui/feedback'
@@ -20,7 +21,7 @@ import TableColumn from '@/ui/TableColumn.vue'
 import ReturnedNotes from '@/ui/ReturnedNotes.vue'
 import { historyOf } from '@/ui/history'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, shortText } from '@/ui/format'
+import { plainText, shortText, stretchText } from '@/ui/format'
 import FromPhones from '../notebooks/FromPhones.vue'
 import RecordSheets from '../samples/RecordSheets.vue'
 import SealedSamples from '../samples/SealedSamples.vue'
@@ -31,9 +32,10 @@ import UnfitInRecords from './UnfitInRecords.vue'
 /** The record as a paper, for reading, printing and proof. It can be corrected only by a separate amendment. */
 const props = defineProps<{ file: RecordFileView }>()
 const emit = defineEmits<{ changed: [] }>()
-const columns = matchMedia('(max-width: 700px)').matches ? 1 : 2
 const isAmendOpen = ref(false)
 const c = computed(() => contentOf(props.file))
+const isBody = computed(() => c.value.partyForm !== 'naturalPerson')
+const confirmation = computed(() => (c.value.partyConfirmed ? '当事人已确认' : c.value.partyConfirmed === false ? `未确认：${c.value.confirmationNote}` : '未记录确认'))
 const answers = computed(() => props.file.checklist ? asked(props.file.checklist, c.value.answers).filter(one => one.answer?.answer) : [])
 const router = useRouter()
 const session = useSession()
@@ -82,41 +84,25 @@ function runAction(key: string) {
       { key: 'amendments', title: '补正', count: file.amendments.length },
       ...file.byPhone && !file.onPhone ? [{ key: 'phones', title: '手机传来的' }] : []
     ]">
+    <template #head>
+      <StateTag v-if="c.found !== null" :word="c.found ? '发现违法行为' : '未发现违法行为'" :tone="c.found ? 'bad' : 'good'" />
+      <StateTag v-else-if="c.awaitsResults" word="以监测结果为准" tone="blue" />
+    </template>
     <template #section-head>
       <ReturnedNotes :matter="file.id" entered />
       <UnfitInRecords v-if="c.measurements.length" :ids="[file.id]" />
       <p v-if="file.state === 'draft'" class="hint">笔录正在{{ file.onPhone ? '手机上' : '' }}制作，由{{ file.crew.map(one => one.name).join('、') }}填写。</p>
       <p v-if="file.discardReason" class="hint">作废理由：{{ plainText(file.discardReason) }}</p>
-      <el-descriptions :column="columns" border size="small">
-        <el-descriptions-item label="检查时间" :span="columns">
-          {{ shortText(file.startedAt) }} 至 {{ file.endedAt ? shortText(file.endedAt) : '未结束' }}
-        </el-descriptions-item>
-        <el-descriptions-item label="地点" :span="columns">{{ plainText(c.place) }}</el-descriptions-item>
-        <el-descriptions-item label="检查人及证号" :span="columns">{{ file.crew.map(one => `${one.name}（${one.certificate}）`).join('、') }}</el-descriptions-item>
-        <el-descriptions-item label="被检查人">{{ plainText(c.partyName) }}</el-descriptions-item>
-        <template v-if="c.partyForm !== 'naturalPerson'">
-          <el-descriptions-item label="信用代码">{{ c.creditCode || '无' }}</el-descriptions-item>
-          <el-descriptions-item :label="partyKinds[c.partyForm ?? 'legalPerson'].representative">
-            {{ plainText(c.legalRepresentative || '未填写') }}
-          </el-descriptions-item>
-        </template>
-        <el-descriptions-item label="现场负责人">
-          {{ plainText(c.siteContact) }}{{ c.siteContactDuty ? `（${plainText(c.siteContactDuty)}）` : '' }}
-        </el-descriptions-item>
-        <el-descriptions-item label="出示证件"><DateTimeText :value="c.certificateShownAt" none="未记录" /></el-descriptions-item>
-        <el-descriptions-item label="告知权利义务">
-          <DateTimeText :value="c.rightsReadAt" none="未记录" />，{{
-            c.partyConfirmed ? '当事人已确认' : c.partyConfirmed === false ? `没有确认：${plainText(c.confirmationNote)}` : '未记录确认'
-          }}
-        </el-descriptions-item>
-        <el-descriptions-item label="回避" :span="columns">{{ c.withdrawalAsked ? `当事人申请回避：${plainText(c.withdrawalNote)}` : '当事人未申请回避' }}</el-descriptions-item>
-        <el-descriptions-item label="任务"><RouterLink :to="`/tasks/${file.taskId}`">{{ file.taskNumber }}</RouterLink></el-descriptions-item>
-        <el-descriptions-item label="结果">
-          <StateTag v-if="c.found !== null" :word="c.found ? '发现违法行为' : '未发现违法行为'" :tone="c.found ? 'bad' : 'good'" />
-          <StateTag v-else-if="c.awaitsResults" word="以监测结果为准" tone="blue" />
-          <template v-else>未填写</template>
-        </el-descriptions-item>
-      </el-descriptions>
+      <FactList :facts="[
+        ['检查时间', file.endedAt ? stretchText(file.startedAt, file.endedAt) : `${shortText(file.startedAt)} 至 未结束`], ['地点', c.place],
+        ['检查人及证号', file.crew.map(one => `${one.name}（${one.certificate}）`).join('、')], ['被检查人', c.partyName],
+        ['信用代码', isBody && (c.creditCode || '无')],
+        [partyKinds[c.partyForm ?? 'legalPerson'].representative, isBody && (c.legalRepresentative || '未填写')],
+        ['现场负责人', `${c.siteContact}${c.siteContactDuty ? `（${c.siteContactDuty}）` : ''}`],
+        ['出示证件', c.certificateShownAt ? shortText(c.certificateShownAt) : '未记录'],
+        ['告知权利义务', `${c.rightsReadAt ? shortText(c.rightsReadAt) : '未记录'}，${confirmation}`],
+        ['回避', c.withdrawalAsked ? `当事人申请回避：${c.withdrawalNote}` : '当事人未申请回避'], ['任务', file.taskNumber, `/tasks/${file.taskId}`],
+      ]" />
     </template>
     <template #section-facts>
       <div v-for="[title, part] in factSections" :key="title" class="said">

@@ -32,8 +32,8 @@ const showDay = (day: string) => { if (!byMonth.value && props.row.outletId) cho
     <ul class="working">
       <li v-if="isUnknown(row)">本年还没有可以计入的数据，累计和预计都无法核算。</li>
       <li v-else>
-        本年累计 = 实测 {{ weight(row.measured) }} + 替代 {{ weight(row.substituted) }} = {{ weight(row.total) }}（{{ row.firstDay ? `自 ${dayText(row.firstDay)} 起，` : '' }}统计了
-        {{ row.days }} 天）
+        本年累计 = 实测 {{ weight(row.measured) }} + 替代 {{ weight(row.substituted) }} = {{ weight(row.total) }}（{{
+          row.firstDay ? `自 ${dayText(row.firstDay)} 起，` : '' }}统计了 {{ row.days }} 天）
       </li>
       <li>
         替代 {{ row.substitutedHours }} 小时<span v-if="row.unreplaced">；另有 {{ row.unreplaced }} 小时无法自动替代</span>

@@ -3,15 +3,15 @@ import { computed, ref } from 'vue'
 import { get, pathOf } from '@/api/client'
 import { usePage } from '@/frame/usePage'
 import RequestForm from '@/ui/RequestForm.vue'
-import DateTimeText from '@/ui/DateTimeText.vue'
 import DetailPage from '@/ui/DetailPage.vue'
+import FactList from '@/ui/FactList.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { actionButtons } from '@/ui/nextActions'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dayText, factText, plainText } from '@/ui/format'
+import { dayText, shortText } from '@/ui/format'
 import { ownField, reasonField } from '@/ui/formOptions'
 import PercentInput from '../meters/PercentInput.vue'
 import { cardStates, colours, percent } from './card'
@@ -49,7 +49,7 @@ const correctionFields = [
 
 <template>
   <LoadState :load="load">
-    <template #default="{ data }">
+    <template #default="{ data, data: { control } }">
       <DetailPage :progress="data.progress"
         :title="data.card.enterpriseName" :state="cardStates[data.card.state]" :acts="acts" :time-line="timelineEntries" @act="key => { act = key }"
         :subtitle="`${data.card.period}${data.card.preview ? '（季度未结束，预测算）' : ''} · 超标比例 ${percent(data.card.share)}`"
@@ -58,19 +58,11 @@ const correctionFields = [
         <template #head><StateTag v-bind="colours[data.card.colour]" /></template>
         <template #section-working><ol class="working"><li v-for="line in data.working" :key="line">{{ line }}</li></ol></template>
         <template #section-correction>
-          <el-descriptions :column="2" border size="small">
-            <el-descriptions-item label="责令内容" :span="2">{{ data.measure ? plainText(data.measure) : '暂无责令整改' }}</el-descriptions-item>
-            <el-descriptions-item label="整改期限">{{ factText(data.card.correctionDue ?? '未定') }}</el-descriptions-item>
-            <el-descriptions-item label="认定改正">{{ factText(data.card.correctedOn ?? '尚未') }}</el-descriptions-item>
-            <el-descriptions-item label="停限产" :span="2">
-              <template v-if="data.control">
-                <RouterLink :to="`/control-orders/${data.control.id}`">{{ data.control.number }}</RouterLink>
-                {{ data.control.say }}，<template v-if="data.control.liftedAt">已于<DateTimeText :value="data.control.liftedAt" />解除</template>
-                <template v-else>至<DateTimeText :value="data.control.toAt" /></template>
-              </template>
-              <template v-else>没有随牌下达</template>
-            </el-descriptions-item>
-          </el-descriptions>
+          <FactList :facts="[
+            ['责令内容', data.measure || '暂无责令整改'], ['整改期限', data.card.correctionDue], ['认定改正', data.card.correctedOn],
+            ['停限产决定', control?.number, `/control-orders/${control?.id}`],
+            ['停限产', control && `${control.say}，${control.liftedAt ? `已于${shortText(control.liftedAt)}解除` : `至${shortText(control.toAt)}`}`],
+          ]" />
         </template>
         <template #section-days>
           <el-checkbox v-model="onlyExceeding" label="只看超标的" />

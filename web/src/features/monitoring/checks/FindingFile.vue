@@ -6,13 +6,14 @@ import { usePage } from '@/frame/usePage'
 import RequestForm from '@/ui/RequestForm.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import DetailPage from '@/ui/DetailPage.vue'
+import FactList from '@/ui/FactList.vue'
 import LoadState from '@/ui/LoadState.vue'
 import SeriesChart from '@/ui/SeriesChart.vue'
 import StateTag from '@/ui/StateTag.vue'
 import type { ChartBand, ChartSeries, LimitLine } from '@/ui/chart/series'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { DAY, isoText, minuteText, plainText, shortText, toMillis } from '@/ui/format'
+import { DAY, isoText, minuteText, plainText, shortText, stretchText, toMillis } from '@/ui/format'
 import FindingWeighed from './FindingWeighed.vue'
 import { severities, short, standing } from './check'
 
@@ -131,32 +132,15 @@ const acts = computed(() => (load.data.value?.maySetAside ? [{ key: 'reason', wo
           <p v-if="charts.length || contextCharts.length" class="hint">阴影为发现的时段。<RouterLink :to="readingsLink">查看监测数据</RouterLink></p>
         </template>
         <template #section-particulars>
-          <el-descriptions :column="2" border size="small" label-width="84">
-            <el-descriptions-item label="企业">
-              <RouterLink :to="`/sources/${data.enterpriseId}`">{{ plainText(data.enterpriseName) }}</RouterLink>
-            </el-descriptions-item>
-            <el-descriptions-item label="排放口">{{ plainText(data.outletName) }}</el-descriptions-item>
-            <el-descriptions-item label="因子">{{ data.factorName }}</el-descriptions-item>
-            <el-descriptions-item label="时段"><DateTimeText :value="data.fromAt" /> 至 <DateTimeText :value="data.toAt" /></el-descriptions-item>
-            <el-descriptions-item label="统计量">{{ short(data.statistic) }}</el-descriptions-item>
-            <el-descriptions-item label="阈值">{{ short(data.threshold) }}</el-descriptions-item>
-            <el-descriptions-item label="含义" :span="2">{{ data.means }}</el-descriptions-item>
-            <el-descriptions-item v-if="data.method" label="方法" :span="2">
-              {{ data.method }}<RouterLink :to="`/model-library?model=${data.code}`">在模型库中查看</RouterLink>
-            </el-descriptions-item>
-            <el-descriptions-item label="核查设置" :span="2">{{ data.thresholds }}</el-descriptions-item>
-            <el-descriptions-item label="依据" :span="2">
-              {{ data.source }} · <RouterLink :to="`/rules/${data.ruleDigest}`">{{ data.ruleTitle }}</RouterLink>
-            </el-descriptions-item>
-            <el-descriptions-item label="发现时间"><DateTimeText :value="data.foundAt" /></el-descriptions-item>
-            <el-descriptions-item label="最近核查"><DateTimeText :value="data.lookedAt" /></el-descriptions-item>
-            <el-descriptions-item v-if="data.goneAt" label="不再成立" :span="2">
-              补传或者更正后重新核查，自 <DateTimeText :value="data.goneAt" /> 起不再成立，发现保留备查。
-            </el-descriptions-item>
-            <el-descriptions-item v-if="data.setAsideAt" label="搁置" :span="2">
-              {{ plainText(data.setAsideBy ?? '') }} · <DateTimeText :value="data.setAsideAt" />：{{ plainText(data.setAsideReason ?? '') }}
-            </el-descriptions-item>
-          </el-descriptions>
+          <FactList :facts="[
+            ['企业', data.enterpriseName, `/sources/${data.enterpriseId}`], ['排放口', data.outletName], ['因子', data.factorName],
+            ['时段', stretchText(data.fromAt, data.toAt)], ['统计量', short(data.statistic)], ['阈值', short(data.threshold)], ['含义', data.means],
+            ['方法', data.method], ['模型', data.method && '在模型库中查看', `/model-library?model=${data.code}`], ['核查设置', data.thresholds],
+            ['依据', `${data.source} · ${data.ruleTitle}`, `/rules/${data.ruleDigest}`],
+            ['发现时间', shortText(data.foundAt)], ['最近核查', data.lookedAt && shortText(data.lookedAt)],
+            ['不再成立', data.goneAt && `补传或更正后重新核查，自${shortText(data.goneAt)}起不再成立，记录保留备查。`],
+            ['搁置', data.setAsideAt && `${data.setAsideBy ?? ''} · ${shortText(data.setAsideAt)}：${data.setAsideReason ?? ''}`],
+          ]" />
         </template>
         <template #section-score>
           <p>本项：权重 {{ short(data.weight) }} × 得分 {{ short(data.score) }} = <b>{{ short(data.weight * data.score) }}</b></p>

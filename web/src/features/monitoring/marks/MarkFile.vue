@@ -5,15 +5,15 @@ import { get } from '@/api/client'
 import OutletVideo from '@/features/registry/cameras/OutletVideo.vue'
 import { usePage } from '@/frame/usePage'
 import RequestForm from '@/ui/RequestForm.vue'
-import DateTimeText from '@/ui/DateTimeText.vue'
 import DetailPage from '@/ui/DetailPage.vue'
+import FactList from '@/ui/FactList.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { actionButtons } from '@/ui/nextActions'
 import StateTag from '@/ui/StateTag.vue'
 import { historyOf } from '@/ui/history'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dateText, plainText, shortText, sizeText } from '@/ui/format'
+import { dateText, plainText, shortText, sizeText, stretchText } from '@/ui/format'
 import { reasonField } from '@/ui/formOptions'
 import { effectWord, lengthText, levelWords, markStates } from './mark'
 
@@ -42,7 +42,7 @@ function runAction(key: string) {
 
 <template>
   <LoadState :load="load">
-    <template #default="{ data }">
+    <template #default="{ data, data: { mark: one } }">
       <DetailPage :title="`${data.mark.name}（${levelWords[data.mark.level]}标记）`"
         :subtitle="`${plainText(data.mark.enterpriseName)} · ${plainText(data.mark.outletName)}`" :state="markStates[data.mark.state]" :acts="acts"
         :progress="data.progress" :time-line="historyOf(data.steps)"
@@ -57,39 +57,24 @@ function runAction(key: string) {
           <StateTag v-if="data.mark.wantsReview && data.mark.state === 'standing'" word="与数据不符" tone="bad" />
         </template>
         <template #section-facts>
-          <el-descriptions :column="2" border size="small">
-            <el-descriptions-item label="企业">
-              <RouterLink :to="`/sources/${data.mark.enterpriseId}`">{{ plainText(data.mark.enterpriseName) }}</RouterLink>
-            </el-descriptions-item>
-            <el-descriptions-item label="排放口">
-              <RouterLink :to="`/marks/desk?outlet=${data.mark.outletId}&day=${dateText(data.mark.fromAt)}`">{{ plainText(data.mark.outletName) }}</RouterLink>
-            </el-descriptions-item>
-            <el-descriptions-item label="时段">
-              <DateTimeText :value="data.mark.fromAt" /> 至 <DateTimeText :value="data.mark.toAt" />（{{ lengthText(data.mark.minutes) }}）
-            </el-descriptions-item>
-            <el-descriptions-item label="作用">{{ effectWord(data.mark.effect) }}</el-descriptions-item>
-            <el-descriptions-item label="因子">{{ data.mark.factors.length ? data.mark.factors.join('、') : '全部' }}</el-descriptions-item>
-            <el-descriptions-item label="标记时限">{{ data.mark.dueAt ? shortText(data.mark.dueAt) : '随督办反馈' }}</el-descriptions-item>
-            <el-descriptions-item label="标记人">{{ plainText(data.mark.madeBy) }}，<DateTimeText :value="data.mark.madeAt" /></el-descriptions-item>
-            <el-descriptions-item label="审核">
-              <template v-if="data.mark.reviewedAt">{{ data.mark.acceptedBy }}，<DateTimeText :value="data.mark.reviewedAt" /></template>
-              <template v-else>{{ data.mark.wantsReview ? '待审核' : '不需审核' }}</template>
-            </el-descriptions-item>
-            <el-descriptions-item label="原因" :span="2">{{ plainText(data.mark.note) || '未写明' }}</el-descriptions-item>
-            <el-descriptions-item v-if="data.mark.reviewReason" label="审核理由" :span="2">{{ plainText(data.mark.reviewReason) }}</el-descriptions-item>
-            <el-descriptions-item v-if="data.mark.replaces || data.replacedBy || data.mark.orderId" label="关联" :span="2">
-              <RouterLink v-if="data.mark.replaces" :to="`/marks/${data.mark.replaces}`">修改前的标记</RouterLink> <RouterLink v-if="data.replacedBy"
-                :to="`/marks/${data.replacedBy}`">修改后的标记</RouterLink> <RouterLink v-if="data.mark.orderId" :to="`/orders/${data.mark.orderId}`">督办单</RouterLink>
-            </el-descriptions-item>
-          </el-descriptions>
+          <FactList :facts="[
+            ['企业', one.enterpriseName, `/sources/${one.enterpriseId}`],
+            ['排放口', one.outletName, `/marks/desk?outlet=${one.outletId}&day=${dateText(one.fromAt)}`],
+            ['时段', `${stretchText(one.fromAt, one.toAt)}（${lengthText(one.minutes)}）`], ['作用', effectWord(one.effect)],
+            ['因子', one.factors.join('、') || '全部'], ['标记时限', one.dueAt ? shortText(one.dueAt) : '随督办反馈'],
+            ['标记人', `${one.madeBy}，${shortText(one.madeAt)}`],
+            ['审核', one.reviewedAt ? `${one.acceptedBy ?? ''} ${shortText(one.reviewedAt)}` : one.wantsReview ? '待审核' : '无需审核'],
+            ['原因', one.note || '未填写'], ['审核理由', one.reviewReason], ['督办单', one.orderId && '查看', `/orders/${one.orderId}`],
+            ['修改前的标记', one.replaces && '查看', `/marks/${one.replaces}`], ['修改后的标记', data.replacedBy && '查看', `/marks/${data.replacedBy}`],
+          ]" />
           <OutletVideo :outlet="data.mark.outletId" :from="data.mark.fromAt" :until="data.mark.toAt" />
         </template>
         <template #section-doubts>
           <p v-if="!data.mark.doubts.length" class="hint">与前后工况和监测数据核对，没有发现疑点。</p>
           <ul v-else class="rows">
-            <li v-for="one in data.mark.doubts" :key="one.code + one.say">
-              <StateTag :word="one.code" :tone="one.doubtful ? 'bad' : 'plain'" /> {{ one.say }}
-              <span class="hint">{{ one.doubtful ? '须由人员审核' : '仅作提示' }}</span>
+            <li v-for="doubt in one.doubts" :key="doubt.code + doubt.say">
+              <StateTag :word="doubt.code" :tone="doubt.doubtful ? 'bad' : 'plain'" /> {{ doubt.say }}
+              <span class="hint">{{ doubt.doubtful ? '须由人员审核' : '仅作提示' }}</span>
             </li>
           </ul>
         </template>

@@ -108,7 +108,9 @@ async function confirmReceipt() {
           <SeriesChart v-if="curve.data.value?.points.some(point => point.kw !== null && point.kw !== undefined)" :series="line" :limits="limits" :bands="bands"
             :height="300" :label="`${target.enterpriseName}生产设施功率与停限产时段`" />
           <p v-else class="hint">这段时间没有收到生产设施的用电读数。</p>
-          <ol class="says"><li v-for="one in target.days" :key="one.day"><b>{{ dayText(one.day) }}</b> <StateTag v-bind="results[one.result]" /> {{ one.say }}</li></ol>
+          <ol class="says">
+            <li v-for="one in target.days" :key="one.day"><b>{{ dayText(one.day) }}</b> <StateTag v-bind="results[one.result]" /> {{ one.say }}</li>
+          </ol>
         </section>
       </div>
     </template>

@@ -7,16 +7,16 @@ import CurveBeside from '@/features/monitoring/readings/CurveBeside.vue'
 import OutletVideo from '@/features/registry/cameras/OutletVideo.vue'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
-import DateTimeText from '@/ui/DateTimeText.vue'
 import FileLinks from '@/ui/FileLinks.vue'
 import DetailPage from '@/ui/DetailPage.vue'
+import FactList from '@/ui/FactList.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { actionButtons } from '@/ui/nextActions'
 import StateTag from '@/ui/StateTag.vue'
 import { historyOf } from '@/ui/history'
 import { useLive, useLiveFor } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dueText, plainText, shortText, toMillis, unitText } from '@/ui/format'
+import { dueText, plainText, shortText, stretchText, toMillis, unitText } from '@/ui/format'
 import OrderActs from './OrderActs.vue'
 import OrderAnswers from './OrderAnswers.vue'
 import { isWaiting, orderStates } from './order'
@@ -53,6 +53,11 @@ const repeatsSummary = computed(() => {
   const order = load.data.value
   return order && !order.ofVerdicts && !order.importedFileIds.length && order.occurrences.every(one => one.sentence === order.summary && !one.withdrawn)
 })
+/** How far the limit's source has been checked is the bureau's own matter. */
+const trustNote = computed(() => {
+  const order = load.data.value
+  return order?.factor && order.trust !== 'text' && !session.post?.enterpriseId ? `（${trusts[order.trust].word}）` : ''
+})
 const recipientWords: Record<string, string> = { enterprise: '企业', county: '县（区）', city: '市', province: '省', ministry: '部' }
 
 function runAction(key: string) {
@@ -84,37 +89,16 @@ function runAction(key: string) {
         <template #section-facts>
           <p class="summary">{{ plainText(data.summary) }}</p>
           <CurveBeside v-if="data.factor" :outlet="data.outletId" :factor="data.factor" :from="toMillis(data.fromAt)" :until="toMillis(data.toAt)" />
-          <el-descriptions :column="2" border size="small">
-            <el-descriptions-item label="企业">
-              <RouterLink :to="`/sources/${data.enterpriseId}`">{{ plainText(data.enterpriseName) }}</RouterLink>
-            </el-descriptions-item>
-            <el-descriptions-item label="排放口">
-              <RouterLink :to="`/outlets/${data.outletId}/verdicts`">{{ plainText(data.outletName) }}</RouterLink>
-            </el-descriptions-item>
-            <el-descriptions-item label="类别">{{ data.className }} · {{ data.triggerName }}</el-descriptions-item>
-            <el-descriptions-item label="时段"><DateTimeText :value="data.fromAt" /> 至 <DateTimeText :value="data.toAt" /></el-descriptions-item>
-            <el-descriptions-item v-if="typeof data.value === 'number'" label="最高数值">
-              {{ figure(data.value) }} {{ unitText(data.unit) }}
-            </el-descriptions-item>
-            <el-descriptions-item v-if="data.ofVerdicts" label="超标倍数">
-              {{ data.multiple === null || data.multiple === undefined ? '不适用' : figure(data.multiple) }}
-            </el-descriptions-item>
-            <el-descriptions-item v-if="data.limitName" label="限值依据" :span="2">
-              {{ data.limitName }} <StateTag v-if="data.factor && data.trust !== 'text' && !session.post?.enterpriseId" v-bind="trusts[data.trust]" />
-            </el-descriptions-item>
-            <el-descriptions-item v-if="data.factor" label="近30日日均值超标">{{ data.daysExceededIn30 }} 天</el-descriptions-item>
-            <el-descriptions-item label="督办层级">{{ data.levelName || '企业' }}{{ data.urged ? `，已催办 ${data.urged} 次` : '' }}</el-descriptions-item>
-            <el-descriptions-item label="下发"><DateTimeText :value="data.issuedAt" /></el-descriptions-item>
-            <el-descriptions-item label="反馈期限">
-              <span v-if="data.class === 'warning'" class="hint">事前预警，不需反馈</span>
-              <DateTimeText v-else :value="data.dueAt" />
-            </el-descriptions-item>
-            <el-descriptions-item v-if="data.checkDueAt" label="核查期限">
-              {{ dueText(data.checkDueAt) }}
-              <StateTag v-if="data.dueProvisional" word="暂定" tone="near" />
-            </el-descriptions-item>
-            <el-descriptions-item v-if="data.closeNote" label="办理结果" :span="2">{{ plainText(data.closeNote) }}</el-descriptions-item>
-          </el-descriptions>
+          <FactList :facts="[
+            ['企业', data.enterpriseName, `/sources/${data.enterpriseId}`], ['排放口', data.outletName, `/outlets/${data.outletId}/verdicts`],
+            ['类别', `${data.className} · ${data.triggerName}`], ['时段', stretchText(data.fromAt, data.toAt)],
+            ['最高数值', typeof data.value === 'number' && `${figure(data.value)} ${unitText(data.unit)}`],
+            ['超标倍数', data.ofVerdicts && (typeof data.multiple === 'number' ? figure(data.multiple) : '不适用')],
+            ['限值依据', data.limitName && data.limitName + trustNote], ['近30日日均值超标', data.factor && `${data.daysExceededIn30} 天`],
+            ['督办层级', `${data.levelName || '企业'}${data.urged ? `，已催办 ${data.urged} 次` : ''}`], ['下发', shortText(data.issuedAt)],
+            ['反馈期限', data.class === 'warning' ? '事前预警，不需反馈' : dueText(data.dueAt)],
+            ['核查期限', data.checkDueAt && `${dueText(data.checkDueAt)}${data.dueProvisional ? '（暂定）' : ''}`], ['办理结果', data.closeNote],
+          ]" />
           <OutletVideo :outlet="data.outletId" :from="data.fromAt" :until="data.toAt" />
         </template>
         <template #section-events>

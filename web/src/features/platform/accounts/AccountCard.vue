@@ -88,7 +88,8 @@ async function resetPassword() {
     <ul>
       <li v-for="one in account.posts" :key="one.id">
         <b>{{ plainText(one.title) }}</b>（{{ roleWords[one.role] }}）<span class="hint">
-          {{ plainText(one.organisation) }} · {{ one.divisionName }} · 自 {{ dayText(one.since) }}<template v-if="one.until">，至 {{ dayText(one.until) }}</template>
+          {{ plainText(one.organisation) }} · {{ one.divisionName }} ·
+          自 {{ dayText(one.since) }}<template v-if="one.until">，至 {{ dayText(one.until) }}</template>
         </span>
         <b v-if="one.unapproved" class="hint">{{ one.until && one.until < today() ? '没有获得批准' : '待局领导批准，尚未生效' }}</b>
         <button v-if="!one.until || one.until >= today()" type="button" class="as-link" @click="endPost(one)">结束</button>
