@@ -174,7 +174,7 @@ const wantsFilters = ref(Object.values({ ...props.initial, ...props.opensOn }).s
 watch(filtered, is => { wantsFilters.value ||= is }, { immediate: true })
 const hasFew = computed(() => !wantsFilters.value && load.data.value !== undefined && total.value <= FEW_ROWS
   && Object.values(counts.value ?? {}).every(count => count <= total.value))
-const pagerLayout = computed(() => (total.value <= PAGE_SIZES[0]! ? 'total' : narrow.value ? 'total, prev, pager, next' : 'total, sizes, prev, pager, next'))
+const pagerLayout = computed(() => (total.value <= PAGE_SIZES[0]! ? 'total' : narrow.value ? 'total, prev, pager, next' : 'total, slot, prev, pager, next'))
 const toneOf = (key: string) => allColumns.value.find(column => column.kind === 'state' && column.words?.[key])?.words?.[key]?.tone
 /** Whether the list has no rows although no filter is set. */
 const isEmpty = computed(() => load.data.value?.total === 0 && !filtered.value)
@@ -397,8 +397,12 @@ defineExpose({ reload: load.reload, filter, state, rows })
     </div>
     <footer v-show="!isEmpty" class="foot">
       <slot name="foot"><span v-if="rows.length && !narrow" class="hint purpose no-print">{{ empty?.detail }}</span></slot>
-      <el-pagination v-if="load.data.value" v-model:current-page="page" v-model:page-size="size" :total="total" :page-sizes="PAGE_SIZES"
-        :layout="pagerLayout" :pager-count="narrow ? 5 : 7" size="small" background class="no-print" />
+      <el-pagination v-if="load.data.value" v-model:current-page="page" :page-size="size" :total="total"
+        :layout="pagerLayout" :pager-count="narrow ? 5 : 7" size="small" background class="no-print">
+        <span class="el-pagination__sizes">
+          <el-select v-model="size" size="small" aria-label="每页条数" :options="PAGE_SIZES.map(value => ({ value, label: `${value}条/页` }))" />
+        </span>
+      </el-pagination>
     </footer>
     <BulkBar :many="many">
       <template #about>
