@@ -15,7 +15,7 @@ import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dayText, plainText } from '@/ui/format'
+import { dayText, factText, plainText } from '@/ui/format'
 import CapabilityBars from './CapabilityBars.vue'
 
 const id = String(useRoute().params.id)
@@ -86,7 +86,7 @@ async function remove(item: Schemas['ReadLaboratoriesItem']) {
             <TableColumn v-slot="{ row }" :of="instruments" label="型号" min-width="110">{{ plainText(row.model) }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="instruments" label="检定" min-width="280">
               <StateTag v-if="row.unfit" :word="row.unfit" tone="bad" />
-              <template v-else>{{ row.certificate ? `${plainText(row.certificate)}，有效期至 ${dayText(row.calibratedUntil)}` : '登记为无需检定' }}</template>
+              <template v-else>{{ row.certificate ? `${plainText(row.certificate)}，有效期至 ${factText(row.calibratedUntil ?? '未登记')}` : '登记为无需检定' }}</template>
             </TableColumn>
           </el-table>
           <p v-else class="hint">装备台账里暂无这个机构的仪器。</p>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useDivisions } from '@/frame/divisions'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
-import { dayText, factText, plainText } from '@/ui/format'
+import { factText, plainText } from '@/ui/format'
 import type { Entry } from './cause'
 
 /** The local documents that give the bureau the power to punish a cause whose articles leave that open. */
@@ -26,7 +26,7 @@ const dateProps = { 'type': 'date', 'value-format': 'YYYY-MM-DD', 'value-on-clea
         <el-date-picker v-model="one.until" v-bind="dateProps" placeholder="最后一日，可不填" aria-label="最后一日" />
         <button type="button" class="as-link" @click="list.splice(at, 1)">删除</button>
       </div>
-      <p v-else>{{ plainText(one.document) }} <span class="hint">{{ dayText(one.from) }} 至 {{ factText(one.until ?? '今') }}</span></p>
+      <p v-else>{{ plainText(one.document) }} <span class="hint">{{ factText(one.from ?? '') }} 至 {{ factText(one.until ?? '今') }}</span></p>
     </template>
     <p class="hint">
       {{ list.length ? '告知书和决定书引用这份文件。' : '条文把处罚权交给当地指定的部门。没有登记把它交给生态环境部门的文件，就不能按这些条款处罚；有的，请点“修改”后登记。' }}

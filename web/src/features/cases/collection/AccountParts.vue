@@ -20,11 +20,11 @@ const props = defineProps<{
 defineEmits<{ changed: [] }>()
 const parts = computed(() => props.account.parts.map((part, at) => ({ ...part, name: props.account.parts.length > 1 ? `第 ${at + 1} 期` : '罚款' })))
 const describeStatus = (part: Schemas['FinePart']) =>
-  part.paidOn ? `${part.paidOn} 缴清` : props.account.debt?.total === 0 ? '已核销' : part.dueOn && part.dueOn < props.account.on ? '逾期未缴清' : '未到期'
+  part.paidOn ? `${dayText(part.paidOn)} 缴清` : props.account.debt?.total === 0 ? '已核销' : part.dueOn && part.dueOn < props.account.on ? '逾期未缴清' : '未到期'
 function explain() {
   const debt = props.account.debt
   if (debt) void openWhy({
-    title: '应缴数额', conclusion: `截至 ${props.account.on} 待缴 ${yuan(debt.total)}。`, rules: [], inputs: [{ label: '罚款', value: yuan(debt.fine) }],
+    title: '应缴数额', conclusion: `截至 ${dayText(props.account.on)} 待缴 ${yuan(debt.total)}。`, rules: [], inputs: [{ label: '罚款', value: yuan(debt.fine) }],
     lines: debt.working.map(text => ({ text })),
   })
 }

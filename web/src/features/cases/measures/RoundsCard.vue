@@ -3,7 +3,7 @@ import { computed, watch } from 'vue'
 import { get } from '@/api/client'
 import FileLinks from '@/ui/FileLinks.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dayText, plainText } from '@/ui/format'
+import { dayText, factText, plainText } from '@/ui/format'
 import { caseStates, yuan, type CaseFileView } from '../ordinary/case'
 import { spansOfRounds } from './days'
 import DayStrip from './DayStrip.vue'
@@ -33,7 +33,7 @@ const findings = { corrected: '已改正', continuing: '仍在继续', stopped: 
     <p v-for="(order, at) in orders" :key="order.paperId">
       <RouterLink :to="`/papers/${order.paperId}`">第{{ at + 1 }}轮</RouterLink>
       {{ order.servedOn ? `${dayText(order.servedOn)} 送达` : '尚未送达' }}；{{
-        order.finding ? `${dayText(order.reinspectedOn)} 复查，${findings[order.finding]}：${plainText(order.findingNote ?? '')}`
+        order.finding ? `${factText(order.reinspectedOn ?? '')} 复查，${findings[order.finding]}：${plainText(order.findingNote ?? '')}`
         : order.plannedOn ? `定于 ${dayText(order.plannedOn)} 暗查（当事人看不到）` : '尚未复查'
       }}
       <span v-for="(report, place) in order.reports ?? []" :key="place" class="report">

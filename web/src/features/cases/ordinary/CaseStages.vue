@@ -18,7 +18,7 @@ const countVotes = (agrees: boolean) => c.value.discussion?.votes.filter(vote =>
       <dt>立案</dt>
       <dd>
         {{ plainText(c.filing.reason) }}<br>
-        <span v-if="file.importedOn" class="hint">{{ dayText(c.filedOn) }} 立案</span>
+        <span v-if="file.importedOn" class="hint">{{ factText(c.filedOn ?? '') }} 立案</span>
         <span v-else class="hint">
           {{ c.filing.proposedByName }}
           提请<template v-if="c.filing.decidedByName">；{{ c.filing.decidedByName }}：{{ plainText(c.filing.opinion ?? '') }}（{{

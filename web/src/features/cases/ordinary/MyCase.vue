@@ -71,7 +71,7 @@ const acts = computed<PageAction[]>(() => [
   ...(load.data.value?.mayAskHearing ? [{ key: 'ask', word: '申请听证' }] : []),
   ...(load.data.value?.mayWaive ? [onlyHearingLeft(load.data.value.defence) ? { key: 'waiveHearing', word: '放弃听证' } : { key: 'waive', word: '放弃陈述申辩' }] : []),
   ...(load.data.value?.mayWithdrawHearing ? [{ key: 'withdrawHearing', word: '撤回听证申请' }] : []),
-  ...(load.data.value?.mayConfirm ? [{ key: 'confirm', word: '确认送达方式', primary: !load.data.value.confirmed && !load.data.value.mayState }] : []),
+  ...(load.data.value?.mayConfirm ? [{ key: 'confirm', word: '确认送达方式', primary: !load.data.value.confirmed && !progress.value.turns.length }] : []),
   ...(load.data.value?.mayReportCorrection ? [{ key: 'correction', word: '报告改正情况' }] : []),
   ...(load.data.value?.mayNameAgent ? [{ key: 'agent', word: '委托听证代理人' }] : []),
   ...(load.data.value?.mayRecuse.length ? [{ key: 'recuse', word: '申请回避' }] : []),

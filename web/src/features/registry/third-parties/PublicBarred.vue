@@ -17,7 +17,7 @@ const load = useLoad(() => getAll('/api/public/barred'))
       <article v-for="row in data" :key="row.id" class="card">
         <b>{{ plainText(row.name) }}</b>
         <p>{{ plainText(row.barredFor) }}</p>
-        <p class="hint">{{ paperDate(row.barredOn) }} 至 {{ paperDate(row.barredUntil) }}</p>
+        <p v-if="row.barredOn" class="hint">{{ paperDate(row.barredOn) }} 至 {{ row.barredUntil && paperDate(row.barredUntil) }}</p>
       </article>
     </template>
   </LoadState>
