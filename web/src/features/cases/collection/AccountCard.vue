@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { useLoad } from '@/ui/useLoad'
-import { dayOfCell, plainText, today } from '@/ui/format'
+import { dayOfCell, dayText, plainText, today } from '@/ui/format'
 import type { CaseFileView } from '../ordinary/case'
 import AccountParts from './AccountParts.vue'
 import CourtLines from './CourtLines.vue'
@@ -28,7 +28,7 @@ const archived = computed(() => props.file.case.closing?.archived)
     <p v-if="file.courtBy">不履行的，最迟 <b>{{ file.courtBy }}</b> 申请法院强制执行；此前须先催告。</p>
     <CourtLines v-if="file.case.execution" :execution="file.case.execution" />
     <p v-if="archived">
-      <b>{{ archived.on }} 归档</b>，档号 {{ plainText(archived.number) }}，保管期限{{ words.ArchiveTerm[archived.term].word }}；此后只登记复议、诉讼和对决定的纠正。
+      <b>{{ dayText(archived.on) }} 归档</b>，档号 {{ plainText(archived.number) }}，保管期限{{ words.ArchiveTerm[archived.term].word }}；此后只登记复议、诉讼和对决定的纠正。
     </p>
   </section>
 </template>

@@ -40,7 +40,7 @@ function explain() {
       <template v-if="account.deferral.answer">：{{ plainText(account.deferral.answer) }}</template>
     </p>
     <p v-for="(one, at) in account.objections" :key="at">
-      <b>{{ one.on }} 催告后陈述申辩</b>：{{ plainText(one.text) }}
+      <b>{{ dayText(one.on) }} 催告后陈述申辩</b>：{{ plainText(one.text) }}
       <FileLinks v-if="ownerId" :ids="one.fileIds" />
       <b>{{ !one.answeredOn ? '待复核' : `${dayText(one.answeredOn)} ${one.accepted ? '予以采纳' : '不予采纳'}` }}</b>
       <template v-if="one.answer">：{{ plainText(one.answer) }}</template>
@@ -62,13 +62,13 @@ function explain() {
         <b v-if="one.result">{{ plainText(one.result) }}</b>
       </li>
       <li v-for="({ number, payment }, at) in account.payments" :key="at">
-        {{ payment.on }} {{ plainText(payment.channel) }} {{ yuan(payment.principal + payment.confiscated + payment.lateFee) }}
+        {{ dayText(payment.on) }} {{ plainText(payment.channel) }} {{ yuan(payment.principal + payment.confiscated + payment.lateFee) }}
         <span class="hint">{{ number }} · {{ plainText(payment.receiptNo) }}</span>
         <PaymentVoucher v-if="ownerId" :owner-id="ownerId" :payment="payment" :is-open="account.openReceipts.includes(payment.receiptNo)"
           @changed="$emit('changed')" />
       </li>
       <li v-for="(one, at) in account.refunds" :key="`r${at}`">
-        {{ one.on }} 退还 {{ yuan(one.amount) }} <span class="hint">{{ plainText(one.voucherNo) }}</span>
+        {{ dayText(one.on) }} 退还 {{ yuan(one.amount) }} <span class="hint">{{ plainText(one.voucherNo) }}</span>
       </li>
     </ul>
     <p v-if="account.debt"><button type="button" class="as-link no-print" @click="explain()">应缴数额计算过程 ›</button></p>

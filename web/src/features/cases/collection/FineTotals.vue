@@ -5,7 +5,7 @@ import type { Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { moneyText } from '@/ui/format'
+import { dayText, moneyText } from '@/ui/format'
 import FineEquation from './FineEquation.vue'
 import { shares } from './shares'
 
@@ -26,7 +26,7 @@ const describeMonth = (month: Schemas['ReadFinesSums']) => `截至 ${month.on}�
 <template>
   <section v-if="load.data.value?.total.count" class="totals" aria-label="台账合计">
     <div>
-      <p class="hint">截至 {{ load.data.value.total.on }} 日终，共 {{ load.data.value.total.count }} 件（元），不含导入的已结案决定</p>
+      <p class="hint">截至 {{ dayText(load.data.value.total.on) }} 日终，共 {{ load.data.value.total.count }} 件（元），不含导入的已结案决定</p>
       <FineEquation :sums="load.data.value.total" />
     </div>
     <div class="months" role="group" aria-label="各月月末的累计数">

@@ -5,7 +5,7 @@ import { words } from '@/api/words'
 import LoadState from '@/ui/LoadState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/format'
+import { factText, plainText } from '@/ui/format'
 import { yuan } from '../ordinary/case'
 import SpreadChart from './SpreadChart.vue'
 
@@ -27,7 +27,7 @@ const describeDistance = (like: Schemas['LikeCasesLike'], terms: readonly Schema
           <TableColumn v-slot="{ row }" :of="data.cases" label="决定" width="210">
             <a v-if="row.origin === 'published'" :href="row.path" target="_blank" rel="noopener noreferrer">{{ row.name }}</a>
             <RouterLink v-else :to="row.path">{{ plainText(row.name) }}</RouterLink>
-            <br><span class="hint">{{ words.LikeOrigin[row.origin].word }} · {{ row.on ?? '日期不详' }}</span>
+            <br><span class="hint">{{ words.LikeOrigin[row.origin].word }} · {{ factText(row.on ?? '日期不详') }}</span>
           </TableColumn>
           <TableColumn v-slot="{ row }" :of="data.cases" label="违法事实和各项差异">
             <span class="facts" :title="row.facts">{{ plainText(row.facts) }}</span><span class="hint">{{ describeDistance(row, data.terms) }}</span>

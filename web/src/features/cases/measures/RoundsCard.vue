@@ -37,7 +37,7 @@ const findings = { corrected: '已改正', continuing: '仍在继续', stopped: 
         : order.plannedOn ? `定于 ${dayText(order.plannedOn)} 暗查（当事人看不到）` : '尚未复查'
       }}
       <span v-for="(report, place) in order.reports ?? []" :key="place" class="report">
-        当事人于 {{ report.on }} 报告改正情况：{{ plainText(report.text) }} <FileLinks :ids="report.fileIds" />
+        当事人于 {{ dayText(report.on) }} 报告改正情况：{{ plainText(report.text) }} <FileLinks :ids="report.fileIds" />
       </span>
     </p>
     <template v-if="sheet">

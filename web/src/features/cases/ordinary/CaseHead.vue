@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import CorrectionBar from '@/ui/correct/CorrectionBar.vue'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { dayText, plainText, today } from '@/ui/format'
+import { dayText, factText, plainText, today } from '@/ui/format'
 import { TYPED } from '../cause-selection/pick'
 import CaseLabels from './CaseLabels.vue'
 import { caseStates, closedElsewhere, originOf, pauseOf, penaltyText, whyOf, yuan, type CaseFileView } from './case'
@@ -48,7 +48,7 @@ const penalty = computed(() => {
         <StateTag v-if="file.violations.some(one => one.causeCode === TYPED)" word="自填依据" tone="near" />
         <StateTag v-for="pause in pauses" :key="pause.id" :word="pause.word" tone="near" :title="pause.why" />
         <p v-if="closedElsewhere(file)" class="hint">
-          {{ thisCase.decision?.number }} · {{ thisCase.decision?.on }} 作出
+          {{ thisCase.decision?.number }} · {{ factText(thisCase.decision?.on ?? '') }} 作出
           <template v-if="thisCase.enterpriseId"> · <RouterLink :to="`/sources/${thisCase.enterpriseId}`">企业档案</RouterLink></template>
         </p>
         <p v-else class="hint">

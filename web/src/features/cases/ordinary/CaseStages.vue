@@ -35,7 +35,7 @@ const countVotes = (agrees: boolean) => c.value.discussion?.votes.filter(vote =>
       <dd>
         {{ plainText(c.extension.reason) }}<br>
         <span class="hint">
-          {{ c.extension.byName }} {{ c.extension.on }}
+          {{ c.extension.byName }} {{ dayText(c.extension.on) }}
           申请；{{ c.extension.answer ? `${c.extension.answeredByName} ${c.extension.answer}：${c.extension.answerReason}` : '待负责人审批' }}
         </span>
       </dd>
@@ -137,7 +137,7 @@ const countVotes = (agrees: boolean) => c.value.discussion?.votes.filter(vote =>
       <dd>
         {{
           c.discussion
-            ? `${c.discussion.on} ${countVotes(true)} 人同意、${countVotes(false)} 人不同意：${c.discussion.conclusion}`
+            ? `${dayText(c.discussion.on)} ${countVotes(true)} 人同意、${countVotes(false)} 人不同意：${c.discussion.conclusion}`
             : '未讨论'
         }}<br>
         <span class="hint">{{ file.discussionNeeded ? `须讨论：${file.discussionNeeded}` : '' }}</span>
@@ -159,7 +159,7 @@ const countVotes = (agrees: boolean) => c.value.discussion?.votes.filter(vote =>
       <dt>结案</dt>
       <dd>
         {{ c.closing.ground }}。{{ plainText(c.closing.result) }}<br>
-        <span class="hint">{{ c.closing.proposedByName }} 提请；{{ c.closing.on ? `${c.closing.approvedByName} ${c.closing.on} 批准` : '待审批' }}</span>
+        <span class="hint">{{ c.closing.proposedByName }} 提请；{{ c.closing.on ? `${c.closing.approvedByName} ${dayText(c.closing.on)} 批准` : '待审批' }}</span>
       </dd>
     </div>
   </dl>

@@ -32,7 +32,8 @@ defineEmits<{ act: [next: NextAction, id: string] }>()
             </template>
           </p>
           <p v-for="taken in samplings?.filter(each => each.reportId === one.evidence.id)" :key="taken.recordId" :class="{ fault: taken.faults.length }">
-            {{ plainText(taken.faults.join('；') || `${taken.on} ${taken.samplers}采样 ${taken.taken} 个，${taken.attended}在场；资质证书 ${taken.accreditation}`) }}
+            {{ plainText(taken.faults.join('；')
+              || `${dayText(taken.on)} ${taken.samplers}采样 ${taken.taken} 个，${taken.attended}在场；资质证书 ${taken.accreditation}`) }}
           </p>
         </td>
         <td>{{ one.kindWord }}</td>

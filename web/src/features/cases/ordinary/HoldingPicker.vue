@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
-import { plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import { useLoad } from '@/ui/useLoad'
 
 /** What the bureau already holds on the party of a case, for the officer to tick. */
@@ -16,7 +16,7 @@ const load = useLoad(() => get(`/api/cases/${props.caseId}/holdings`))
       <p v-if="!holdings.length" :id="id" class="hint">没有还未入卷的笔录、样品、投诉、许可证或者以前的决定。</p>
       <el-checkbox-group v-else :id="id" v-model="ticked" class="holdings">
         <div v-for="one in holdings" :key="one.id">
-          <el-checkbox :value="one.id">{{ one.on }} {{ plainText(one.title) }}</el-checkbox>
+          <el-checkbox :value="one.id">{{ dayText(one.on) }} {{ plainText(one.title) }}</el-checkbox>
           <a :href="$router.resolve(one.path).href" target="_blank" rel="noopener">查看</a>
         </div>
       </el-checkbox-group>

@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import { words } from '@/api/words'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 import type { CaseFileView } from '../ordinary/case'
 
 /** Shows the signs of a crime in the case, with their calculation. An open hint blocks the report, the decision and every way of ending the case. */
@@ -22,7 +22,7 @@ const result = computed(() => load.data.value)
       <StateTag v-bind="words.HintStanding[hint.standing]" /> <b>{{ hint.name }}</b>{{ hint.clause && `（${hint.clause}）` }}：{{ plainText(hint.working) }}
     </p>
     <p v-if="result.dismissal && (result.awaitsApproval || result.dismissal.approvedByName)">
-      {{ plainText(`${result.dismissal.byName} ${result.dismissal.on} 认定不涉嫌犯罪：${result.dismissal.reason}`) }}
+      {{ plainText(`${result.dismissal.byName} ${dayText(result.dismissal.on)} 认定不涉嫌犯罪：${result.dismissal.reason}`) }}
       <template v-if="result.dismissal.approvedByName">（{{ result.dismissal.approvedByName }}已批准）</template>
     </p>
     <p v-if="result.awaitsApproval" class="ask">等待局领导批准。批准前不能提交调查报告、作出决定或结束案件。</p>

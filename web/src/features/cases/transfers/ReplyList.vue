@@ -12,7 +12,7 @@ defineProps<{ path: string, replies: readonly Schemas['TransferReply'][] }>()
     <h3>往来</h3>
     <ol class="replies">
       <li v-for="(reply, at) in replies" :key="at">
-        <b>{{ reply.on }} {{ reply.word }}</b>
+        <b>{{ dayText(reply.on) }} {{ reply.word }}</b>
         <span class="hint">{{ plainText([reply.number, reply.by, reply.fromPaper ? `依文书登记，${dayText(reply.toldOn)} 收到` : '']
           .filter(Boolean).join(' · ')) }}</span>
         <p>{{ plainText(reply.text) }}</p>

@@ -72,7 +72,7 @@ const figures = computed(() => [
             <div class="title"><h2>监管记录</h2></div>
             <p v-if="!data.events.length" class="none">没有公开的处罚、黄红牌和信用评价。</p>
             <dl v-for="(line, at) in data.events" :key="at">
-              <dt>{{ line.on }}</dt>
+              <dt>{{ paperDate(line.on) }}</dt>
               <dd><b>{{ plainText(line.title) }}</b><br>{{ plainText(line.say) }} <RouterLink v-if="line.path" :to="line.path">查看</RouterLink></dd>
             </dl>
           </section>

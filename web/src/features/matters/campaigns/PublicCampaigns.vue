@@ -13,8 +13,8 @@ import { paperDate, plainText } from '@/ui/format'
       <p>{{ row.area }}，{{ paperDate(row.approval.from) }} 至 {{ paperDate(row.approval.until) }}</p>
       <p class="text">{{ plainText(row.notice.text) }}</p>
       <p class="hint">
-        {{ plainText(row.approval.by) }}于 {{ row.approval.on }} {{ row.approval.fromAbove ? '部署' : '批准' }}（{{ plainText(row.approval.number) }}） ·
-        {{ row.notice.on }} 公布
+        {{ plainText(row.approval.by) }}于 {{ paperDate(row.approval.on) }} {{ row.approval.fromAbove ? '部署' : '批准' }}（{{ plainText(row.approval.number) }}） ·
+        {{ paperDate(row.notice.on) }} 公布
       </p>
     </article>
   </PublicList>

@@ -91,8 +91,8 @@ function runAction(key: string) {
     <template #section-head>
       <ReturnedNotes :matter="file.id" entered />
       <UnfitInRecords v-if="c.measurements.length" :ids="[file.id]" />
-      <p v-if="file.state === 'draft'" class="hint">笔录正在{{ file.onPhone ? '手机上' : '' }}制作，由{{ file.crew.map(one => one.name).join('、') }}填写。</p>
-      <p v-if="file.discardReason" class="hint">作废理由：{{ plainText(file.discardReason) }}</p>
+      <p v-if="file.state === 'draft'" class="hint said">笔录正在{{ file.onPhone ? '手机上' : '' }}制作，由{{ file.crew.map(one => one.name).join('、') }}填写。</p>
+      <p v-if="file.discardReason" class="hint said">作废理由：{{ plainText(file.discardReason) }}</p>
       <FactList :facts="[
         ['检查时间', file.endedAt ? stretchText(file.startedAt, file.endedAt) : `${shortText(file.startedAt)} 至 未结束`], ['地点', c.place],
         ['检查人及证号', file.crew.map(one => `${one.name}（${one.certificate}）`).join('、')], ['被检查人', c.partyName],

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
-import { plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 
 /** 扣分情形: lists each deduction with the matter that proves it. Deductions that no longer count stay listed, with the reason. */
 const props = defineProps<{ deductions: readonly Schemas['Deduction'][] }>()
@@ -23,7 +23,7 @@ const cappedGroups = computed(() => {
       <b>{{ one.veto ? '一票否决' : `−${one.points} 分` }}</b>
       <span>{{ one.name }}</span>
       <RouterLink :to="one.path">{{ plainText(one.what) }}</RouterLink>
-      <small>{{ one.on }}</small>
+      <small>{{ dayText(one.on) }}</small>
       <small v-if="one.struckFor">已撤销：{{ plainText(one.struckFor) }}</small>
     </li>
     <li v-for="one in cappedGroups" :key="one.name">“{{ one.name }}”小计 −{{ one.sum }} 分，按上限计 −{{ one.most }} 分</li>

@@ -5,7 +5,7 @@ import RequestButton from '@/ui/RequestButton.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/format'
+import { dayText, plainText } from '@/ui/format'
 
 /** A vehicle with every inspection, newest first. */
 const props = defineProps<{ vehicle: RowOf<'/api/vehicles'> }>()
@@ -28,7 +28,7 @@ const facts = { plateKind: '号牌种类', kind: '类型', fuel: '燃料', stage
     <template #default="{ data }">
       <p v-if="!data.length" class="hint">暂无检验记录。</p>
       <p v-for="check in data" :key="check.id">
-        {{ check.on }} <StateTag :word="check.passed ? '合格' : '不合格'" :tone="check.passed ? 'good' : 'bad'" />
+        {{ dayText(check.on) }} <StateTag :word="check.passed ? '合格' : '不合格'" :tone="check.passed ? 'good' : 'bad'" />
         {{ plainText(check.station) }} {{ plainText(check.result) }}
       </p>
     </template>
