@@ -51,6 +51,7 @@ checks('a list, and the file that its row opens', async (page, check) => {
   await visit(page, '/tasks?state=all')
   await page.waitForSelector('.el-pagination__sizes')
   await check('list')
+  await visit(page, '/inspections')
   await page.locator('.el-table__row a').first().press('Enter')
   await page.waitForSelector('.file-page')
   await check('file')
