@@ -10,10 +10,10 @@ describe('a field that the server shows', () => {
     [field('text'), null, ''],
     [field('number'), 0, '0'],
     [field('flag'), false, '否'],
-    [field('time'), '2026-11-18T16:30:00Z', '2026-11-19 00:30'],
-    [field('due'), '2026-11-20', '2026-11-20'],
-    [field('due'), '2026-11-20T23:59:59+08:00', '2026-11-20'],
-    [field('due'), '2026-11-20T18:00:00+08:00', '2026-11-20 18:00'],
+    [field('time'), '2026-11-18T16:30:00Z', '2026年11月19日 00:30'],
+    [field('due'), '2026-11-20', '2026年11月20日'],
+    [field('due'), '2026-11-20T23:59:59+08:00', '2026年11月20日'],
+    [field('due'), '2026-11-20T18:00:00+08:00', '2026年11月20日 18:00'],
     [field('text', { words: 'BookedPart' }), 'morning', '上午'],
   ])('is read as people write it: %#', (one, value, text) => expect(textOf(one, { it: value })).toBe(text))
 })

@@ -1,6 +1,5 @@
-import { deadlineEnd } from '../clock'
 import { wordsOf, type ShownColumn } from '../list/declared'
-import { dayText, dueText, numberText, shortText, type Instant } from '../format'
+import { dayText, numberText, shortText, type Instant } from '../format'
 
 /** A row whose fields only the interface document knows. */
 export type ShownRow = Readonly<Record<string, unknown>>
@@ -13,6 +12,7 @@ export function textOf(field: ShownColumn, row: ShownRow): string {
   if (field.words) return wordsOf(field)[String(value)]?.word ?? String(value)
   if (field.kind === 'time') return shortText(value)
   if (field.kind === 'date') return dayText(value)
-  if (field.kind === 'due') return dueText(deadlineEnd(value))!
+  // A deadline's last day is stored as that day or as its last instant, and is shown as a day.
+  if (field.kind === 'due') return String(value).includes('T') && !shortText(value).endsWith('23:59') ? shortText(value) : dayText(value)
   return typeof value === 'number' ? numberText(value) : String(value)
 }
