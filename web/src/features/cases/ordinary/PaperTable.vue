@@ -53,7 +53,8 @@ const numberOf = (id?: string | null) => props.papers.find(paper => paper.id ===
         <td>{{ dayText(paper.printedOn) }}</td>
         <td>
           <StateTag v-if="paper.cancelledReason" word="已作废" tone="paused" :title="paper.cancelledReason" />
-          <StateTag v-else-if="paper.service && paper.unproved" :word="`${dayText(paper.service.receivedOn)} 收到，缺送达凭证`" tone="near" :title="`缺${paper.unproved}`" />
+          <StateTag v-else-if="paper.service && paper.unproved" :word="`${dayText(paper.service.receivedOn)} 收到，缺送达凭证`" tone="near"
+            :title="`缺${paper.unproved}`" />
           <StateTag v-else-if="paper.service" :word="`${dayText(paper.service.receivedOn)} ${paper.service.portal ? '到达' : '收到'}`" tone="good" />
           <StateTag v-else-if="awaitsService(paper)" word="待送达" tone="near" />
           <StateTag v-else :word="['DOC36', 'DOC37'].includes(paper.code) ? '留卷' : '内部文书'" />
