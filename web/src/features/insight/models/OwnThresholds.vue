@@ -77,7 +77,7 @@ watch(outcome, now => emit('said', now.join('')), { immediate: true })
           <TableColumn v-slot="{ row }" :of="data.rows" label="实际的结论" width="120">
             <StateTag v-if="row.verdict" v-bind="words.ModelVerdict[row.verdict]" /><span v-else class="hint">不知道</span>
           </TableColumn>
-          <TableColumn v-slot="{ row }" :of="data.rows" label="日期" width="104">{{ dayText(row.at) }}</TableColumn>
+          <TableColumn v-slot="{ row }" :of="data.rows" label="日期" width="124">{{ dayText(row.at) }}</TableColumn>
           <TableColumn v-slot="{ row }" :of="data.rows" label="看到了什么" min-width="360" show-overflow-tooltip>
             {{ row.factor }}：{{ plainText(row.say) }}
           </TableColumn>

@@ -132,7 +132,7 @@ const isDraftOpen = ref(false)
               <StateTag v-if="row.verdict" v-bind="words.ModelVerdict[row.verdict]" /><span v-else class="hint">不知道</span>
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="data.rows" label="得分" width="72" align="right">{{ numberText(row.score) }}</TableColumn>
-            <TableColumn v-slot="{ row }" :of="data.rows" label="日期" width="104">{{ dayText(row.at) }}</TableColumn>
+            <TableColumn v-slot="{ row }" :of="data.rows" label="日期" width="124">{{ dayText(row.at) }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="data.rows" label="命中的模型" min-width="280" show-overflow-tooltip>{{ row.models || '已搁置' }}</TableColumn>
           </el-table>
           <p v-if="data.rows.length < sum(data.chosen.kept) + sum(data.chosen.lost) + data.chosen.added" class="hint">

@@ -44,7 +44,7 @@ const summariseMns = (mns: readonly string[]) => (mns.length > 3 ? `${mns.slice(
             </template>
             <h3>最近的故障</h3>
             <el-table :data="data.faults" size="small" empty-text="没有故障">
-              <TableColumn v-slot="{ row }" :of="data.faults" label="最近一次" width="130">{{ shortText(row.at) }}</TableColumn>
+              <TableColumn v-slot="{ row }" :of="data.faults" label="最近一次" width="160">{{ shortText(row.at) }}</TableColumn>
               <TableColumn v-slot="{ row }" :of="data.faults" label="情况">{{ plainText(row.words) }}</TableColumn>
               <TableColumn v-slot="{ row }" :of="data.faults" label="次数" width="80" align="right">{{ row.times }}</TableColumn>
             </el-table>

@@ -76,7 +76,7 @@ const issues = computed(() => [
           <TableColumn v-slot="{ row }" :of="issues" label="问题" min-width="220"><span :title="row.code">{{ row.text }}</span></TableColumn>
           <TableColumn v-slot="{ row }" :of="issues" label="处理办法" min-width="260">{{ row.cure }}</TableColumn>
           <TableColumn v-slot="{ row }" :of="issues" label="次数" width="90" align="right">{{ row.times }}</TableColumn>
-          <TableColumn v-slot="{ row }" :of="issues" label="最近一次" width="140">{{ shortText(row.lastAt) }}</TableColumn>
+          <TableColumn v-slot="{ row }" :of="issues" label="最近一次" width="160">{{ shortText(row.lastAt) }}</TableColumn>
         </el-table>
       </section>
       <LinkAddresses :monitor="id" :peers="data.peers" @changed="load.reload" />

@@ -55,8 +55,8 @@ async function allowSuffix(suffix: string, reload: () => Promise<void>) {
         <el-table :data="unknownLoggers.data.value" size="small" row-key="mn">
           <TableColumn v-slot="{ row }" :of="unknownLoggers.data.value" type="expand"><code class="sample">{{ plainText(row.sample) }}</code></TableColumn>
           <TableColumn v-slot="{ row }" :of="unknownLoggers.data.value" label="MN" min-width="200">{{ row.mn }}</TableColumn>
-          <TableColumn v-slot="{ row }" :of="unknownLoggers.data.value" label="首次" width="112">{{ shortText(row.firstSeen) }}</TableColumn>
-          <TableColumn v-slot="{ row }" :of="unknownLoggers.data.value" label="最近" width="112">{{ shortText(row.lastSeen) }}</TableColumn>
+          <TableColumn v-slot="{ row }" :of="unknownLoggers.data.value" label="首次" width="160">{{ shortText(row.firstSeen) }}</TableColumn>
+          <TableColumn v-slot="{ row }" :of="unknownLoggers.data.value" label="最近" width="160">{{ shortText(row.lastSeen) }}</TableColumn>
           <TableColumn v-slot="{ row }" :of="unknownLoggers.data.value" label="报文数" width="116" align="right">
             {{ numberText(row.packets) }}<small v-if="row.dropped" class="dropped">另有 {{ numberText(row.dropped) }} 条未保留</small>
           </TableColumn>

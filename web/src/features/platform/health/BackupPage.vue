@@ -87,7 +87,7 @@ const menu = useMenuChoices()
         </section>
         <section class="card">
           <el-table v-if="backups.length" :data="backups">
-            <TableColumn v-slot="{ row }" :of="backups" label="时间" width="150">{{ shortText(row.at) }}</TableColumn>
+            <TableColumn v-slot="{ row }" :of="backups" label="时间" width="160">{{ shortText(row.at) }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="backups" label="状态" width="100"><StateTag v-bind="words.BackupState[row.state]" /></TableColumn>
             <TableColumn v-slot="{ row }" :of="backups" label="大小" width="96" align="right">{{ row.bytes === null ? '无' : sizeText(row.bytes) }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="backups" label="用时" width="84" align="right">

@@ -39,7 +39,7 @@ async function resend(delivery: string) {
           <TableColumn v-slot="{ row }" :of="data.items" type="expand" label="内容" width="60">
             <pre>{{ JSON.stringify(JSON.parse(row.body), undefined, 2) }}</pre>
           </TableColumn>
-          <TableColumn v-slot="{ row }" :of="data.items" label="时间" width="132">{{ shortText(row.madeAt) }}</TableColumn>
+          <TableColumn v-slot="{ row }" :of="data.items" label="时间" width="160">{{ shortText(row.madeAt) }}</TableColumn>
           <TableColumn v-slot="{ row }" :of="data.items" label="事件" width="130">{{ row.kind === 'webhook' ? '测试' : wordOf(row.kind) }}</TableColumn>
           <TableColumn v-slot="{ row }" :of="data.items" label="状态" width="90"><StateTag v-bind="words.WebhookDeliveryState[row.state]" /></TableColumn>
           <TableColumn v-slot="{ row }" :of="data.items" label="结果" min-width="200">

@@ -14,7 +14,7 @@ const emit = defineEmits<{ edit: [outlet: Outlet] }>()
     <TableColumn v-slot="{ row }" :of="outlets" label="名称" min-width="150">{{ plainText(row.name) }}<small v-if="row.closed">（已关闭）</small></TableColumn>
     <TableColumn v-slot="{ row }" :of="outlets" label="介质" width="64">{{ mediumWord[row.medium] }}</TableColumn>
     <TableColumn v-slot="{ row }" :of="outlets" label="基准氧（%）" width="98" align="right">{{ row.referenceOxygen ?? '不折算' }}</TableColumn>
-    <TableColumn v-slot="{ row }" :of="outlets" label="建成日期" width="100">{{ factText(row.builtOn ?? '未登记') }}</TableColumn>
+    <TableColumn v-slot="{ row }" :of="outlets" label="建成日期" width="124">{{ factText(row.builtOn ?? '未登记') }}</TableColumn>
     <TableColumn v-slot="{ row }" :of="outlets" label="执行标准" min-width="170">
       {{ row.standards[0] ? `${row.standards[0].standardNo} ${row.standards[0].category}` : '未登记' }}
     </TableColumn>
