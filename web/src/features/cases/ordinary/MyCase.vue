@@ -71,13 +71,21 @@ const acts = computed<PageAction[]>(() => [
   ...(load.data.value?.mayAskHearing ? [{ key: 'ask', word: '申请听证' }] : []),
   ...(load.data.value?.mayWaive ? [onlyHearingLeft(load.data.value.defence) ? { key: 'waiveHearing', word: '放弃听证' } : { key: 'waive', word: '放弃陈述申辩' }] : []),
   ...(load.data.value?.mayWithdrawHearing ? [{ key: 'withdrawHearing', word: '撤回听证申请' }] : []),
-  ...(load.data.value?.mayConfirm ? [{ key: 'confirm', word: '确认送达方式', primary: !load.data.value.confirmed && !load.data.value.mayState }] : []),
+  ...(load.data.value?.mayConfirm ? [{ key: 'confirm', word: '确认送达方式', primary: !load.data.value.confirmed && !progress.value.turns.length }] : []),
   ...(load.data.value?.mayReportCorrection ? [{ key: 'correction', word: '报告改正情况' }] : []),
   ...(load.data.value?.mayNameAgent ? [{ key: 'agent', word: '委托听证代理人' }] : []),
   ...(load.data.value?.mayRecuse.length ? [{ key: 'recuse', word: '申请回避' }] : []),
 ])
 const openClock = computed(() => load.data.value?.clocks.filter(clock => clock.key === 'statement' && !clock.doneOn && !lapsed(clock))[0])
 const demand = computed(() => (load.data.value?.debt?.total ? load.data.value.clocks.find(clock => clock.key === 'demand' && !clock.doneOn) : undefined))
+/** What the party may or must do. The bureau's own steps are not shown to it. */
+const progress = computed(() => {
+  const { mayState, debt } = load.data.value ?? {}
+  const own = { mine: true, who: '您', path: null }
+  const statement = { ...own, step: '陈述申辩', act: 'state', dueAt: openClock.value?.dueOn ?? null, optional: true }
+  const payment = { ...own, step: '缴纳罚款', act: 'pay', dueAt: demand.value?.dueOn ?? debt?.dueOn ?? null, optional: false }
+  return { passed: [], ahead: [], turns: debt?.total ? [payment] : mayState && openClock.value ? [statement] : [] }
+})
 const toneOf = (word: string) => Object.values(caseStates).find(state => state.word === word)?.tone ?? 'accent'
 async function acknowledge(paper: string, version: number) {
   await perform(() => call('POST', `${base}/papers/${paper}/acknowledge`, { version }), '已确认收到')
@@ -93,7 +101,7 @@ function openForm(key: string) {
   <LoadState :load="load">
     <template #default="{ data: file }">
       <DetailPage :title="file.title" :subtitle="`${file.agency} · 联系电话 ${file.agencyPhone}`" :state="{ word: file.stateWord, tone: toneOf(file.stateWord) }"
-        :due="openClock ? openClock.dueOn ?? null : undefined" :acts="acts"
+        :due="openClock ? openClock.dueOn ?? null : undefined" :progress="progress.turns.length ? progress : undefined" :acts="acts"
         :sections="[{ key: 'now', title: '情况' }, { key: 'papers', title: '文书', count: file.papers.length }, { key: 'clocks', title: '期限' }]" @act="openForm">
         <template #section-now>
           <p v-for="(said, at) in file.undone" :key="at" class="undone">{{ plainText(said) }}。</p>
@@ -103,8 +111,8 @@ function openForm(key: string) {
             <div v-if="file.rectification">
               <dt>责令改正</dt>
               <dd>
-                {{ plainText(file.rectification.content) }}（{{ file.rectification.due }}
-                前）；{{ file.rectification.reinspectedOn ? `${file.rectification.reinspectedOn} 复查：${file.rectification.finding}` : '待复查' }}
+                {{ plainText(file.rectification.content) }}（{{ dayText(file.rectification.due) }}
+                前）；{{ file.rectification.reinspectedOn ? `${dayText(file.rectification.reinspectedOn)} 复查：${file.rectification.finding}` : '待复查' }}
               </dd>
             </div>
             <div v-if="file.notice && !file.decision">
@@ -144,7 +152,7 @@ function openForm(key: string) {
             <div v-if="file.debt?.total">
               <dt>缴款</dt>
               <dd>
-                {{ file.debt.dueOn ? `${file.debt.dueOn} 前缴纳` : '期限待定'
+                {{ file.debt.dueOn ? `${dayText(file.debt.dueOn)} 前缴纳` : '期限待定'
                 }}{{ file.debt.expected < file.debt.principal ? `本期罚款 ${yuan(file.debt.expected)}；共` : '；' }}待缴 {{ yuan(file.debt.total) }}
               </dd>
             </div>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
-import { minuteText } from '@/ui/format'
+import { shortText } from '@/ui/format'
 import BreakdownChart from './BreakdownChart.vue'
 import { daysText } from './figures'
 import GaugeTable from './GaugeTable.vue'
@@ -31,7 +31,7 @@ function sourcesOf({ name, cases, shares }: Schemas['SourceLevel']): Schemas['Br
       <el-radio-group v-model="part" aria-label="评估的各部分">
         <el-radio-button v-for="(word, key) in parts" :key="key" :value="key">{{ word }}</el-radio-button>
       </el-radio-group>
-      <p class="hint">{{ sheet.area }}；上期为 {{ daysText(sheet.before) }}；统计于 {{ minuteText(sheet.asOf) }}</p>
+      <p class="hint">{{ sheet.area }}；上期为 {{ daysText(sheet.before) }}；统计于 {{ shortText(sheet.asOf) }}</p>
     </div>
     <p v-if="sheet.incomplete" class="card incomplete">{{ sheet.incomplete }}<slot name="incomplete" /></p>
     <template v-if="part === 'makeUp'">
