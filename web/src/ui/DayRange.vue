@@ -45,6 +45,6 @@ const periods = (Object.keys(words.AnalysisPeriod).filter(key => key !== 'days')
 
 <style scoped>
 .day-range { display: inline-flex; flex-wrap: wrap; align-items: center; gap: 0 var(--gap-2); }
-.day-range :deep(.el-date-editor) { flex: none; box-sizing: border-box; width: 250px; }
+.day-range :deep(.el-date-editor) { flex: none; width: 250px; }
 small { color: var(--ink-2); font-size: 12px; line-height: 1.25; white-space: nowrap; }
 </style>

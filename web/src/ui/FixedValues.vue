@@ -25,5 +25,5 @@ function textOf(field: ShownField) {
 <style scoped>
 .fixed { padding: var(--gap-3); background: var(--page); border-radius: var(--radius); }
 dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 2px var(--gap-4); margin: 0 0 var(--gap-2); }
-dt { color: var(--ink-2); } dd { margin: 0; color: var(--ink); overflow-wrap: anywhere; }
+dd { color: var(--ink); }
 </style>

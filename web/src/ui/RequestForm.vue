@@ -97,5 +97,5 @@ async function save() {
 .pairs > :deep(.form-field:not(.half)) { grid-column: 1 / -1; }
 .about { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 6px var(--gap-4); margin: 0; padding: var(--gap-3); background: var(--page);
   border-radius: var(--radius); }
-.about dt { color: var(--ink-2); } .about dd { margin: 0; color: var(--ink); overflow-wrap: anywhere; }
+.about dd { color: var(--ink); }
 </style>

@@ -28,8 +28,8 @@ watch(() => props.version, () => void load.reload())
 </template>
 
 <style scoped>
-.ticked { display: grid; gap: var(--gap-2); } h3 { font-size: 14px; }
-table { width: 100%; border-collapse: collapse; table-layout: fixed; font-size: 13px; }
+.ticked { display: grid; gap: var(--gap-2); }
+table { width: 100%; table-layout: fixed; font-size: 13px; }
 caption, th { text-align: left; } caption { padding-bottom: 4px; }
 th, td { padding: 6px 8px; border-top: 1px solid var(--line); vertical-align: top; overflow-wrap: anywhere; }
 th { width: 18%; color: var(--ink-2); font-weight: 600; } td:last-child { width: 26%; } .failed { color: var(--overdue-text); }

@@ -71,7 +71,6 @@ async function importFile() {
 .import { display: flex; flex-direction: column; gap: var(--gap-3); }
 .faults { padding: var(--gap-3); border-left: 3px solid var(--overdue); }
 .faults b { color: var(--overdue-text); }
-dl { display: grid; grid-template-columns: minmax(120px, 320px) 1fr; margin: 0; }
-dt, dd { margin: 0; padding: 7px var(--gap-3) 7px 0; border-bottom: 1px solid var(--line); overflow-wrap: anywhere; }
-dt { color: var(--ink-2); }
+dl { display: grid; grid-template-columns: minmax(120px, 320px) 1fr; }
+dt, dd { padding: 7px var(--gap-3) 7px 0; border-bottom: 1px solid var(--line); overflow-wrap: anywhere; }
 </style>

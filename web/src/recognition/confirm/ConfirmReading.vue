@@ -94,8 +94,8 @@ dialog {
   position: fixed; top: 0; left: 0; width: 100%; max-width: none; height: 100%; max-height: none; margin: 0; padding: 0; border: 0;
   background: var(--page); color: var(--ink); line-height: 1.5; text-align: left; white-space: normal;
 }
-.frame { display: grid; grid-template-rows: auto minmax(0, 1fr) auto; gap: 12px; box-sizing: border-box; height: 100%; padding: 16px; }
-h2 { margin: 0; font-size: 20px; }
+.frame { display: grid; grid-template-rows: auto minmax(0, 1fr) auto; gap: 12px; height: 100%; padding: 16px; }
+h2 { font-size: 20px; }
 .finding { color: var(--overdue-text, var(--bad)); }
 h2 span { color: var(--near-text, var(--near)); }
 .panes { display: grid; grid-template-columns: minmax(0, 4fr) minmax(0, 5fr); gap: 12px; }
@@ -105,7 +105,7 @@ aside { display: flex; flex-direction: column; }
 .pane :deep(header) { display: flex; flex-wrap: wrap; align-items: center; gap: 0 8px; padding: 10px 12px; border-bottom: 1px solid var(--line); }
 .frame :deep(.quiet) { flex: 1; color: var(--ink-2); font-size: 0.93em; }
 ol { margin: 0; padding: 0; list-style: none; }
-h3 { margin: 0; padding: 4px 12px; background: var(--page); color: var(--ink-2); font-size: 1em; }
+h3 { padding: 4px 12px; background: var(--page); color: var(--ink-2); font-size: 1em; }
 footer { display: flex; align-items: center; justify-content: flex-end; gap: 12px; }
 footer button { padding: 9px 20px; border: 1px solid var(--edge, #cfd7d3); border-radius: 4px; background: var(--surface); font: inherit; cursor: pointer; }
 footer .finish:enabled { border-color: var(--accent); background: var(--accent); color: var(--on-accent, #fff); }

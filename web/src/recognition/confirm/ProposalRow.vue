@@ -79,7 +79,7 @@ li {
 .remark b { color: var(--near-text, var(--near)); }
 small { display: block; color: var(--ink-2); }
 input:not([type=radio]), label, .confirm {
-  box-sizing: border-box; min-width: 0; padding: 5px 8px; border: 1px solid var(--edge, #cfd7d3); border-radius: 4px; background: var(--surface);
+  min-width: 0; padding: 5px 8px; border: 1px solid var(--edge, #cfd7d3); border-radius: 4px; background: var(--surface);
   color: var(--ink); font: inherit;
 }
 .name input { width: 100%; }

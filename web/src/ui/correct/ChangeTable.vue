@@ -26,7 +26,7 @@ defineSlots<{ default?: (props: { row: ChangeRow }) => unknown }>()
 </template>
 
 <style scoped>
-.changes { width: 100%; border-collapse: collapse; table-layout: fixed; }
+.changes { width: 100%; table-layout: fixed; }
 thead { background: var(--page); font-size: 13px; }
 thead td:first-child { width: 120px; } .wide thead td:first-child { width: 34%; } thead td:nth-child(3) { width: 34px; }
 th { font-weight: 400; color: var(--ink-2); text-align: left; }

@@ -29,7 +29,7 @@ const choose = (choice: string, on: boolean) => { declined.value = [...(declined
 <style scoped>
 .consequences { list-style: none; margin: 0; padding: 0; }
 li { display: grid; grid-template-columns: 76px 200px minmax(0, 1fr) auto; align-items: center; gap: var(--gap-3); padding: 10px var(--gap-4); }
-li { min-height: 48px; box-sizing: border-box; border-top: 1px solid var(--line); overflow-wrap: anywhere; }
+li { min-height: 48px; border-top: 1px solid var(--line); overflow-wrap: anywhere; }
 .toDecide { background: #fdf6e3; } .unlawful { background: #fdf2f1; } .text { color: var(--ink-2); }
 @media (max-width: 900px) { li { grid-template-columns: 76px minmax(0, 1fr); } .text, .el-checkbox { grid-column: 2; } }
 </style>

@@ -36,7 +36,7 @@ const paragraphs = (thing: ShownRow) => fields.filter(field => field.paragraph &
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-1); font-size: var(--text); }
+h3 { margin: var(--gap-4) 0 var(--gap-1); }
 .hint { margin-top: var(--gap-3); }
 .paragraph { margin: 0; white-space: pre-wrap; overflow-wrap: anywhere; }
 </style>

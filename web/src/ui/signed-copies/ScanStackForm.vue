@@ -74,7 +74,7 @@ async function confirm() {
 .start { display: grid; gap: var(--gap-3); justify-items: start; }
 progress { accent-color: var(--accent); }
 section { display: grid; gap: var(--gap-2); }
-h3 { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: baseline; font-size: 14px; } small { font-weight: 400; }
+h3 { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: baseline; } small { font-weight: 400; }
 .pages { display: grid; grid-template-columns: repeat(auto-fill, minmax(200px, 1fr)); gap: var(--gap-3); }
 .fault { color: var(--overdue-text); }
 </style>

@@ -75,7 +75,6 @@ function showFigure(county: County, at: number) { [opened.value, isDrawerOpen.va
 <style scoped>
 .sheet { display: flex; flex-direction: column; gap: var(--gap-3); }
 .example { margin-left: var(--gap-2); color: var(--near-text); font-weight: 400; }
-figure { margin: 0; }
 figcaption { display: flex; flex-wrap: wrap; justify-content: flex-end; gap: 0 var(--gap-4); margin-bottom: var(--gap-1); font-size: 13px; }
 figcaption i { display: inline-block; width: 10px; height: 10px; }
 .bar { display: grid; grid-template-columns: 7em minmax(0, 1fr) 3em; align-items: center; gap: var(--gap-2); padding: var(--gap-1) 0; }

@@ -120,7 +120,6 @@ const points = computed(() => rows.value.map((found): MapPoint => ({
 <style scoped>
 .element-page { display: flex; flex-direction: column; gap: var(--gap-3); }
 .tools { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-4); align-items: center; margin-bottom: var(--gap-2); }
-h1 { font-size: 18px; }
 header p { margin: var(--gap-1) 0 0; }
 .figures { display: grid; grid-template-columns: repeat(auto-fit, minmax(150px, 1fr)); gap: var(--gap-3); }
 .figures button { display: flex; flex-direction: column; padding: var(--gap-2) var(--gap-4); color: var(--ink-2); text-align: left; cursor: pointer; }

@@ -71,7 +71,6 @@ const otherParts = computed(() => props.found.parts.filter(part => !charts.value
 
 <style scoped>
 header { display: flex; flex-wrap: wrap; gap: var(--gap-3); align-items: baseline; margin-bottom: var(--gap-2); }
-h2 { font-size: 16px; }
 header a { margin-left: auto; }
 .parts { display: flex; flex-wrap: wrap; gap: var(--gap-4); align-items: flex-start; }
 figure, .rest { flex: 1 1 380px; width: auto; min-width: 0; margin: 0; }

@@ -29,5 +29,5 @@ useLive('emission-cuts', () => void load.reload())
 section { padding: var(--gap-3); border: 1px solid var(--line); border-top: 4px solid; border-radius: var(--radius); background: var(--surface); }
 .yellow { border-top-color: var(--alarm-yellow); } .orange { border-top-color: var(--alarm-orange); } .red { border-top-color: var(--alarm-red); }
 .chosen { background: var(--accent-soft); }
-dl { display: flex; justify-content: space-between; gap: var(--gap-2); margin: 0; } dd { margin: 0; font-size: 18px; font-weight: 600; }
+dl { display: flex; justify-content: space-between; gap: var(--gap-2); } dd { font-size: 18px; font-weight: 600; }
 </style>

@@ -42,5 +42,5 @@ function describeChange(plants: readonly Plant[]) {
 .masses { display: grid; grid-template-columns: repeat(auto-fit, minmax(190px, 1fr)); gap: var(--gap-3); font-size: var(--text-table); }
 section { padding: var(--gap-3); border-radius: var(--radius); background: var(--page); }
 i { display: block; height: 8px; margin-bottom: var(--gap-1); background: var(--paused); } .emitted { background: var(--accent); }
-summary { color: var(--accent); cursor: pointer; }
+summary { color: var(--accent); }
 </style>

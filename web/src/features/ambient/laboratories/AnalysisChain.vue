@@ -50,7 +50,7 @@ const verdicts = { true: { word: '合格', tone: 'good' }, false: { word: '不�
 
 <style scoped>
 .analysis { display: flex; flex-direction: column; gap: var(--gap-1); padding: var(--gap-3) 0; border-top: 1px solid var(--line); font-size: 13px; }
-h4 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); margin: 0; font-size: 15px; }
+h4 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); font-size: 15px; }
 ol { display: flex; flex-wrap: wrap; gap: var(--gap-2) 18px; margin: var(--gap-1) 0; padding: 0; list-style: none; }
 li { position: relative; flex: 1 1 84px; padding: var(--gap-2); border-radius: var(--radius); background: var(--accent-soft); overflow-wrap: anywhere; }
 li:nth-child(2), li:nth-child(3) { flex: 2 1 130px; }

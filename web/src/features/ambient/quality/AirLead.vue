@@ -40,8 +40,8 @@ h2 small { font-weight: 400; }
 .index b { font-size: 52px; line-height: 1.25; }
 .index small { display: block; color: var(--ink-2); font-size: 12px; }
 .trend { margin-left: auto; text-align: right; }
-dl { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); gap: var(--gap-2); margin: 0; }
+dl { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); gap: var(--gap-2); }
 dl div { padding: 6px var(--gap-2); background: var(--page); }
-dt, dd { margin: 0; color: var(--ink-2); font-size: 12px; white-space: nowrap; }
+dt, dd { color: var(--ink-2); font-size: 12px; white-space: nowrap; }
 dd b { color: var(--ink); font-size: 20px; }
 </style>

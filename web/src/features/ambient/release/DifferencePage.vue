@@ -47,7 +47,6 @@ const lines = computed(() => filterLines(resultFilter.value !== 'agreeing'))
 
 <style scoped>
 header { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-4); align-items: center; }
-h1 { font-size: 18px; }
 .how { margin: var(--gap-2) 0 var(--gap-3); }
 .how a { text-decoration: underline; }
 </style>

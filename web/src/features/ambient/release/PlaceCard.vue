@@ -48,7 +48,6 @@ const valuesPath = (figure: Schemas['PlaceFiguresFigure']) =>
 <style scoped>
 .place-card { padding: var(--gap-3) 0; border-top: 1px solid var(--line); }
 header { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center; margin-bottom: var(--gap-2); }
-h3 { margin: 0; font-size: 15px; }
 .act { margin-left: auto; }
 .sides { display: grid; grid-template-columns: repeat(auto-fit, minmax(260px, 1fr)); gap: var(--gap-3); }
 .side { padding: var(--gap-2) var(--gap-3); border: 1px solid var(--line); border-radius: var(--radius); }
@@ -57,8 +56,6 @@ h3 { margin: 0; font-size: 15px; }
 .bar { display: block; height: 6px; margin: var(--gap-1) 0 var(--gap-2); background: var(--page); }
 .bar i { display: block; height: 100%; background: var(--series-2); }
 .side:first-child .bar i { background: var(--series-1); }
-dl { display: grid; grid-template-columns: auto 1fr; gap: 2px var(--gap-3); margin: 0; font-size: var(--text-table); }
-dt { color: var(--ink-2); }
-dd { margin: 0; }
+dl { display: grid; grid-template-columns: auto 1fr; gap: 2px var(--gap-3); font-size: var(--text-table); }
 .reason { margin: var(--gap-2) 0 0; }
 </style>

@@ -83,7 +83,7 @@ async function save(body: FormValues) {
 </template>
 
 <style scoped>
-h2 { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: baseline; margin: var(--gap-4) 0 var(--gap-2); font-size: 16px; }
+h2 { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: baseline; margin: var(--gap-4) 0 var(--gap-2); }
 h2 .hint { font-weight: 400; }
 h2 .el-button { margin-left: auto; }
 .pages { justify-content: flex-end; margin-top: var(--gap-2); }

@@ -62,7 +62,7 @@ const chosenSite = computed(() => openSites.value.find(site => site.id === selec
 }
 .map { flex: 1 1 320px; height: 222px; min-height: 0; }
 .chosen { position: absolute; top: 8px; left: 8px; padding: 4px 10px; border-radius: var(--radius); background: var(--surface); box-shadow: var(--float); }
-table { flex: 0 1 420px; border-collapse: collapse; font-size: var(--text-table); }
+table { flex: 0 1 420px; font-size: var(--text-table); }
 th, td { padding: 2px 8px; border-bottom: 1px solid var(--line); text-align: right; font-variant-numeric: tabular-nums; }
 th { color: var(--ink-2); font-weight: 400; }
 th:first-child { text-align: left; }

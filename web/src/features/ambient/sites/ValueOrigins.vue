@@ -60,7 +60,6 @@ section { margin-bottom: var(--gap-4); padding-left: var(--gap-3); border-left: 
 section:first-of-type { border-left-color: var(--accent); }
 p, dl > div, dd { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: baseline; }
 dl { margin: var(--gap-1) 0 0; font-size: var(--text-table); }
-dt { width: 9em; color: var(--ink-2); }
-dd { margin: 0; }
+dt { width: 9em; }
 .el-button { margin-bottom: var(--gap-4); }
 </style>

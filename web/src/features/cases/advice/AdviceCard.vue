@@ -14,5 +14,5 @@ const emit = defineEmits<{ done: [] }>()
 </template>
 
 <style scoped>
-h2 { margin-bottom: var(--gap-2); font-size: 15px; }
+h2 { margin-bottom: var(--gap-2); }
 </style>

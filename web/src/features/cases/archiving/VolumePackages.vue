@@ -69,8 +69,8 @@ useLive(['case-volumes', 'cases'], () => void load.reload())
 <style scoped>
 .packages, article { display: grid; gap: var(--gap-2); }
 h2, header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
-h2 { font-size: 15px; } h2 a { margin-left: auto; font-size: 13px; font-weight: 400; }
-.digest { word-break: break-all; } summary { cursor: pointer; }
+h2 a { margin-left: auto; font-size: 13px; font-weight: 400; }
+.digest { word-break: break-all; }
 ul { margin: 0; padding: 0; font-size: 13px; } li b { font-weight: 500; }
 li { display: grid; grid-template-columns: 14em 6em minmax(0, 1fr); padding: 5px 0; border-bottom: 1px solid var(--line); }
 @media (max-width: 700px) { li { grid-template-columns: 1fr auto; } li p { grid-column: 1 / -1; } }

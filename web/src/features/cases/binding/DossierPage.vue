@@ -81,9 +81,9 @@ useLive('cases', () => void load.reload())
 
 <style scoped>
 header { display: flex; flex-wrap: wrap; align-items: flex-end; justify-content: space-between; gap: var(--gap-3); margin-bottom: var(--gap-3); }
-h1 { font-size: 21px; } h2 { margin-bottom: var(--gap-2); font-size: 15px; } h2 small { color: var(--ink-2); font-size: 13px; font-weight: 400; }
+h2 { margin-bottom: var(--gap-2); } h2 small { color: var(--ink-2); font-size: 13px; font-weight: 400; }
 .halves { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap-3); align-items: start; }
-table { width: 100%; border-collapse: collapse; font-size: 13px; }
+table { width: 100%; font-size: 13px; }
 th, td { padding: 5px 8px; border-bottom: 1px solid var(--line); text-align: left; overflow-wrap: anywhere; }
 tbody th { background: #f3f6f4; } .side th { background: #fdf6e3; }
 .marks { display: flex; flex-wrap: wrap; gap: 0 var(--gap-3); align-items: center; }

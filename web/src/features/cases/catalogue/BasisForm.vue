@@ -90,7 +90,5 @@ const dateProps = { 'type': 'date', 'value-format': 'YYYY-MM-DD', 'value-on-clea
 .form :deep(.el-date-editor.el-input) { width: 100%; }
 .whole { grid-column: 1 / -1; }
 .ground { display: grid; grid-template-columns: 2fr 1fr 2fr auto; gap: var(--gap-2); }
-dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: var(--gap-1) var(--gap-4); margin: 0; font-size: var(--text-table); }
-dt { color: var(--ink-2); }
-dd { margin: 0; }
+dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: var(--gap-1) var(--gap-4); font-size: var(--text-table); }
 </style>

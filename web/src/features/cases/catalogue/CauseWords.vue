@@ -56,7 +56,7 @@ const examplesText = computed({ get: () => entry.value.told.join('\n'), set: tex
 <style scoped>
 .words { display: flex; flex-wrap: wrap; gap: 6px; }
 .typed, details { margin-top: var(--gap-2); }
-summary { color: var(--ink-2); font-size: 13px; cursor: pointer; }
+summary { color: var(--ink-2); font-size: 13px; }
 .missed { margin-top: var(--gap-2); padding-top: var(--gap-2); border-top: 1px solid var(--line); }
 .line { display: flex; gap: var(--gap-3); margin-top: var(--gap-1); }
 .line > span { flex: 1; }

@@ -25,7 +25,7 @@ defineProps<{ changes: readonly Schemas['CauseChange'][], before: string, after:
 </template>
 
 <style scoped>
-table { width: 100%; table-layout: fixed; border-collapse: collapse; font-size: var(--text-table); }
+table { width: 100%; table-layout: fixed; font-size: var(--text-table); }
 th, td { padding: 4px var(--gap-2); border-bottom: 1px solid var(--line); text-align: left; vertical-align: top; overflow-wrap: anywhere; }
 th { color: var(--ink-2); font-weight: 400; }
 thead th:first-child { width: 24%; }

@@ -137,7 +137,7 @@ const describeValidity = (from: string | null, until: string | null) => (until ?
 <style scoped>
 .items { display: block; margin: 0 var(--gap-4) var(--gap-2); width: auto; }
 .scroll { overflow-x: auto; }
-table { width: 100%; border-collapse: collapse; font-size: var(--text-table); }
+table { width: 100%; font-size: var(--text-table); }
 th, td { padding: 6px var(--gap-2); border-top: 1px solid var(--line); text-align: left; vertical-align: top; overflow-wrap: anywhere; }
 thead th { min-width: 112px; padding: 0; }
 thead th, thead td { background: var(--page); }

@@ -31,8 +31,7 @@ const confirmedBy = computed(() => (props.file.case.legalReview?.confirmsTypedBa
 </template>
 
 <style scoped>
-h2 { display: flex; align-items: center; gap: var(--gap-2); font-size: 15px; }
+h2 { display: flex; align-items: center; gap: var(--gap-2); }
 .one { display: grid; grid-template-columns: repeat(auto-fit, minmax(300px, 1fr)); gap: var(--gap-4); margin: var(--gap-2) 0; }
-dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 4px var(--gap-4); align-content: start; margin: 0; }
-dt { color: var(--ink-2); } dd { margin: 0; overflow-wrap: anywhere; }
+dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 4px var(--gap-4); align-content: start; }
 </style>

@@ -35,5 +35,5 @@ const archived = computed(() => props.file.case.closing?.archived)
 
 <style scoped>
 .execution { display: grid; gap: var(--gap-2); font-size: 13px; }
-h2 { display: flex; align-items: center; justify-content: space-between; font-size: 15px; }
+h2 { display: flex; align-items: center; justify-content: space-between; }
 </style>

@@ -23,7 +23,7 @@ defineEmits<{ read: [article: string] }>()
 </template>
 
 <style scoped>
-table { width: 100%; margin-top: var(--gap-1); border-collapse: collapse; table-layout: fixed; }
+table { width: 100%; margin-top: var(--gap-1); table-layout: fixed; }
 th { color: var(--ink-2); font-size: 12px; font-weight: 400; text-align: left; }
 th, td { padding: 4px var(--gap-2) 4px 0; border-bottom: 1px solid var(--line); vertical-align: top; }
 .article { width: 28%; } .again { width: 18%; }

@@ -59,7 +59,7 @@ function buildForm({ members, tasks }: SpecialCase, act: string): Partial<FormOp
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 14px; }
-table { width: 100%; border-collapse: collapse; font-size: 13px; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); }
+table { width: 100%; font-size: 13px; }
 th { text-align: left; color: var(--ink-2); font-weight: 600; white-space: nowrap; } th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); }
 </style>

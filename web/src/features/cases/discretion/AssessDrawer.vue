@@ -234,7 +234,7 @@ async function save() {
 aside { position: sticky; top: 0; display: flex; flex-direction: column; gap: var(--gap-3); font-size: 13px; }
 aside section { padding: var(--gap-3); background: var(--page); border-radius: var(--radius); }
 .sum { display: flex; gap: var(--gap-3); align-items: center; margin-bottom: var(--gap-2); font-size: 18px; }
-summary { margin-top: var(--gap-2); color: var(--accent); cursor: pointer; }
+summary { margin-top: var(--gap-2); color: var(--accent); }
 .note { padding: var(--gap-2) var(--gap-3) 0; background: #fdf6e3; border: 1px solid #ecd9a0; border-radius: var(--radius); font-size: 13px; }
 .scales .whole { width: 100%; max-width: none; }
 .factor { display: grid; grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); gap: var(--gap-2); } .scales .factor :deep(.el-select) { width: 100%; }

@@ -92,7 +92,7 @@ useLive('cases', () => void groundCounts.reload())
 .discretion { display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 2fr); gap: var(--gap-3); align-items: start; }
 header, .find { grid-column: 1 / -1; } header { display: flex; align-items: center; } h1 { flex: 1; }
 .tables { display: flex; flex-direction: column; gap: var(--gap-3); }
-h2 { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: var(--gap-2); margin-bottom: var(--gap-2); font-size: 15px; }
+h2 { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: var(--gap-2); margin-bottom: var(--gap-2); }
 h2 a { font-size: 13px; font-weight: 400; } .hint { font-size: 12px; }
 ul { margin: 0; padding: 0; list-style: none; } li { padding-top: var(--gap-2); } li a { margin-right: 6px; }
 @media (max-width: 1100px) { .discretion { grid-template-columns: minmax(0, 1fr); } }

@@ -32,6 +32,6 @@ watch(q, () => void causes.reload())
 </template>
 
 <style scoped>
-h2 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-4); margin-bottom: var(--gap-2); font-size: 15px; }
+h2 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-4); margin-bottom: var(--gap-2); }
 h2 .el-input { flex: 0 1 420px; } h2 a { margin-left: auto; font-size: 13px; font-weight: 400; }
 </style>

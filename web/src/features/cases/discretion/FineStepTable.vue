@@ -20,7 +20,7 @@ defineProps<{ steps: readonly Schemas['FineStep'][] }>()
 </template>
 
 <style scoped>
-.steps { width: 100%; margin-top: var(--gap-1); border-collapse: collapse; font-size: 13px; }
+.steps { width: 100%; margin-top: var(--gap-1); font-size: 13px; }
 th, td { padding: 4px var(--gap-2) 4px 0; font-weight: 400; text-align: left; vertical-align: top; overflow-wrap: break-word; }
 thead th, td, .factor { color: var(--ink-2); } tbody tr { border-top: 1px solid var(--line); } tbody th { width: 28%; } .factor { padding-left: var(--gap-3); }
 .value { width: 24%; padding-right: 0; text-align: right; font-variant-numeric: tabular-nums; } td.value { color: inherit; }

@@ -45,6 +45,6 @@ const describeDistance = (like: Schemas['LikeCasesLike'], terms: readonly Schema
 </template>
 
 <style scoped>
-.like { display: flex; flex-direction: column; gap: var(--gap-2); font-size: 13px; } h3 { margin-top: var(--gap-2); font-size: 14px; } ul { margin: 0; }
+.like { display: flex; flex-direction: column; gap: var(--gap-2); font-size: 13px; } h3 { margin-top: var(--gap-2); } ul { margin: 0; }
 .facts { display: block; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; } .hint { font-size: 12px; }
 </style>

@@ -141,12 +141,12 @@ const listedLines = computed(() => lines.value?.filter(line => !fateFilter.value
 
 <style scoped>
 .sheets { display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); gap: var(--gap-3); align-items: start; }
-.card { display: flex; flex-direction: column; gap: var(--gap-3); } h2 { font-size: 15px; }
+.card { display: flex; flex-direction: column; gap: var(--gap-3); }
 header { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center; justify-content: space-between; }
 .bounds { display: flex; gap: var(--gap-2); align-items: center; white-space: nowrap; } .sheets .bounds :deep(.el-input-number) { width: 72px; }
 ul { max-height: 72vh; margin: 0; padding: 0; overflow: auto; list-style: none; font-size: 13px; }
 li { padding: var(--gap-2) 0; border-top: 1px solid var(--line); overflow-wrap: anywhere; } li b { margin-right: var(--gap-2); }
 .fault { color: var(--overdue-text); }
-dl { display: grid; grid-template-columns: auto 1fr; gap: var(--gap-2) var(--gap-3); margin: 0; } dt { color: var(--ink-2); } dd { margin: 0; }
+dl { display: grid; grid-template-columns: auto 1fr; gap: var(--gap-2) var(--gap-3); }
 @media (max-width: 1100px) { .sheets { grid-template-columns: minmax(0, 1fr); } }
 </style>

@@ -93,6 +93,6 @@ function explainAmount() {
 
 <style scoped>
 .weighing { display: flex; flex-direction: column; gap: var(--gap-1); padding: var(--gap-3) var(--gap-4); } p, details { font-size: 13px; }
-h2 { display: flex; align-items: center; gap: 6px; margin: 0; font-size: 15px; } h2 small { color: var(--ink-2); font-size: 13px; font-weight: 400; }
-h2 button { margin-left: auto; font-size: 13px; font-weight: 400; } h2 .why { margin-left: 0; } summary { color: var(--accent); cursor: pointer; }
+h2 { display: flex; align-items: center; gap: 6px; } h2 small { color: var(--ink-2); font-size: 13px; font-weight: 400; }
+h2 button { margin-left: auto; font-size: 13px; font-weight: 400; } h2 .why { margin-left: 0; } summary { color: var(--accent); }
 </style>

@@ -93,9 +93,9 @@ watch([() => route.query.field, page], async ([field]) => {
 <style scoped>
 .agency { display: grid; grid-template-columns: minmax(0, 7fr) minmax(0, 5fr); gap: var(--gap-3); align-items: start; }
 header { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; grid-column: 1 / -1; }
-header .el-select { width: 300px; } h1 { font-size: 22px; } h1 em { color: var(--overdue-text); font-style: normal; }
+header .el-select { width: 300px; } h1 em { color: var(--overdue-text); font-style: normal; }
 .forms { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap-3); }
-h2 { font-size: 15px; } h2, .record > .hint { margin-bottom: var(--gap-2); } .sheet { font-size: 13px; }
+h2, .record > .hint { margin-bottom: var(--gap-2); } .sheet { font-size: 13px; }
 .record :deep(.form-page) { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); align-items: end; max-width: none; }
 .record :deep(.form-page > :not(.form-field)) { grid-column: 1 / -1; }
 @media (max-width: 1000px) { .agency, .record :deep(.form-page) { grid-template-columns: minmax(0, 1fr); } }

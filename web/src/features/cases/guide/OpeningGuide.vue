@@ -113,8 +113,8 @@ const print = () => window.print()
 <style scoped>
 .guide { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap-3); }
 header { display: flex; flex-wrap: wrap; align-items: baseline; justify-content: space-between; }
-h1 { font-size: 22px; } h1 small { color: var(--near-text); font-size: 16px; } h1 em { color: var(--overdue-text); font-style: normal; }
-h2 { display: flex; flex-wrap: wrap; align-items: baseline; margin-bottom: var(--gap-2); font-size: 15px; }
+h1 small { color: var(--near-text); font-size: 16px; } h1 em { color: var(--overdue-text); font-style: normal; }
+h2 { display: flex; flex-wrap: wrap; align-items: baseline; margin-bottom: var(--gap-2); }
 h2 small { flex: 1; margin-left: var(--gap-2); color: var(--ink-2); font-size: 13px; font-weight: 400; }
 h2 > a, h2 > button { margin-left: var(--gap-3); font-size: 13px; font-weight: 400; }
 .trial { padding: var(--gap-3) var(--gap-4); }
@@ -123,7 +123,7 @@ h2 > a, h2 > button { margin-left: var(--gap-3); font-size: 13px; font-weight: 4
 .cards li { display: flex; flex-direction: column; padding: var(--gap-2) var(--gap-3); border: 1px solid #e3b7b1; border-radius: var(--radius); }
 .loggers { padding: var(--gap-2) var(--gap-4); border-top: 1px solid var(--line); }
 .cards.large li { border-color: var(--near); background: #fffaf0; }
-.cards .first { background: #fdf5f4; } h3 { font-size: 15px; } .cards p { flex: 1; color: var(--ink-2); font-size: 13px; }
+.cards .first { background: #fdf5f4; } .cards p { flex: 1; color: var(--ink-2); font-size: 13px; }
 footer { display: flex; align-items: center; justify-content: space-between; min-height: 32px; margin-top: var(--gap-1); }
 .more { margin-top: var(--gap-2); font-size: 13px; }
 .below { display: grid; grid-template-columns: minmax(0, 1fr) 340px; gap: var(--gap-3); align-items: start; }

@@ -41,6 +41,6 @@ async function save() {
 </template>
 
 <style scoped>
-h2 { margin-bottom: var(--gap-1); font-size: 15px; } .hint { margin-bottom: var(--gap-2); }
+h2 { margin-bottom: var(--gap-1); } .hint { margin-bottom: var(--gap-2); }
 .row { display: grid; grid-template-columns: auto minmax(0, 5fr) minmax(0, 2fr); gap: var(--gap-2); margin-bottom: var(--gap-2); }
 </style>

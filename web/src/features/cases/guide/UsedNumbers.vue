@@ -79,7 +79,7 @@ async function save() {
 </template>
 
 <style scoped>
-h2 { margin-bottom: var(--gap-1); font-size: 15px; }
+h2 { margin-bottom: var(--gap-1); }
 table { width: 100%; margin: var(--gap-2) 0; font-size: 13px; }
 th, td { padding: 4px 8px 4px 0; text-align: left; } thead th { color: var(--ink-2); } tbody th { font-weight: 400; }
 .el-input { width: 130px; } .el-input-number { width: 80px; } small { display: block; }

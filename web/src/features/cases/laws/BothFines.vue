@@ -52,7 +52,7 @@ const evidenceNames = (factorId?: string | null) =>
 </template>
 
 <style scoped>
-table { width: 100%; border-collapse: collapse; font-size: 13px; }
+table { width: 100%; font-size: 13px; }
 th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); text-align: left; }
 thead { background: var(--page); color: var(--ink-2); } tbody th { min-width: 6em; font-weight: 400; }
 .factor { padding-left: var(--gap-6); color: var(--ink-2); } .case { color: var(--ink-2); overflow-wrap: anywhere; } small { color: var(--accent); }

@@ -22,7 +22,7 @@ defineProps<{ rows: readonly Schemas['Consequence'][] }>()
 </template>
 
 <style scoped>
-table { width: 100%; border-collapse: collapse; font-size: 13px; }
+table { width: 100%; font-size: 13px; }
 th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); text-align: left; vertical-align: top; }
 thead { background: var(--page); color: var(--ink-2); } tbody th { min-width: 7.5em; font-weight: 400; } .case { min-width: 6em; color: var(--ink-2); }
 </style>

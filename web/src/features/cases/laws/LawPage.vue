@@ -127,12 +127,12 @@ async function switchLaw() {
 .laws { display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); grid-template-rows: auto auto auto 1fr; gap: var(--gap-3); }
 header, .whole { grid-column: 1 / -1; } .steps { grid-row: span 2; } .steps .hint { margin-top: var(--gap-2); }
 header { display: flex; flex-wrap: wrap; align-items: flex-end; justify-content: space-between; gap: var(--gap-3); }
-h1 { font-size: 22px; } em { color: var(--accent); font-style: normal; } em.neither { color: var(--overdue-text); }
+em { color: var(--accent); font-style: normal; } em.neither { color: var(--overdue-text); }
 em.byAmount, em.byReview { color: var(--near-text); }
-dl { display: flex; flex-wrap: wrap; gap: var(--gap-1) var(--gap-6); margin: 0; }
-dt { color: var(--ink-2); font-size: 12px; } dd { margin: 0; font-weight: 600; }
+dl { display: flex; flex-wrap: wrap; gap: var(--gap-1) var(--gap-6); }
+dt { font-size: 12px; } dd { font-weight: 600; }
 .card { padding: var(--gap-3) var(--gap-4); }
-h2 { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 var(--gap-2); margin-bottom: var(--gap-2); font-size: 15px; }
+h2 { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 var(--gap-2); margin-bottom: var(--gap-2); }
 small { color: var(--ink-2); font-size: 12px; font-weight: 400; } h2 button { margin-left: auto; font-size: 13px; font-weight: 400; }
 .wording { display: flex; flex-direction: column; border-color: var(--accent); }
 .paper { font-family: FangSong, 'Noto Serif CJK SC', serif; font-size: 15px; line-height: 1.8; text-indent: 2em; }

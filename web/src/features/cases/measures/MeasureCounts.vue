@@ -71,11 +71,11 @@ const barWidth = (lines: readonly Line[], figure: Schemas['Figure']) =>
 </template>
 
 <style scoped>
-.counts { display: flex; flex-direction: column; gap: var(--gap-4); } h2 { font-size: 15px; }
+.counts { display: flex; flex-direction: column; gap: var(--gap-4); }
 .head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
 .sums { display: grid; grid-template-columns: repeat(auto-fill, minmax(220px, 1fr)); gap: var(--gap-3); margin: 0; padding: 0; list-style: none; }
 .sums b { font-size: var(--text-figure); } .sums .hint { font-size: 12px; }
-table { width: 100%; border-collapse: collapse; table-layout: fixed; font-variant-numeric: tabular-nums; }
+table { width: 100%; table-layout: fixed; font-variant-numeric: tabular-nums; }
 th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); font-weight: 400; text-align: left; } thead th { color: var(--ink-2); font-weight: 600; }
 .cell { display: grid; grid-template-columns: 40px 1fr; align-items: center; } i { height: 14px; border-radius: 2px; }
 </style>

@@ -51,6 +51,6 @@ function openForm(path: string, act: string, word: string, version: number) {
 </template>
 
 <style scoped>
-.held { display: flex; flex-direction: column; gap: var(--gap-3); } h2 { font-size: 15px; }
+.held { display: flex; flex-direction: column; gap: var(--gap-3); }
 .line { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: var(--gap-3); }
 </style>

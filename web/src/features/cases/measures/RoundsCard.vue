@@ -52,7 +52,7 @@ const findings = { corrected: '已改正', continuing: '仍在继续', stopped: 
 </template>
 
 <style scoped>
-.rounds { display: flex; flex-direction: column; gap: var(--gap-2); font-size: 13px; } h2 { font-size: 15px; }
+.rounds { display: flex; flex-direction: column; gap: var(--gap-2); font-size: 13px; }
 .report { display: block; color: var(--ink-2); }
 ol { display: grid; gap: 2px; margin: 0; padding: 0; color: var(--ink-2); list-style: none; }
 </style>

@@ -24,7 +24,7 @@ defineProps<{ things: readonly Thing[], sealed?: boolean, caption?: string }>()
 </template>
 
 <style scoped>
-table { width: 100%; margin-top: var(--gap-4); border-collapse: collapse; table-layout: fixed; font-size: 13px; }
+table { width: 100%; margin-top: var(--gap-4); table-layout: fixed; font-size: 13px; }
 caption { font-size: 14px; font-weight: 700; text-align: left; }
 th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); text-align: left; overflow-wrap: anywhere; } th { color: var(--ink-2); font-weight: 600; }
 </style>

@@ -48,8 +48,7 @@ const words = computed(() => props.file.case.party.form ? partyWords[props.file.
 
 <style scoped>
 .facts { display: grid; grid-template-columns: repeat(auto-fit, minmax(260px, 1fr)); gap: var(--gap-3) var(--gap-4); margin: 0; }
-dt { color: var(--ink-2); font-size: 12px; }
-dd { margin: 0; overflow-wrap: anywhere; }
+dt { font-size: 12px; }
 .wide { grid-column: 1 / -1; } .first { grid-column-start: 1; }
 .text { white-space: pre-wrap; }
 .ways { display: flex; flex-wrap: wrap; gap: var(--gap-4); }

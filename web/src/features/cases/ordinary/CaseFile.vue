@@ -212,7 +212,7 @@ const recordsOf = (file: CaseFileView) => file.evidence.filter(one => one.eviden
 .case { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
 .grid { display: grid; grid-template-columns: minmax(280px, 3fr) minmax(0, 5fr) minmax(280px, 3fr); gap: var(--gap-3); }
 .steps { order: 1; display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
-h2 { margin-bottom: var(--gap-2); font-size: 15px; }
+h2 { margin-bottom: var(--gap-2); }
 .part { margin-top: var(--gap-3); } .proven { margin-bottom: var(--gap-2); }
 @media screen { .part:not(.shown), .part > h2 { display: none; } }
 [id^=case-] { scroll-margin-top: var(--gap-3); }

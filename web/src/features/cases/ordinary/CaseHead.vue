@@ -75,11 +75,11 @@ const penalty = computed(() => {
 
 <style scoped>
 .band { display: flex; flex-wrap: wrap; align-items: flex-end; justify-content: space-between; gap: var(--gap-2) var(--gap-6); }
-.name { flex: 1; min-width: 260px; } h1 { font-size: 21px; line-height: 1.35; overflow-wrap: anywhere; }
+.name { flex: 1; min-width: 260px; } h1 { line-height: 1.35; overflow-wrap: anywhere; }
 .title { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 var(--gap-3); } .turn { color: var(--accent); font-size: 21px; font-weight: 600; }
 .line { display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--gap-2); min-height: 24px; }
 .figures { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-6); margin: 0; }
-.figures dt { color: var(--ink-2); font-size: 13px; }
-.figures dd { margin: 0; font-size: 18px; font-weight: 600; font-variant-numeric: tabular-nums; }
+.figures dt { font-size: 13px; }
+.figures dd { font-size: 18px; font-weight: 600; font-variant-numeric: tabular-nums; }
 .figures :deep(.due-clock) { font-size: 18px; font-weight: 600; } .figures :deep(button) { font-size: 13px; font-weight: 400; }
 </style>

@@ -85,14 +85,13 @@ const provenCount = computed(() => props.file.elements.filter(one => one.evidenc
 
 <style scoped>
 .materials { display: flex; flex-direction: column; min-width: 0; padding: 0; font-size: 13px; }
-h2 { padding: var(--gap-2) var(--gap-4); font-size: 15px; } small { color: var(--ink-2); font-size: 12px; font-weight: 400; }
+h2 { padding: var(--gap-2) var(--gap-4); } small { color: var(--ink-2); font-size: 12px; font-weight: 400; }
 .block { padding: var(--gap-2) var(--gap-4); border-top: 1px solid var(--line); }
-h3 { display: flex; align-items: center; gap: 6px; min-height: 24px; font-size: 14px; }
+h3 { display: flex; align-items: center; gap: 6px; min-height: 24px; }
 h3 > .as-link, h3 > .source, h3 > .dossier { margin-left: auto; font-size: 13px; font-weight: 400; white-space: nowrap; }
 h3 > .as-link + .as-link, h3 > .source + .as-link { margin-left: var(--gap-1); }
 h3 > .source { padding: 0 6px; border-radius: 3px; background: #e4edfa; color: #1d4f91; font-size: 12px; }
-dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 2px var(--gap-2); margin: 0; } dt { color: var(--ink-2); }
-dd { margin: 0; overflow-wrap: anywhere; }
+dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 2px var(--gap-2); }
 .papers-short { list-style: none; margin: 0; padding: 0; }
 .papers-short li { display: flex; justify-content: space-between; gap: var(--gap-3); padding: 2px 0; }
 .papers-short span { flex: none; color: var(--ink-2); } .papers-short .good { color: var(--in-time-text); }

@@ -62,7 +62,7 @@ const outcome = computed(() => (props.file.draft || props.file.revoked ? undefin
 
 <style scoped>
 .report { display: flex; flex-direction: column; min-width: 0; padding: 0; }
-h2 { display: flex; align-items: baseline; gap: 6px; padding: var(--gap-2) var(--gap-4); border-bottom: 1px solid var(--line); font-size: 15px; }
+h2 { display: flex; align-items: baseline; gap: 6px; padding: var(--gap-2) var(--gap-4); border-bottom: 1px solid var(--line); }
 h2 small { color: var(--ink-2); font-size: 12px; font-weight: 400; } h2 a { margin-left: auto; font-size: 13px; font-weight: 400; }
 .text { flex: 1; padding: 0 var(--gap-6) var(--gap-3); overflow-wrap: anywhere; }
 .report :deep(h3) { display: flex; align-items: baseline; gap: var(--gap-3); font-size: 14px; }

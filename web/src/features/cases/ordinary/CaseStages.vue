@@ -167,7 +167,5 @@ const countVotes = (agrees: boolean) => c.value.discussion?.votes.filter(vote =>
 .stages { margin: 0; }
 .stages > div { display: grid; grid-template-columns: 92px 1fr; gap: var(--gap-3); padding: var(--gap-2) 0; border-bottom: 1px solid var(--line); }
 .stages > div:last-child { border-bottom: 0; }
-dt { color: var(--ink-2); }
-dd { margin: 0; overflow-wrap: anywhere; }
 ul { margin: 4px 0 0; padding-left: 18px; }
 </style>

@@ -43,7 +43,7 @@ const isWhatIfOpen = ref(false)
 </template>
 
 <style scoped>
-.clocks { width: 100%; border-collapse: collapse; font-size: 13px; }
+.clocks { width: 100%; font-size: 13px; }
 th { text-align: left; color: var(--ink-2); font-weight: 600; }
 .when { margin-left: 8px; }
 .was { display: block; font-size: 12px; }

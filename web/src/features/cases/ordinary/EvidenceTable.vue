@@ -44,7 +44,7 @@ defineEmits<{ act: [next: NextAction, id: string] }>()
 </template>
 
 <style scoped>
-.evidence { width: 100%; border-collapse: collapse; font-size: 13px; }
+.evidence { width: 100%; font-size: 13px; }
 th { text-align: left; color: var(--ink-2); font-weight: 600; white-space: nowrap; }
 th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); vertical-align: top; }
 td { overflow-wrap: anywhere; }

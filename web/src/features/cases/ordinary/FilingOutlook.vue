@@ -43,7 +43,7 @@ function goTo(field: string, from: Event) {
 <style scoped>
 h2 { padding: var(--gap-2) var(--gap-4); border-top: 1px solid var(--line); font-size: 14px; }
 h2 em { color: var(--near-text); font-style: normal; } h2 small { color: var(--ink-2); font-size: 12px; font-weight: 400; }
-h3 { margin: 0; padding: 3px var(--gap-4); background: var(--page); color: var(--ink-2); font-size: 12px; font-weight: 400; }
+h3 { padding: 3px var(--gap-4); background: var(--page); color: var(--ink-2); font-size: 12px; font-weight: 400; }
 .gap { display: flex; align-items: baseline; gap: var(--gap-2); padding: 5px var(--gap-4); font-size: 13px; }
 .gap::before { content: '×'; color: var(--near-text); font-weight: 700; } .gap span { flex: 1; min-width: 0; overflow-wrap: anywhere; }
 .gap small { display: block; color: var(--ink-2); font-size: 12px; line-height: 1.45; } .gap button { flex: none; font-size: 12px; }

@@ -20,7 +20,7 @@ const canFix = useSession().may('managePeople')
 
 <style scoped>
 .demands { padding: 0; font-size: 13px; }
-h2 { padding: var(--gap-2) var(--gap-4); font-size: 15px; } small { color: var(--ink-2); font-size: 12px; font-weight: 400; }
+h2 { padding: var(--gap-2) var(--gap-4); } small { color: var(--ink-2); font-size: 12px; font-weight: 400; }
 div { padding: 6px var(--gap-4); border-top: 1px solid var(--line); } p { color: var(--ink-2); }
 h3 { display: flex; justify-content: space-between; gap: var(--gap-2); font-size: 13px; } h3 small { flex: none; }
 .lacks { box-shadow: inset 3px 0 var(--near); background: #fffaeb; } .lacks h3 { color: var(--near-text); }

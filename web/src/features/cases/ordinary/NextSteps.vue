@@ -80,7 +80,7 @@ const hint = (offer: Offer) => (props.choices ? hintOf(offer, props.file, props.
 
 <style scoped>
 .next { padding: 0; border-color: var(--accent); overflow: hidden; }
-h2 { padding: var(--gap-2) var(--gap-4); font-size: 15px; }
+h2 { padding: var(--gap-2) var(--gap-4); }
 .done { margin: 0 var(--gap-4) var(--gap-2); color: var(--in-time-text); font-size: 13px; }
 .first, .goal { padding: var(--gap-2) var(--gap-4); border-top: 1px solid var(--line); font-size: 13px; }
 .first > p { margin-top: 6px; color: var(--ink-2); } .first .el-button { width: 100%; margin-top: 4px; font-weight: 600; }

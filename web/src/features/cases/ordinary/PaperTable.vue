@@ -100,7 +100,7 @@ const numberOf = (id?: string | null) => props.papers.find(paper => paper.id ===
 </template>
 
 <style scoped>
-.papers { width: 100%; border-collapse: collapse; font-size: 13px; }
+.papers { width: 100%; font-size: 13px; }
 th { text-align: left; color: var(--ink-2); font-weight: 600; }
 th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); }
 .ways { display: flex; flex-wrap: wrap; gap: var(--gap-3); align-items: center; }

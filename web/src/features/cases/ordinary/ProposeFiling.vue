@@ -282,7 +282,7 @@ async function save() {
 
 <style scoped>
 .head { display: flex; align-items: flex-end; justify-content: space-between; gap: var(--gap-4); margin-bottom: var(--gap-3); }
-h1 { font-size: 21px; line-height: 1.35; overflow-wrap: anywhere; }
+h1 { line-height: 1.35; overflow-wrap: anywhere; }
 .due { display: flex; flex: none; flex-direction: column; align-items: flex-end; } .due :deep(.due-clock) { font-size: 18px; font-weight: 600; }
 .filing > :deep(.form-page) {
   display: grid; grid-template-columns: minmax(0, 1fr) 340px; grid-template-rows: auto minmax(0, 1fr) auto; gap: 0 var(--gap-3); max-width: none;

@@ -31,10 +31,10 @@ const offers = computed(() => props.file.next.filter(next => beginning.has(next.
 </template>
 
 <style scoped>
-.tracks { display: flex; flex-direction: column; gap: var(--gap-2); font-size: 13px; } h2 { font-size: 15px; }
+.tracks { display: flex; flex-direction: column; gap: var(--gap-2); font-size: 13px; }
 .lines { display: grid; grid-template-columns: repeat(auto-fill, minmax(260px, 1fr)); gap: var(--gap-2); list-style: none; margin: 0; padding: 0; }
 .lines li { display: flex; justify-content: space-between; gap: var(--gap-2); padding: var(--gap-2) var(--gap-3); border: 1px solid var(--line);
   border-left: 3px solid var(--accent); border-radius: 4px; }
 .lines .over { border-left-color: var(--line); } .lines li > span, details { color: var(--ink-2); } details b { color: var(--ink); }
-.offers { display: flex; flex-wrap: wrap; gap: var(--gap-2); } .offers .el-button { margin: 0; } summary { cursor: pointer; }
+.offers { display: flex; flex-wrap: wrap; gap: var(--gap-2); } .offers .el-button { margin: 0; }
 </style>

@@ -51,6 +51,6 @@ async function onActionDone() {
 <style scoped>
 .parts { display: flex; flex-direction: column; gap: var(--gap-2); margin-top: var(--gap-3); }
 .said { white-space: pre-wrap; overflow-wrap: anywhere; }
-summary { overflow: hidden; color: var(--accent); text-overflow: ellipsis; white-space: nowrap; cursor: pointer; }
-h3 { margin-top: var(--gap-2); font-size: 14px; }
+summary { overflow: hidden; color: var(--accent); text-overflow: ellipsis; white-space: nowrap; }
+h3 { margin-top: var(--gap-2); }
 </style>

@@ -48,7 +48,7 @@ const startAction = (next: CaseFileView['next'][number], { number }: Violation) 
 
 <style scoped>
 .violations { padding: var(--gap-3) 0 0; scroll-margin-top: var(--gap-3); }
-h2 { padding: 0 var(--gap-4) var(--gap-2); font-size: 15px; } h2 small { color: var(--ink-2); font-size: 13px; font-weight: 400; }
+h2 { padding: 0 var(--gap-4) var(--gap-2); } h2 small { color: var(--ink-2); font-size: 13px; font-weight: 400; }
 ol { list-style: none; margin: 0; padding: 0; font-size: 13px; }
 li { display: grid; grid-template-columns: 48px minmax(0, 3fr) minmax(0, 1fr) 110px; gap: var(--gap-3); padding: var(--gap-2) var(--gap-4);
   border-top: 1px solid var(--line); overflow-wrap: anywhere; }

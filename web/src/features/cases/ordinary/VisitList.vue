@@ -26,6 +26,6 @@ defineProps<{ visits: CaseFileView['visits'] }>()
 </template>
 
 <style scoped>
-h2 { margin-bottom: var(--gap-2); font-size: 15px; }
+h2 { margin-bottom: var(--gap-2); }
 p { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); padding: 2px 0; font-size: 13px; }
 </style>

@@ -54,6 +54,6 @@ watch([open, query], async (_, __, cleanUp) => {
 .asked { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-4); margin-bottom: var(--gap-3); }
 .asked .el-input-number { width: 120px; } .fault { color: var(--overdue-text); }
 details { padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
-summary { color: var(--ink); cursor: pointer; } summary b { float: right; font-size: 16px; font-variant-numeric: tabular-nums; }
+summary { color: var(--ink); } summary b { float: right; font-size: 16px; font-variant-numeric: tabular-nums; }
 ol { margin: var(--gap-2) 0 0; color: var(--ink-2); font-size: 13px; }
 </style>

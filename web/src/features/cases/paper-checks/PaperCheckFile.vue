@@ -136,9 +136,9 @@ h1 .hint { margin-left: var(--gap-2); font-weight: 400; }
 .group .hint { font-weight: 400; }
 ul { margin: 0; padding: 0; list-style: none; }
 dl { display: grid; grid-template-columns: minmax(7em, 13em) minmax(0, 1fr); gap: 2px var(--gap-3); margin: var(--gap-2) var(--gap-3); font-size: 13px; }
-dd { margin: 0; color: var(--ink-2); }
+dd { color: var(--ink-2); }
 details { margin: var(--gap-2) var(--gap-3); font-size: 13px; }
-summary { color: var(--accent); cursor: pointer; }
+summary { color: var(--accent); }
 @media screen and (min-width: 1100px) {
   .check { height: calc(100vh - 116px); min-height: 480px; }
   .sides { flex: 1; flex-direction: row; min-height: 0; }

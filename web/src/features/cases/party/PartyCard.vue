@@ -52,7 +52,7 @@ const [isCorrectOpen, isFilingOpen] = [ref(false), ref(false)]
 
 <style scoped>
 .note { display: flex; justify-content: space-between; align-items: center; gap: var(--gap-3); border-left: 3px solid var(--near); font-size: 13px; }
-.linked { display: grid; gap: var(--gap-2); font-size: 13px; } h2 { font-size: 15px; }
+.linked { display: grid; gap: var(--gap-2); font-size: 13px; }
 ul { list-style: none; margin: 0; padding: 0; }
 li { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); padding: 4px 0; }
 .bad { color: var(--overdue-text); }

@@ -34,8 +34,7 @@ const corrected = computed(() => details.value.filter(detail => detail.earlier.l
 
 <style scoped>
 .party-history { margin: var(--gap-1) 0; font-size: 13px; }
-summary { color: var(--ink-2); cursor: pointer; } summary b { color: var(--near-text); font-weight: 400; }
+summary { color: var(--ink-2); } summary b { color: var(--near-text); font-weight: 400; }
 dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 2px var(--gap-2); margin: var(--gap-1) 0 0; }
 dt, small, .earlier { color: var(--ink-2); } small { display: inline-block; font-size: 12px; }
-dd { margin: 0; overflow-wrap: anywhere; }
 </style>

@@ -43,7 +43,7 @@ const barStyle = (value: number) => ({ left: `${100 * (Math.min(0, value) - minV
 </template>
 
 <style scoped>
-table { width: 100%; border-collapse: collapse; font-size: 13px; }
+table { width: 100%; font-size: 13px; }
 thead th { color: var(--ink-2); font-size: 12px; font-weight: 400; text-align: right; white-space: nowrap; padding-left: var(--gap-3); }
 tbody th { width: 1%; padding: 3px var(--gap-3) 3px 0; font-weight: 400; text-align: left; white-space: nowrap; }
 small { display: block; max-width: 240px; overflow: hidden; color: var(--ink-3); font-size: 12px; text-overflow: ellipsis; }

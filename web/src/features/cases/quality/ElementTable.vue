@@ -61,7 +61,7 @@ function setLink(elementId: string, evidenceId: string, on: boolean) {
 <style scoped>
 .scroll { overflow-x: auto; } .scroll + .scroll { margin-top: var(--gap-4); }
 caption { padding: 4px 8px; font-weight: 600; text-align: left; }
-table { width: 100%; border-collapse: collapse; font-size: 13px; }
+table { width: 100%; font-size: 13px; }
 th, td { padding: 4px 8px; border-bottom: 1px solid var(--line); text-align: center; }
 thead th { color: var(--ink-2); vertical-align: top; } td small { color: var(--ink-2); } small { display: block; font-size: 12px; font-weight: 400; }
 tr > th:first-child { min-width: 200px; text-align: left; overflow-wrap: anywhere; } tbody th { font-weight: 400; }

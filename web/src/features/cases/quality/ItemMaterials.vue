@@ -33,6 +33,5 @@ watch(() => props.held, () => {
 <style scoped>
 .materials { position: sticky; top: 0; display: flex; flex-direction: column; gap: var(--gap-2); max-height: calc(100vh - 110px); overflow-y: auto; }
 .materials > :deep(.paper) { width: 100%; padding: var(--gap-6); }
-h3 { font-size: 14px; }
 .piece { padding: var(--gap-3); border: 1px solid var(--line); border-radius: var(--radius); } .piece p { white-space: pre-wrap; overflow-wrap: anywhere; }
 </style>

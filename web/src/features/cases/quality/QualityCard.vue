@@ -79,7 +79,7 @@ function openPath(path: string) {
 
 <style scoped>
 .quality { display: grid; grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); gap: var(--gap-2) var(--gap-6); font-size: 13px; }
-h2 { margin-bottom: var(--gap-2); font-size: 15px; } h2 b { color: var(--near-text); } h2 b.whole { color: var(--in-time-text); }
+h2 { margin-bottom: var(--gap-2); } h2 b { color: var(--near-text); } h2 b.whole { color: var(--in-time-text); }
 h2 small { margin-left: var(--gap-2); color: var(--ink-2); font-size: 13px; font-weight: 400; }
 .meter { display: flex; flex-wrap: wrap; gap: 3px; list-style: none; margin: 0 0 var(--gap-2); padding: 0; }
 .meter li { position: relative; flex: 1 1 auto; padding-top: 2px; border-top: 6px solid var(--in-time); color: var(--ink-2); font-size: 12px; }
@@ -88,7 +88,7 @@ h2 small { margin-left: var(--gap-2); color: var(--ink-2); font-size: 13px; font
 .lines li { display: flex; align-items: baseline; gap: var(--gap-2); padding: 2px 0; overflow-wrap: anywhere; }
 .systems { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: var(--gap-2) var(--gap-3); margin: 0; }
 dt { display: flex; align-items: flex-start; justify-content: space-between; gap: var(--gap-2); font-weight: 600; white-space: nowrap; }
-dd { margin: 0; } dd a { display: block; color: var(--ink); overflow-wrap: anywhere; } dd a.lacking { color: var(--near-text); }
+dd a { display: block; color: var(--ink); overflow-wrap: anywhere; } dd a.lacking { color: var(--near-text); }
 .elements { grid-column: 1 / -1; min-width: 0; padding-top: var(--gap-2); border-top: 1px solid var(--line); }
 @media (max-width: 900px) { .quality { grid-template-columns: minmax(0, 1fr); } }
 </style>

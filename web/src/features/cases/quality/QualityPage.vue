@@ -103,10 +103,10 @@ const signedPercent = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : 
 .quality { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
 header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); } h1 { flex: 1; } header .el-button { margin: 0; }
 .cards { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap-3); } .card { overflow-x: auto; }
-h2 { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 var(--gap-2); margin-bottom: var(--gap-2); font-size: 15px; }
+h2 { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 var(--gap-2); margin-bottom: var(--gap-2); }
 h2 small, h2 a { font-size: 13px; font-weight: 400; } h2 small { color: var(--ink-2); } h2 a { margin-left: auto; }
 .outcome { margin: 0; } .outcome b { font-size: 22px; } .outcome .bad { color: var(--overdue-text); } .outcome .hint { display: block; }
 .long { max-height: 320px; overflow-y: auto; margin: 0; padding: 0; list-style: none; font-size: 13px; } .below { margin-top: var(--gap-3); }
-summary { margin-top: var(--gap-2); color: var(--accent); font-size: 13px; cursor: pointer; }
+summary { margin-top: var(--gap-2); color: var(--accent); font-size: 13px; }
 @media (max-width: 1100px) { .cards { grid-template-columns: minmax(0, 1fr); } }
 </style>

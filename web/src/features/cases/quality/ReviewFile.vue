@@ -54,5 +54,5 @@ const version = ref(0)
 .review { display: grid; gap: var(--gap-3); margin-top: var(--gap-3); } .fatal { color: var(--overdue-text); }
 .objection { display: grid; gap: 4px; padding: var(--gap-2) var(--gap-3); border-left: 3px solid var(--near); background: var(--page);
   overflow-wrap: anywhere; }
-summary { color: var(--accent); cursor: pointer; }
+summary { color: var(--accent); }
 </style>

@@ -30,5 +30,5 @@ const id = String(useRoute().params.id)
 
 <style scoped>
 .digests { margin: var(--gap-3) 0 var(--gap-2); overflow-wrap: anywhere; }
-h3 { display: flex; justify-content: space-between; margin: var(--gap-4) 0 var(--gap-2); font-size: 14px; } h3 a { font-size: 13px; font-weight: 400; }
+h3 { display: flex; justify-content: space-between; margin: var(--gap-4) 0 var(--gap-2); } h3 a { font-size: 13px; font-weight: 400; }
 </style>

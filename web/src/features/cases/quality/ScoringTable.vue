@@ -32,6 +32,6 @@ const textOf = (ordinal: number) => props.sheet.defects.find(one => one.ordinal 
 
 <style scoped>
 .scoring { display: grid; gap: var(--gap-2); font-size: 13px; overflow-wrap: anywhere; } .fatal { color: var(--overdue-text); }
-table { width: 100%; border-collapse: collapse; }
+table { width: 100%; }
 th, td { padding: 4px 8px; border-bottom: 1px solid var(--line); text-align: left; } thead th { color: var(--ink-2); } tbody th { font-weight: 400; }
 </style>

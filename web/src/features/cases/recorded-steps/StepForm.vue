@@ -60,7 +60,6 @@ const overrides = computed((): FieldOverrides => ({
 
 <style scoped>
 details { color: var(--ink-2); font-size: 13px; }
-summary { cursor: pointer; }
 .reasons { max-height: 50vh; overflow-y: auto; }
 p { margin-top: var(--gap-2); }
 b { color: var(--ink); }

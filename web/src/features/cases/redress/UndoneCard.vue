@@ -20,5 +20,5 @@ defineProps<{ file: Pick<CaseFileView, 'undone'> }>()
 </template>
 
 <style scoped>
-.undone { display: grid; gap: var(--gap-2); border-left: 3px solid var(--overdue); font-size: 13px; } h2 { font-size: 15px; }
+.undone { display: grid; gap: var(--gap-2); border-left: 3px solid var(--overdue); font-size: 13px; }
 </style>

@@ -146,7 +146,7 @@ function select(place: Selected) {
 .bar { display: flex; flex-wrap: wrap; gap: var(--gap-2); margin: var(--gap-3) 0; } .bar .el-select { width: 240px; }
 .editor { display: grid; grid-template-columns: minmax(0, 1fr) 270px; gap: var(--gap-3); align-items: start; }
 fieldset { position: sticky; top: 0; display: grid; gap: var(--gap-3); min-width: 0; margin: 0; padding: 0; border: 0; font-size: 13px; }
-section { display: grid; gap: var(--gap-2); } h4 { margin: 0; } section .as-link { margin-right: var(--gap-3); }
+section { display: grid; gap: var(--gap-2); } section .as-link { margin-right: var(--gap-3); }
 .faults { max-height: 30vh; overflow-y: auto; padding: var(--gap-2); background: #fbeeec; color: var(--overdue-text); overflow-wrap: anywhere; }
 .faults ul { margin: 0 0 var(--gap-2); padding-left: 18px; } .fine { padding: var(--gap-2); background: #e8f1ec; }
 @media (max-width: 900px) { .editor { grid-template-columns: minmax(0, 1fr); } }

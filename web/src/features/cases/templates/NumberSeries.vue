@@ -49,7 +49,7 @@ const editSeries = (one: Series) => { [editedSeries.value, open.value] = [one, t
 </template>
 
 <style scoped>
-h1 { font-size: 21px; } .card { margin-top: var(--gap-3); overflow-x: auto; }
-table { width: 100%; border-collapse: collapse; font-size: 13px; }
+.card { margin-top: var(--gap-3); overflow-x: auto; }
+table { width: 100%; font-size: 13px; }
 th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); text-align: left; }
 </style>

@@ -123,8 +123,8 @@ async function toggleEdition(edition: Edition) {
 
 <style scoped>
 header { display: flex; flex-wrap: wrap; align-items: center; margin-bottom: var(--gap-3); }
-h1 { flex: 1; font-size: 21px; } h1 small, h3 .hint { color: var(--ink-2); font-size: 13px; font-weight: 400; }
-h2 { font-size: 16px; } h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 14px; }
+h1 { flex: 1; } h1 small, h3 .hint { color: var(--ink-2); font-size: 13px; font-weight: 400; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); }
 .desk { display: grid; grid-template-columns: 220px minmax(0, 1fr); gap: var(--gap-3); align-items: start; }
 nav { max-height: 78vh; overflow-y: auto; } nav .el-input { margin-bottom: var(--gap-2); }
 nav button {
@@ -135,7 +135,7 @@ nav button[aria-pressed=true] { background: #e8f1ec; font-weight: 600; } nav .hi
 .upload { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); margin: var(--gap-3) 0; }
 .faults { margin-bottom: var(--gap-3); padding: var(--gap-3); background: #fbeeec; color: var(--overdue-text); overflow-wrap: anywhere; }
 .faults ul { margin: 0; padding-left: 20px; }
-table { width: 100%; border-collapse: collapse; font-size: 13px; }
+table { width: 100%; font-size: 13px; }
 th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); text-align: left; }
 .ways .as-link { margin-right: var(--gap-3); }
 @media (max-width: 900px) { .desk { grid-template-columns: minmax(0, 1fr); } nav { max-height: 30vh; } }

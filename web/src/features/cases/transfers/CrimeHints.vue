@@ -31,6 +31,6 @@ const result = computed(() => load.data.value)
 </template>
 
 <style scoped>
-.hints { display: flex; flex-direction: column; gap: var(--gap-2); font-size: 13px; } h2 { font-size: 15px; } small { font-weight: 400; }
+.hints { display: flex; flex-direction: column; gap: var(--gap-2); font-size: 13px; } small { font-weight: 400; }
 .open { border-left: 3px solid var(--overdue); } .ask { color: var(--overdue-text); font-weight: 600; }
 </style>

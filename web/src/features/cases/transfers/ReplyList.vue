@@ -22,7 +22,7 @@ defineProps<{ path: string, replies: readonly Schemas['TransferReply'][] }>()
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 14px; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); }
 .replies { list-style: none; margin: 0; padding: 0; font-size: 13px; }
 li { margin-bottom: var(--gap-2); padding-left: var(--gap-3); border-left: 3px solid var(--line); }
 .hint { margin-left: var(--gap-2); } p { white-space: pre-line; overflow-wrap: anywhere; }

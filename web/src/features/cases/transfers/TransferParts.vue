@@ -56,9 +56,9 @@ watch(() => props.track.version, () => void load.reload())
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 14px; } small { font-weight: 400; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); } small { font-weight: 400; }
 p { white-space: pre-line; overflow-wrap: anywhere; }
-.materials { width: 100%; border-collapse: collapse; font-size: 13px; }
+.materials { width: 100%; font-size: 13px; }
 th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); vertical-align: top; }
 th { width: 190px; text-align: left; color: var(--ink-2); font-weight: 600; } .missing { color: var(--overdue-text); }
 </style>

@@ -98,12 +98,12 @@ const dueToday = computed(() => entries.value.filter(one => !isLate(one) && date
 </template>
 
 <style scoped>
-h1 { margin-bottom: var(--gap-3); } h2 { margin: 0; font-size: 16px; } .bad { color: var(--overdue-text); }
+h1 { margin-bottom: var(--gap-3); } .bad { color: var(--overdue-text); }
 .desk { display: grid; grid-template-columns: minmax(0, 5fr) minmax(0, 8fr); gap: var(--gap-3); height: calc(100vh - 205px); min-height: 420px; }
 .open { display: flex; flex-direction: column; padding: 0; overflow: hidden; } .rows { flex: 1; overflow-y: auto; }
 .open header, .open footer, .rows > p { display: flex; align-items: center; gap: var(--gap-3); padding: var(--gap-2) var(--gap-4); }
 .open header h2 { flex: 1; } .open footer { justify-content: space-between; border-top: 1px solid var(--line); } .open footer a { white-space: nowrap; }
-h3 { margin: 0; padding: 6px var(--gap-4); border-top: 1px solid var(--line); background: var(--page); font-size: 14px; }
+h3 { padding: 6px var(--gap-4); border-top: 1px solid var(--line); background: var(--page); }
 .entry {
   display: flex; align-items: center; gap: var(--gap-3); width: 100%; padding: 10px var(--gap-4); border: 0; border-top: 1px solid var(--line);
   background: none; color: inherit; font: inherit; text-align: left; cursor: pointer;

@@ -77,7 +77,7 @@ const overrides = computed<FieldOverrides>(() => ({
 <style scoped>
 header { display: flex; justify-content: space-between; align-items: center; }
 .forms p { margin: var(--gap-2) 0; }
-h2 { margin-top: var(--gap-4); font-size: 16px; }
+h2 { margin-top: var(--gap-4); }
 .workbook { padding-top: var(--gap-2); border-top: 1px solid var(--line); } .workbook span { margin-left: var(--gap-2); }
-details { padding: var(--gap-3) 0; border-top: 1px solid var(--line); } summary { cursor: pointer; } summary span { margin-left: var(--gap-2); }
+details { padding: var(--gap-3) 0; border-top: 1px solid var(--line); } summary span { margin-left: var(--gap-2); }
 </style>

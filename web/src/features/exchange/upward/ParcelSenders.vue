@@ -53,5 +53,5 @@ async function removeSender(sender: Schemas['KnowSenderSender']) {
 
 <style scoped>
 .senders { margin: 0 var(--gap-4) var(--gap-3); }
-p { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); margin: var(--gap-2) 0; } summary { cursor: pointer; color: var(--ink-2); }
+p { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); margin: var(--gap-2) 0; } summary { color: var(--ink-2); }
 </style>

@@ -20,5 +20,5 @@ import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
 </template>
 
 <style scoped>
-h2 { margin: 0; font-size: 18px; } .text { margin: var(--gap-3) 0; white-space: pre-wrap; line-height: 1.8; }
+h2 { font-size: 18px; } .text { margin: var(--gap-3) 0; white-space: pre-wrap; line-height: 1.8; }
 </style>

@@ -50,7 +50,7 @@ const exportFile = (format: string) => perform(() => download(`/api/credit-batch
 </template>
 
 <style scoped>
-.ways { margin: var(--gap-3) 0; } table { width: 100%; border-collapse: collapse; margin-bottom: var(--gap-2); } .day { white-space: nowrap; }
+.ways { margin: var(--gap-3) 0; } table { width: 100%; margin-bottom: var(--gap-2); } .day { white-space: nowrap; }
 th { text-align: left; color: var(--ink-2); font-weight: 600; } th, td { padding: 8px; border-bottom: 1px solid var(--line); vertical-align: top; }
 .gap { color: var(--near); } .receipt { margin-left: var(--gap-3); }
 </style>

@@ -19,6 +19,6 @@ defineProps<{ conditions: readonly Schemas['RepairCondition'][] }>()
 </template>
 
 <style scoped>
-table { width: 100%; border-collapse: collapse; margin: var(--gap-3) 0; } caption { text-align: left; font-weight: 600; padding: 4px 0; }
+table { width: 100%; margin: var(--gap-3) 0; } caption { text-align: left; font-weight: 600; padding: 4px 0; }
 th { width: 140px; text-align: left; font-weight: 400; } th, td { padding: 8px; border-bottom: 1px solid var(--line); } .met { width: 90px; }
 </style>

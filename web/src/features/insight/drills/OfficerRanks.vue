@@ -58,9 +58,9 @@ const mayImport = computed(() => session.may('runTraining') && props.drill.state
 
 <style scoped>
 header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); margin: var(--gap-4) 0 var(--gap-2); }
-h3 { margin: 0 auto 0 0; font-size: 14px; } header .el-input { width: 140px; } header .el-button { margin: 0; }
+h3 { margin: 0 auto 0 0; } header .el-input { width: 140px; } header .el-button { margin: 0; }
 .scrolls { overflow-x: auto; }
-table { width: 100%; border-collapse: collapse; font-size: 13px; } tbody tr { border-top: 1px solid var(--line); }
+table { width: 100%; font-size: 13px; } tbody tr { border-top: 1px solid var(--line); }
 th, td { padding: 3px var(--gap-2); font-weight: 400; font-variant-numeric: tabular-nums; text-align: right; vertical-align: top; white-space: nowrap; }
 thead th { color: var(--ink-2); } .left { padding-left: 0; text-align: left; } small { display: block; color: var(--ink-3); font-size: 12px; }
 mark { padding: 0 6px; border-radius: var(--radius); background: #fdf6e3; color: var(--near-text); font-size: 12px; }

@@ -22,7 +22,7 @@ const maxPoints = computed(() => Math.max(0, ...props.units.map(one => one.point
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 14px; } .hint { font-weight: 400; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); } .hint { font-weight: 400; }
 ol { max-height: 260px; overflow-y: auto; margin: 0; padding: 0; list-style: none; font-size: 13px; }
 li { display: grid; grid-template-columns: 28px minmax(0, 250px) minmax(40px, 1fr) 72px; align-items: center; gap: var(--gap-2); padding: 3px 0; }
 .plot { height: 12px; background: var(--page); } i { display: block; height: 100%; background: var(--series-1); }

@@ -54,8 +54,7 @@ const formatValue = (value: number) => `${numberText(value, 2)}${props.reading.u
 <style scoped>
 .card { display: flex; flex-direction: column; align-items: stretch; gap: var(--gap-1); padding: var(--gap-3) var(--gap-4); }
 .card .el-button { align-self: flex-start; }
-h3 { flex: 1; margin: 0; font-size: var(--text); font-weight: 400; color: var(--ink-2); }
-p { margin: 0; }
+h3 { flex: 1; font-weight: 400; color: var(--ink-2); }
 .value { display: flex; align-items: baseline; gap: var(--gap-1); }
 .value b { font-size: var(--text-figure); font-weight: 600; font-variant-numeric: tabular-nums; line-height: 1.2; }
 .value .state-tag { margin-left: auto; }
@@ -70,9 +69,7 @@ p { margin: 0; }
 .near .bar i { background: var(--near); }
 .bad .bar i { background: var(--overdue); }
 .aims { display: flex; justify-content: space-between; gap: var(--gap-2); margin-top: 2px; color: var(--ink-2); font-size: 12px; }
-dl { display: grid; grid-template-columns: 3em 1fr; gap: var(--gap-1); margin: 0; }
-dt { color: var(--ink-3); }
-dd { margin: 0; }
+dl { display: grid; grid-template-columns: 3em 1fr; gap: var(--gap-1); }
 .counties { max-height: 300px; margin: var(--gap-2) 0 0; padding: 0; overflow: auto; list-style: none; }
 .counties li { display: grid; grid-template-columns: 7em 1fr 4.5em; align-items: center; gap: var(--gap-2); padding: 2px 0; }
 .counties li > :last-child { text-align: right; }

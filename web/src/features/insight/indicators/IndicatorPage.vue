@@ -57,7 +57,7 @@ const isMet = ({ standing }: { standing: string }) => standing === 'met' || stan
 header { display: flex; align-items: center; gap: var(--gap-3); }
 header .el-button { margin-left: auto; }
 .year { width: 110px; }
-h2 { margin: var(--gap-4) 0 var(--gap-2); font-size: 16px; }
+h2 { margin: var(--gap-4) 0 var(--gap-2); }
 h2 small { margin-left: var(--gap-2); color: var(--ink-3); font-size: 13px; font-weight: 400; }
 .cards { display: grid; grid-template-columns: repeat(auto-fill, minmax(270px, 1fr)); gap: var(--gap-3); }
 </style>

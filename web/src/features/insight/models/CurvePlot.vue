@@ -45,7 +45,7 @@ const y = (count: number) => bottom - count / (4 * tickStep.value) * (bottom - t
 </template>
 
 <style scoped>
-figure { margin: 0; min-width: 0; }
+figure { min-width: 0; }
 figcaption { display: flex; flex-wrap: wrap; gap: var(--gap-1) var(--gap-4); color: var(--ink-2); font-size: 13px; } b { color: var(--ink); }
 i { display: inline-block; width: 18px; margin-right: 6px; vertical-align: middle; }
 svg { display: block; width: 100%; } text { fill: var(--ink-3); font-size: 12px; }

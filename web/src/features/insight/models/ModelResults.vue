@@ -92,8 +92,8 @@ header, .by { display: flex; flex-wrap: wrap; align-items: center; gap: var(--ga
 h2, .by { margin-bottom: var(--gap-3); } .foot { margin-top: var(--gap-2); } .none { padding-left: var(--gap-2); }
 .top { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(420px, 100%), 1fr)); gap: var(--gap-3); }
 dl { display: flex; flex-wrap: wrap; gap: var(--gap-2); margin: 0 0 var(--gap-2); } dl div { flex: 1; }
-dt { color: var(--ink-2); font-size: 13px; white-space: nowrap; }
-dd { margin: 0; color: var(--ink-3); font-size: var(--text-figure); font-weight: 600; } dd a { text-decoration: none; }
+dt { font-size: 13px; white-space: nowrap; }
+dd { color: var(--ink-3); font-size: var(--text-figure); font-weight: 600; } dd a { text-decoration: none; }
 .failing { color: var(--overdue-text); }
 .way { display: grid; grid-template-columns: 9.5em minmax(0, 1fr) 4.5em; align-items: center; min-height: 32px; }
 </style>

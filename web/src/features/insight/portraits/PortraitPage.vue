@@ -142,7 +142,7 @@ li { margin: 6px 0; padding-left: 10px; border-left: 3px solid var(--series-2); 
 li.bad { border-color: var(--overdue); } li.good { border-color: var(--in-time); }
 li a { color: inherit; text-decoration: none; } li a:hover { color: var(--accent); text-decoration: underline; }
 .sides { padding: var(--gap-2) var(--gap-4); overflow-x: auto; }
-table { width: 100%; height: 100%; border-collapse: collapse; font-size: var(--text-table); }
+table { width: 100%; height: 100%; font-size: var(--text-table); }
 th, td { padding: 6px var(--gap-2); font-weight: 400; text-align: left; white-space: nowrap; } td, thead th { color: var(--ink-3); }
 tbody tr { border-top: 1px solid var(--line); } .number { text-align: right; } .now { color: var(--ink); font-size: 15px; font-weight: 600; }
 th small { display: block; min-width: 190px; color: var(--ink-2); font-size: 12px; white-space: normal; }

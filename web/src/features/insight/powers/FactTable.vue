@@ -17,7 +17,7 @@ defineProps<{ heads: readonly string[], rows: readonly (readonly (string | numbe
 </template>
 
 <style scoped>
-table { width: 100%; border-collapse: collapse; font-size: 15px; } th { text-align: left; color: var(--ink-2); font-weight: 600; white-space: nowrap; }
+table { width: 100%; font-size: 15px; } th { text-align: left; color: var(--ink-2); font-weight: 600; white-space: nowrap; }
 th, td { padding: 10px 16px 10px 0; border-bottom: 1px solid var(--line); vertical-align: top; } td:first-child { font-weight: 600; }
 @media (min-width: 761px) { td:first-child { max-width: 280px; } }
 @media (max-width: 760px) {

@@ -84,5 +84,5 @@ nav { display: flex; flex-wrap: wrap; gap: 0 var(--gap-6); margin-bottom: var(--
 nav a { min-height: 44px; padding: 10px 2px; color: var(--ink-2); } nav a.here { color: var(--accent); font-weight: 600; box-shadow: 0 2px 0 var(--accent); }
 input { width: min(560px, 100%); min-height: 44px; margin: var(--gap-2) 0; padding: 10px 12px; font-size: 16px; }
 input { border: 1px solid #82908a; border-radius: var(--radius); }
-summary { padding: 10px 0; font-size: 16px; cursor: pointer; }
+summary { padding: 10px 0; font-size: 16px; }
 </style>

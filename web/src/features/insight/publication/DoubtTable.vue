@@ -42,7 +42,7 @@ const guessedPieces = computed(() => props.pieces.filter(one => !one.doubt))
 
 <style scoped>
 .doubts { margin: var(--gap-3) 0; }
-table { width: 100%; border-collapse: collapse; } caption { text-align: left; font-weight: 600; padding: 4px 0; }
+table { width: 100%; } caption { text-align: left; font-weight: 600; padding: 4px 0; }
 th { text-align: left; color: var(--ink-2); font-weight: 600; } th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); }
-.ways { white-space: nowrap; } ul { margin: 6px 0; padding-left: 20px; } summary { cursor: pointer; padding: 6px 0; }
+.ways { white-space: nowrap; } ul { margin: 6px 0; padding-left: 20px; } summary { padding: 6px 0; }
 </style>

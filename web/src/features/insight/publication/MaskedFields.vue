@@ -20,7 +20,7 @@ defineProps<{ fields: readonly PublicField[] }>()
 </template>
 
 <style scoped>
-table { width: 100%; border-collapse: collapse; margin: var(--gap-3) 0; table-layout: fixed; } thead th:first-child { width: 96px; }
+table { width: 100%; margin: var(--gap-3) 0; table-layout: fixed; } thead th:first-child { width: 96px; }
 th { text-align: left; color: var(--ink-2); font-weight: 600; } th, td { padding: 8px; border-bottom: 1px solid var(--line); vertical-align: top; }
 td { overflow-wrap: anywhere; white-space: pre-wrap; }
 </style>

@@ -54,7 +54,6 @@ const load = useLoad(() => get(`/api/public/decisions/${String(route.params.id)}
 .ended { padding: var(--gap-3); margin: var(--gap-3) 0; background: var(--accent-soft); }
 dl { margin: var(--gap-4) 0 0; }
 dl > div { display: grid; grid-template-columns: 150px 1fr; gap: var(--gap-3); padding: 10px 0; border-bottom: 1px solid var(--line); }
-dt { color: var(--ink-2); }
-dd { margin: 0; overflow-wrap: anywhere; white-space: pre-wrap; }
+dd { white-space: pre-wrap; }
 @media (max-width: 600px) { dl > div { grid-template-columns: minmax(0, 1fr); gap: 2px; } }
 </style>

@@ -84,13 +84,13 @@ const maxExceeded = computed(() => Math.max(1, ...props.figures.days.map(day => 
 
 <style scoped>
 .sums { display: flex; flex-wrap: wrap; gap: var(--gap-4); margin: 0 0 var(--gap-3); }
-.sums dt { color: var(--ink-2); font-size: 13px; }
-.sums dd { margin: 0; font-size: 17px; font-weight: 600; font-variant-numeric: tabular-nums; }
+.sums dt { font-size: 13px; }
+.sums dd { font-size: 17px; font-weight: 600; font-variant-numeric: tabular-nums; }
 h3 { margin: var(--gap-3) 0 var(--gap-2); }
 .bars { display: flex; align-items: flex-end; gap: 2px; height: 90px; border-bottom: 1px solid var(--line); }
 .bars i { flex: 1; min-height: 1px; background: #c0392b; }
 .ends { display: flex; justify-content: space-between; }
-table { width: 100%; border-collapse: collapse; font-variant-numeric: tabular-nums; }
+table { width: 100%; font-variant-numeric: tabular-nums; }
 th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); text-align: left; }
 th { color: var(--ink-2); font-weight: 600; white-space: nowrap; }
 </style>

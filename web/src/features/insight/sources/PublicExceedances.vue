@@ -49,6 +49,6 @@ const monthName = (key: string) => `${key.slice(0, 4)}年${Number(key.slice(5))}
 
 <style scoped>
 select { min-height: 40px; padding: 0 var(--gap-2); border: 1px solid #82908a; border-radius: var(--radius); font: inherit; }
-dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 4px var(--gap-4); margin: 0; }
-dt { color: var(--ink-2); } dd { margin: 0; overflow-wrap: anywhere; } b { color: var(--overdue-text); }
+dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 4px var(--gap-4); }
+b { color: var(--overdue-text); }
 </style>

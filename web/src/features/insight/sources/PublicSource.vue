@@ -117,8 +117,7 @@ section { margin-top: var(--gap-6); }
 .bar:empty { background: none; }
 .bar i { display: block; height: 100%; background: var(--accent); } .bar .high { background: var(--overdue); }
 .bar em { position: absolute; left: 80%; top: -3px; bottom: -3px; border-left: 2px dashed var(--overdue); }
-dl { display: grid; grid-template-columns: 92px 1fr; gap: var(--gap-2); margin: 0; padding: 10px 0; border-bottom: 1px solid var(--line); }
-dt { color: var(--ink-2); } dd { margin: 0; overflow-wrap: anywhere; }
+dl { display: grid; grid-template-columns: 92px 1fr; gap: var(--gap-2); padding: 10px 0; border-bottom: 1px solid var(--line); }
 .year { padding: var(--gap-2) 0; } .year b { font-size: 22px; }
 .none { padding: var(--gap-3) 0; color: var(--ink-2); }
 @media (max-width: 860px) { .two { grid-template-columns: minmax(0, 1fr); } }

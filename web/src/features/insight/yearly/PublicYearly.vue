@@ -20,5 +20,5 @@ import YearlyTable from './YearlyTable.vue'
 </template>
 
 <style scoped>
-summary { font-size: 18px; cursor: pointer; } .text { margin: var(--gap-3) 0; white-space: pre-wrap; line-height: 1.8; }
+summary { font-size: 18px; } .text { margin: var(--gap-3) 0; white-space: pre-wrap; line-height: 1.8; }
 </style>

@@ -15,9 +15,9 @@ defineSlots<{ default(props: { cell: Cell }): unknown }>()
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 15px; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); }
 dl { display: grid; grid-template-columns: repeat(auto-fill, minmax(104px, 1fr)); margin: 0 0 var(--gap-1); padding: 1px 0 0 1px; text-align: center; }
 dl > div { display: flex; flex-direction: column; margin: -1px 0 0 -1px; border: 1px solid var(--line); }
-dt { display: grid; flex: 1; place-items: center; padding: var(--gap-1); background: var(--page); color: var(--ink-2); font-size: 13px; }
-dd { margin: 0; padding: var(--gap-1); font-size: 17px; overflow-wrap: anywhere; }
+dt { display: grid; flex: 1; place-items: center; padding: var(--gap-1); background: var(--page); font-size: 13px; }
+dd { padding: var(--gap-1); font-size: 17px; }
 </style>

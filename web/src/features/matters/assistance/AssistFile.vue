@@ -31,5 +31,5 @@ const id = String(useRoute().params.id)
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 0; font-size: 15px; } .said { margin-top: var(--gap-2); white-space: pre-line; overflow-wrap: anywhere; }
+h3 { margin: var(--gap-4) 0 0; } .said { margin-top: var(--gap-2); white-space: pre-line; overflow-wrap: anywhere; }
 </style>

@@ -66,5 +66,4 @@ function hangUp() {
 
 <style scoped>
 .call-window { display: grid; gap: var(--gap-2); }
-p { margin: 0; }
 </style>

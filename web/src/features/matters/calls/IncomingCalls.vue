@@ -98,5 +98,4 @@ const describePlace = ({ place, beyondFence }: Row) =>
 section { display: grid; gap: var(--gap-2); width: 380px; max-width: calc(100vw - 32px); box-shadow: var(--float); pointer-events: auto; }
 .large { width: 680px; }
 .rings { border: 2px solid var(--accent); }
-p { margin: 0; }
 </style>

@@ -211,7 +211,7 @@ function addSiteAt(lon: number, lat: number) {
 .board :deep(.panel > header), .below :deep(.panel > header) { border-bottom: 1px solid var(--line); }
 .board :deep(h2), .below :deep(h2) { margin: 0; font-size: 15px; } .board :deep(.more), .below :deep(.more) { margin-left: auto; }
 .said { margin-top: var(--gap-2); white-space: pre-wrap; overflow-wrap: anywhere; }
-.parts { margin-top: var(--gap-3); border-collapse: collapse; }
+.parts { margin-top: var(--gap-3); }
 .parts th, .parts td { padding: 3px 20px 3px 0; border-bottom: 1px solid var(--line); text-align: right; font-weight: 400; }
 .parts th:first-child, .parts td:first-child { text-align: left; } .parts th { color: var(--ink-2); }
 @media (max-width: 1100px) { .board, .pair { grid-template-columns: minmax(0, 1fr); grid-template-rows: none; height: auto; } }

@@ -74,6 +74,6 @@ const onGroundClick = (lon: number, lat: number) =>
 .legend { position: absolute; right: 12px; bottom: 24px; display: flex; flex-wrap: wrap; background: var(--surface); border: 1px solid var(--line); }
 .legend button { padding: 6px 10px; border: 0; background: none; color: var(--ink); font-size: 12px; cursor: pointer; }
 .legend button[aria-pressed='true'] { background: var(--accent-soft); }
-i { display: inline-block; box-sizing: border-box; width: 10px; height: 10px; margin-right: 6px; border-radius: 50%; background: currentcolor; }
+i { display: inline-block; width: 10px; height: 10px; margin-right: 6px; border-radius: 50%; background: currentcolor; }
 .diamond { border-radius: 0; transform: rotate(45deg); } .hollow { border: 2px solid; background: none; }
 </style>

@@ -93,9 +93,9 @@ async function sharePoints() {
 </template>
 
 <style scoped>
-.rows { flex: 1; min-height: 0; overflow-y: auto; } table { width: 100%; border-collapse: collapse; font-size: var(--text-table); }
+.rows { flex: 1; min-height: 0; overflow-y: auto; } table { width: 100%; font-size: var(--text-table); }
 th { padding: 4px 2px; background: var(--page); color: var(--ink-2); font-size: 12px; font-weight: 400; white-space: nowrap; }
-td { width: 44px; padding: 2px; text-align: center; } tbody tr { border-top: 1px solid var(--line); } p { margin: 0; }
+td { width: 44px; padding: 2px; text-align: center; } tbody tr { border-top: 1px solid var(--line); }
 th:first-child, td:first-child { width: auto; max-width: 0; padding-left: var(--gap-4); text-align: left; white-space: nowrap; }
 .name p { overflow: hidden; text-overflow: ellipsis; }
 .sum { width: 72px; text-align: right; white-space: nowrap; } .sum:last-child { padding-right: var(--gap-4); }
@@ -103,6 +103,6 @@ td button { padding: 0; border: 0; background: none; color: inherit; font: inher
 .bars td { padding-top: var(--gap-2); padding-bottom: 0; vertical-align: bottom; white-space: nowrap; }
 .bars button { display: block; width: 100%; } .bars i { display: block; width: 26px; margin: 0 auto; background: #5f988a; }
 .bars .key i { display: inline-block; width: 9px; height: 9px; margin-right: 6px; } .bars i.found { background: var(--overdue); }
-.bars i.lacks { box-sizing: border-box; border: 1px dashed var(--near); background: none; }
+.bars i.lacks { border: 1px dashed var(--near); background: none; }
 .near { color: var(--near-text); } .bad { color: var(--overdue-text); } .help { background: #fdf6e3; }
 </style>

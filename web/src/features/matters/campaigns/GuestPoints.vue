@@ -62,7 +62,7 @@ function openForm(point: Point) {
 
 <style scoped>
 .joined { max-width: 960px; margin-bottom: var(--gap-3); } p { margin: var(--gap-1) 0; }
-summary { margin: var(--gap-2) 0; color: var(--ink-2); cursor: pointer; } .said { white-space: pre-wrap; }
+summary { margin: var(--gap-2) 0; color: var(--ink-2); } .said { white-space: pre-wrap; }
 .point { display: flex; justify-content: space-between; align-items: center; gap: var(--gap-3); padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
 .point > div { min-width: 0; overflow-wrap: anywhere; }
 </style>

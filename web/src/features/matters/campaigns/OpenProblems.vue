@@ -76,7 +76,7 @@ async function recheck(problem: Finding) {
 <style scoped>
 ol { flex: 1; min-height: 0; margin: 0; padding: 0; overflow-y: auto; list-style: none; }
 li { display: flex; align-items: center; gap: var(--gap-3); padding: var(--gap-3) var(--gap-4); border-bottom: 1px solid var(--line); }
-li.chosen { background: #fbeeec; } li > div:first-of-type { flex: 1; min-width: 0; } li p { margin: 0; }
+li.chosen { background: #fbeeec; } li > div:first-of-type { flex: 1; min-width: 0; }
 .matter { display: block; overflow: hidden; color: var(--ink); font-weight: 600; text-overflow: ellipsis; white-space: nowrap; }
 .figure { flex: none; width: 20px; height: 20px; padding: 0; border: 0; background: var(--overdue); cursor: pointer; transform: rotate(45deg); }
 .figure span { display: block; color: #fff; font-size: 12px; font-weight: 600; transform: rotate(-45deg); }

@@ -21,5 +21,5 @@ import { plainText } from '@/ui/format'
 </template>
 
 <style scoped>
-h2 { margin: 0; font-size: 18px; } .text { margin: var(--gap-3) 0; white-space: pre-wrap; line-height: 1.8; }
+h2 { font-size: 18px; } .text { margin: var(--gap-3) 0; white-space: pre-wrap; line-height: 1.8; }
 </style>

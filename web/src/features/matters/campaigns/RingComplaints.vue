@@ -38,6 +38,6 @@ const slowestHours = computed(() => Math.max(...rows.value.map(one => one.hours 
 </template>
 
 <style scoped>
-.bad { color: var(--overdue-text); } table { width: 100%; border-collapse: collapse; }
+.bad { color: var(--overdue-text); } table { width: 100%; }
 th { color: var(--ink-2); font-weight: 400; text-align: left; } th, td { padding: 6px 8px 6px 0; border-bottom: 1px solid var(--line); }
 </style>

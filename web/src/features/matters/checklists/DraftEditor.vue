@@ -173,9 +173,9 @@ watch(() => props.version, version => { if (version > baseVersion.value && !isCh
 .head { display: grid; grid-template-columns: minmax(160px, 3fr) 110px minmax(160px, 3fr) auto; gap: var(--gap-3); align-items: end; }
 .acts, .tools { display: flex; align-items: center; gap: var(--gap-3); white-space: nowrap; }
 .acts .el-button { margin: 0; }
-.tools h2 { flex: 1; margin: 0; }
+.tools h2 { flex: 1; }
 .told { max-height: 170px; padding: var(--gap-2) var(--gap-4); border-left: 3px solid var(--near-text); overflow-y: auto; }
-.told summary { cursor: pointer; font-weight: 600; }
+.told summary { font-weight: 600; }
 .told .as-link { text-align: left; }
 .flaws { border-left-color: var(--overdue); }
 .columns { display: grid; grid-template-columns: 280px minmax(0, 1fr) 372px; gap: var(--gap-3); align-items: start; }

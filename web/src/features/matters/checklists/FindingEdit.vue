@@ -92,6 +92,6 @@ const sentences = computed(() => ([['yes', '答为是'], ['no', '答为否'], ['
 <style scoped>
 .more { display: grid; gap: var(--gap-3); margin-top: var(--gap-3); }
 .fact { display: grid; grid-template-columns: 9em minmax(0, 1fr) auto; align-items: start; gap: var(--gap-2); }
-summary { cursor: pointer; font-weight: 600; }
+summary { font-weight: 600; }
 .as-link { text-align: left; }
 </style>

@@ -113,5 +113,5 @@ function reword(choice: string) {
 .full { width: 100%; }
 .choice { display: flex; align-items: center; gap: var(--gap-2); white-space: nowrap; }
 .more { display: grid; gap: var(--gap-3); margin-top: var(--gap-3); }
-summary { cursor: pointer; font-weight: 600; }
+summary { font-weight: 600; }
 </style>

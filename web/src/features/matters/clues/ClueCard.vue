@@ -52,6 +52,5 @@ const load = useLoad(() => get(`/api/clues/${props.id}`))
 <style scoped>
 .top { display: flex; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-3); }
 .facts { display: grid; grid-template-columns: 6em 1fr; gap: 6px var(--gap-3); margin: 0 0 var(--gap-4); }
-dt { color: var(--ink-2); } dd { margin: 0; overflow-wrap: anywhere; }
 h3 { margin-bottom: var(--gap-2); }
 </style>

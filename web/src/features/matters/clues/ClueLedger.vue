@@ -48,10 +48,9 @@ const parts = [['found', '查实'], ['none', '查无'], ['open', '在查'], ['as
 
 <style scoped>
 .page { padding: var(--gap-4); } header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-4); }
-h1 { margin: 0; font-size: var(--text-title); }
 .legend { display: flex; gap: var(--gap-4); margin: var(--gap-3) 0; color: var(--ink-2); }
 .legend i { display: inline-block; width: 12px; height: 12px; margin-right: 6px; border-radius: 2px; vertical-align: -1px; }
-table { width: 100%; border-collapse: collapse; } th { color: var(--ink-2); font-weight: 400; text-align: left; }
+table { width: 100%; } th { color: var(--ink-2); font-weight: 400; text-align: left; }
 th, td { padding: 8px 16px 8px 0; border-bottom: 1px solid var(--line); white-space: nowrap; }
 .wide { width: 40%; } .bar { display: flex; height: 14px; border-radius: 2px; overflow: hidden; }
 .found { background: var(--overdue); } .none { background: var(--paused); } .open { background: var(--alarm-blue); } .aside { background: var(--line); }

@@ -42,5 +42,5 @@ async function openDialog() {
   display: grid; grid-template-columns: auto minmax(0, 1fr); gap: var(--gap-2) var(--gap-4); margin: 0; padding: var(--gap-3);
   border-radius: var(--radius); background: var(--accent-soft);
 }
-dt { color: var(--ink-2); } dd { margin: 0; white-space: pre-wrap; overflow-wrap: anywhere; } a { margin-right: var(--gap-3); }
+dd { white-space: pre-wrap; } a { margin-right: var(--gap-3); }
 </style>

@@ -85,7 +85,7 @@ async function removeLine(line: { id: string, text: string }) {
 
 <style scoped>
 .about { margin-top: var(--gap-3); }
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 15px; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); }
 h3 small { font-weight: 400; }
 ol { margin: 0; padding: 0; list-style: none; }
 li { display: flex; align-items: baseline; gap: var(--gap-3); padding: var(--gap-2) 0; border-top: 1px solid var(--line); }

@@ -76,6 +76,6 @@ const yearLink = (query: Record<string, string> = {}) => ({ path: '/complaints',
 
 <style scoped>
 .rates { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-6); align-items: baseline; padding: var(--gap-3) var(--gap-4); color: var(--ink-2); }
-.rates p { margin: 0; } .rates b, .rates p:not(.spots) a { font-size: 20px; font-weight: 600; } .rates b { color: var(--ink); }
+.rates b, .rates p:not(.spots) a { font-size: 20px; font-weight: 600; } .rates b { color: var(--ink); }
 .spots { flex: 1 1 320px; } .spots a { margin-right: var(--gap-3); }
 </style>

@@ -121,7 +121,7 @@ h2 small { margin-left: var(--gap-3); font-weight: 400; } .key { display: inline
 .trend button > i { display: flex; flex-direction: column; justify-content: flex-end; width: 60%; background: #9fbdb4; }
 .on button > i { background: var(--accent); } .trend small { color: var(--ink-3); font-size: 12px; } .on small { color: var(--ink); font-weight: 600; }
 .unknown { padding-bottom: 4px; writing-mode: vertical-rl; }
-table { width: 100%; border-collapse: collapse; font-size: var(--text-table); }
+table { width: 100%; font-size: var(--text-table); }
 th, td { padding: 6px var(--gap-3); border-bottom: 1px solid var(--line); font-weight: 400; text-align: left; }
 .head th { background: var(--page); color: var(--ink-2); font-weight: 600; } .count { width: 9%; text-align: right; }
 .bar { width: 30%; color: var(--ink-3); } .bar i { display: inline-block; height: 10px; margin-right: 6px; background: var(--accent); }

@@ -150,7 +150,7 @@ async function save() {
 .fields { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); gap: 10px var(--gap-3); }
 .whole { grid-column: 1 / -1; } .fields :deep(.el-date-editor) { width: 100%; }
 .asked { margin-top: var(--gap-2); padding: var(--gap-2) var(--gap-3); border: 1px solid var(--line); border-left: 3px solid var(--near); }
-.asked p { margin: 0; } .asked ul { max-height: 22vh; margin: 0; padding: 0; overflow: auto; list-style: none; }
+.asked ul { max-height: 22vh; margin: 0; padding: 0; overflow: auto; list-style: none; }
 .asked li { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; padding-top: var(--gap-2); }
 .asked li > span { flex: 1 1 14em; overflow-wrap: anywhere; } .asked li .el-button { margin: 2px 0 2px 4px; }
 .late :deep(label) { color: var(--overdue-text); }

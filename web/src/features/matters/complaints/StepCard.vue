@@ -18,7 +18,7 @@ defineProps<{ number: number, title: string, note?: string, stands: 'done' | 'du
 .step { display: flex; flex-direction: column; min-height: 0; background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
 .due { border-color: var(--accent); box-shadow: 0 0 0 1px var(--accent); }
 header { display: flex; align-items: center; gap: var(--gap-2); padding: 10px 14px var(--gap-2); }
-h2 { flex: none; font-size: 15px; }
+h2 { flex: none; }
 header .hint { min-width: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; font-size: 12px; }
 .aside { flex: none; margin-left: auto; font-size: 13px; }
 i {

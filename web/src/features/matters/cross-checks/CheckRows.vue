@@ -54,7 +54,7 @@ watch([reason, page], () => void load.reload())
 .reasons { flex-direction: column; align-items: flex-start; margin-bottom: var(--gap-3); }
 .reasons .el-radio { height: auto; padding: 2px 0; white-space: normal; }
 .sheet { margin-bottom: var(--gap-3); overflow-x: auto; }
-table { width: 100%; border-collapse: collapse; font-size: var(--text-table); white-space: nowrap; }
+table { width: 100%; font-size: var(--text-table); white-space: nowrap; }
 caption { padding: 5px var(--gap-2); background: var(--accent-soft); color: var(--accent); font-weight: 600; text-align: left; }
 caption .hint { font-weight: 400; white-space: normal; }
 th, td { padding: 5px var(--gap-2); border-bottom: 1px solid var(--line); text-align: left; } .number { text-align: right; }

@@ -118,7 +118,7 @@ const unjudgedCheck = shallowRef<Check>()
 
 <style scoped>
 .head { display: flex; align-items: baseline; justify-content: space-between; gap: var(--gap-3); margin-bottom: var(--gap-3); }
-.bad { color: var(--overdue-text); } h2 { margin: 0; font-size: 15px; white-space: nowrap; }
+.bad { color: var(--overdue-text); } h2 { white-space: nowrap; }
 .desk { display: grid; grid-template-columns: 380px minmax(0, 1fr); gap: var(--gap-3); height: calc(100vh - 205px); min-height: 460px; }
 .checks, .chosen { display: flex; flex-direction: column; padding: 0; overflow: hidden; } .rows { flex: 1; overflow-y: auto; }
 header, footer { display: flex; align-items: center; gap: var(--gap-2); padding: var(--gap-2) var(--gap-3); white-space: nowrap; }
@@ -128,7 +128,7 @@ header .hint { flex: 1; overflow: hidden; } footer { justify-content: space-betw
 .idle .title { color: var(--ink-2); } .count { font-size: 17px; }
 .check p { display: flex; flex-wrap: wrap; gap: 0 var(--gap-2); width: 100%; margin: 2px 0 0; font-size: 12px; } .lacks { color: var(--near-text); }
 .hit {
-  display: flex; justify-content: space-between; gap: var(--gap-2); box-sizing: border-box; width: 100%; padding: 7px var(--gap-3) 7px 26px; border: 0;
+  display: flex; justify-content: space-between; gap: var(--gap-2); width: 100%; padding: 7px var(--gap-3) 7px 26px; border: 0;
   border-top: 1px solid var(--line); background: none; font: inherit; font-size: var(--text-table); text-align: left; cursor: pointer;
 }
 button.hit { color: inherit; } .hit > :last-child { flex: none; max-width: 45%; text-align: right; }

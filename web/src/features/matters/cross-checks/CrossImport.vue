@@ -74,7 +74,6 @@ async function remove(table: Table) {
 <style scoped>
 .own { margin-bottom: var(--gap-3); }
 header, .own p { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-1) var(--gap-3); }
-h2 { margin: 0; font-size: 15px; }
 header .hint, b + .hint { flex: 1; }
 .own p { margin: var(--gap-2) 0 0; padding-top: var(--gap-2); border-top: 1px solid var(--line); }
 </style>

@@ -26,7 +26,7 @@ const ariaText = computed(() => props.bars.map(bar => `${bar.month} ${bar.values
 </template>
 
 <style scoped>
-figure { margin: 0; padding-bottom: 22px; } figcaption span { margin-right: var(--gap-3); }
+figure { padding-bottom: 22px; } figcaption span { margin-right: var(--gap-3); }
 figcaption i { display: inline-block; width: 10px; height: 10px; margin-right: 4px; }
 .bars { display: flex; height: 170px; margin-top: var(--gap-2); border-bottom: 1px solid var(--line); }
 .bars > div { position: relative; display: flex; flex: 1; align-items: flex-end; justify-content: center; min-width: 0; margin: 0 1px; }

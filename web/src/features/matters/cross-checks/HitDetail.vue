@@ -140,17 +140,17 @@ async function onActionDone() {
 <style scoped>
 .detail { flex: 1; min-height: 0; padding: var(--gap-3) var(--gap-4); overflow-y: auto; } p { margin: var(--gap-1) 0; }
 header { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 var(--gap-3); } header p { width: 100%; }
-h2 { flex: 1; min-width: 60%; margin: 0; font-size: 16px; overflow-wrap: anywhere; }
-h3 { margin: 0 0 var(--gap-1); font-size: 14px; } h3 .hint { font-weight: 400; }
+h2 { flex: 1; min-width: 60%; overflow-wrap: anywhere; }
+h3 { margin: 0 0 var(--gap-1); } h3 .hint { font-weight: 400; }
 .sheet { max-height: 250px; margin-top: var(--gap-2); overflow: auto; }
-table { width: 100%; border-collapse: collapse; font-size: var(--text-table); white-space: nowrap; }
+table { width: 100%; font-size: var(--text-table); white-space: nowrap; }
 caption { padding: 5px var(--gap-2); background: var(--accent-soft); color: var(--accent); font-weight: 600; text-align: left; }
 caption .hint { font-weight: 400; white-space: normal; }
 th, td { padding: 5px var(--gap-2); border-bottom: 1px solid var(--line); text-align: left; } .number { text-align: right; }
 th { position: sticky; top: 0; background: var(--page); color: var(--ink-2); } .rule { font-size: 12px; }
 .below { display: flex; flex-wrap: wrap; gap: var(--gap-4); margin: var(--gap-2) 0; padding-top: var(--gap-3); border-top: 1px solid var(--line); }
 .below > * { flex: 2 1 260px; min-width: 0; } .below > :last-child { flex-grow: 3; flex-basis: 340px; } .map { height: 220px; }
-ul { margin: 0 0 var(--gap-2); padding-left: 1.3em; } summary { color: var(--ink-2); cursor: pointer; }
+ul { margin: 0 0 var(--gap-2); padding-left: 1.3em; } summary { color: var(--ink-2); }
 .cause { display: flex; justify-content: space-between; gap: var(--gap-3); font-size: var(--text-table); } .cause > :nth-child(2) { flex: none; }
 footer { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); padding: var(--gap-3) var(--gap-4); background: var(--page); }
 footer .el-button { margin: 0; } footer .as-link { margin-left: auto; }

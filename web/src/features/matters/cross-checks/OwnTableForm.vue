@@ -109,7 +109,7 @@ async function save() {
 .pair { display: grid; grid-template-columns: 2fr 1fr; gap: var(--gap-4); }
 .where { display: flex; align-items: center; gap: var(--gap-2); margin: 0 0 var(--gap-3); }
 .where .el-select { width: 180px; }
-table { width: 100%; border-collapse: collapse; font-size: var(--text-table); }
+table { width: 100%; font-size: var(--text-table); }
 th, td { height: 34px; padding: 0 var(--gap-2); border-bottom: 1px solid var(--line); text-align: left; }
 th { background: var(--page); color: var(--ink-2); white-space: nowrap; }
 td.hint { max-width: 230px; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }

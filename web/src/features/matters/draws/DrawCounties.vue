@@ -41,7 +41,7 @@ const divisionQuery = (division: string): Record<string, string> => (division.en
 </template>
 
 <style scoped>
-.counties { width: 100%; border-collapse: collapse; font-size: var(--text-table); }
+.counties { width: 100%; font-size: var(--text-table); }
 th { background: var(--page); color: var(--ink-2); font-size: 12px; font-weight: 400; text-align: left; }
 th, td { padding: 6px 0 6px var(--gap-4); border-bottom: 1px solid var(--line); white-space: nowrap; }
 th:last-child, td:last-child { padding-right: var(--gap-4); }

@@ -48,7 +48,7 @@ const visitsOn = (visits: OpenVisit[], day: string) => visits.filter(one => one.
 
 <style scoped>
 .scroll { flex: 1; max-height: 268px; overflow-y: auto; }
-.crews { width: 100%; border-collapse: collapse; font-size: var(--text-table); }
+.crews { width: 100%; font-size: var(--text-table); }
 th { position: sticky; top: 0; background: var(--page); color: var(--ink-2); font-size: 12px; font-weight: 400; }
 th, td { padding: 4px 2px; border-bottom: 1px solid var(--line); text-align: center; white-space: nowrap; } th { padding: 6px 2px; }
 th:last-child, td:last-child { padding-right: var(--gap-3); }

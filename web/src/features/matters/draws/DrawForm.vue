@@ -173,10 +173,10 @@ async function save() {
 .row { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap-3); }
 .row.three { grid-template-columns: repeat(3, minmax(0, 1fr)); } .row.value { grid-template-columns: minmax(0, 5fr) minmax(0, 3.4fr) minmax(0, 2.4fr); }
 .row :deep(.el-date-editor) { width: 100%; }
-.quotas { width: 100%; border-collapse: collapse; }
+.quotas { width: 100%; }
 .quotas th { text-align: left; font-weight: 400; color: var(--ink-2); }
 .quotas th, .quotas td { padding: 3px 8px 3px 0; border-bottom: 1px solid var(--line); }
-.heavy { color: var(--near-text); } details p { margin: var(--gap-2) 0; } summary { cursor: pointer; }
+.heavy { color: var(--near-text); } details p { margin: var(--gap-2) 0; }
 .joint summary { margin-bottom: var(--gap-2); color: var(--accent); }
 @media (max-width: 700px) { .row, .row.three, .row.value { grid-template-columns: minmax(0, 1fr); } }
 </style>

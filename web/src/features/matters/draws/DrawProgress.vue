@@ -168,20 +168,20 @@ async function publishFinished(count: number) {
 <style scoped>
 .draw-progress { display: flex; flex-direction: column; gap: var(--gap-3); }
 header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) 28px; } header > div { flex: 1; min-width: 280px; }
-h1 { font-size: 22px; line-height: 1.3; } h1 em { color: var(--overdue-text); font-style: normal; }
+h1 { line-height: 1.3; } h1 em { color: var(--overdue-text); font-style: normal; }
 .clock .hint { display: block; font-size: 12px; } .clock b { color: var(--in-time-text); font-size: 17px; }
 .clock .near { color: var(--near-text); } .clock .bad, h2 .bad { color: var(--overdue-text); }
 .panels { display: grid; grid-template-columns: minmax(0, 3fr) minmax(400px, 2fr); gap: var(--gap-3); }
 .panels.alone { grid-template-columns: minmax(0, 1fr); }
 .card { display: flex; flex-direction: column; min-width: 0; padding: 0; } .panels .card:first-child { min-height: 270px; }
-h2 { display: flex; align-items: baseline; gap: var(--gap-2); padding: 10px var(--gap-4); font-size: 15px; white-space: nowrap; }
+h2 { display: flex; align-items: baseline; gap: var(--gap-2); padding: 10px var(--gap-4); white-space: nowrap; }
 h2 .hint { overflow: hidden; font-size: 12px; font-weight: 400; text-overflow: ellipsis; }
 h2 a, h2 button { margin-left: auto; font-size: 12px; font-weight: 400; }
 ol { display: grid; grid-template-columns: repeat(6, minmax(0, 1fr)); gap: 6px; margin: 0; padding: 0 var(--gap-4) var(--gap-3); list-style: none; }
 li > * { display: block; } li b { font-size: 13px; } li .hint, li .hint button { font-size: 12px; }
 .track { height: 6px; margin-bottom: 6px; overflow: hidden; border-radius: 3px; background: var(--line); }
 .track i { display: block; height: 100%; background: var(--accent); } .track i.whole { background: #a8cabf; }
-.visits { max-height: 70vh; overflow-y: auto; } .visits table { width: 100%; border-collapse: collapse; }
+.visits { max-height: 70vh; overflow-y: auto; } .visits table { width: 100%; }
 .visits th { color: var(--ink-2); font-weight: 400; text-align: left; }
 .visits th, .visits td { padding: 6px 8px 6px 0; border-bottom: 1px solid var(--line); }
 @media (max-width: 1100px) { .panels { grid-template-columns: minmax(0, 1fr); } ol { grid-template-columns: repeat(3, minmax(0, 1fr)); } }

@@ -56,9 +56,9 @@ useLive('draws', () => { if (session.may('dispatchTasks')) void drawLists.reload
 
 <style scoped>
 .bar { display: flex; align-items: center; gap: var(--gap-4); margin: var(--gap-3) 0 var(--gap-2); }
-details { margin-bottom: var(--gap-3); } summary { color: var(--accent); cursor: pointer; }
+details { margin-bottom: var(--gap-3); } summary { color: var(--accent); }
 details p { margin-top: var(--gap-1); } code { font-family: var(--mono); font-size: 12px; overflow-wrap: anywhere; }
-.picks { width: 100%; border-collapse: collapse; }
+.picks { width: 100%; }
 .picks th { text-align: left; font-weight: 400; color: var(--ink-2); }
 .picks th, .picks td { padding: 8px 8px 8px 0; border-bottom: 1px solid var(--line); }
 </style>

@@ -132,7 +132,7 @@ li { display: grid; grid-template-columns: 100px minmax(0, 1fr); gap: var(--gap-
 li p { margin: 4px 0 0; } time { color: var(--ink-2); } .code { font-family: monospace; font-size: 13px; overflow-wrap: anywhere; }
 form { display: flex; gap: var(--gap-2); margin-top: var(--gap-2); }
 input { flex: 1; min-width: 0; padding: 8px 12px; border: 1px solid var(--line); border-radius: var(--radius); font-size: 16px; }
-table { width: 100%; border-collapse: collapse; } th { text-align: left; font-weight: 400; color: var(--ink-2); }
+table { width: 100%; } th { text-align: left; font-weight: 400; color: var(--ink-2); }
 th, td { padding: 8px 8px 8px 0; border-bottom: 1px solid var(--line); } td:nth-last-child(-n + 2), th { white-space: nowrap; }
 .found { color: var(--overdue-text); font-weight: 600; }
 @media (max-width: 800px) { .two { grid-template-columns: minmax(0, 1fr); gap: var(--gap-4); } li { grid-template-columns: minmax(0, 1fr); gap: 2px; } }

@@ -31,5 +31,5 @@ const id = String(useRoute().params.id)
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 15px; } .said { margin-top: var(--gap-3); white-space: pre-wrap; overflow-wrap: anywhere; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); } .said { margin-top: var(--gap-3); white-space: pre-wrap; overflow-wrap: anywhere; }
 </style>

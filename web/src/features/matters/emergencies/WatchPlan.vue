@@ -121,8 +121,8 @@ async function openStrike(value: Value) { await refreshVersion(); [wrongValue.va
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 15px; } .wide { overflow-x: auto; }
-table { width: 100%; border-collapse: collapse; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); } .wide { overflow-x: auto; }
+table { width: 100%; }
 th, td { padding: 6px 14px 6px 0; border-bottom: 1px solid var(--line); text-align: left; font-weight: 400; white-space: nowrap; vertical-align: top; }
 th, small { color: var(--ink-2); font-weight: 400; } small { font-size: 12px; } table small { display: block; white-space: normal; }
 .value { padding: 0; border: 0; background: none; color: inherit; font: inherit; } .value:enabled { cursor: pointer; }

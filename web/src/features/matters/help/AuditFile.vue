@@ -51,10 +51,10 @@ function buildMendForm({ problems }: Audit): Partial<FormOptions> {
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 15px; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); }
 .problems { margin: 0; padding: 0; list-style: none; }
 .problems li { padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
 .problems p { margin: 4px 0 0; white-space: pre-wrap; }
-dl { display: grid; grid-template-columns: minmax(0, 1fr) max-content; margin: 0; }
-dt, dd { margin: 0; padding: 6px 0; border-top: 1px solid var(--line); } dd { padding-left: var(--gap-4); }
+dl { display: grid; grid-template-columns: minmax(0, 1fr) max-content; }
+dt, dd { padding: 6px 0; border-top: 1px solid var(--line); } dd { padding-left: var(--gap-4); }
 </style>

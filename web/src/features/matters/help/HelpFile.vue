@@ -22,6 +22,6 @@ const id = String(useRoute().params.id)
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 15px; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); }
 .said { white-space: pre-wrap; overflow-wrap: anywhere; }
 </style>

@@ -48,6 +48,6 @@ function onCorrected() {
 .line { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
 .said { color: var(--ink-2); } .acts { margin-left: auto; }
 dl { display: grid; grid-template-columns: repeat(auto-fill, minmax(220px, 1fr)); gap: var(--gap-3) var(--gap-4); margin: var(--gap-3) 0 var(--gap-2); }
-dt { color: var(--ink-2); font-size: 12px; } dd { margin: 0; white-space: pre-wrap; overflow-wrap: anywhere; }
+dt { font-size: 12px; } dd { white-space: pre-wrap; }
 .wide { grid-column: 1 / -1; }
 </style>

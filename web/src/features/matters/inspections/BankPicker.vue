@@ -34,7 +34,7 @@ const unusedQuestions = computed(() => bank.value?.questions.filter(one => !prop
 </template>
 
 <style scoped>
-summary { padding: var(--gap-2) 0; color: var(--accent); cursor: pointer; }
+summary { padding: var(--gap-2) 0; color: var(--accent); }
 .picker { display: flex; flex-direction: column; align-items: flex-start; gap: var(--gap-2); }
 .picker .as-link { text-align: left; white-space: normal; }
 </style>

@@ -97,7 +97,7 @@ function goToPart(key: string) {
 <style scoped>
 .record { max-width: 860px; margin: 0 auto; width: 100%; min-width: 0; scroll-margin-top: var(--gap-4); }
 .head { display: flex; align-items: flex-start; justify-content: space-between; gap: var(--gap-3); margin-bottom: var(--gap-3); }
-h1 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); font-size: 18px; }
+h1 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
 .side { display: flex; flex-wrap: wrap; justify-content: flex-end; align-items: center; gap: var(--gap-2); }
 .saving { white-space: nowrap; font-size: 13px; color: var(--ink-2); }
 .saving.kept { color: var(--in-time-text); } .saving.stopped { color: var(--overdue-text); }

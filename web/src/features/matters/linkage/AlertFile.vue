@@ -35,6 +35,6 @@ const elementOf = (code: string | null) => (code ? (words.AlertElement as Record
 </template>
 
 <style scoped>
-h3, .after { margin: var(--gap-4) 0 var(--gap-2); } h3 { font-size: 15px; }
+h3, .after { margin: var(--gap-4) 0 var(--gap-2); }
 .task { display: grid; grid-template-columns: minmax(0, 1fr) 80px 120px 150px; gap: var(--gap-3); padding: 6px 0; border-top: 1px solid var(--line); }
 </style>

@@ -68,10 +68,10 @@ const maxHours = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(st
 
 <style scoped>
 .page { padding: var(--gap-4); } header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-4); }
-h1 { margin: 0; font-size: var(--text-title); } h2 { margin: var(--gap-6) 0 var(--gap-2); font-size: 16px; }
+h2 { margin: var(--gap-6) 0 var(--gap-2); }
 header a { margin-left: auto; } .figures { display: flex; flex-wrap: wrap; gap: var(--gap-6); margin-top: var(--gap-4); }
-.figures p { margin: 0; color: var(--ink-2); } .figures b { color: var(--ink); font-size: 26px; }
-table { width: 100%; border-collapse: collapse; } th { color: var(--ink-2); font-weight: 400; text-align: left; }
+.figures p { color: var(--ink-2); } .figures b { color: var(--ink); font-size: 26px; }
+table { width: 100%; } th { color: var(--ink-2); font-weight: 400; text-align: left; }
 th, td { padding: 7px 16px 7px 0; border-bottom: 1px solid var(--line); white-space: nowrap; }
 .wide { width: 42%; } .bar { position: relative; display: block; height: 14px; background: var(--page); }
 .bar i { display: block; height: 100%; background: var(--accent); } .bar .late { background: var(--overdue); }

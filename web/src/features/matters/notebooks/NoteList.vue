@@ -66,5 +66,5 @@ function describeNote({ sighted, arrival, write, answer, exhibit, caption, colle
 
 <style scoped>
 details { margin-top: var(--gap-3); white-space: pre-wrap; overflow-wrap: anywhere; }
-summary { color: var(--accent); cursor: pointer; }
+summary { color: var(--accent); }
 </style>

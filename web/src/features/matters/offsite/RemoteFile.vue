@@ -31,7 +31,7 @@ const id = String(useRoute().params.id)
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 15px; } .said { white-space: pre-wrap; overflow-wrap: anywhere; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); } .said { white-space: pre-wrap; overflow-wrap: anywhere; }
 .task { margin-top: var(--gap-4); }
 .ways { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-4); } ul { margin: 0; padding-left: 20px; line-height: 1.8; }
 </style>

@@ -124,7 +124,7 @@ small { color: var(--ink-2); font-size: 12px; font-weight: 400; }
   cursor: pointer;
 }
 .year [aria-pressed=true] { background: var(--accent-soft); }
-i { display: inline-block; box-sizing: border-box; width: 10px; height: 10px; border-radius: 50%; background: var(--el-color-primary-light-3); }
+i { display: inline-block; width: 10px; height: 10px; border-radius: 50%; background: var(--el-color-primary-light-3); }
 i.later, i.soon { border: 2px solid var(--ink-2); background: var(--surface); }
 i.unknown, i.claimed { border: 1px dashed var(--ink-3); background: var(--line); }
 i.waived { height: 2px; background: var(--paused); }

@@ -41,7 +41,7 @@ button { flex: 1 0 72px; padding: 0; border: 0; background: none; color: var(--i
 .pair { display: flex; justify-content: center; align-items: flex-end; height: 200px; margin-bottom: 4px; border-bottom: 1px solid var(--line); }
 .pair > span { width: 30px; margin: 0 1px; line-height: 1.3; white-space: nowrap; }
 .pair .none { font-weight: 400; white-space: pre; }
-i { display: block; box-sizing: border-box; }
+i { display: block; }
 .measured { background: var(--series-1); } .running { opacity: 0.45; }
 .reported { background: var(--series-2); opacity: 0.7; }
 .gap { border: 1px dashed var(--near); border-bottom: 0; background: var(--el-color-warning-light-9); }

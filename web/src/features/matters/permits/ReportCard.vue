@@ -110,12 +110,12 @@ header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2);
 .key i { display: inline-block; width: 10px; height: 10px; margin: 0 4px 0 12px; background: var(--series-1); }
 .key .reported { background: var(--series-2); opacity: 0.7; }
 .lines { max-height: 300px; overflow: auto; }
-table { width: 100%; border-collapse: collapse; font-size: var(--text-table); line-height: 1.35; }
+table { width: 100%; font-size: var(--text-table); line-height: 1.35; }
 th { position: sticky; top: 0; background: var(--page); color: var(--ink-2); font-weight: 400; white-space: nowrap; }
 th, td { padding: 5px 6px; border-bottom: 1px solid var(--line); text-align: right; }
 tr > :first-child { text-align: left; }
 small { display: block; color: var(--ink-2); font-size: 12px; }
 .low { background: var(--el-color-warning-light-9); } .low b { color: var(--near-text); }
-summary { margin-top: var(--gap-2); cursor: pointer; }
+summary { margin-top: var(--gap-2); }
 @media (max-width: 800px) { .both { grid-template-columns: minmax(0, 1fr); } }
 </style>

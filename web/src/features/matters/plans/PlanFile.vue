@@ -87,9 +87,9 @@ async function openChange(line: Line, state: string) {
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-6) 0 var(--gap-2); font-size: 15px; } h3 .hint { margin-left: var(--gap-2); font-weight: 400; }
+h3 { margin: var(--gap-6) 0 var(--gap-2); } h3 .hint { margin-left: var(--gap-2); font-weight: 400; }
 .scroll { overflow-x: auto; }
-table { width: 100%; border-collapse: collapse; font-size: var(--text-table); } th { color: var(--ink-2); font-weight: 400; text-align: left; }
+table { width: 100%; font-size: var(--text-table); } th { color: var(--ink-2); font-weight: 400; text-align: left; }
 th, table :deep(td) { padding: 7px 12px 7px 0; border-bottom: 1px solid var(--line); white-space: nowrap; }
 table td:first-child { white-space: normal; }
 </style>

@@ -39,5 +39,5 @@ useLive(['tasks', 'year-plans'], () => void planLoad.reload(), 5000)
 
 <style scoped>
 .current { padding: var(--gap-3) var(--gap-4); }
-h2 { margin-bottom: var(--gap-2); font-size: 15px; } h2 a { margin-left: var(--gap-2); font-size: 13px; font-weight: 400; }
+h2 { margin-bottom: var(--gap-2); } h2 a { margin-left: var(--gap-2); font-size: 13px; font-weight: 400; }
 </style>

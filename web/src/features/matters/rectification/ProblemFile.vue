@@ -77,7 +77,7 @@ const looks = computed(() => {
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 15px; } .said { white-space: pre-wrap; overflow-wrap: anywhere; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); } .said { white-space: pre-wrap; overflow-wrap: anywhere; }
 .waits { margin-top: var(--gap-3); padding: var(--gap-2) var(--gap-3); background: #fdf6e3; border-radius: var(--radius); color: var(--near-text); }
 .pair { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap-6); }
 .ways { display: flex; gap: var(--gap-4); margin-top: var(--gap-4); }

@@ -65,8 +65,8 @@ function stepOf({ state, proposal }: RowOf<'/api/problems'>) {
 </template>
 
 <style scoped>
-.standing { padding: var(--gap-3) var(--gap-4); } summary { cursor: pointer; color: var(--ink-2); }
-table { margin-top: var(--gap-2); border-collapse: collapse; } th { font-weight: 400; color: var(--ink-2); }
+.standing { padding: var(--gap-3) var(--gap-4); } summary { color: var(--ink-2); }
+table { margin-top: var(--gap-2); } th { font-weight: 400; color: var(--ink-2); }
 th, td { padding: 4px 16px 4px 0; text-align: right; border-bottom: 1px solid var(--line); } th:first-child, td:first-child { text-align: left; }
 .late { color: var(--overdue-text); font-weight: 600; }
 </style>

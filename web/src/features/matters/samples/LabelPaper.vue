@@ -34,7 +34,7 @@ for (const hook of [onDeactivated, onBeforeUnmount]) hook(() => setLabelPage(fal
 <style scoped>
 .sheets { overflow-x: auto; }
 .sheet {
-  display: grid; grid-template-columns: repeat(3, 63.5mm); grid-auto-rows: 38.1mm; column-gap: 2.5mm; box-sizing: border-box; width: 210mm; height: 296mm;
+  display: grid; grid-template-columns: repeat(3, 63.5mm); grid-auto-rows: 38.1mm; column-gap: 2.5mm; width: 210mm; height: 296mm;
   margin: 0 auto var(--gap-3); padding: 15.1mm 7.2mm 0; background: #fff; color: #000;
 }
 .label { display: grid; grid-template-columns: 29mm 1fr; align-items: center; padding: 0 1.5mm; overflow: hidden; outline: 1px dashed var(--line); }

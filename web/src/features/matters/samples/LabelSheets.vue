@@ -59,7 +59,6 @@ const print = () => window.print()
 
 <style scoped>
 .ask { display: grid; gap: var(--gap-3); margin-bottom: var(--gap-3); }
-h1 { font-size: 18px; }
 .row { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
 .row > .el-input { width: 160px; }
 .fault { color: var(--overdue-text); }

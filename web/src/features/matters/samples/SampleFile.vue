@@ -106,7 +106,7 @@ const findOutdated = (sample: Sample) => (sample.state === 'reported' ? sample.n
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 14px; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); }
 p { margin: var(--gap-1) 0; }
 .state { margin: 0 var(--gap-2); }
 a[target], .gap { margin-right: var(--gap-2); }

@@ -39,7 +39,6 @@ watch([data, problem], () => emit('judged', problem.value ? undefined : data.val
 
 <style scoped>
 .trial { padding: var(--gap-2) var(--gap-3); overflow-wrap: anywhere; }
-p { margin: 0; }
 .result { padding: var(--gap-2) 0; border-bottom: 1px solid var(--line); }
 .head { display: flex; justify-content: space-between; gap: var(--gap-2); }
 .grave { margin: var(--gap-2) 0; padding: var(--gap-2) var(--gap-3); border-radius: var(--radius); background: #fdecea; color: var(--overdue-text); }

@@ -74,7 +74,7 @@ function prefillAction(it: Sighting) {
 .material { display: grid; gap: var(--gap-3); margin-top: var(--gap-3); overflow-wrap: anywhere; }
 .links { display: flex; flex-wrap: wrap; gap: var(--gap-4); }
 .odd { color: var(--near-text); }
-summary { color: var(--accent); cursor: pointer; }
+summary { color: var(--accent); }
 details h3 { margin-top: var(--gap-2); }
 details p { white-space: pre-wrap; }
 </style>

@@ -62,7 +62,7 @@ const OPEN_UP_TO = 12
 
 <style scoped>
 .impact { margin: var(--gap-4) 0; }
-summary { padding: var(--gap-2) 0; font-weight: 600; cursor: pointer; }
+summary { padding: var(--gap-2) 0; font-weight: 600; }
 .line { display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--gap-2); padding: 6px 0; border-top: 1px solid var(--line); }
 .line .hint { margin-left: auto; }
 </style>

@@ -61,6 +61,6 @@ function findDifferences(lines: readonly string[], other: readonly string[]) {
 h3 { margin: var(--gap-4) 0 var(--gap-2); }
 .box { margin-top: var(--gap-3); padding: var(--gap-2) var(--gap-3); border-left: 3px solid var(--near); background: var(--page); }
 .box.bad { border-color: var(--overdue); }
-summary { padding: 2px 0; cursor: pointer; }
+summary { padding: 2px 0; }
 .both { display: grid; grid-template-columns: repeat(auto-fit, minmax(280px, 1fr)); gap: var(--gap-3); }
 </style>

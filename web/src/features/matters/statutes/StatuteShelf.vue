@@ -99,5 +99,5 @@ h1 { margin-bottom: var(--gap-2); }
 .pair { display: grid; grid-template-columns: repeat(auto-fit, minmax(340px, 1fr)); align-items: start; gap: var(--gap-3); }
 ul { margin: var(--gap-2) 0 0; padding: 0; list-style: none; }
 li { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 0 var(--gap-2); padding: 6px 0; border-top: 1px solid var(--line); }
-summary { margin-top: var(--gap-2); cursor: pointer; }
+summary { margin-top: var(--gap-2); }
 </style>

@@ -57,7 +57,7 @@ article { max-width: 560px; font-size: 17px; } h1 { font-size: 24px; } h2 { marg
 .ok {
   margin: var(--gap-3) 0; padding: var(--gap-3); border-radius: var(--radius); background: var(--accent-soft); color: var(--in-time-text); font-weight: 600;
 }
-dl { display: grid; grid-template-columns: 90px minmax(0, 1fr); gap: var(--gap-3); } dt { color: var(--ink-2); } dd { margin: 0; }
+dl { display: grid; grid-template-columns: 90px minmax(0, 1fr); gap: var(--gap-3); }
 dd p { margin: 0 0 var(--gap-2); }
 textarea { width: 100%; padding: 10px; border: 1px solid #82908a; border-radius: var(--radius); font: inherit; } .ways { display: flex; gap: var(--gap-2); }
 button {

@@ -20,5 +20,5 @@ useLive(['permits', 'cross-hits'], () => void reload())
 
 <style scoped>
 .doubts { margin-bottom: var(--gap-2); padding: var(--gap-2) var(--gap-3); border-left: 3px solid var(--near); background: var(--surface); }
-p { margin: 0; overflow: hidden; white-space: nowrap; text-overflow: ellipsis; }
+p { overflow: hidden; white-space: nowrap; text-overflow: ellipsis; }
 </style>

@@ -129,7 +129,7 @@ async function assignTask(person: Person, day: string) {
 .head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-3); } .head h1 { flex: 1; } .county { width: 150px; }
 .week { display: grid; grid-template-columns: 220px minmax(0, 1fr); gap: var(--gap-4); align-items: start; }
 aside { max-height: 76vh; overflow: auto; } .grid { overflow-x: auto; }
-table { width: 100%; min-width: 780px; table-layout: fixed; border-collapse: collapse; font-size: var(--text-table); }
+table { width: 100%; min-width: 780px; table-layout: fixed; font-size: var(--text-table); }
 th, td { padding: 6px; border: 1px solid var(--line); text-align: left; vertical-align: top; font-weight: 400; } thead th:first-child { width: 132px; }
 .now { color: var(--accent); font-weight: 600; } .off { background: var(--page); } .takes { background: var(--accent-soft); }
 .entry { margin: 4px 0; padding: 6px; border: 1px solid var(--line); border-radius: var(--radius); background: var(--surface); overflow-wrap: anywhere; }

@@ -48,7 +48,7 @@ function summariseTrack({ name, metres, track: { gaps, doubted } }: PersonTrack)
 </template>
 
 <style scoped>
-.stay { width: 100%; margin: var(--gap-2) 0; border-collapse: collapse; font-size: var(--text-table); }
+.stay { width: 100%; margin: var(--gap-2) 0; font-size: var(--text-table); }
 th, td { padding: 5px 8px 5px 0; border-bottom: 1px solid var(--line); text-align: left; }
 th { color: var(--ink-2); font-weight: 400; }
 </style>

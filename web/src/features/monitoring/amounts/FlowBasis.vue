@@ -32,5 +32,4 @@ const dialog = ref<InstanceType<typeof FlowBasisDialog>>()
 
 <style scoped>
 .basis { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-3); }
-.basis p { margin: 0; }
 </style>

@@ -36,6 +36,6 @@ import { media, severities } from './check'
 <style scoped>
 .note { padding: var(--gap-2) var(--gap-4); }
 .check-card { display: flex; flex-direction: column; gap: var(--gap-2); }
-.check-card p { margin: 0; overflow-wrap: anywhere; }
-.check-card h3 { margin: var(--gap-2) 0 0; font-size: 14px; color: var(--ink-2); }
+.check-card p { overflow-wrap: anywhere; }
+.check-card h3 { margin: var(--gap-2) 0 0; color: var(--ink-2); }
 </style>

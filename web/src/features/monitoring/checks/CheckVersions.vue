@@ -17,7 +17,7 @@ defineProps<{ versions: CheckRow['versions'] }>()
 </template>
 
 <style scoped>
-table { width: 100%; border-collapse: collapse; font-size: 13px; }
+table { width: 100%; font-size: 13px; }
 th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); text-align: left; vertical-align: top; }
 th { color: var(--ink-2); white-space: nowrap; }
 </style>

@@ -73,7 +73,7 @@ const showModel = (model?: string) => router.replace({ query: { model } })
 </template>
 
 <style scoped>
-h1 { margin: 0 0 var(--gap-2); font-size: 20px; }
+h1 { margin: 0 0 var(--gap-2); }
 h2 { margin: var(--gap-4) 0 var(--gap-2); }
 .models { display: grid; grid-template-columns: repeat(auto-fill, minmax(220px, 1fr)); gap: var(--gap-3); }
 button.card { display: flex; flex-direction: column; gap: var(--gap-2); font: inherit; font-size: 13px; color: inherit; text-align: left; cursor: pointer; }
@@ -84,5 +84,5 @@ button.card:hover { border-color: var(--accent); }
 .model p, .model ul { margin: 0; overflow-wrap: anywhere; }
 .tags { display: flex; align-items: center; gap: var(--gap-2); }
 .model ul { padding-left: 20px; }
-.model h3 { margin: var(--gap-2) 0 0; font-size: 14px; color: var(--ink-2); }
+.model h3 { margin: var(--gap-2) 0 0; color: var(--ink-2); }
 </style>

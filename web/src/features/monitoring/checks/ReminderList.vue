@@ -71,6 +71,5 @@ const mayAnswer = () => session.may('answerOrders')
 :deep(.days) { max-width: 230px; }
 .say { font-size: 15px; overflow-wrap: anywhere; }
 dl { display: grid; grid-template-columns: 84px 1fr; gap: 8px 12px; margin: var(--gap-3) 0; }
-dt { color: var(--ink-2); } dd { margin: 0; overflow-wrap: anywhere; }
 .links { margin: var(--gap-3) 0; }
 </style>

@@ -86,10 +86,9 @@ async function runChecks() {
 <style scoped>
 .page { padding: var(--gap-3) 0; }
 .head { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-3); align-items: center; margin-bottom: var(--gap-3); }
-h1 { margin: 0; font-size: 20px; }
 .choose { width: 340px; } .head :deep(.range) { flex: none; width: 280px; }
 .sentence { margin: var(--gap-3) 0; }
-table { width: 100%; border-collapse: collapse; background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
+table { width: 100%; background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
 th, td { padding: 8px 10px; border-bottom: 1px solid var(--line); text-align: left; vertical-align: top; }
 th { color: var(--ink-2); white-space: nowrap; }
 .when { white-space: nowrap; } .right { text-align: right; font-variant-numeric: tabular-nums; }

@@ -85,5 +85,5 @@ const ofKind = <T extends { kind: string }>(rows: readonly T[], law: string) => 
 .waits { margin-top: var(--gap-2); font-weight: 600; }
 ul { margin: 0; padding: 0; list-style: none; }
 li { display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-1) var(--gap-2); padding: var(--gap-1) 0; }
-summary { margin-top: var(--gap-2); cursor: pointer; }
+summary { margin-top: var(--gap-2); }
 </style>

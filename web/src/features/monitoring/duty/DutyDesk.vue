@@ -51,8 +51,7 @@ const emit = defineEmits<{ changed: [] }>()
 
 <style scoped>
 .desk { display: flex; flex-direction: column; gap: var(--gap-3); }
-dl { margin: 0; }
-dt { color: var(--ink-2); font-size: 13px; }
+dt { font-size: 13px; }
 dd { display: flex; flex-wrap: wrap; justify-content: space-between; gap: var(--gap-2); margin: 0 0 var(--gap-2); }
 .waiting { padding: var(--gap-3); border: 1px solid #ecd9a0; border-radius: var(--radius); background: #fdf6e3; }
 .waiting ul { margin: var(--gap-2) 0; padding-left: 1.2em; }

@@ -43,7 +43,6 @@ import { fullText, plainText } from '@/ui/format'
 .handover { display: flex; flex-direction: column; gap: var(--gap-3); }
 .handover > * { margin: 0; }
 .facts { display: grid; grid-template-columns: 5em 1fr; gap: 4px var(--gap-2); }
-.facts dt { color: var(--ink-3); }
 .facts dd { margin: 0; }
 ul { list-style: none; padding: 0; }
 li { display: flex; gap: var(--gap-2); padding: 5px 0; border-bottom: 1px solid var(--line); }

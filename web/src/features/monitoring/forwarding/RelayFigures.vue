@@ -33,8 +33,7 @@ const series = computed(() => ([['sent', '每5分钟发出'], ['waiting', '待�
 
 <style scoped>
 .figures { display: flex; flex-wrap: wrap; gap: var(--gap-3) 48px; margin: var(--gap-4) 0; }
-dt { margin-bottom: var(--gap-1); color: var(--ink-2); }
-dd { margin: 0; }
+dt { margin-bottom: var(--gap-1); }
 .big { font-size: var(--text-figure); font-variant-numeric: tabular-nums; line-height: 1.1; }
 .lost { color: var(--overdue-text); }
 </style>

@@ -47,5 +47,5 @@ const isFormOpen = ref(false)
 <style scoped>
 .relays { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap-3); }
 header { display: flex; align-items: center; justify-content: space-between; }
-h2 { display: flex; align-items: center; gap: var(--gap-3); margin: 0; }
+h2 { display: flex; align-items: center; gap: var(--gap-3); }
 </style>

@@ -84,13 +84,13 @@ const formatValue = (value: number | null | undefined) => (value === null || val
   padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line);
   border-radius: var(--radius); display: flex; flex-direction: column; gap: var(--gap-3);
 }
-header { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center; } h2 { margin: 0; font-size: 16px; } .grow { flex: 1; }
+header { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center; } .grow { flex: 1; }
 .top { display: grid; grid-template-columns: 250px minmax(0, 1fr); gap: var(--gap-4); }
 .heat { display: flex; flex-direction: column; gap: 2px; }
 .heat > b { font-size: 34px; line-height: 1.2; font-variant-numeric: tabular-nums; color: var(--in-time-text); }
 .heat.cold > b { color: var(--overdue-text); }
 .heat p { margin: 6px 0 0; }
-table { width: 100%; border-collapse: collapse; }
+table { width: 100%; }
 th, td { padding: 4px 8px; border-bottom: 1px solid var(--line); text-align: right; font-variant-numeric: tabular-nums; white-space: nowrap; }
 th:first-child, td:first-child { text-align: left; }
 th { color: var(--ink-2); font-weight: 600; }

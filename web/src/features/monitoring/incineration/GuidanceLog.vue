@@ -35,6 +35,6 @@ const load = useLoad(() => get(`/api/incineration/plants/${props.enterpriseId}/g
 
 <style scoped>
 .guidance { margin-top: var(--gap-4); padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
-h2 { margin: 0 0 var(--gap-2); font-size: 16px; }
+h2 { margin: 0 0 var(--gap-2); }
 ul { list-style: none; margin: 0; padding: 0; display: flex; flex-direction: column; gap: var(--gap-3); } li p { margin: 2px 0 0; }
 </style>

@@ -77,7 +77,6 @@ const probes = ['i33311', 'i33312', 'i33313', 'i33314', 'i33321', 'i33322', 'i33
 <style scoped>
 .page { padding: var(--gap-3) 0; }
 .head { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-3); align-items: center; margin-bottom: var(--gap-2); }
-h1 { margin: 0; font-size: 20px; }
 .grow { flex: 1; }
 .day { width: 140px; } .day :deep(.el-date-editor) { width: 100%; }
 .tree { margin: 0 0 var(--gap-3); } code { font-size: 12px; overflow-wrap: anywhere; }

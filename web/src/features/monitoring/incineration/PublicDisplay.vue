@@ -59,12 +59,12 @@ const formatValue = (value: number | null | undefined) => (value === null || val
 
 <style scoped>
 .display { display: flex; flex-direction: column; gap: var(--gap-3); }
-h1 { margin: 0; font-size: 20px; } h2 { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: baseline; margin: 0 0 var(--gap-2); font-size: 16px; }
+h2 { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: baseline; margin: 0 0 var(--gap-2); }
 .heat { margin-left: auto; font-weight: normal; }
 .heat b { font-size: 24px; color: var(--in-time-text); font-variant-numeric: tabular-nums; }
 .heat.cold b { color: var(--overdue-text); }
 .frame { overflow-x: auto; }
-table { width: 100%; border-collapse: collapse; }
+table { width: 100%; }
 th, td { padding: 5px 8px; border-bottom: 1px solid var(--line); text-align: right; font-variant-numeric: tabular-nums; white-space: nowrap; }
 th:first-child, td:first-child { text-align: left; }
 th { color: var(--ink-2); }

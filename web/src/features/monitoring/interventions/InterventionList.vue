@@ -51,7 +51,6 @@ const tabs: StateTab[] = [{ key: 'high', word: '高风险' }, { key: 'medium', w
 <style scoped>
 .note { padding: var(--gap-2) var(--gap-4); }
 :deep(.days) { max-width: 230px; }
-dl { display: grid; grid-template-columns: 72px 1fr; gap: 8px 12px; margin: 0; }
-dt { color: var(--ink-2); } dd { margin: 0; overflow-wrap: anywhere; }
+dl { display: grid; grid-template-columns: 72px 1fr; gap: 8px 12px; }
 .links { display: flex; gap: var(--gap-4); margin: var(--gap-4) 0; }
 </style>

@@ -33,5 +33,4 @@ const session = useSession()
 <style scoped>
 .note { padding: var(--gap-2) var(--gap-4); }
 .card { display: flex; flex-direction: column; gap: var(--gap-2); }
-.card p { margin: 0; }
 </style>

@@ -38,9 +38,8 @@ const load = useLoad(() => get('/api/ledgers/history', { outletId: props.outlet,
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-2) 0 0; font-size: 14px; color: var(--ink-2); }
+h3 { margin: var(--gap-2) 0 0; color: var(--ink-2); }
 ul { margin: 0; padding-left: 18px; }
 li { margin: var(--gap-1, 4px) 0; overflow-wrap: anywhere; }
-p { margin: 0; }
 .earlier { opacity: 0.65; }
 </style>

@@ -49,5 +49,4 @@ function openForm(editedRow?: LedgerRow) {
 
 <style scoped>
 .card { display: flex; flex-direction: column; gap: var(--gap-2); }
-.card p { margin: 0; }
 </style>

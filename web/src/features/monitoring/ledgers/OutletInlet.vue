@@ -35,6 +35,5 @@ async function onDone() { await load.reload(); emit('done') }
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-2) 0 0; font-size: 14px; color: var(--ink-2); }
-p { margin: 0; }
+h3 { margin: var(--gap-2) 0 0; color: var(--ink-2); }
 </style>

@@ -51,8 +51,8 @@ const emit = defineEmits<{ change: [mark: MarkView], done: [] }>()
 
 <style scoped>
 .day-marks { padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
-h2 { margin: 0 0 var(--gap-2); font-size: 15px; }
-table { width: 100%; border-collapse: collapse; }
+h2 { margin: 0 0 var(--gap-2); }
+table { width: 100%; }
 th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); text-align: left; font-variant-numeric: tabular-nums; vertical-align: top; }
 th { color: var(--ink-2); font-weight: 600; white-space: nowrap; }
 .why { max-width: 420px; overflow-wrap: anywhere; }

@@ -184,7 +184,6 @@ async function onDone() {
 <style scoped>
 .page { padding: var(--gap-3) 0; }
 .head { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-3); align-items: center; margin-bottom: var(--gap-2); }
-h1 { margin: 0; font-size: 20px; }
 h2 { margin: 0 0 4px; font-size: 14px; }
 .choose { width: 360px; } .day { width: 140px; } .day :deep(.el-date-editor) { width: 100%; }
 .quiet { color: var(--ink-2); margin: 0 0 var(--gap-2); font-weight: normal; } .tip { float: right; font-size: 12px; }

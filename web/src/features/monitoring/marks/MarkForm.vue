@@ -108,7 +108,7 @@ async function save() {
 
 <style scoped>
 .mark-form { padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
-h2 { margin: 0 0 var(--gap-2); font-size: 15px; }
+h2 { margin: 0 0 var(--gap-2); }
 .rule { margin: 0 0 var(--gap-2); }
 .mark-form :deep(.el-date-editor), .mark-form :deep(.el-select) { width: 100%; }
 </style>

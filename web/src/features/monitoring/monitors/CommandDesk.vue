@@ -98,7 +98,7 @@ async function sendCommand() {
 
 <style scoped>
 .desk { margin-bottom: var(--gap-4); padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
-h2 { font-size: 16px; margin: 0 0 var(--gap-2); }
+h2 { margin: 0 0 var(--gap-2); }
 .row { display: flex; flex-wrap: wrap; gap: var(--gap-3); align-items: flex-end; }
 .choose { width: 280px; }
 .field { display: grid; gap: 2px; color: var(--ink-2); font-size: 13px; }

@@ -32,6 +32,5 @@ const load = useLoad(() => get(`/api/quarantine/${props.id}`))
 
 <style scoped>
 dl { display: grid; grid-template-columns: 56px 1fr; gap: 8px 12px; margin: 0 0 var(--gap-3); }
-dt { color: var(--ink-2); } dd { margin: 0; }
 .acts { margin: 0 0 var(--gap-3); }
 </style>

@@ -58,6 +58,6 @@ async function reviewAddress(address: string, withdraw: boolean) {
 
 <style scoped>
 section { margin-bottom: var(--gap-4); }
-h2 { font-size: 16px; margin: 0 0 var(--gap-2); }
+h2 { margin: 0 0 var(--gap-2); }
 .quiet { color: var(--ink-2); }
 </style>

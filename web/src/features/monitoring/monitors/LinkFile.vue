@@ -92,7 +92,6 @@ const issues = computed(() => [
 
 <style scoped>
 .head { display: flex; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-3); }
-.head h1 { margin: 0; font-size: 20px; }
 .grow { flex: 1; }
 .warning { margin: 0 0 var(--gap-2); color: var(--overdue); font-weight: 600; }
 .facts {
@@ -100,11 +99,10 @@ const issues = computed(() => [
   padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line);
   border-radius: var(--radius);
 }
-dt { color: var(--ink-2); } dd { margin: 0; overflow-wrap: anywhere; }
 .first { grid-column: 1; }
 .wide { grid-column: 2 / -1; }
 section { margin-bottom: var(--gap-4); }
-h2 { font-size: 16px; margin: 0 0 var(--gap-2); }
+h2 { margin: 0 0 var(--gap-2); }
 .failed { margin: 4px 0 0; color: var(--overdue-text); }
 .quiet { color: var(--ink-2); }
 </style>

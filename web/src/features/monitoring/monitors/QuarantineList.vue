@@ -88,7 +88,7 @@ async function allowSuffix(suffix: string, reload: () => Promise<void>) {
 
 <style scoped>
 .strangers { margin-bottom: var(--gap-3); padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
-h2 { font-size: 15px; margin: 0 0 var(--gap-2); }
+h2 { margin: 0 0 var(--gap-2); }
 .sample { display: block; padding: var(--gap-2); overflow-wrap: anywhere; font-size: 12px; }
 .reason { width: 140px; }
 .dropped { display: block; color: var(--overdue-text); }

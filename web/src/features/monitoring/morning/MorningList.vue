@@ -155,7 +155,7 @@ async function onDecided(refused: string[]) {
   height: calc(100vh - 160px); min-height: 520px; margin-top: -4px;
 }
 header { display: flex; flex-wrap: wrap; grid-column: 1 / -1; align-items: baseline; justify-content: space-between; }
-h1 { font-size: 22px; line-height: 1.4; } em { color: var(--overdue-text); font-style: normal; } h2 { font-size: 15px; }
+h1 { line-height: 1.4; } em { color: var(--overdue-text); font-style: normal; }
 .list { display: flex; flex-direction: column; overflow: hidden; background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
 .head { display: flex; align-items: center; gap: var(--gap-2); height: 44px; padding: 0 14px; white-space: nowrap; }
 .head .hint { flex: 1; overflow: hidden; text-overflow: ellipsis; }

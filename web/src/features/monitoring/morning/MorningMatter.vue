@@ -103,7 +103,7 @@ function decisionLabel(decision: Decision) {
 .scrolls { flex: 1; min-height: 0; overflow-y: auto; font-size: 13px; }
 .part { padding: 10px 14px; } .part + .part { border-top: 1px solid var(--line); }
 h2 { display: flex; justify-content: space-between; align-items: baseline; font-size: 17px; } h2 a { font-size: 13px; font-weight: 400; }
-h3 { margin-bottom: 6px; font-size: 14px; } small { margin-left: 4px; color: var(--ink-2); font-size: 12px; font-weight: 400; }
+h3 { margin-bottom: 6px; } small { margin-left: 4px; color: var(--ink-2); font-size: 12px; font-weight: 400; }
 .reasons { display: flex; flex-wrap: wrap; align-items: baseline; gap: 4px 6px; margin-top: 4px; }
 .reasons span { padding: 0 8px; border-radius: var(--radius); background: var(--page); }
 .days { display: flex; gap: 3px; } .days i { flex: 1; height: 18px; border-radius: 3px; background: #e9edeb; }

@@ -81,7 +81,7 @@ const exportTable = () => perform(() => download('/api/orders/statistics/export'
 .statistics { display: flex; flex-direction: column; gap: var(--gap-4); }
 .head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
 .save { margin-left: auto; }
-table { width: 100%; border-collapse: collapse; font-variant-numeric: tabular-nums; }
+table { width: 100%; font-variant-numeric: tabular-nums; }
 th, td { padding: 8px; border-bottom: 1px solid var(--line); text-align: left; }
 thead th { color: var(--ink-2); font-weight: 600; word-break: keep-all; }
 .figure { text-align: right; } .sum > * { font-weight: 700; border-top: 2px solid var(--line); }

@@ -67,7 +67,6 @@ void searchLoggers('')
 <style scoped>
 .page { padding: var(--gap-3) 0; }
 .head { display: flex; gap: var(--gap-4); align-items: center; margin-bottom: var(--gap-3); }
-h1 { margin: 0; font-size: 20px; }
 .acts { margin: var(--gap-2) 0; }
 .quiet { color: var(--ink-2); }
 .choose { width: 420px; margin-bottom: var(--gap-3); }

@@ -95,5 +95,5 @@ async function reloadAll() { await Promise.all([list.value?.reload(), controlLoa
 .card { display: flex; flex-direction: column; gap: var(--gap-2); }
 .card p, .card ul { margin: 0; }
 .card ul { padding-left: 18px; }
-.card h3 { margin: var(--gap-2) 0 0; font-size: 14px; color: var(--ink-2); }
+.card h3 { margin: var(--gap-2) 0 0; color: var(--ink-2); }
 </style>

@@ -31,6 +31,6 @@ const kinds: Record<string, string> = { hour: '小时', minute: '分钟', day: '
 
 <style scoped>
 section { margin-bottom: var(--gap-4); }
-h2 { font-size: 16px; margin: 0 0 var(--gap-2); }
+h2 { margin: 0 0 var(--gap-2); }
 ul { margin: 0; padding-left: 18px; }
 </style>

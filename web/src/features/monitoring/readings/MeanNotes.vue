@@ -59,7 +59,7 @@ const formatValue = (value: number | null | undefined) => (value === null || val
 <style scoped>
 .means { margin-top: var(--gap-2); }
 .quiet { color: var(--ink-2); margin: 0 0 var(--gap-2); }
-table { border-collapse: collapse; font-size: 13px; font-variant-numeric: tabular-nums; }
+table { font-size: 13px; font-variant-numeric: tabular-nums; }
 th, td { padding: 3px 12px 3px 0; text-align: left; border-bottom: 1px solid var(--line); white-space: nowrap; }
 th { color: var(--ink-2); font-weight: normal; }
 </style>

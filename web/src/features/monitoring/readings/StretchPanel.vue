@@ -85,7 +85,6 @@ const openMarkDesk = () => router.push(`/marks/desk?outlet=${outlets.value[0]!.o
 <style scoped>
 .side { display: flex; flex: none; flex-direction: column; width: 232px; padding: 12px 14px; font-size: 13px; }
 header { display: flex; justify-content: space-between; }
-h2 { font-size: 15px; }
 p b, p span { display: block; }
 .sums { flex: 1; min-height: 0; margin: 0 -14px; overflow: auto; }
 section { padding: 10px 14px; border-top: 1px solid var(--line); }
@@ -93,7 +92,7 @@ header + p { margin-bottom: 10px; }
 h3 { font-weight: 400; font-size: 13px; } h3 small { color: var(--ink-3); font-size: 12px; }
 h3 i { display: inline-block; width: 13px; height: 3px; margin-right: 6px; vertical-align: middle; }
 dl { display: flex; margin: 2px 0 0; } dl > div { flex: 1; }
-dt { color: var(--ink-2); font-size: 12px; } dd { margin: 0; font-size: 18px; font-weight: 600; font-variant-numeric: tabular-nums; white-space: nowrap; }
+dt { font-size: 12px; } dd { font-size: 18px; font-weight: 600; font-variant-numeric: tabular-nums; white-space: nowrap; }
 dd small { font-size: 12px; font-weight: 400; } .bad { color: var(--overdue-text); }
 ol { margin: 2px 0 0; padding: 0; list-style: none; } li + li { margin-top: 5px; } li a { display: block; } li span { color: var(--ink-2); }
 footer { display: flex; flex-direction: column; gap: var(--gap-2); padding-top: var(--gap-3); }

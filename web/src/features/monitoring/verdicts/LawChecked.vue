@@ -15,6 +15,6 @@ const { data: check } = useLoad(() => get('/api/rules/checked'))
 </template>
 
 <style scoped>
-.checked { font-size: 13px; background: #fdf6e3; } summary { cursor: pointer; }
+.checked { font-size: 13px; background: #fdf6e3; }
 p { margin-top: var(--gap-2); } ul { margin: 4px 0 0; padding-left: 20px; }
 </style>

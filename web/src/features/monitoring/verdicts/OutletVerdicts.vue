@@ -74,7 +74,7 @@ const explainVerdict = (row: Row, factor: string) => openWhy(() => get('/api/ver
 .head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-3); }
 .head :deep(.el-date-editor) { flex: none; width: 260px; }
 .scroll { overflow: auto; max-height: 74vh; }
-table { border-collapse: collapse; width: 100%; }
+table { width: 100%; }
 th, td { padding: 6px 10px; border-bottom: 1px solid var(--line); text-align: left; white-space: nowrap; font-weight: 400; }
 thead th { position: sticky; top: 0; background: var(--surface); color: var(--ink-2); font-weight: 600; }
 tbody th { font-variant-numeric: tabular-nums; }

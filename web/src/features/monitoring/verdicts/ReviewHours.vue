@@ -118,7 +118,7 @@ function onSaved() {
 <style scoped>
 .review { display: flex; flex-direction: column; gap: var(--gap-3); }
 .frame { overflow: auto; max-height: 40vh; border: 1px solid var(--line); border-radius: var(--radius); }
-table { border-collapse: collapse; width: 100%; font-size: 13px; }
+table { width: 100%; font-size: 13px; }
 th, td { padding: 5px 8px; border-bottom: 1px solid var(--line); text-align: left; white-space: nowrap; font-weight: 400; }
 thead th { position: sticky; top: 0; background: var(--page); color: var(--ink-2); font-weight: 600; z-index: 1; }
 .right { text-align: right; font-variant-numeric: tabular-nums; }

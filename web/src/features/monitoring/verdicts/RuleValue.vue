@@ -43,6 +43,6 @@ table { width: 100%; font-size: 13px; }
 th { background: #f0f4f2; color: var(--ink-2); text-align: left; white-space: nowrap; }
 th, td { padding: 5px 8px; border: 1px solid var(--line); vertical-align: top; }
 td { min-width: 56px; overflow-wrap: anywhere; }
-dl { margin: 0; } dl > div { display: grid; grid-template-columns: minmax(112px, max-content) minmax(0, 1fr); gap: var(--gap-1) var(--gap-3); padding: 3px 0; }
-dt { color: var(--ink-2); } dd { margin: 0; min-width: 0; }
+dl > div { display: grid; grid-template-columns: minmax(112px, max-content) minmax(0, 1fr); gap: var(--gap-1) var(--gap-3); padding: 3px 0; }
+dd { min-width: 0; }
 </style>

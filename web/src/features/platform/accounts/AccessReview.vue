@@ -58,5 +58,4 @@ function onWithdrawn(answer: unknown) {
 
 <style scoped>
 .kept { margin-bottom: var(--gap-4); }
-.kept p { margin: 0; }
 </style>

@@ -58,7 +58,6 @@ async function close() {
 li { display: flex; flex-direction: column; padding: var(--gap-4); border: 1px dashed var(--paused); color: var(--ink); }
 b { font-size: 16px; }
 dl { display: grid; grid-template-columns: max-content 1fr; align-items: baseline; gap: 2px var(--gap-3); margin: var(--gap-2) 0; }
-dd { margin: 0; overflow-wrap: anywhere; }
 .typed { font-family: var(--mono); font-size: 17px; letter-spacing: 1px; }
 </style>
 

@@ -74,6 +74,6 @@ async function setSmallOffice(small: boolean) {
 
 <style scoped>
 .small-office { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap-3); max-width: 960px; }
-h1 { font-size: 22px; } h2 { margin-bottom: var(--gap-1); font-size: 15px; } h2 a { float: right; font-size: 13px; font-weight: 400; }
+h2 { margin-bottom: var(--gap-1); } h2 a { float: right; font-size: 13px; font-weight: 400; }
 .line { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); } .line > div { flex: 1 1 260px; }
 </style>

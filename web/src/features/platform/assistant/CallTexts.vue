@@ -23,6 +23,6 @@ const parseMaterials = (sent?: string | null) => JSON.parse(sent ?? '[]') as { å
 </template>
 
 <style scoped>
-h3, details { margin-top: var(--gap-4); } summary { cursor: pointer; }
+h3, details { margin-top: var(--gap-4); }
 .text { margin-top: var(--gap-1); padding: var(--gap-2); background: var(--page); white-space: pre-wrap; overflow-wrap: anywhere; }
 </style>

@@ -71,8 +71,7 @@ function narrowFilter(criteria: Record<string, string>, close: () => void) {
 </template>
 
 <style scoped>
-dl { display: grid; grid-template-columns: 100px 1fr; gap: 8px 12px; margin: 0; }
-dt { color: var(--ink-2); } dd { margin: 0; overflow-wrap: anywhere; }
+dl { display: grid; grid-template-columns: 100px 1fr; gap: 8px 12px; }
 .short { width: 110px; } .long { width: 240px; }
 .same { margin-top: var(--gap-4); }
 </style>

@@ -167,7 +167,7 @@ async function submit(returnPath: string) {
 .correct { display: grid; grid-template-columns: minmax(0, 1fr) 390px; grid-template-rows: auto auto 1fr; gap: var(--gap-3); min-height: calc(100vh - 124px); }
 header { grid-column: 1 / -1; display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: var(--gap-2); }
 .part { display: flex; flex-direction: column; min-width: 0; background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
-h2 { display: flex; align-items: center; gap: var(--gap-2); padding: 10px var(--gap-4); font-size: 15px; }
+h2 { display: flex; align-items: center; gap: var(--gap-2); padding: 10px var(--gap-4); }
 h2 i { width: 22px; border-radius: 50%; background: var(--accent); color: #fff; font: normal 600 12px/22px var(--font); text-align: center; }
 small { font-size: 12px; font-weight: 400; color: var(--ink-3); }
 .body { padding: var(--gap-2) var(--gap-4) var(--gap-3); } div.body { display: flex; flex-direction: column; gap: var(--gap-2); padding-top: 0; }

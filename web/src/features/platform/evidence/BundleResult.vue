@@ -76,12 +76,11 @@ const fileText = (name: string) => plainText(name.replace(/^content\/\d+-/, '').
 }
 .verdict { margin: 0 0 var(--gap-3); }
 dl { display: grid; grid-template-columns: 72px 1fr; gap: 6px 12px; margin: 0 0 var(--gap-3); }
-dt { color: var(--ink-2); } dd { margin: 0; overflow-wrap: anywhere; }
-table { width: 100%; border-collapse: collapse; font-size: var(--text-table); }
+table { width: 100%; font-size: var(--text-table); }
 th, td { padding: 6px 8px; text-align: left; border-bottom: 1px solid var(--line); vertical-align: top; }
 th { color: var(--ink-2); font-weight: normal; white-space: nowrap; }
 .number { text-align: right; font-variant-numeric: tabular-nums; }
 ul { margin: 0 0 var(--gap-3); padding-left: 18px; }
-summary { padding: var(--gap-2) 0; color: var(--accent); cursor: pointer; }
+summary { padding: var(--gap-2) 0; color: var(--accent); }
 .code { overflow-wrap: anywhere; }
 </style>

@@ -80,7 +80,6 @@ async function saveBundle(row: Entry) {
 <style scoped>
 .kind { width: 150px; }
 :deep(.days) { max-width: 230px; }
-dl { display: grid; grid-template-columns: 84px 1fr; gap: 8px 12px; margin: 0; }
-dt { color: var(--ink-2); } dd { margin: 0; overflow-wrap: anywhere; }
+dl { display: grid; grid-template-columns: 84px 1fr; gap: 8px 12px; }
 .act { display: flex; gap: var(--gap-2); margin: var(--gap-4) 0; }
 </style>

@@ -55,7 +55,7 @@ defineExpose({ signed })
 .figure b { font-size: 22px; font-weight: 600; font-variant-numeric: tabular-nums; }
 .figure small { color: var(--ink-3); font-size: 12px; }
 .wide { flex: 1 1 320px; min-width: 260px; }
-summary { color: var(--accent); cursor: pointer; }
+summary { color: var(--accent); }
 pre { margin: 4px 0; white-space: pre-wrap; overflow-wrap: anywhere; }
 .broken {
   padding: var(--gap-3); margin: var(--gap-3) var(--gap-4) 0; color: var(--overdue-text); background: #fbeeec;

@@ -80,5 +80,5 @@ header { display: flex; flex-wrap: wrap; justify-content: space-between; align-i
 .legend { display: flex; flex-wrap: wrap; gap: 2px var(--gap-3); margin: 0 0 var(--gap-3); padding: 0; list-style: none; color: var(--ink-2); }
 .legend i { display: inline-block; width: 18px; height: 3px; margin-right: 6px; vertical-align: middle; }
 .charts { display: grid; grid-template-columns: repeat(auto-fill, minmax(280px, 1fr)); gap: var(--gap-3); }
-figure { min-width: 0; margin: 0; } figcaption { font-weight: 600; }
+figure { min-width: 0; } figcaption { font-weight: 600; }
 </style>

@@ -33,7 +33,7 @@ const copy = () => copyText(curl.value)
 
 <style scoped>
 .detail { padding: var(--gap-2) var(--gap-3) var(--gap-4); }
-table { width: 100%; margin-top: var(--gap-2); border-collapse: collapse; font-size: var(--text-table); }
+table { width: 100%; margin-top: var(--gap-2); font-size: var(--text-table); }
 th, td { padding: var(--gap-1) var(--gap-2); border-bottom: 1px solid var(--line); text-align: left; vertical-align: top; }
 th { color: var(--ink-2); white-space: nowrap; } td:last-child { width: 50%; }
 code, pre { font: 12px/1.5 var(--mono); }

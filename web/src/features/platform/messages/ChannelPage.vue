@@ -107,7 +107,7 @@ const menu = useMenuChoices()
 <style scoped>
 .channels { display: flex; flex-direction: column; gap: var(--gap-4); }
 .head { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: flex-start; gap: var(--gap-3); }
-.rows { width: 100%; border-collapse: collapse; font-variant-numeric: tabular-nums; }
+.rows { width: 100%; font-variant-numeric: tabular-nums; }
 .rows th, .rows td { padding: 7px 8px; border-bottom: 1px solid var(--line); text-align: left; vertical-align: middle; }
 .rows th { color: var(--ink-2); font-weight: 600; white-space: nowrap; }
 .rows .figure { text-align: right; } .missing { max-width: 320px; margin: 2px 0 0; color: var(--overdue-text); font-size: 13px; }

@@ -38,6 +38,5 @@ async function resend(row: MessageRow, reload: () => Promise<void>) {
 </template>
 
 <style scoped>
-dl { display: grid; grid-template-columns: 100px 1fr; gap: 8px 12px; margin: 0; }
-dt { color: var(--ink-2); } dd { margin: 0; overflow-wrap: anywhere; }
+dl { display: grid; grid-template-columns: 100px 1fr; gap: 8px 12px; }
 </style>

@@ -62,7 +62,7 @@ const areaText = (one: Subscription) => divisions.nameOf(one.area.padEnd(6, '0')
 
 <style scoped>
 .line { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: center; margin-bottom: var(--gap-3); }
-.rows { width: 100%; border-collapse: collapse; }
+.rows { width: 100%; }
 .rows th, .rows td { padding: 7px 8px; border-bottom: 1px solid var(--line); text-align: left; }
 .rows th { color: var(--ink-2); font-weight: 600; white-space: nowrap; }
 </style>

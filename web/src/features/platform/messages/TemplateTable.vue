@@ -39,7 +39,7 @@ const menu = useMenuChoices()
 
 <style scoped>
 h2 { margin-bottom: var(--gap-3); }
-.rows { width: 100%; border-collapse: collapse; }
+.rows { width: 100%; }
 .rows th, .rows td { padding: 7px 8px; border-bottom: 1px solid var(--line); text-align: left; }
 .rows th { color: var(--ink-2); font-weight: 600; white-space: nowrap; }
 </style>

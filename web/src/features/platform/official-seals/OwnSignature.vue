@@ -58,5 +58,4 @@ async function remove() {
 .own { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap-3); max-width: 640px; padding: var(--gap-4); }
 .kept { display: flex; flex-wrap: wrap; gap: var(--gap-4); align-items: center; }
 img { max-width: 240px; max-height: 80px; }
-h2 { font-size: 15px; }
 </style>

@@ -145,7 +145,5 @@ button:disabled { opacity: .5; }
 .right { border-left: 3px solid var(--in-time); } .wrong { border-left: 3px solid var(--overdue); }
 .good { color: var(--in-time-text); } .bad { color: var(--overdue-text); }
 dl { display: grid; grid-template-columns: 8em 1fr; gap: 8px 12px; margin: var(--gap-3) 0; }
-dt { color: var(--ink-2); }
-dd { margin: 0; overflow-wrap: anywhere; }
 @media (max-width: 560px) { dl { grid-template-columns: minmax(0, 1fr); gap: 2px; } dd { margin-bottom: 8px; } }
 </style>

@@ -36,6 +36,5 @@ const { data: lists } = useLoad(() => get('/api/dictionaries'))
 button { padding: 3px 10px; border: 1px solid var(--line); border-radius: var(--radius); background: var(--surface); color: var(--ink); cursor: pointer; }
 button[aria-pressed=true] { border-color: var(--accent); background: var(--accent-soft); color: var(--accent); }
 small { color: var(--ink-2); }
-dl { display: grid; grid-template-columns: 72px 1fr; gap: var(--gap-1) var(--gap-2); margin: 0; padding: var(--gap-2) var(--gap-3); background: var(--page); }
-dt { color: var(--ink-2); } dd { margin: 0; }
+dl { display: grid; grid-template-columns: 72px 1fr; gap: var(--gap-1) var(--gap-2); padding: var(--gap-2) var(--gap-3); background: var(--page); }
 </style>

@@ -63,6 +63,6 @@ const start = useLoad(() => get('/api/settings/start'))
 
 <style scoped>
 .settings { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap-4); }
-summary { cursor: pointer; } summary h2 { display: inline; }
+summary h2 { display: inline; }
 .el-table { margin-top: var(--gap-2); }
 </style>

@@ -32,9 +32,9 @@ const session = useSession()
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 15px; }
-dl { display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: var(--gap-2) var(--gap-4); margin: 0; }
-dt { color: var(--ink-2); } dd { margin: 0; white-space: pre-wrap; overflow-wrap: anywhere; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); }
+dl { display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: var(--gap-2) var(--gap-4); }
+dd { white-space: pre-wrap; }
 .next { margin-top: var(--gap-3); }
 @media (max-width: 700px) { dl { grid-template-columns: minmax(0, 1fr); gap: 2px; } dd { margin-bottom: var(--gap-2); } }
 </style>

@@ -59,5 +59,5 @@ async function takePicture() {
 <style scoped>
 .camera-view { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap-3); }
 .firm { margin: 0 var(--gap-2); }
-figure { margin: 0; } img { width: 100%; border-radius: var(--radius); }
+img { width: 100%; border-radius: var(--radius); }
 </style>

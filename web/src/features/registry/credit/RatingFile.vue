@@ -35,5 +35,5 @@ function describeForm({ objection, deductions }: EntityOf<typeof path>, act: str
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 14px; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); }
 </style>

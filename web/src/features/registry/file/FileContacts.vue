@@ -45,7 +45,6 @@ const revealPhone = (line: Line) => async (why: string) => (line.key === props.s
 
 <style scoped>
 h2 { margin-bottom: var(--gap-3); }
-dl { display: grid; grid-template-columns: 92px minmax(0, 1fr) auto; gap: 9px var(--gap-2); margin: 0; }
-dt { color: var(--ink-2); } dd { margin: 0; overflow-wrap: anywhere; }
+dl { display: grid; grid-template-columns: 92px minmax(0, 1fr) auto; gap: 9px var(--gap-2); }
 .phone { white-space: nowrap; }
 </style>

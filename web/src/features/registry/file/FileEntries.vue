@@ -112,9 +112,9 @@ function onSaved() { editTarget.value = undefined; emit('changed') }
 section { margin-bottom: var(--gap-3); }
 header { display: flex; justify-content: space-between; align-items: center; margin-bottom: var(--gap-2); }
 header .el-select { width: 150px; }
-h3 { margin: var(--gap-3) 0 4px; font-size: 14px; }
+h3 { margin: var(--gap-3) 0 4px; }
 .wide { position: relative; overflow-x: auto; }
-table { width: 100%; border-collapse: collapse; font-size: 13px; }
+table { width: 100%; font-size: 13px; }
 th { padding: 5px 8px; background: var(--page); color: var(--ink-2); font-weight: 400; text-align: left; white-space: nowrap; }
 td { padding: 6px 8px; border-bottom: 1px solid var(--line); vertical-align: top; }
 .beside td { color: var(--ink-2); } .over td { color: var(--ink-3); text-decoration: line-through; text-decoration-color: #c3cac6; }

@@ -73,6 +73,6 @@ li:not(:last-child)::after { content: ''; position: absolute; left: 53px; top: 1
 .case::before { background: var(--accent); }
 .bad::before { background: var(--overdue); }
 time { width: 38px; flex: none; color: var(--ink-2); font-size: 13px; }
-p { margin: 0; overflow-wrap: anywhere; }
+p { overflow-wrap: anywhere; }
 .who { color: var(--ink-2); font-size: 12px; }
 </style>

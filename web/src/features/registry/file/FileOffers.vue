@@ -34,6 +34,6 @@ async function answerOffer(offerId: string, accept: boolean) {
 
 <style scoped>
 .offers { display: grid; gap: var(--gap-2); border-left: 3px solid var(--near); }
-h2 { font-size: 15px; } small { margin-left: var(--gap-2); color: var(--ink-2); font-size: 12px; font-weight: 400; }
+small { margin-left: var(--gap-2); color: var(--ink-2); font-size: 12px; font-weight: 400; }
 .offer { display: flex; align-items: center; } .offer p { flex: 1; margin-right: var(--gap-3); overflow-wrap: anywhere; }
 </style>

@@ -108,7 +108,7 @@ nav button { display: flex; justify-content: space-between; width: 100%; padding
   cursor: pointer; }
 nav button[aria-current='true'] { background: var(--page); color: var(--accent); font-weight: 600; }
 small, dt { color: var(--ink-2); font-size: 12px; font-weight: 400; }
-dl { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-6); margin: var(--gap-3) 0; } dd { margin: 0; }
+dl { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-6); margin: var(--gap-3) 0; }
 .map { height: calc(100vh - 320px); min-height: 320px; border: 1px solid var(--line); border-radius: var(--radius); overflow: hidden; }
 @media (max-width: 1100px) { .both { grid-template-columns: minmax(0, 1fr); } }
 </style>

@@ -61,7 +61,7 @@ const isEndOpen = ref(false)
 </template>
 
 <style scoped>
-h2 { margin: var(--gap-4) 0 var(--gap-2); font-size: 15px; }
+h2 { margin: var(--gap-4) 0 var(--gap-2); }
 .acts { display: flex; flex-wrap: wrap; gap: var(--gap-2); margin-top: var(--gap-3); }
 .acts .el-button { flex: 1; max-width: 240px; margin: 0; }
 .seen { white-space: pre-wrap; overflow-wrap: anywhere; }

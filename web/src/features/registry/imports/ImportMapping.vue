@@ -117,7 +117,7 @@ function choose(at: number, column: string) {
 .mapping { display: flex; flex-direction: column; min-width: 0; overflow: hidden; border: 1px solid var(--line); border-radius: var(--radius);
   background: var(--surface); }
 .head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-1) var(--gap-3); padding: 10px 14px 4px; }
-.head h2 { font-size: 15px; } .head .el-button + .el-button { margin-left: 0; }
+.head .el-button + .el-button { margin-left: 0; }
 .option { display: inline-block; max-width: 420px; overflow: hidden; text-overflow: ellipsis; vertical-align: bottom; }
 .grow { flex: 1; }
 .bad { color: var(--overdue-text); font-weight: 600; }

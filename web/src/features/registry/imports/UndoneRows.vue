@@ -39,7 +39,6 @@ const rowLimit = ref(200)
 
 <style scoped>
 .fates { display: grid; gap: var(--gap-3); }
-summary { cursor: pointer; }
 .stays { color: var(--near-text); }
 ul { max-height: 32vh; overflow-y: auto; margin: var(--gap-2) 0 0; padding: 0; list-style: none; }
 li { padding: var(--gap-2) 0; border-top: 1px solid var(--line); }

@@ -61,10 +61,10 @@ header { display: flex; align-items: baseline; gap: var(--gap-2); }
 .parts b { display: block; font-size: 22px; line-height: 1.3; font-variant-numeric: tabular-nums; } .parts span { color: var(--ink-2); font-size: 12px; }
 .parts i { display: inline-block; width: 10px; height: 10px; margin-right: 3px; border-radius: 2px; vertical-align: -1px; }
 .over { color: var(--overdue-text); font-weight: 600; }
-figure { margin: 0; padding-top: 6px; border-top: 1px solid var(--line); } figcaption { font-weight: 600; }
+figure { padding-top: 6px; border-top: 1px solid var(--line); } figcaption { font-weight: 600; }
 .plot { position: relative; height: 96px; margin-top: 14px; } .plot i { position: absolute; bottom: 0; width: 3.4%; border-radius: 1px 1px 0 0; }
 .limit { position: absolute; right: 0; left: 0; border-bottom: 1px dashed var(--overdue); color: var(--overdue-text); font-size: 12px; text-align: right;
   pointer-events: none; }
 .hours { display: flex; color: var(--ink-2); font-size: 12px; } .hours span { flex: 1; }
-.said { color: var(--ink-2); } summary { color: var(--accent); cursor: pointer; } .remark { color: var(--near-text); }
+.said { color: var(--ink-2); } summary { color: var(--accent); } .remark { color: var(--near-text); }
 </style>

@@ -34,7 +34,7 @@ const grounds = useLoad(() => get(`/api/listings/${id}/grounds`))
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 14px; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); }
 ul { margin: 0 0 var(--gap-3); padding: 0; list-style: none; }
 li { display: flex; flex-wrap: wrap; gap: 2px var(--gap-3); padding: 5px 0; border-bottom: 1px solid var(--line); }
 .bad { color: var(--overdue-text); }

@@ -64,7 +64,7 @@ const isWideScreen = window.innerWidth > 1000
   position: absolute; left: 10px; top: 10px; max-height: calc(100% - 50px); overflow-y: auto; padding: 6px 10px; background: rgb(255 255 255 / 94%);
   border-radius: var(--radius); box-shadow: var(--float); font-size: 12px;
 }
-summary { cursor: pointer; font-weight: 600; }
+summary { font-weight: 600; }
 ul { list-style: none; margin: 0; padding: 4px 0; }
 ul + ul { border-top: 1px solid var(--line); }
 li { display: flex; align-items: center; gap: 6px; min-height: 24px; }

@@ -25,5 +25,4 @@ watch(() => props.place, () => void load.reload())
 
 <style scoped>
 .whose { font-size: 13px; }
-p { margin: 0; }
 </style>

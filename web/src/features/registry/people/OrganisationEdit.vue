@@ -99,7 +99,5 @@ async function save() {
 </template>
 
 <style scoped>
-dl { display: grid; grid-template-columns: max-content 1fr; gap: 6px var(--gap-4); margin: 0; }
-dt { color: var(--ink-2); }
-dd { margin: 0; overflow-wrap: anywhere; }
+dl { display: grid; grid-template-columns: max-content 1fr; gap: 6px var(--gap-4); }
 </style>

@@ -52,7 +52,5 @@ defineProps<{ source: Source, firm: boolean }>()
 </template>
 
 <style scoped>
-dl { display: grid; grid-template-columns: max-content 1fr; gap: 6px var(--gap-4); margin: 0; }
-dt { color: var(--ink-2); }
-dd { margin: 0; overflow-wrap: anywhere; }
+dl { display: grid; grid-template-columns: max-content 1fr; gap: 6px var(--gap-4); }
 </style>

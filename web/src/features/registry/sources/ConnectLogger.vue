@@ -96,8 +96,8 @@ async function replayPackets(id: string) {
 
 <style scoped>
 .connect { max-width: 760px; }
-h1 { margin: 0 0 var(--gap-3); font-size: 20px; }
-h2 { margin: 0 0 var(--gap-2); font-size: 16px; }
+h1 { margin: 0 0 var(--gap-3); }
+h2 { margin: 0 0 var(--gap-2); }
 .owner { display: grid; grid-template-columns: 1fr auto; gap: 4px var(--gap-2); margin: var(--gap-3) 0 var(--gap-4); }
 .owner label { grid-column: 1 / -1; font-weight: 600; font-size: 13px; }
 .done { padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }

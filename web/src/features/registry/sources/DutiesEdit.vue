@@ -119,7 +119,7 @@ async function save() {
 
 <style scoped>
 .wide { max-width: none; }
-h3 { margin-bottom: var(--gap-2); font-size: 14px; }
+h3 { margin-bottom: var(--gap-2); }
 .row { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center; padding: 4px 0; border-bottom: 1px dashed var(--line); margin-bottom: 4px; }
 .factor { width: 250px; } .unit { width: 90px; } .small { width: 92px; } .tonnes { width: 180px; } .period { width: 118px; } .reference { width: 220px; }
 .row :deep(.day) { width: 132px; }

@@ -52,7 +52,7 @@ function factorLines(outlet: Outlet): Line[] {
 
 <style scoped>
 .outlet + .outlet { margin-top: var(--gap-4); padding-top: var(--gap-3); border-top: 1px solid var(--line); }
-h3 { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: baseline; margin-bottom: var(--gap-2); font-size: 14px; }
+h3 { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: baseline; margin-bottom: var(--gap-2); }
 .standard { margin: 0 0 4px; }
 .limit { margin: 0; }
 </style>

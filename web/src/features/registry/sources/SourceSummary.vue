@@ -48,11 +48,9 @@ const load = useLoad(() => get(`/api/sources/${props.id}`, { on: props.on }))
 </template>
 
 <style scoped>
-dl { display: grid; grid-template-columns: max-content 1fr; gap: 6px var(--gap-4); margin: 0; }
-dt { color: var(--ink-2); }
-dd { margin: 0; overflow-wrap: anywhere; }
+dl { display: grid; grid-template-columns: max-content 1fr; gap: 6px var(--gap-4); }
 .states { display: flex; flex-wrap: wrap; gap: var(--gap-2); margin-bottom: var(--gap-3); }
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 14px; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); }
 ul { margin: 0; padding-left: 1.2em; }
 li { padding: 2px 0; overflow-wrap: anywhere; }
 </style>

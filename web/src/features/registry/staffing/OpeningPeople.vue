@@ -236,7 +236,7 @@ function assignPost(who: Part['candidates'][number], post: string) {
 <style scoped>
 .opening-people { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
 .top { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); position: relative; }
-.top h1 { flex: 1; font-size: 22px; } .top .el-button + .el-button { margin-left: 0; }
+.top h1 { flex: 1; } .top .el-button + .el-button { margin-left: 0; }
 .good { color: var(--in-time-text); } .near { color: var(--near-text); } .bad { color: var(--overdue-text); }
 .refused { padding: var(--gap-3); border-left: 3px solid var(--overdue); background: #fbeeec; color: var(--overdue-text); }
 .pair { display: grid; grid-template-columns: minmax(0, 1fr) 264px; gap: var(--gap-3); align-items: start; }
@@ -253,10 +253,9 @@ small { display: block; color: var(--ink-3); font-size: 12px; font-weight: 400; 
   text-align: left; cursor: pointer; }
 .way:hover { background: var(--accent-soft); }
 .sums { position: sticky; top: 0; }
-dl { margin: 0; }
 dl div { display: flex; gap: var(--gap-2); align-items: center; justify-content: space-between;
   padding: var(--gap-2) var(--gap-4); border-top: 1px solid var(--line); }
-dt { font-weight: 600; } dd { margin: 0; font-size: 24px; font-weight: 600; }
+dt { font-weight: 600; } dd { font-size: 24px; font-weight: 600; }
 .end, .start { display: flex; flex-direction: column; gap: var(--gap-2); }
 .end { padding: var(--gap-3) var(--gap-4); border-top: 1px solid var(--line); font-size: var(--text-table); }
 .links { display: flex; flex-wrap: wrap; gap: var(--gap-6); }

@@ -74,11 +74,11 @@ const sharedModels = computed(() => {
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 14px; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); }
 .phone { margin-top: var(--gap-3); }
-table { width: 100%; border-collapse: collapse; }
+table { width: 100%; }
 th, td { padding: 6px var(--gap-3) 6px 0; border-bottom: 1px solid var(--line); text-align: left; vertical-align: top; }
-th { color: var(--ink-2); font-weight: 400; } summary { cursor: pointer; } details a { display: block; }
+th { color: var(--ink-2); font-weight: 400; } details a { display: block; }
 .shared, .ways { display: flex; flex-wrap: wrap; gap: 2px var(--gap-4); margin: var(--gap-3) 0; } .shared .hint { width: 100%; }
 .deed { color: var(--overdue-text); }
 </style>

@@ -95,11 +95,8 @@ const shownUnit = computed(() => flattenUnits(load.data.value ?? []).find(unit =
 
 <style scoped>
 .agencies { display: grid; grid-template-columns: minmax(0, 1fr); align-content: start; gap: var(--gap-3); }
-h1 { margin: 0; font-size: var(--text-title); }
 .tag { margin-left: var(--gap-2); }
 .gap { color: var(--overdue-text); font-weight: 600; }
 p { margin: var(--gap-2) 0; }
 dl { display: grid; grid-template-columns: max-content 1fr; gap: var(--gap-2) var(--gap-4); margin: 0 0 var(--gap-4); }
-dt { color: var(--ink-2); }
-dd { margin: 0; }
 </style>

@@ -32,9 +32,8 @@ const heightStyle = (value: number | null) => ({ height: `${(value ?? 0) / maxVa
 </template>
 
 <style scoped>
-figure { margin: 0; }
 figcaption { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-4); font-size: 13px; }
-h2 { margin: 0 auto 0 0; font-size: 15px; }
+h2 { margin: 0 auto 0 0; }
 figcaption i { display: inline-block; width: 10px; height: 10px; margin-right: var(--gap-1); }
 ul { display: grid; grid-template-columns: repeat(auto-fit, minmax(104px, 1fr)); row-gap: var(--gap-3); margin: var(--gap-2) 0 0; padding: 0; }
 li { list-style: none; font-size: 13px; text-align: center; }

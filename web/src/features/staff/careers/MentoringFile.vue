@@ -40,8 +40,8 @@ function openGoalForm(_: string, file: EntityDetails<RowOf<'/api/mentorings'>>) 
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: var(--text); }
-p { margin: 0; white-space: pre-wrap; overflow-wrap: anywhere; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); }
+p { white-space: pre-wrap; overflow-wrap: anywhere; }
 ol { display: grid; gap: var(--gap-2); margin: 0; padding: 0; list-style: none; }
 li { padding: var(--gap-2) var(--gap-3); border-left: 3px solid var(--line); background: var(--page); overflow-wrap: anywhere; }
 .reached { border-color: var(--in-time); }

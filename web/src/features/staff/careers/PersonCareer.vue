@@ -90,8 +90,7 @@ async function removeNote(note: Note) {
 <style scoped>
 dl { display: grid; grid-template-columns: repeat(auto-fit, minmax(96px, 1fr)); gap: var(--gap-2); margin: 0 0 var(--gap-3); }
 dl div { padding: var(--gap-2) var(--gap-3); border-radius: var(--radius); background: var(--page); }
-dt { color: var(--ink-2); font-size: 13px; }
-dd { margin: 0; overflow-wrap: anywhere; }
+dt { font-size: 13px; }
 dd:not(.hint) { font-weight: 600; }
 .buttons { display: flex; flex-wrap: wrap; gap: var(--gap-2); }
 .buttons :deep(.el-button) { margin: 0; }

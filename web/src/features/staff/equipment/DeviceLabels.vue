@@ -40,6 +40,5 @@ const print = () => window.print()
 
 <style scoped>
 .ask { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-3); }
-h1 { font-size: 18px; }
 .hint { flex: 1; }
 </style>

@@ -94,7 +94,6 @@ const exportLines = () => perform(() => downloadList('/api/equipment-gaps/lines'
 header, .charts, .figures { display: flex; flex-wrap: wrap; gap: var(--gap-3); }
 header { align-items: center; }
 header p { flex: 1 1 240px; }
-h1 { font-size: 18px; }
 .figures a { display: grid; flex: 1 1 auto; margin-top: var(--gap-2); padding-left: var(--gap-3); border-left: 2px solid var(--line); color: var(--ink); }
 .figures span { color: var(--ink-2); font-size: 13px; }
 .figures b { font-size: 26px; font-variant-numeric: tabular-nums; }

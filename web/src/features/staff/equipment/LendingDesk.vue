@@ -120,7 +120,7 @@ function resetLines(remainingLines: Line[]) {
 <style scoped>
 .desk { display: flex; flex-wrap: wrap; align-items: flex-start; gap: var(--gap-4); }
 section { flex: 1 1 420px; min-width: 0; }
-h1 { margin-bottom: var(--gap-3); font-size: 18px; }
+h1 { margin-bottom: var(--gap-3); }
 .said { min-height: 21px; margin: var(--gap-2) 0; font-weight: 600; overflow-wrap: anywhere; }
 ul { margin: 0; padding: 0; list-style: none; }
 li { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); padding: var(--gap-2) 0; border-top: 1px solid var(--line); }

@@ -34,6 +34,4 @@ article { padding: var(--gap-3) 0; border-top: 1px solid var(--line); overflow-w
 p { margin: var(--gap-1) 0; }
 b, dd { white-space: pre-wrap; }
 dl { display: grid; grid-template-columns: 5em minmax(0, 1fr); gap: var(--gap-1); margin: var(--gap-2) 0 0; padding: var(--gap-2); background: var(--page); }
-dt { color: var(--ink-2); }
-dd { margin: 0; }
 </style>

@@ -81,7 +81,6 @@ const points = computed(() => {
 </template>
 
 <style scoped>
-h1 { font-size: var(--text-title); }
 section { margin: var(--gap-3) 0; }
 svg { display: block; width: 100%; max-width: 1000px; margin: auto; }
 text { fill: var(--ink-2); font-size: 12px; }

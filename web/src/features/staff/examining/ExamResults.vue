@@ -39,7 +39,6 @@ h3 a { margin-left: var(--gap-3); font-size: var(--text); font-weight: 400; }
 b { display: block; color: var(--ink); font-size: var(--text-figure); }
 figure { display: grid; gap: var(--gap-2); margin: var(--gap-4) 0 0; }
 .tenths { position: relative; display: grid; grid-template-columns: repeat(10, minmax(0, 1fr)); align-items: end; text-align: center; }
-.tenths p { margin: 0; }
 i { display: block; margin: 0 4px; background: var(--series-1); }
 small { display: block; overflow: hidden; border-top: 1px solid var(--ink-3); color: var(--ink-2); font-size: 12px; white-space: nowrap; }
 .pass { position: absolute; top: 0; bottom: 18px; border-left: 2px dashed var(--overdue); }

@@ -47,8 +47,7 @@ useLive('training-sessions', () => void load.reload())
 </template>
 
 <style scoped>
-h1 { font-size: var(--text-title); }
-h2 { margin: 0 0 var(--gap-2); font-size: 16px; }
+h2 { margin: 0 0 var(--gap-2); }
 section { margin-top: var(--gap-3); }
 .line { display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 2fr); align-items: baseline; gap: var(--gap-4); margin: var(--gap-2) 0; }
 </style>

@@ -40,6 +40,6 @@ useEventListener(document, 'visibilitychange', reloadIfWriting)
 
 <style scoped>
 main { max-width: 1120px; margin: auto; padding: var(--gap-4); }
-h1 { margin: var(--gap-2) 0; font-size: var(--text-title); }
+h1 { margin: var(--gap-2) 0; }
 p { margin: var(--gap-2) 0; }
 </style>

@@ -88,7 +88,6 @@ async function handIn() {
 
 <style scoped>
 .writing { display: grid; grid-template-columns: minmax(0, 1fr) 260px; align-items: start; gap: var(--gap-4); }
-h1 { margin: 0; font-size: var(--text-title); }
 fieldset { min-width: 0; margin: var(--gap-3) 0 0; font-size: 16px; overflow-wrap: anywhere; }
 p { margin: 0 0 var(--gap-2); }
 .stem { font-weight: 600; white-space: pre-wrap; }
@@ -96,7 +95,7 @@ label { display: flex; align-items: center; gap: var(--gap-2); padding: var(--ga
 label:hover { background: var(--page); }
 label.chosen { background: var(--accent-soft); }
 input { flex: none; accent-color: var(--accent); }
-textarea { box-sizing: border-box; width: 100%; padding: var(--gap-2); font: inherit; resize: vertical; }
+textarea { width: 100%; padding: var(--gap-2); font: inherit; resize: vertical; }
 aside { position: sticky; top: var(--gap-4); }
 .clock { font-size: var(--text-figure); font-weight: 600; font-variant-numeric: tabular-nums; }
 .near, .trouble { color: var(--overdue-text); }

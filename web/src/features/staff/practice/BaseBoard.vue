@@ -67,8 +67,6 @@ const lookOf = (free: number | null, seats: number) => (free === null ? 'past' :
 <style scoped>
 header, section { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
 header p { flex: 1 1 300px; }
-h1 { font-size: var(--text-title); }
-h2 { font-size: 16px; }
 section { margin-top: var(--gap-3); }
 .about { display: grid; flex: 1 1 260px; gap: var(--gap-1); min-width: 0; }
 .days { display: grid; flex: 6 1 560px; grid-template-columns: repeat(15, minmax(36px, 1fr)); gap: 3px; min-width: 0; overflow-x: auto; }

@@ -113,8 +113,6 @@ useIntervalFn(() => {
 <style scoped>
 header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-6); padding: var(--gap-2) var(--gap-4); }
 .name { flex: 1 1 300px; }
-h1 { font-size: var(--text-title); }
-h2 { font-size: 15px; }
 .figure { display: grid; color: var(--ink-2); font-size: 13px; }
 .figure b { color: var(--ink); font-size: var(--text-title); font-variant-numeric: tabular-nums; }
 .score b { color: var(--accent); }

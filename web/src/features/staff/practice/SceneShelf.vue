@@ -57,8 +57,7 @@ async function startRun(sceneId: string) {
 header, footer { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
 header p, footer > :first-child { flex: 1 1 auto; }
 header .el-select { width: 280px; }
-h1 { font-size: var(--text-title); }
-h2 { margin-top: var(--gap-2); font-size: 16px; }
+h2 { margin-top: var(--gap-2); }
 .shelf { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(340px, 100%), 1fr)); gap: var(--gap-3); margin: var(--gap-3) 0; }
 article { padding: var(--gap-3); }
 img { display: block; width: 100%; height: 190px; border-radius: var(--radius); object-fit: cover; object-position: bottom; }

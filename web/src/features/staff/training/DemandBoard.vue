@@ -57,10 +57,9 @@ function openPlan(course: Schemas['GatherDemandWanted']) { [plannedOrders.value,
 </template>
 
 <style scoped>
-h1 { font-size: var(--text-title); }
 section { margin-top: var(--gap-3); }
 header, li { display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--gap-4); }
-h2 { flex: 1; margin: 0; font-size: 16px; }
+h2 { flex: 1; }
 b { font-size: var(--text-figure); }
 .bar { display: flex; gap: 2px; height: 18px; margin: var(--gap-2) 0; }
 .out { opacity: .2; }

@@ -62,7 +62,7 @@ const classesOf = (cell: Cell) =>
 
 <style scoped>
 .sheet { max-height: calc(100vh - 300px); min-height: 240px; overflow: auto; border: 1px solid var(--line); }
-table { border-collapse: collapse; table-layout: fixed; font-size: var(--text-table); }
+table { table-layout: fixed; font-size: var(--text-table); }
 .selectable { cursor: cell; user-select: none; }
 th, .corner { border: 1px solid var(--line); background: var(--page); color: var(--ink-3); font-weight: 400; text-align: center; }
 .corner { width: 36px; }

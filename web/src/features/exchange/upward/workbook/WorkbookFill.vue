@@ -136,7 +136,7 @@ async function saveFile() {
 <style scoped>
 .state { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); margin-top: var(--gap-2); }
 ul { margin: 0; padding-left: var(--gap-4); }
-input { box-sizing: border-box; width: 100%; height: 26px; border: 0; background: transparent; font: inherit; text-align: inherit; }
+input { width: 100%; height: 26px; border: 0; background: transparent; font: inherit; text-align: inherit; }
 input.head { width: 160px; padding: 0 var(--gap-2); border: 1px solid var(--paused); border-radius: var(--radius); }
 a.hint, span.hint { display: block; font-size: 12px; }
 </style>

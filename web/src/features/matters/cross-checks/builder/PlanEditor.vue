@@ -184,11 +184,11 @@ async function save(paused: boolean) {
 .buttons, header, .words { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); } .buttons .el-button { margin: 0; }
 .panes { display: grid; grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); gap: var(--gap-3); height: calc(100vh - 190px); min-height: 460px; }
 .rule, .trial { margin: 0; padding: 0; overflow-y: auto; } .trial { display: flex; flex-direction: column; }
-header { min-height: 34px; padding: var(--gap-1) var(--gap-3); } h2 { font-size: 15px; } .file { margin-left: auto; }
+header { min-height: 34px; padding: var(--gap-1) var(--gap-3); } .file { margin-left: auto; }
 .file :deep(.choice .hint) { display: none; } .trial header { border-bottom: 1px solid var(--line); }
 .part { display: flex; gap: var(--gap-2); padding: 10px var(--gap-3); border-top: 1px solid var(--line); }
 .part > div { flex: 1; min-width: 0; } .words { gap: var(--gap-1); }
-h3 { flex: none; width: 76px; font-size: var(--text); line-height: 28px; }
+h3 { flex: none; width: 76px; line-height: 28px; }
 h3 small, h3 button { display: block; font-size: 12px; font-weight: 400; line-height: 18px; }
 .more { flex-wrap: wrap; align-items: center; justify-content: space-between; padding-top: var(--gap-1); padding-bottom: var(--gap-1); }
 .more .el-checkbox { font-weight: 400; white-space: normal; }

@@ -72,7 +72,6 @@ function adviseOn(reason: string) {
 </template>
 
 <style scoped>
-p { margin: 0; }
 .bar { display: flex; flex: none; gap: 2px; height: 10px; margin: var(--gap-3) var(--gap-3) var(--gap-1); }
 .bar span { min-width: 4px; border-radius: 2px; }
 .hit { background: var(--overdue); } .unjudged { background: var(--near); } .clean { background: var(--el-color-primary-light-5); }
@@ -85,7 +84,7 @@ p { margin: 0; }
 .shares > span { margin-left: auto; padding-bottom: 6px; text-align: right; }
 .note { padding: var(--gap-1) var(--gap-3); }
 .list { flex: 1 1 auto; min-height: 90px; overflow: auto; border-top: 1px solid var(--line); }
-table { width: 100%; border-collapse: collapse; font-size: var(--text-table); }
+table { width: 100%; font-size: var(--text-table); }
 th, td { padding: 7px var(--gap-3); border-bottom: 1px solid var(--line); text-align: left; }
 th { position: sticky; top: 0; background: var(--page); color: var(--ink-2); }
 td button { text-align: left; } td:first-child { min-width: 9em; } .number { padding-left: 0; text-align: right; }
@@ -94,7 +93,7 @@ td.number { min-width: 6em; }
 .preview { padding: var(--gap-2) var(--gap-3); border-top: 1px solid var(--line); background: var(--page); overflow-wrap: anywhere; }
 .preview .hint { display: flex; gap: var(--gap-3); } .preview .hint span { flex: 1; }
 .reasons { flex: none; max-height: 220px; overflow-y: auto; border-top: 1px solid var(--near); font-size: var(--text-table); }
-.reasons h3 { margin: 0; padding: var(--gap-2) var(--gap-3); background: var(--el-color-warning-light-9); font-size: 15px; }
+.reasons h3 { padding: var(--gap-2) var(--gap-3); background: var(--el-color-warning-light-9); }
 .reasons h3 .hint { font-weight: 400; }
 .reasons div { padding: var(--gap-2) var(--gap-3); border-top: 1px solid var(--line); } .reasons b { margin-right: var(--gap-2); }
 </style>

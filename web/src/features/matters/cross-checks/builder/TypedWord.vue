@@ -13,7 +13,7 @@ const width = computed(() => [...text.value || (props.placeholder ?? '')].reduce
 
 <style scoped>
 input {
-  box-sizing: border-box; max-width: 100%; height: 28px; padding: 0 var(--gap-2); border: 1px solid var(--paused); border-radius: var(--radius);
+  max-width: 100%; height: 28px; padding: 0 var(--gap-2); border: 1px solid var(--paused); border-radius: var(--radius);
   color: inherit; font: inherit;
 }
 input:focus { border-color: var(--accent); outline: 1px solid var(--accent); }

@@ -32,7 +32,7 @@ function onChange(event: Event) {
 
 <style scoped>
 .block {
-  position: relative; display: inline-flex; align-items: center; box-sizing: border-box; max-width: 100%; min-height: 28px; padding: 0 var(--gap-2);
+  position: relative; display: inline-flex; align-items: center; max-width: 100%; min-height: 28px; padding: 0 var(--gap-2);
   border: 1px solid var(--el-border-color); border-radius: var(--radius); background: var(--surface);
 }
 .block:not(.action)::after { margin-left: var(--gap-1); font-size: 10px; content: '▾'; }

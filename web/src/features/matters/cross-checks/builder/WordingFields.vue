@@ -65,7 +65,7 @@ function edit() {
 
 <style scoped>
 .words { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-1); }
-p { margin: 0; line-height: 28px; }
+p { line-height: 28px; }
 p button { margin-left: var(--gap-2); }
 mark { margin: 0 2px; padding: 2px var(--gap-1); border-radius: var(--radius); background: var(--accent-soft); color: var(--el-color-primary-dark-2); }
 mark { white-space: nowrap; }
