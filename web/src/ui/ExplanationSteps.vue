@@ -34,7 +34,7 @@ defineProps<{ why: Why }>()
     </section>
     <section v-if="why.inputs.length">
       <h3>所用数据</h3>
-      <table>
+      <table class="ruled">
         <tbody>
           <tr v-for="(input, index) in why.inputs" :key="index">
             <th scope="row">{{ input.label }}</th>
@@ -62,9 +62,7 @@ h3 { margin-bottom: var(--gap-2); color: var(--ink-2); }
 .rule .state-tag { margin-left: var(--gap-2); }
 .rule b { margin-right: 4px; }
 .rule + .rule { margin-top: var(--gap-3); }
-table { width: 100%; }
-th { text-align: left; font-weight: 400; color: var(--ink-2); }
-th, td { padding: 5px 8px 5px 0; border-bottom: 1px solid var(--line); vertical-align: top; }
+th { color: var(--ink-2); }
 .lines { margin: 0; padding-left: 1.6em; }
 .lines li { padding: 4px 0; border-bottom: 1px solid var(--line); }
 .code { word-break: break-all; }

@@ -14,7 +14,7 @@ watch(() => props.version, () => void load.reload())
   <section v-if="load.data.value?.length || load.problem.value" class="ticked" aria-label="审核记录">
     <h3>审核记录</h3>
     <p v-if="load.problem.value" class="hint">没有读出：{{ load.problem.value.title }}</p>
-    <table v-for="(taken, at) in load.data.value" :key="at">
+    <table v-for="(taken, at) in load.data.value" :key="at" class="ruled">
       <caption><b>{{ taken.word }}</b>　{{ plainText(taken.byName) }}　{{ minuteText(taken.at) }}</caption>
       <tbody>
         <tr v-for="item in taken.items" :key="item.name">
@@ -29,8 +29,8 @@ watch(() => props.version, () => void load.reload())
 
 <style scoped>
 .ticked { display: grid; gap: var(--gap-2); }
-table { width: 100%; table-layout: fixed; font-size: 13px; }
+table { table-layout: fixed; }
 caption, th { text-align: left; } caption { padding-bottom: 4px; }
-th, td { padding: 6px 8px; border-top: 1px solid var(--line); vertical-align: top; overflow-wrap: anywhere; }
+th, td { overflow-wrap: anywhere; }
 th { width: 18%; color: var(--ink-2); font-weight: 600; } td:last-child { width: 26%; } .failed { color: var(--overdue-text); }
 </style>

@@ -34,7 +34,7 @@ useLive('cases', () => void load.reload())
         <section class="card">
           <h2>卷内目录 <small>按《生态环境行政处罚办法》第七十九条排列</small></h2>
           <p v-if="!file.items.length" class="hint">暂无文书和证据。</p>
-          <table>
+          <table class="ruled">
             <tbody>
               <template v-for="(item, at) in file.items" :key="at">
                 <tr v-if="item.part !== file.items[at - 1]?.part" :class="{ side: item.side }">
@@ -62,7 +62,7 @@ useLive('cases', () => void load.reload())
         <section class="card">
           <h2>办案经过与存证日志核对</h2>
           <p class="finding" :class="{ broken: !file.whole }" role="status">{{ file.finding }}</p>
-          <table>
+          <table class="ruled">
             <thead><tr><th scope="col">时间</th><th scope="col">步骤</th><th scope="col" class="short">日志序号</th><th scope="col">核对</th></tr></thead>
             <tbody>
               <tr v-for="step in file.steps" :key="step.id">
@@ -83,8 +83,7 @@ useLive('cases', () => void load.reload())
 header { display: flex; flex-wrap: wrap; align-items: flex-end; justify-content: space-between; gap: var(--gap-3); margin-bottom: var(--gap-3); }
 h2 { margin-bottom: var(--gap-2); } h2 small { color: var(--ink-2); font-size: 13px; font-weight: 400; }
 .halves { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap-3); align-items: start; }
-table { width: 100%; font-size: 13px; }
-th, td { padding: 5px 8px; border-bottom: 1px solid var(--line); text-align: left; overflow-wrap: anywhere; }
+th, td { overflow-wrap: anywhere; }
 tbody th { background: #f3f6f4; } .side th { background: #fdf6e3; }
 .marks { display: flex; flex-wrap: wrap; gap: 0 var(--gap-3); align-items: center; }
 .short { white-space: nowrap; }

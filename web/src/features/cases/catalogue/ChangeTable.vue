@@ -9,7 +9,7 @@ defineProps<{ changes: readonly Schemas['CauseChange'][], before: string, after:
 
 <template>
   <p v-if="!changes.length" class="hint">没有改动。</p>
-  <table v-else>
+  <table v-else class="ruled">
     <thead><tr><th>内容</th><th>{{ before }}</th><th>{{ after }}</th></tr></thead>
     <tbody>
       <template v-for="(one, at) in changes" :key="at">
@@ -25,9 +25,9 @@ defineProps<{ changes: readonly Schemas['CauseChange'][], before: string, after:
 </template>
 
 <style scoped>
-table { width: 100%; table-layout: fixed; font-size: var(--text-table); }
-th, td { padding: 4px var(--gap-2); border-bottom: 1px solid var(--line); text-align: left; vertical-align: top; overflow-wrap: anywhere; }
-th { color: var(--ink-2); font-weight: 400; }
+table { table-layout: fixed; }
+th, td { overflow-wrap: anywhere; }
+th { color: var(--ink-2); }
 thead th:first-child { width: 24%; }
 .where { background: var(--page); color: var(--ink); font-weight: 600; }
 </style>

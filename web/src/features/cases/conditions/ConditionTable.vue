@@ -7,7 +7,7 @@ defineEmits<{ read: [article: string] }>()
 </script>
 
 <template>
-  <table>
+  <table class="ruled">
     <thead><tr><th>条件</th><th class="article">依据</th><th class="again">案卷核查</th></tr></thead>
     <tbody>
       <tr v-for="one in conditions" :key="one.text">
@@ -23,9 +23,7 @@ defineEmits<{ read: [article: string] }>()
 </template>
 
 <style scoped>
-table { width: 100%; margin-top: var(--gap-1); table-layout: fixed; }
-th { color: var(--ink-2); font-size: 12px; font-weight: 400; text-align: left; }
-th, td { padding: 4px var(--gap-2) 4px 0; border-bottom: 1px solid var(--line); vertical-align: top; }
+table { margin-top: var(--gap-1); table-layout: fixed; }
 .article { width: 28%; } .again { width: 18%; }
 button { text-align: left; }
 </style>

@@ -39,7 +39,7 @@ function buildForm({ members, tasks }: SpecialCase, act: string): Partial<FormOp
     <template #default="{ thing, reload }">
       <h3>计划</h3>
       <p v-if="!thing.tasks.length" class="hint">尚未安排任务。</p>
-      <table v-else>
+      <table v-else class="ruled">
         <thead><tr><th scope="col">序号</th><th scope="col">任务</th><th scope="col">负责人</th><th scope="col">起止</th><th scope="col">结果</th></tr></thead>
         <tbody>
           <tr v-for="task in thing.tasks" :key="task.number">
@@ -60,6 +60,5 @@ function buildForm({ members, tasks }: SpecialCase, act: string): Partial<FormOp
 
 <style scoped>
 h3 { margin: var(--gap-4) 0 var(--gap-2); }
-table { width: 100%; font-size: 13px; }
-th { text-align: left; color: var(--ink-2); font-weight: 600; white-space: nowrap; } th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); }
+th { white-space: nowrap; }
 </style>

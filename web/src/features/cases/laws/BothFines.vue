@@ -34,7 +34,7 @@ const evidenceNames = (factorId?: string | null) =>
 </script>
 
 <template>
-  <table>
+  <table class="ruled">
     <thead>
       <tr>
         <th scope="col">步骤</th><th scope="col">本案情况和证据</th>
@@ -52,11 +52,9 @@ const evidenceNames = (factorId?: string | null) =>
 </template>
 
 <style scoped>
-table { width: 100%; font-size: 13px; }
-th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); text-align: left; }
-thead { background: var(--page); color: var(--ink-2); } tbody th { min-width: 6em; font-weight: 400; }
+thead { background: var(--page); } tbody th { min-width: 6em; }
 .factor { padding-left: var(--gap-6); color: var(--ink-2); } .case { color: var(--ink-2); overflow-wrap: anywhere; } small { color: var(--accent); }
-.number { text-align: right; white-space: nowrap; } .applies { background: var(--accent-soft); }
+.number { white-space: nowrap; } .applies { background: var(--accent-soft); }
 tbody tr:last-child > * { font-size: 16px; font-weight: 600; } tbody tr:last-child > .applies { color: var(--accent); }
 @media (max-width: 600px) { th, td { padding: 6px 4px; } .factor { padding-left: var(--gap-2); } .case { min-width: 7em; } tbody th { min-width: 4em; } }
 </style>

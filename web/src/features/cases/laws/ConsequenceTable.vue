@@ -7,7 +7,7 @@ defineProps<{ rows: readonly Schemas['Consequence'][] }>()
 </script>
 
 <template>
-  <table v-if="rows.length" aria-label="罚款以外的后果">
+  <table v-if="rows.length" class="ruled" aria-label="罚款以外的后果">
     <thead><tr><td /><th scope="col">旧法</th><th scope="col">新法</th><th scope="col">本案</th></tr></thead>
     <tbody>
       <tr v-for="row in rows" :key="row.name">
@@ -22,7 +22,5 @@ defineProps<{ rows: readonly Schemas['Consequence'][] }>()
 </template>
 
 <style scoped>
-table { width: 100%; font-size: 13px; }
-th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); text-align: left; vertical-align: top; }
-thead { background: var(--page); color: var(--ink-2); } tbody th { min-width: 7.5em; font-weight: 400; } .case { min-width: 6em; color: var(--ink-2); }
+thead { background: var(--page); } tbody th { min-width: 7.5em; } .case { min-width: 6em; color: var(--ink-2); }
 </style>

@@ -49,7 +49,7 @@ const barWidth = (lines: readonly Line[], figure: Schemas['Figure']) =>
           <p v-if="shownIndexes.length < data.sum.length" class="hint">这段时间没有记录的：{{ data.sum.filter(one => !one.value).map(one => one.title).join('、') }}。</p>
           <section v-for="(lines, by) in { 月份: data.months, 区域: data.areas }" :key="by" class="card">
             <h2>按{{ by }}</h2>
-            <table>
+            <table class="ruled">
               <thead><tr><th scope="col">{{ by }}</th><th v-for="at in shownIndexes" :key="at" scope="col">{{ data.sum[at]!.title }}（件）</th></tr></thead>
               <tbody>
                 <tr v-for="line in lines" :key="line.name">
@@ -75,7 +75,6 @@ const barWidth = (lines: readonly Line[], figure: Schemas['Figure']) =>
 .head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
 .sums { display: grid; grid-template-columns: repeat(auto-fill, minmax(220px, 1fr)); gap: var(--gap-3); margin: 0; padding: 0; list-style: none; }
 .sums b { font-size: var(--text-figure); } .sums .hint { font-size: 12px; }
-table { width: 100%; table-layout: fixed; font-variant-numeric: tabular-nums; }
-th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); font-weight: 400; text-align: left; } thead th { color: var(--ink-2); font-weight: 600; }
+table { table-layout: fixed; }
 .cell { display: grid; grid-template-columns: 40px 1fr; align-items: center; } i { height: 14px; border-radius: 2px; }
 </style>

@@ -6,7 +6,7 @@ defineProps<{ things: readonly Thing[], sealed?: boolean, caption?: string }>()
 </script>
 
 <template>
-  <table>
+  <table class="ruled">
     <caption>{{ caption ?? '清单' }}</caption>
     <thead>
       <tr>
@@ -24,7 +24,7 @@ defineProps<{ things: readonly Thing[], sealed?: boolean, caption?: string }>()
 </template>
 
 <style scoped>
-table { width: 100%; margin-top: var(--gap-4); table-layout: fixed; font-size: 13px; }
-caption { font-size: 14px; font-weight: 700; text-align: left; }
-th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); text-align: left; overflow-wrap: anywhere; } th { color: var(--ink-2); font-weight: 600; }
+table { margin-top: var(--gap-4); table-layout: fixed; }
+caption { font-size: 14px; }
+th, td { overflow-wrap: anywhere; }
 </style>

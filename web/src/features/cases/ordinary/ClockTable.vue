@@ -14,7 +14,7 @@ const isWhatIfOpen = ref(false)
 
 <template>
   <p v-if="clocks.length === 0" class="hint">暂无期限。</p>
-  <table v-else class="clocks">
+  <table v-else class="clocks ruled">
     <thead><tr><th scope="col">期限</th><th scope="col">起算</th><th scope="col">届满</th><th scope="col">情况</th></tr></thead>
     <tbody>
       <tr v-for="clock in clocks" :key="clock.id">
@@ -43,9 +43,6 @@ const isWhatIfOpen = ref(false)
 </template>
 
 <style scoped>
-.clocks { width: 100%; font-size: 13px; }
-th { text-align: left; color: var(--ink-2); font-weight: 600; }
 .when { margin-left: 8px; }
 .was { display: block; font-size: 12px; }
-th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); }
 </style>

@@ -10,7 +10,7 @@ defineEmits<{ act: [next: NextAction, id: string] }>()
 
 <template>
   <p v-if="evidence.length === 0" class="hint">暂无证据。现场检查笔录、照片、样品的监测报告和自动监测判定在立案时自动转入。</p>
-  <table v-else class="evidence">
+  <table v-else class="evidence ruled">
     <thead><tr><th scope="col">序号</th><th scope="col">名称</th><th scope="col">种类</th><th scope="col">日期、制作或者提供人</th><th scope="col">证明内容</th></tr></thead>
     <tbody>
       <tr v-for="one in evidence" :key="one.evidence.id">
@@ -44,9 +44,7 @@ defineEmits<{ act: [next: NextAction, id: string] }>()
 </template>
 
 <style scoped>
-.evidence { width: 100%; font-size: 13px; }
-th { text-align: left; color: var(--ink-2); font-weight: 600; white-space: nowrap; }
-th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); vertical-align: top; }
+th { white-space: nowrap; }
 td { overflow-wrap: anywhere; }
 .fault { color: var(--overdue-text); }
 </style>

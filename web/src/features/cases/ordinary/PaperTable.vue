@@ -38,7 +38,7 @@ const numberOf = (id?: string | null) => props.papers.find(paper => paper.id ===
 
 <template>
   <p v-if="papers.length === 0" class="hint">暂无文书；批准立案、告知、决定等步骤会制作文书。</p>
-  <table v-else class="papers">
+  <table v-else class="papers ruled">
     <thead><tr><th scope="col">文书</th><th scope="col">文号</th><th scope="col">日期</th><th scope="col">状态</th><th scope="col" class="no-print">操作</th></tr></thead>
     <tbody>
       <tr v-for="paper in papers" :key="paper.id" :class="{ gone: paper.cancelledReason }">
@@ -100,9 +100,6 @@ const numberOf = (id?: string | null) => props.papers.find(paper => paper.id ===
 </template>
 
 <style scoped>
-.papers { width: 100%; font-size: 13px; }
-th { text-align: left; color: var(--ink-2); font-weight: 600; }
-th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); }
 .ways { display: flex; flex-wrap: wrap; gap: var(--gap-3); align-items: center; }
 .undone { margin-left: var(--gap-1); }
 .small { display: block; font-size: 12px; }

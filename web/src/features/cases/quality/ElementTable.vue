@@ -24,7 +24,7 @@ function setLink(elementId: string, evidenceId: string, on: boolean) {
 
 <template>
   <div v-for="{ title, elements } in blocks" :key="title" class="scroll" tabindex="0" role="group" :aria-label="`${title}要件与证据对照表`">
-    <table>
+    <table class="ruled">
       <caption v-if="title">{{ title }}</caption>
       <thead>
         <tr>
@@ -60,11 +60,10 @@ function setLink(elementId: string, evidenceId: string, on: boolean) {
 
 <style scoped>
 .scroll { overflow-x: auto; } .scroll + .scroll { margin-top: var(--gap-4); }
-caption { padding: 4px 8px; font-weight: 600; text-align: left; }
-table { width: 100%; font-size: 13px; }
-th, td { padding: 4px 8px; border-bottom: 1px solid var(--line); text-align: center; }
-thead th { color: var(--ink-2); vertical-align: top; } td small { color: var(--ink-2); } small { display: block; font-size: 12px; font-weight: 400; }
-tr > th:first-child { min-width: 200px; text-align: left; overflow-wrap: anywhere; } tbody th { font-weight: 400; }
+caption { padding: 4px 8px; }
+th, td { text-align: center; }
+thead th { vertical-align: top; } td small { color: var(--ink-2); } small { display: block; font-size: 12px; font-weight: 400; }
+tr > th:first-child { min-width: 200px; text-align: left; overflow-wrap: anywhere; }
 .proves { color: var(--in-time-text); font-weight: 500; }
 .gap { background: #fdf6e3; } tfoot .gap { color: var(--near-text); font-weight: 600; }
 </style>

@@ -12,7 +12,7 @@ const textOf = (ordinal: number) => props.sheet.defects.find(one => one.ordinal 
   <div class="scoring">
     <p v-for="one in scoring.defects" :key="one.ordinal"><b class="fatal">重大问题第{{ one.ordinal }}项</b> {{ textOf(one.ordinal) }}：{{ plainText(one.reason) }}</p>
     <p v-for="one in scoring.dismissed" :key="one.ordinal"><b>规则提示的第{{ one.ordinal }}项不成立</b> {{ plainText(one.reason) }}</p>
-    <table v-if="scoring.marks.length">
+    <table v-if="scoring.marks.length" class="ruled">
       <thead><tr><th scope="col">评查项目</th><th scope="col">标准分</th><th scope="col">不涉及</th><th scope="col">得分</th><th scope="col">说明</th></tr></thead>
       <tbody>
         <tr v-for="{ item, present } in sheet.items.filter(one => one.present || one.item.absent !== 'skip')" :key="item.name">
@@ -32,6 +32,4 @@ const textOf = (ordinal: number) => props.sheet.defects.find(one => one.ordinal 
 
 <style scoped>
 .scoring { display: grid; gap: var(--gap-2); font-size: 13px; overflow-wrap: anywhere; } .fatal { color: var(--overdue-text); }
-table { width: 100%; }
-th, td { padding: 4px 8px; border-bottom: 1px solid var(--line); text-align: left; } thead th { color: var(--ink-2); } tbody th { font-weight: 400; }
 </style>

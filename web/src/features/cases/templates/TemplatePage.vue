@@ -90,7 +90,7 @@ async function toggleEdition(edition: Edition) {
             <ul><li v-for="fault in faults" :key="fault">{{ plainText(fault) }}</li></ul>
           </div>
           <p v-if="!kind.editions.length" class="hint">尚未上传过，现在使用{{ stateOf(kind) === '内置' ? '内置版式（GB/T 9704）' : '通用模板' }}。</p>
-          <table v-else>
+          <table v-else class="ruled">
             <thead><tr><th scope="col">版本</th><th scope="col">上传</th><th scope="col">状态</th><th scope="col">操作</th></tr></thead>
             <tbody>
               <tr v-for="edition in kind.editions" :key="edition.id">
@@ -135,8 +135,6 @@ nav button[aria-pressed=true] { background: #e8f1ec; font-weight: 600; } nav .hi
 .upload { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); margin: var(--gap-3) 0; }
 .faults { margin-bottom: var(--gap-3); padding: var(--gap-3); background: #fbeeec; color: var(--overdue-text); overflow-wrap: anywhere; }
 .faults ul { margin: 0; padding-left: 20px; }
-table { width: 100%; font-size: 13px; }
-th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); text-align: left; }
 .ways .as-link { margin-right: var(--gap-3); }
 @media (max-width: 900px) { .desk { grid-template-columns: minmax(0, 1fr); } nav { max-height: 30vh; } }
 </style>

@@ -33,7 +33,7 @@ watch(() => props.track.version, () => void load.reload())
   <ReplyList :path="path" :replies="track.replies" />
   <template v-if="load.data.value">
     <h3>{{ track.deliveredAt ? '已移送的材料' : '应移送的材料' }} <small class="hint">{{ load.data.value.source }}</small></h3>
-    <table class="materials">
+    <table class="materials ruled">
       <tbody>
         <tr v-for="line in load.data.value.materials" :key="line.material">
           <th scope="row">{{ words.TransferMaterial[line.material].word }}</th>
@@ -58,7 +58,5 @@ watch(() => props.track.version, () => void load.reload())
 <style scoped>
 h3 { margin: var(--gap-4) 0 var(--gap-2); } small { font-weight: 400; }
 p { white-space: pre-line; overflow-wrap: anywhere; }
-.materials { width: 100%; font-size: 13px; }
-th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); vertical-align: top; }
-th { width: 190px; text-align: left; color: var(--ink-2); font-weight: 600; } .missing { color: var(--overdue-text); }
+th { width: 190px; color: var(--ink-2); font-weight: 600; } .missing { color: var(--overdue-text); }
 </style>

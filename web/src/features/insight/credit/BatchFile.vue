@@ -31,7 +31,7 @@ const exportFile = (format: string) => perform(() => download(`/api/credit-batch
       </p>
       <LoadState :load="entries">
         <template #default="{ data }">
-          <table v-if="data.length">
+          <table v-if="data.length" class="ruled">
             <thead><tr><th scope="col">决定</th><th scope="col">内容</th><th scope="col">报送期限</th><th scope="col">缺少的必填项</th></tr></thead>
             <tbody>
               <tr v-for="line in data" :key="line.publicationId">
@@ -50,7 +50,6 @@ const exportFile = (format: string) => perform(() => download(`/api/credit-batch
 </template>
 
 <style scoped>
-.ways { margin: var(--gap-3) 0; } table { width: 100%; margin-bottom: var(--gap-2); } .day { white-space: nowrap; }
-th { text-align: left; color: var(--ink-2); font-weight: 600; } th, td { padding: 8px; border-bottom: 1px solid var(--line); vertical-align: top; }
+.ways { margin: var(--gap-3) 0; } table { margin-bottom: var(--gap-2); } .day { white-space: nowrap; }
 .gap { color: var(--near); } .receipt { margin-left: var(--gap-3); }
 </style>

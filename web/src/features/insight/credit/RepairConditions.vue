@@ -6,7 +6,7 @@ defineProps<{ conditions: readonly Schemas['RepairCondition'][] }>()
 </script>
 
 <template>
-  <table v-if="conditions.length">
+  <table v-if="conditions.length" class="ruled">
     <caption>修复条件，按案卷核对</caption>
     <tbody>
       <tr v-for="one in conditions" :key="one.name">
@@ -19,6 +19,6 @@ defineProps<{ conditions: readonly Schemas['RepairCondition'][] }>()
 </template>
 
 <style scoped>
-table { width: 100%; margin: var(--gap-3) 0; } caption { text-align: left; font-weight: 600; padding: 4px 0; }
-th { width: 140px; text-align: left; font-weight: 400; } th, td { padding: 8px; border-bottom: 1px solid var(--line); } .met { width: 90px; }
+table { margin: var(--gap-3) 0; }
+th { width: 140px; } .met { width: 90px; }
 </style>

@@ -13,7 +13,7 @@ const guessedPieces = computed(() => props.pieces.filter(one => !one.doubt))
 
 <template>
   <div v-if="pieces.length" class="doubts">
-    <table v-if="doubtfulPieces.length">
+    <table v-if="doubtfulPieces.length" class="ruled">
       <caption>存疑 {{ doubtfulPieces.length }} 处，请决定是否隐去</caption>
       <thead><tr><th scope="col">内容</th><th scope="col">存疑原因</th><th scope="col">现在</th><th v-if="mayDecide" scope="col">决定</th></tr></thead>
       <tbody>
@@ -42,7 +42,5 @@ const guessedPieces = computed(() => props.pieces.filter(one => !one.doubt))
 
 <style scoped>
 .doubts { margin: var(--gap-3) 0; }
-table { width: 100%; } caption { text-align: left; font-weight: 600; padding: 4px 0; }
-th { text-align: left; color: var(--ink-2); font-weight: 600; } th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); }
 .ways { white-space: nowrap; } ul { margin: 6px 0; padding-left: 20px; } summary { padding: 6px 0; }
 </style>

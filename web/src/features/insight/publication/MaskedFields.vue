@@ -7,7 +7,7 @@ defineProps<{ fields: readonly PublicField[] }>()
 </script>
 
 <template>
-  <table>
+  <table class="ruled">
     <thead><tr><th scope="col">项目</th><th scope="col">原文</th><th scope="col">公开文本</th></tr></thead>
     <tbody>
       <tr v-for="field in fields" :key="field.key">
@@ -20,7 +20,7 @@ defineProps<{ fields: readonly PublicField[] }>()
 </template>
 
 <style scoped>
-table { width: 100%; margin: var(--gap-3) 0; table-layout: fixed; } thead th:first-child { width: 96px; }
-th { text-align: left; color: var(--ink-2); font-weight: 600; } th, td { padding: 8px; border-bottom: 1px solid var(--line); vertical-align: top; }
+table { margin: var(--gap-3) 0; table-layout: fixed; } thead th:first-child { width: 96px; }
+th { color: var(--ink-2); font-weight: 600; }
 td { overflow-wrap: anywhere; white-space: pre-wrap; }
 </style>

@@ -34,7 +34,7 @@ const maxExceeded = computed(() => Math.max(1, ...props.figures.days.map(day => 
   </template>
   <template v-if="orders.length">
     <h3>电子督办</h3>
-    <table>
+    <table class="ruled">
       <thead>
         <tr>
           <th scope="col">分组</th>
@@ -57,7 +57,7 @@ const maxExceeded = computed(() => Math.max(1, ...props.figures.days.map(day => 
   </template>
   <template v-if="figures.enterprises.length">
     <h3>超标企业（{{ figures.enterprises.length }} 家）</h3>
-    <table>
+    <table class="ruled">
       <thead>
         <tr>
           <th scope="col">企业</th>
@@ -90,7 +90,5 @@ h3 { margin: var(--gap-3) 0 var(--gap-2); }
 .bars { display: flex; align-items: flex-end; gap: 2px; height: 90px; border-bottom: 1px solid var(--line); }
 .bars i { flex: 1; min-height: 1px; background: #c0392b; }
 .ends { display: flex; justify-content: space-between; }
-table { width: 100%; font-variant-numeric: tabular-nums; }
-th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); text-align: left; }
-th { color: var(--ink-2); font-weight: 600; white-space: nowrap; }
+th { white-space: nowrap; }
 </style>

@@ -74,7 +74,7 @@ const menu = useMenuChoices()
                     <DateTimeText :value="row.at" form="full" /> {{ plainText(row.byName) }}
                     载入{{ row.provisional ? '暂定日历' : '正式日历' }}：{{ plainText(row.document) }}
                   </p>
-                  <table v-if="row.moved.length" class="moved">
+                  <table v-if="row.moved.length" class="moved ruled">
                     <thead><tr><th scope="col">案件、线索</th><th scope="col">期限</th><th scope="col">原日期</th><th scope="col">重算为</th></tr></thead>
                     <tbody>
                       <tr v-for="(moved, at) in row.moved" :key="at">
@@ -116,6 +116,5 @@ const menu = useMenuChoices()
 .holiday { color: var(--overdue-text); background: #fbeeec; }
 .makeup { color: var(--accent); background: var(--accent-soft); }
 .weekend { background: var(--page); }
-.loading { margin-top: var(--gap-3); } .moved { width: 100%; font-size: 13px; margin-top: 6px; }
-.moved th { text-align: left; color: var(--ink-2); } .moved th, .moved td { padding: 4px 8px; border-bottom: 1px solid var(--line); }
+.loading { margin-top: var(--gap-3); } .moved { margin-top: 6px; }
 </style>

@@ -25,7 +25,7 @@ const slowestHours = computed(() => Math.max(...rows.value.map(one => one.hours 
   <span v-else>圈内投诉 <b>0</b></span>
   <el-dialog v-model="open" :title="`圈内投诉（${rows.length} 件）`" width="min(900px, 94vw)" append-to-body>
     <p class="hint">行动期间已登记为线索的投诉。没有选定企业、也没有位置的不在其中。</p>
-    <table>
+    <table class="ruled">
       <thead><tr><th>对象</th><th>考点</th><th>登记时间</th><th>登记后多久到场</th><th>状态</th></tr></thead>
       <tbody><tr v-for="one in rows" :key="one.clueId">
         <td><RouterLink :to="`/clues/${one.clueId}`" @click="open = false">{{ plainText(one.target) }}</RouterLink><p class="hint">{{ one.number }}</p></td>
@@ -38,6 +38,5 @@ const slowestHours = computed(() => Math.max(...rows.value.map(one => one.hours 
 </template>
 
 <style scoped>
-.bad { color: var(--overdue-text); } table { width: 100%; }
-th { color: var(--ink-2); font-weight: 400; text-align: left; } th, td { padding: 6px 8px 6px 0; border-bottom: 1px solid var(--line); }
+.bad { color: var(--overdue-text); }
 </style>

@@ -27,7 +27,7 @@ const parts = [['found', '查实'], ['none', '查无'], ['open', '在查'], ['as
         <p v-if="!data.length" class="hint">这段时间没有登记线索。在<RouterLink to="/clues">线索核查</RouterLink>登记并核查以后，这里按来源统计查实了多少。</p>
         <template v-else>
           <p class="legend"><span v-for="[key, word] in parts" :key="key"><i :class="key" />{{ word }}</span></p>
-          <table>
+          <table class="ruled">
             <thead><tr><th>来源</th><th class="wide">线索</th><th>件数</th><th>查实率</th><th>到现场</th><th>每查实一件的检查次数</th></tr></thead>
             <tbody><tr v-for="row in data" :key="row.name">
               <td>{{ row.name }}</td>
@@ -50,8 +50,7 @@ const parts = [['found', '查实'], ['none', '查无'], ['open', '在查'], ['as
 .page { padding: var(--gap-4); } header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-4); }
 .legend { display: flex; gap: var(--gap-4); margin: var(--gap-3) 0; color: var(--ink-2); }
 .legend i { display: inline-block; width: 12px; height: 12px; margin-right: 6px; border-radius: 2px; vertical-align: -1px; }
-table { width: 100%; } th { color: var(--ink-2); font-weight: 400; text-align: left; }
-th, td { padding: 8px 16px 8px 0; border-bottom: 1px solid var(--line); white-space: nowrap; }
+th, td { white-space: nowrap; }
 .wide { width: 40%; } .bar { display: flex; height: 14px; border-radius: 2px; overflow: hidden; }
 .found { background: var(--overdue); } .none { background: var(--paused); } .open { background: var(--alarm-blue); } .aside { background: var(--line); }
 </style>

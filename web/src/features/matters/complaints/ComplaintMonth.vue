@@ -84,7 +84,7 @@ const monthName = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7
           </section>
         </div>
         <section v-if="total?.received" class="card">
-          <table>
+          <table class="ruled">
             <tbody v-for="{ part, lines } in parts" :key="part">
               <tr class="head"><th>按{{ part }}</th><th class="bar">占收到的比例</th><th v-for="[key, word] in figures" :key="key" class="count">{{ word }}</th></tr>
               <tr v-for="line in lines" :key="line.name">
@@ -121,8 +121,6 @@ h2 small { margin-left: var(--gap-3); font-weight: 400; } .key { display: inline
 .trend button > i { display: flex; flex-direction: column; justify-content: flex-end; width: 60%; background: #9fbdb4; }
 .on button > i { background: var(--accent); } .trend small { color: var(--ink-3); font-size: 12px; } .on small { color: var(--ink); font-weight: 600; }
 .unknown { padding-bottom: 4px; writing-mode: vertical-rl; }
-table { width: 100%; font-size: var(--text-table); }
-th, td { padding: 6px var(--gap-3); border-bottom: 1px solid var(--line); font-weight: 400; text-align: left; }
 .head th { background: var(--page); color: var(--ink-2); font-weight: 600; } .count { width: 9%; text-align: right; }
 .bar { width: 30%; color: var(--ink-3); } .bar i { display: inline-block; height: 10px; margin-right: 6px; background: var(--accent); }
 @media (max-width: 1100px) { .top { grid-template-columns: minmax(0, 1fr); } }

@@ -32,7 +32,7 @@ watch([reason, page], () => void load.reload())
       </el-radio-group>
       <p v-if="!data.total" class="hint">本辖区内没有这样的行。</p>
       <div v-for="sheet in data.sheets" :key="sheet.name" class="sheet" tabindex="0" role="group" :aria-label="sheet.name">
-        <table>
+        <table class="ruled">
           <caption>{{ plainText(sheet.name) }} <span class="hint">{{ plainText([...new Set(sheet.lines.map(line => line.file))].join('、')) }}</span></caption>
           <thead>
             <tr><th>原表行</th><th v-for="(heading, at) in sheet.headings" :key="at" :class="{ number: sheet.numeric[at] }">{{ plainText(heading) }}</th></tr>
@@ -54,9 +54,8 @@ watch([reason, page], () => void load.reload())
 .reasons { flex-direction: column; align-items: flex-start; margin-bottom: var(--gap-3); }
 .reasons .el-radio { height: auto; padding: 2px 0; white-space: normal; }
 .sheet { margin-bottom: var(--gap-3); overflow-x: auto; }
-table { width: 100%; font-size: var(--text-table); white-space: nowrap; }
-caption { padding: 5px var(--gap-2); background: var(--accent-soft); color: var(--accent); font-weight: 600; text-align: left; }
+table { white-space: nowrap; }
+caption { padding: 5px var(--gap-2); background: var(--accent-soft); color: var(--accent); }
 caption .hint { font-weight: 400; white-space: normal; }
-th, td { padding: 5px var(--gap-2); border-bottom: 1px solid var(--line); text-align: left; } .number { text-align: right; }
-th { background: var(--page); color: var(--ink-2); }
+th { background: var(--page); }
 </style>

@@ -86,7 +86,7 @@ async function onActionDone() {
         <p v-if="data.reports" class="hint">各项比对中这家机构存疑的报告：{{ data.reports }}。一年内虚假报告数量较大又有违法所得的，可能涉嫌犯罪。</p>
       </header>
       <div v-for="sheet in sheets" :key="sheet.name" class="sheet" tabindex="0" role="group" :aria-label="sheet.name">
-        <table>
+        <table class="ruled">
           <caption>{{ sheet.name }} <span class="hint">{{ plainText([...new Set(sheet.lines.map(line => line.file))].join('、')) }}</span></caption>
           <thead><tr><th>原表行</th><th v-for="(heading, at) in sheet.headings" :key="at" :class="{ number: sheet.numeric[at] }">{{ heading }}</th></tr></thead>
           <tbody>
@@ -143,11 +143,10 @@ header { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 var(--gap
 h2 { flex: 1; min-width: 60%; overflow-wrap: anywhere; }
 h3 { margin: 0 0 var(--gap-1); } h3 .hint { font-weight: 400; }
 .sheet { max-height: 250px; margin-top: var(--gap-2); overflow: auto; }
-table { width: 100%; font-size: var(--text-table); white-space: nowrap; }
-caption { padding: 5px var(--gap-2); background: var(--accent-soft); color: var(--accent); font-weight: 600; text-align: left; }
+table { white-space: nowrap; }
+caption { padding: 5px var(--gap-2); background: var(--accent-soft); color: var(--accent); }
 caption .hint { font-weight: 400; white-space: normal; }
-th, td { padding: 5px var(--gap-2); border-bottom: 1px solid var(--line); text-align: left; } .number { text-align: right; }
-th { position: sticky; top: 0; background: var(--page); color: var(--ink-2); } .rule { font-size: 12px; }
+th { position: sticky; top: 0; background: var(--page); } .rule { font-size: 12px; }
 .below { display: flex; flex-wrap: wrap; gap: var(--gap-4); margin: var(--gap-2) 0; padding-top: var(--gap-3); border-top: 1px solid var(--line); }
 .below > * { flex: 2 1 260px; min-width: 0; } .below > :last-child { flex-grow: 3; flex-basis: 340px; } .map { height: 220px; }
 ul { margin: 0 0 var(--gap-2); padding-left: 1.3em; } summary { color: var(--ink-2); }

@@ -13,7 +13,7 @@ const divisionQuery = (division: string): Record<string, string> => (division.en
 </script>
 
 <template>
-  <table class="counties">
+  <table class="counties ruled">
     <thead><tr>
       <th>区县</th>
       <th class="wide"><span v-for="stage in stages" :key="stage.key" class="key"><i :class="stage.key" />{{ stage.word }}</span></th>
@@ -41,11 +41,10 @@ const divisionQuery = (division: string): Record<string, string> => (division.en
 </template>
 
 <style scoped>
-.counties { width: 100%; font-size: var(--text-table); }
-th { background: var(--page); color: var(--ink-2); font-size: 12px; font-weight: 400; text-align: left; }
-th, td { padding: 6px 0 6px var(--gap-4); border-bottom: 1px solid var(--line); white-space: nowrap; }
+th { background: var(--page); }
+th, td { white-space: nowrap; }
 th:last-child, td:last-child { padding-right: var(--gap-4); }
-.wide { width: 100%; } .number { text-align: right; } .plain { color: inherit; } .unseen { opacity: 0; }
+.wide { width: 100%; } .plain { color: inherit; } .unseen { opacity: 0; }
 .key { margin-right: 10px; } .key i { display: inline-block; width: 10px; height: 10px; margin-right: 4px; border-radius: 2px; vertical-align: -1px; }
 .bar { position: relative; display: flex; height: 19px; }
 .bar a { flex-basis: 0; min-width: 16px; margin-right: 1px; color: var(--ink); font-size: 12px; line-height: 19px; text-align: center; }

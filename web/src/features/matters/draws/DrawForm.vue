@@ -108,7 +108,7 @@ async function save() {
       </FormField>
     </div>
     <FormField v-if="proposal.data.value" field="counts" :label="`${proposal.data.value.year}年第${proposal.data.value.quarter}季度抽取`" required>
-      <table class="quotas">
+      <table class="quotas ruled">
         <thead><tr><th>对象</th><th>名录库</th><th>至少</th><th>比例（%）</th><th>抽取（家）</th></tr></thead>
         <tbody><tr v-for="{ code, name, objects, least } in quotas" :key="code">
           <td>{{ name }}</td><td>{{ objects }}</td><td>{{ least }}</td>
@@ -173,9 +173,6 @@ async function save() {
 .row { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap-3); }
 .row.three { grid-template-columns: repeat(3, minmax(0, 1fr)); } .row.value { grid-template-columns: minmax(0, 5fr) minmax(0, 3.4fr) minmax(0, 2.4fr); }
 .row :deep(.el-date-editor) { width: 100%; }
-.quotas { width: 100%; }
-.quotas th { text-align: left; font-weight: 400; color: var(--ink-2); }
-.quotas th, .quotas td { padding: 3px 8px 3px 0; border-bottom: 1px solid var(--line); }
 .heavy { color: var(--near-text); } details p { margin: var(--gap-2) 0; }
 .joint summary { margin-bottom: var(--gap-2); color: var(--accent); }
 @media (max-width: 700px) { .row, .row.three, .row.value { grid-template-columns: minmax(0, 1fr); } }

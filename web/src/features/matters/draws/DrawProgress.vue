@@ -144,7 +144,7 @@ async function publishFinished(count: number) {
   <el-dialog v-model="isDialogOpen" :title="`${plainText(shownGroup?.title ?? '')}（${shownGroup?.visits.length} 家）`" width="min(820px, 94vw)" top="5vh"
     append-to-body>
     <p v-if="shownGroup?.visits.some(one => one.unstaffed)" class="hint">可以指定名录库以外的持证人员，或者请上级机关派人；也可以在任务中改为非现场检查。</p>
-    <div class="visits"><table>
+    <div class="visits"><table class="ruled">
       <thead><tr><th>企业</th><th>区县</th><th>检查人员</th><th>检查日期</th><th>状态</th></tr></thead>
       <tbody><tr v-for="one in shownGroup?.visits" :key="one.id">
         <td>
@@ -181,8 +181,6 @@ ol { display: grid; grid-template-columns: repeat(6, minmax(0, 1fr)); gap: 6px; 
 li > * { display: block; } li b { font-size: 13px; } li .hint, li .hint button { font-size: 12px; }
 .track { height: 6px; margin-bottom: 6px; overflow: hidden; border-radius: 3px; background: var(--line); }
 .track i { display: block; height: 100%; background: var(--accent); } .track i.whole { background: #a8cabf; }
-.visits { max-height: 70vh; overflow-y: auto; } .visits table { width: 100%; }
-.visits th { color: var(--ink-2); font-weight: 400; text-align: left; }
-.visits th, .visits td { padding: 6px 8px 6px 0; border-bottom: 1px solid var(--line); }
+.visits { max-height: 70vh; overflow-y: auto; }
 @media (max-width: 1100px) { .panels { grid-template-columns: minmax(0, 1fr); } ol { grid-template-columns: repeat(3, minmax(0, 1fr)); } }
 </style>

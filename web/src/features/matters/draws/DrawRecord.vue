@@ -38,7 +38,7 @@ useLive('draws', () => { if (session.may('dispatchTasks')) void drawLists.reload
         <p class="hint">两个校验码在封存时已经公开。全部办结后公开名单和随机种子，任何人都能复算抽取和递补的结果。</p>
       </details>
       <template v-if="drawLists.data.value">
-        <table v-if="drawLists.data.value.picks.length" class="picks">
+        <table v-if="drawLists.data.value.picks.length" class="picks ruled">
           <thead><tr><th>序号</th><th>抽中的企业</th><th>抽中的人员</th><th>检查日期</th><th>任务</th><th>结果</th></tr></thead>
           <tbody><tr v-for="pick in drawLists.data.value.picks" :key="pick.taskId">
             <td>{{ pick.place > thing.quotas.reduce((all, quota) => all + quota.count, 0) ? '递补' : pick.place }}</td>
@@ -58,7 +58,4 @@ useLive('draws', () => { if (session.may('dispatchTasks')) void drawLists.reload
 .bar { display: flex; align-items: center; gap: var(--gap-4); margin: var(--gap-3) 0 var(--gap-2); }
 details { margin-bottom: var(--gap-3); } summary { color: var(--accent); }
 details p { margin-top: var(--gap-1); } code { font-family: var(--mono); font-size: 12px; overflow-wrap: anywhere; }
-.picks { width: 100%; }
-.picks th { text-align: left; font-weight: 400; color: var(--ink-2); }
-.picks th, .picks td { padding: 8px 8px 8px 0; border-bottom: 1px solid var(--line); }
 </style>

@@ -100,7 +100,7 @@ const sumClasses = (list: readonly Share[], of: keyof Share) => list.reduce((all
           </ol>
           <p v-if="draw.publishedAt"><a :href="`/api/public/draws/${id}/file`">下载全部材料</a>　<span class="hint">用自己的程序或核验工具 qj-verify 也能重算</span></p>
         </section>
-        <table v-if="picks.length">
+        <table v-if="picks.length" class="ruled">
           <thead><tr><th /><th>抽中的企业</th><th v-if="draw.publishedAt">一致</th><th>检查结果</th></tr></thead>
           <tbody><tr v-for="(pick, at) in picks" :key="pick.id">
             <td class="hint">{{ pick.isSubstitute ? '递补' : at + 1 }}</td>
@@ -132,8 +132,7 @@ li { display: grid; grid-template-columns: 100px minmax(0, 1fr); gap: var(--gap-
 li p { margin: 4px 0 0; } time { color: var(--ink-2); } .code { font-family: monospace; font-size: 13px; overflow-wrap: anywhere; }
 form { display: flex; gap: var(--gap-2); margin-top: var(--gap-2); }
 input { flex: 1; min-width: 0; padding: 8px 12px; border: 1px solid var(--line); border-radius: var(--radius); font-size: 16px; }
-table { width: 100%; } th { text-align: left; font-weight: 400; color: var(--ink-2); }
-th, td { padding: 8px 8px 8px 0; border-bottom: 1px solid var(--line); } td:nth-last-child(-n + 2), th { white-space: nowrap; }
+td:nth-last-child(-n + 2), th { white-space: nowrap; }
 .found { color: var(--overdue-text); font-weight: 600; }
 @media (max-width: 800px) { .two { grid-template-columns: minmax(0, 1fr); gap: var(--gap-4); } li { grid-template-columns: minmax(0, 1fr); gap: 2px; } }
 </style>

@@ -42,7 +42,7 @@ const maxHours = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(st
           </section>
           <h2>各环节用时</h2>
           <p v-if="!data.steps.length" class="hint">暂无已完成的环节。</p>
-          <table v-else>
+          <table v-else class="ruled">
             <thead><tr><th>环节</th><th class="wide">用时中位数，竖线是时限</th><th>中位数</th><th>时限</th><th>件数</th><th>超时</th></tr></thead>
             <tbody><tr v-for="step in data.steps" :key="step.state">
               <td>{{ step.waitsFor }}</td>
@@ -54,7 +54,7 @@ const maxHours = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(st
             </tr></tbody>
           </table>
           <div class="two">
-            <table v-for="[title, rows] in ([['区县', data.counties], ['环境要素', data.elements]] as const)" :key="title">
+            <table v-for="[title, rows] in ([['区县', data.counties], ['环境要素', data.elements]] as const)" :key="title" class="ruled">
               <thead><tr><th>{{ title }}</th><th>任务</th><th>办结</th><th>查实</th></tr></thead>
               <tbody><tr v-for="row in rows" :key="row.name"><td>{{ row.name }}</td><td>{{ row.tasks }}</td><td>{{ row.ended }}</td>
                 <td>{{ row.found }}</td></tr></tbody>
@@ -71,8 +71,7 @@ const maxHours = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(st
 h2 { margin: var(--gap-6) 0 var(--gap-2); }
 header a { margin-left: auto; } .figures { display: flex; flex-wrap: wrap; gap: var(--gap-6); margin-top: var(--gap-4); }
 .figures p { color: var(--ink-2); } .figures b { color: var(--ink); font-size: 26px; }
-table { width: 100%; } th { color: var(--ink-2); font-weight: 400; text-align: left; }
-th, td { padding: 7px 16px 7px 0; border-bottom: 1px solid var(--line); white-space: nowrap; }
+th, td { white-space: nowrap; }
 .wide { width: 42%; } .bar { position: relative; display: block; height: 14px; background: var(--page); }
 .bar i { display: block; height: 100%; background: var(--accent); } .bar .late { background: var(--overdue); }
 .bar em { position: absolute; top: -3px; width: 2px; height: 20px; background: var(--ink); } .many { color: var(--overdue-text); font-weight: 600; }

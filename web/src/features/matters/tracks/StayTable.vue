@@ -19,7 +19,7 @@ function summariseTrack({ name, metres, track: { gaps, doubted } }: PersonTrack)
 </script>
 
 <template>
-  <table class="stay">
+  <table class="stay ruled">
     <thead><tr><th scope="col">依据</th><th scope="col">到达</th><th scope="col">离开</th><th scope="col">停留</th></tr></thead>
     <tbody>
       <tr>
@@ -48,7 +48,6 @@ function summariseTrack({ name, metres, track: { gaps, doubted } }: PersonTrack)
 </template>
 
 <style scoped>
-.stay { width: 100%; margin: var(--gap-2) 0; font-size: var(--text-table); }
-th, td { padding: 5px 8px 5px 0; border-bottom: 1px solid var(--line); text-align: left; }
-th { color: var(--ink-2); font-weight: 400; }
+.stay { margin: var(--gap-2) 0; }
+th { color: var(--ink-2); }
 </style>

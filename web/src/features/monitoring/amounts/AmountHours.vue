@@ -15,7 +15,7 @@ const load = useLoad(() => get('/api/amounts/hours', { outletId: props.outlet, f
   <LoadState :load="load">
     <template #default="{ data }">
       <h3>{{ day }} 各小时{{ data.factorName }}排放量</h3>
-      <table>
+      <table class="ruled">
         <thead><tr><th>时</th><th>状态</th><th class="number">实测（kg）</th><th class="number">替代（kg）</th><th>替代依据</th></tr></thead>
         <tbody>
           <tr v-for="(line, hour) in data.lines" :key="line.from">
@@ -35,8 +35,5 @@ const load = useLoad(() => get('/api/amounts/hours', { outletId: props.outlet, f
 </template>
 
 <style scoped>
-table { width: 100%; }
-th, td { padding: 3px 6px; border-bottom: 1px solid var(--line); text-align: left; font-size: 13px; font-weight: 400; }
-th { color: var(--ink-2); }
-.number { text-align: right; font-variant-numeric: tabular-nums; white-space: nowrap; }
+.number { white-space: nowrap; }
 </style>

@@ -5,7 +5,7 @@ defineProps<{ versions: CheckRow['versions'] }>()
 </script>
 
 <template>
-  <table>
+  <table class="ruled">
     <thead><tr><th scope="col">版本</th><th scope="col">适用数据日期起</th><th scope="col">阈值</th></tr></thead>
     <tbody>
       <tr v-for="one in versions" :key="one.number">
@@ -17,7 +17,5 @@ defineProps<{ versions: CheckRow['versions'] }>()
 </template>
 
 <style scoped>
-table { width: 100%; font-size: 13px; }
-th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); text-align: left; vertical-align: top; }
-th { color: var(--ink-2); white-space: nowrap; }
+th { white-space: nowrap; }
 </style>

@@ -54,7 +54,7 @@ async function runChecks() {
       <p class="sentence">
         <b>{{ plainText(answer.enterpriseName) }} {{ plainText(answer.outletName) }}</b>，{{ answer.from }} 至 {{ answer.to }}：{{ answer.sentence }}
       </p>
-      <table v-if="answer.lines.length">
+      <table v-if="answer.lines.length" class="ruled">
         <thead>
           <tr>
             <th scope="col">核查</th>
@@ -88,8 +88,7 @@ async function runChecks() {
 .head { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-3); align-items: center; margin-bottom: var(--gap-3); }
 .choose { width: 340px; } .head :deep(.range) { flex: none; width: 280px; }
 .sentence { margin: var(--gap-3) 0; }
-table { width: 100%; background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
-th, td { padding: 8px 10px; border-bottom: 1px solid var(--line); text-align: left; vertical-align: top; }
-th { color: var(--ink-2); white-space: nowrap; }
+table { background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
+th { white-space: nowrap; }
 .when { white-space: nowrap; } .right { text-align: right; font-variant-numeric: tabular-nums; }
 </style>

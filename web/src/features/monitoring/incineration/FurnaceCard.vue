@@ -31,7 +31,7 @@ const formatValue = (value: number | null | undefined) => (value === null || val
           次<template v-if="furnace.free">；标记内 {{ furnace.free }} 次不计</template><template v-if="furnace.missing">；缺 {{ furnace.missing }} 个</template>
         </p>
       </div>
-      <table>
+      <table class="ruled">
         <thead>
           <tr>
             <th scope="col">污染物</th>
@@ -90,10 +90,8 @@ header { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center;
 .heat > b { font-size: 34px; line-height: 1.2; font-variant-numeric: tabular-nums; color: var(--in-time-text); }
 .heat.cold > b { color: var(--overdue-text); }
 .heat p { margin: 6px 0 0; }
-table { width: 100%; }
-th, td { padding: 4px 8px; border-bottom: 1px solid var(--line); text-align: right; font-variant-numeric: tabular-nums; white-space: nowrap; }
+th, td { text-align: right; white-space: nowrap; }
 th:first-child, td:first-child { text-align: left; }
-th { color: var(--ink-2); font-weight: 600; }
 .over { color: var(--overdue-text); font-weight: 600; }
 .bottom { display: grid; grid-template-columns: minmax(0, 1.2fr) minmax(0, 1fr); gap: var(--gap-4); }
 ul { list-style: none; margin: 0; padding: 0; display: flex; flex-direction: column; gap: 6px; }

@@ -27,7 +27,7 @@ const formatValue = (value: number | null | undefined) => (value === null || val
                 {{ furnace.threshold }}℃{{ furnace.celsiusAt ? `，${shortText(furnace.celsiusAt)}` : '' }}</span></span>
           </h2>
           <div class="frame">
-            <table>
+            <table class="ruled">
               <thead>
                 <tr>
                   <th scope="col">污染物</th>
@@ -64,8 +64,6 @@ h2 { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: baseline; m
 .heat b { font-size: 24px; color: var(--in-time-text); font-variant-numeric: tabular-nums; }
 .heat.cold b { color: var(--overdue-text); }
 .frame { overflow-x: auto; }
-table { width: 100%; }
-th, td { padding: 5px 8px; border-bottom: 1px solid var(--line); text-align: right; font-variant-numeric: tabular-nums; white-space: nowrap; }
+th, td { text-align: right; white-space: nowrap; }
 th:first-child, td:first-child { text-align: left; }
-th { color: var(--ink-2); }
 </style>

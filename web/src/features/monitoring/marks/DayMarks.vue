@@ -12,7 +12,7 @@ const emit = defineEmits<{ change: [mark: MarkView], done: [] }>()
   <section class="day-marks" aria-label="当天的标记">
     <h2>当天的标记</h2>
     <p v-if="!marks.length" class="hint">这一天暂无标记；没有标记的时段视为正常运行、数据有效。</p>
-    <table v-else>
+    <table v-else class="ruled">
       <thead>
         <tr>
           <th scope="col">标记</th>
@@ -52,9 +52,7 @@ const emit = defineEmits<{ change: [mark: MarkView], done: [] }>()
 <style scoped>
 .day-marks { padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
 h2 { margin: 0 0 var(--gap-2); }
-table { width: 100%; }
-th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); text-align: left; font-variant-numeric: tabular-nums; vertical-align: top; }
-th { color: var(--ink-2); font-weight: 600; white-space: nowrap; }
+th { white-space: nowrap; }
 .why { max-width: 420px; overflow-wrap: anywhere; }
 .over td { color: var(--ink-3); }
 </style>

@@ -52,7 +52,7 @@ const exportTable = () => perform(() => download('/api/orders/statistics/export'
       <LoadState :load="load">
         <template #default="{ data }">
           <EmptyState v-if="data.sum.issued === 0" kind="nothing-found" title="这段时间没有下发督办单" detail="换一段时间或者区域再看。" />
-          <table v-else>
+          <table v-else class="ruled">
             <thead>
               <tr>
                 <th scope="col">{{ groups[data.by].slice(1) }}</th>
@@ -81,9 +81,7 @@ const exportTable = () => perform(() => download('/api/orders/statistics/export'
 .statistics { display: flex; flex-direction: column; gap: var(--gap-4); }
 .head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
 .save { margin-left: auto; }
-table { width: 100%; font-variant-numeric: tabular-nums; }
-th, td { padding: 8px; border-bottom: 1px solid var(--line); text-align: left; }
-thead th { color: var(--ink-2); font-weight: 600; word-break: keep-all; }
+thead th { word-break: keep-all; }
 .figure { text-align: right; } .sum > * { font-weight: 700; border-top: 2px solid var(--line); }
 .note { margin-top: var(--gap-3); }
 </style>

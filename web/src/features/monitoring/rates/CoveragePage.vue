@@ -52,7 +52,7 @@ const isBelow = (share: number | null | undefined, target: number) => share !== 
             </div>
           </section>
           <div class="card scroll">
-            <table>
+            <table class="ruled">
               <thead>
                 <tr>
                   <th scope="col">行政区</th>
@@ -104,8 +104,6 @@ const isBelow = (share: number | null | undefined, target: number) => share !== 
 .figures b { font-size: var(--text-figure); font-weight: 600; font-variant-numeric: tabular-nums; line-height: 1.2; }
 .bad { color: var(--overdue-text); }
 .scroll { overflow: auto; margin-bottom: var(--gap-2); }
-table { width: 100%; }
-th, td { padding: 7px 10px; border-bottom: 1px solid var(--line); text-align: left; font-weight: 400; font-size: 13px; }
-thead th { color: var(--ink-2); font-weight: 600; white-space: nowrap; }
-.number { text-align: right; font-variant-numeric: tabular-nums; white-space: nowrap; }
+thead th { white-space: nowrap; }
+.number { white-space: nowrap; }
 </style>

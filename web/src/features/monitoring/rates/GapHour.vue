@@ -27,7 +27,7 @@ async function openPacket(id: string) {
       <div class="gap-hour">
         <p><b>{{ shortText(data.from) }}</b> 起一小时</p>
         <p v-if="data.cause" class="cause" role="status">缺失原因：{{ data.cause }}</p>
-        <table>
+        <table class="ruled">
           <thead><tr><th>因子</th><th>状态</th><th class="number">数值</th><th>到达时间</th></tr></thead>
           <tbody>
             <tr v-for="cell in data.cells" :key="cell.factor">
@@ -65,9 +65,5 @@ async function openPacket(id: string) {
 <style scoped>
 .gap-hour { display: flex; flex-direction: column; gap: var(--gap-3); }
 .cause { padding: var(--gap-2) var(--gap-3); background: #fbeeec; border: 1px solid #e3b7b1; border-radius: var(--radius); color: var(--overdue-text); }
-table { width: 100%; }
-th, td { padding: 5px 6px; border-bottom: 1px solid var(--line); text-align: left; font-size: 13px; font-weight: 400; }
-th { color: var(--ink-2); }
-.number { text-align: right; }
 ul { margin: 0; padding-left: 18px; }
 </style>

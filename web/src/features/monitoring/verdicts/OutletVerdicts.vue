@@ -50,7 +50,7 @@ const explainVerdict = (row: Row, factor: string) => openWhy(() => get('/api/ver
       <template #default="{ data }">
         <EmptyState v-if="!data.length" kind="nothing-found" title="这段时间没有判定" detail="没有收到小时数据，或者该排放口当时没有适用的限值。可换一个时段。" />
         <div v-else class="card scroll">
-          <table>
+          <table class="ruled">
             <thead><tr><th scope="col">时段</th><th v-for="[code, name] in factors" :key="code" scope="col">{{ name }}</th></tr></thead>
             <tbody>
               <tr v-for="row in data" :key="row.startAt">
@@ -74,9 +74,8 @@ const explainVerdict = (row: Row, factor: string) => openWhy(() => get('/api/ver
 .head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-3); }
 .head :deep(.el-date-editor) { flex: none; width: 260px; }
 .scroll { overflow: auto; max-height: 74vh; }
-table { width: 100%; }
-th, td { padding: 6px 10px; border-bottom: 1px solid var(--line); text-align: left; white-space: nowrap; font-weight: 400; }
-thead th { position: sticky; top: 0; background: var(--surface); color: var(--ink-2); font-weight: 600; }
+th, td { white-space: nowrap; }
+thead th { position: sticky; top: 0; background: var(--surface); }
 tbody th { font-variant-numeric: tabular-nums; }
 .cell { border: 0; padding: 0; background: none; cursor: pointer; }
 </style>

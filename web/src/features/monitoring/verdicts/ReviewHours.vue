@@ -58,7 +58,7 @@ function onSaved() {
     <div v-else-if="sheet" class="review">
       <p class="hint">{{ plainText(sheet.enterpriseName) }} · {{ plainText(sheet.outletName) }} · {{ sheet.factorName }}。审核决定优先于标记和数据标志；重新判定后原判定保留备查。</p>
       <div class="frame">
-        <table>
+        <table class="ruled">
           <thead>
             <tr>
               <th scope="col">审核</th>
@@ -118,9 +118,8 @@ function onSaved() {
 <style scoped>
 .review { display: flex; flex-direction: column; gap: var(--gap-3); }
 .frame { overflow: auto; max-height: 40vh; border: 1px solid var(--line); border-radius: var(--radius); }
-table { width: 100%; font-size: 13px; }
-th, td { padding: 5px 8px; border-bottom: 1px solid var(--line); text-align: left; white-space: nowrap; font-weight: 400; }
-thead th { position: sticky; top: 0; background: var(--page); color: var(--ink-2); font-weight: 600; z-index: 1; }
+th, td { white-space: nowrap; }
+thead th { position: sticky; top: 0; background: var(--page); z-index: 1; }
 .right { text-align: right; font-variant-numeric: tabular-nums; }
 .why { white-space: normal; min-width: 160px; }
 .doubt { background: #fdf6e3; }

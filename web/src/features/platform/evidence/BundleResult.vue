@@ -52,7 +52,7 @@ const fileText = (name: string) => plainText(name.replace(/^content\/\d+-/, '').
     <BundleItems :report="report" />
     <details v-if="report.entries.length">
       <summary>全部 {{ report.entries.length }} 条存证</summary>
-      <table>
+      <table class="ruled">
         <thead><tr><th>序号</th><th>时间</th><th>类型</th><th>对象</th><th>包含证明</th><th>内容</th></tr></thead>
         <tbody>
           <tr v-for="entry in report.entries" :key="entry.index">
@@ -76,10 +76,7 @@ const fileText = (name: string) => plainText(name.replace(/^content\/\d+-/, '').
 }
 .verdict { margin: 0 0 var(--gap-3); }
 dl { display: grid; grid-template-columns: 72px 1fr; gap: 6px 12px; margin: 0 0 var(--gap-3); }
-table { width: 100%; font-size: var(--text-table); }
-th, td { padding: 6px 8px; text-align: left; border-bottom: 1px solid var(--line); vertical-align: top; }
-th { color: var(--ink-2); font-weight: normal; white-space: nowrap; }
-.number { text-align: right; font-variant-numeric: tabular-nums; }
+th { white-space: nowrap; }
 ul { margin: 0 0 var(--gap-3); padding-left: 18px; }
 summary { padding: var(--gap-2) 0; color: var(--accent); }
 .code { overflow-wrap: anywhere; }

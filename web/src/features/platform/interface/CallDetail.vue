@@ -13,7 +13,7 @@ const copy = () => copyText(curl.value)
 <template>
   <div class="detail">
     <p>{{ call.description }}<template v-if="call.security">{{ call.forKeys ? '个人令牌和接口密钥都可以调用。' : '用个人令牌调用，接口密钥不可以。' }}</template></p>
-    <table v-if="fields.length">
+    <table v-if="fields.length" class="ruled">
       <thead><tr><th>参数</th><th>位置</th><th>类型</th><th>必填</th><th>说明</th></tr></thead>
       <tbody>
         <tr v-for="field in fields" :key="field.place + field.name">
@@ -33,9 +33,8 @@ const copy = () => copyText(curl.value)
 
 <style scoped>
 .detail { padding: var(--gap-2) var(--gap-3) var(--gap-4); }
-table { width: 100%; margin-top: var(--gap-2); font-size: var(--text-table); }
-th, td { padding: var(--gap-1) var(--gap-2); border-bottom: 1px solid var(--line); text-align: left; vertical-align: top; }
-th { color: var(--ink-2); white-space: nowrap; } td:last-child { width: 50%; }
+table { margin-top: var(--gap-2); }
+th { white-space: nowrap; } td:last-child { width: 50%; }
 code, pre { font: 12px/1.5 var(--mono); }
 .choice { display: inline-block; margin-right: var(--gap-3); }
 h4 { display: flex; gap: var(--gap-3); align-items: baseline; margin: var(--gap-3) 0 var(--gap-1); } h4 .hint { font-weight: normal; }

@@ -52,7 +52,7 @@ const menu = useMenuChoices()
         </header>
         <section class="card">
           <EmptyState v-if="data.length === 0" kind="empty" title="暂无消息通道" detail="新增一个邮件、短信网关或者群机器人通道，按“测试”确认能收到，再启用。" />
-          <table v-else class="rows">
+          <table v-else class="rows ruled">
             <thead>
               <tr>
                 <th scope="col">名称</th>
@@ -107,9 +107,7 @@ const menu = useMenuChoices()
 <style scoped>
 .channels { display: flex; flex-direction: column; gap: var(--gap-4); }
 .head { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: flex-start; gap: var(--gap-3); }
-.rows { width: 100%; font-variant-numeric: tabular-nums; }
-.rows th, .rows td { padding: 7px 8px; border-bottom: 1px solid var(--line); text-align: left; vertical-align: middle; }
-.rows th { color: var(--ink-2); font-weight: 600; white-space: nowrap; }
+.rows th { white-space: nowrap; }
 .rows .figure { text-align: right; } .missing { max-width: 320px; margin: 2px 0 0; color: var(--overdue-text); font-size: 13px; }
 .target { max-width: 260px; overflow-wrap: anywhere; font-size: 13px; } .acts { white-space: nowrap; }
 </style>

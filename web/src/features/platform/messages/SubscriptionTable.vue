@@ -33,7 +33,7 @@ const areaText = (one: Subscription) => divisions.nameOf(one.area.padEnd(6, '0')
     <template #default="{ data }">
       <EmptyState v-if="data.subscriptions.length === 0" kind="empty" title="暂无订阅"
         :detail="administrator ? '个人在“消息订阅”里自己订阅；工作群的机器人在这里订阅。' : '选择一个邮件或者短信通道，填写地址，就会在有新的督办、退回、升级时收到提醒。'" />
-      <table v-else class="rows">
+      <table v-else class="rows ruled">
         <thead>
           <tr>
             <th scope="col">收件人</th>
@@ -62,7 +62,5 @@ const areaText = (one: Subscription) => divisions.nameOf(one.area.padEnd(6, '0')
 
 <style scoped>
 .line { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: center; margin-bottom: var(--gap-3); }
-.rows { width: 100%; }
-.rows th, .rows td { padding: 7px 8px; border-bottom: 1px solid var(--line); text-align: left; }
-.rows th { color: var(--ink-2); font-weight: 600; white-space: nowrap; }
+.rows th { white-space: nowrap; }
 </style>

@@ -18,7 +18,7 @@ const menu = useMenuChoices()
   <h2>消息模板</h2>
   <LoadState :load="load" :rows="2">
     <template #default="{ data }">
-      <table class="rows">
+      <table class="rows ruled">
         <thead><tr><th scope="col">类别</th><th scope="col">样式</th><th scope="col">模板</th><th scope="col">操作</th></tr></thead>
         <tbody>
           <tr v-for="one in data" :key="one.kind">
@@ -39,7 +39,5 @@ const menu = useMenuChoices()
 
 <style scoped>
 h2 { margin-bottom: var(--gap-3); }
-.rows { width: 100%; }
-.rows th, .rows td { padding: 7px 8px; border-bottom: 1px solid var(--line); text-align: left; }
-.rows th { color: var(--ink-2); font-weight: 600; white-space: nowrap; }
+.rows th { white-space: nowrap; }
 </style>

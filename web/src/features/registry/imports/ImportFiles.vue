@@ -102,7 +102,7 @@ const answerCount = computed(() => Object.values(answers.value).filter(Boolean).
     </header>
     <div class="beside">
       <div class="card list">
-        <table>
+        <table class="ruled">
           <thead><tr><th>文件</th><th>可导入</th><th>已有</th><th>待定</th><th>退回</th><th>超标</th><th>说明</th><th>操作</th></tr></thead>
           <tbody>
             <tr v-for="{ number, name, kept, waits, check: one } in view.shown" :key="number" :class="{ waits }">
@@ -158,8 +158,7 @@ const answerCount = computed(() => Object.values(answers.value).filter(Boolean).
 .files h2 { font-size: 22px; } .over { color: var(--overdue-text); } .open { color: var(--near-text); }
 .beside { display: flex; flex-wrap: wrap; align-items: flex-start; gap: var(--gap-3); } aside { flex: 1 1 300px; }
 .list { flex: 100 1 560px; min-width: 0; max-height: calc(100vh - 200px); padding: 0; overflow: auto; } .list p { padding: var(--gap-2) 14px; }
-table { width: 100%; font-size: 13px; font-variant-numeric: tabular-nums; }
-th, td { padding: 6px 10px; border-bottom: 1px solid var(--line); text-align: left; } td:first-child { min-width: 160px; overflow-wrap: anywhere; }
+td:first-child { min-width: 160px; overflow-wrap: anywhere; }
 th { position: sticky; top: 0; background: var(--page); white-space: nowrap; } td:last-child { white-space: nowrap; }
 td button + button { margin-left: var(--gap-2); }
 .waits td { background: #fffaf0; } td.over { font-weight: 600; }

@@ -18,7 +18,7 @@ const reliesOnSuperior = (unit: Unit) => unit.parts.some(part => part.holders.so
 </script>
 
 <template>
-  <table>
+  <table class="ruled">
     <thead>
       <tr>
         <th scope="col">办案名义</th>
@@ -55,10 +55,8 @@ const reliesOnSuperior = (unit: Unit) => unit.parts.some(part => part.holders.so
 </template>
 
 <style scoped>
-table { width: 100%; font-size: var(--text-table); }
-th, td { padding: 8px 6px; border-top: 1px solid var(--line); text-align: left; }
 th:first-child { padding-left: var(--gap-4); }
-thead th { background: #f0f4f2; color: var(--ink-2); white-space: nowrap; }
+thead th { background: #f0f4f2; white-space: nowrap; }
 tbody th, small { font-weight: 400; } small { display: block; font-size: 12px; }
 .lacking { background: #fdf4f3; }
 .who { display: inline-block; margin-right: var(--gap-2); color: var(--ink-3); }

@@ -44,7 +44,7 @@ const sharedModels = computed(() => {
             <span class="hint">近期多家客户共有的数据异常（是线索，不是违法结论）</span>
             <span v-for="one in sharedModels.slice(0, 5)" :key="one.model">{{ one.model }} <b>{{ one.firms }}</b> 家</span>
           </div>
-          <table v-if="data.length">
+          <table v-if="data.length" class="ruled">
             <thead><tr><th>企业</th><th>服务</th><th>近两年处罚和超标</th><th>近期数据异常</th></tr></thead>
             <tbody>
               <tr v-for="firm in data" :key="firm.id">
@@ -76,9 +76,7 @@ const sharedModels = computed(() => {
 <style scoped>
 h3 { margin: var(--gap-4) 0 var(--gap-2); }
 .phone { margin-top: var(--gap-3); }
-table { width: 100%; }
-th, td { padding: 6px var(--gap-3) 6px 0; border-bottom: 1px solid var(--line); text-align: left; vertical-align: top; }
-th { color: var(--ink-2); font-weight: 400; } details a { display: block; }
+details a { display: block; }
 .shared, .ways { display: flex; flex-wrap: wrap; gap: 2px var(--gap-4); margin: var(--gap-3) 0; } .shared .hint { width: 100%; }
 .deed { color: var(--overdue-text); }
 </style>

@@ -40,7 +40,7 @@ function adviseOn(reason: string) {
   </div>
   <p v-for="note in tried.notes" :key="note" class="hint note">{{ plainText(note) }}</p>
   <div class="list" tabindex="0" role="group" :aria-label="`${words.TrialPart[part].word}的单位`">
-    <table v-if="share.first.length">
+    <table v-if="share.first.length" class="ruled">
       <thead><tr><th>单位</th><th v-for="heading in headings" :key="heading" class="number">{{ plainText(heading) }}</th></tr></thead>
       <tbody>
         <tr v-for="(one, at) in share.first" :key="at" :class="{ chosen: one === chosen }" @click="chosenAt = at">
@@ -84,10 +84,8 @@ function adviseOn(reason: string) {
 .shares > span { margin-left: auto; padding-bottom: 6px; text-align: right; }
 .note { padding: var(--gap-1) var(--gap-3); }
 .list { flex: 1 1 auto; min-height: 90px; overflow: auto; border-top: 1px solid var(--line); }
-table { width: 100%; font-size: var(--text-table); }
-th, td { padding: 7px var(--gap-3); border-bottom: 1px solid var(--line); text-align: left; }
-th { position: sticky; top: 0; background: var(--page); color: var(--ink-2); }
-td button { text-align: left; } td:first-child { min-width: 9em; } .number { padding-left: 0; text-align: right; }
+th { position: sticky; top: 0; background: var(--page); }
+td button { text-align: left; } td:first-child { min-width: 9em; } .number { padding-left: 0; }
 td.number { min-width: 6em; }
 .chosen { box-shadow: inset 3px 0 var(--accent); background: var(--accent-soft); }
 .preview { padding: var(--gap-2) var(--gap-3); border-top: 1px solid var(--line); background: var(--page); overflow-wrap: anywhere; }
