@@ -1,6 +1,7 @@
 import '@/frame/olderBrowsers'
 import '@/styles/tokens.css'
 import '@/styles/base.css'
+import '@/styles/parts.css'
 import '@/styles/print.css'
 import { createPinia } from 'pinia'
 import { createApp } from 'vue'

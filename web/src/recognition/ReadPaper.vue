@@ -71,7 +71,7 @@ async function takeConfirmed() {
 </script>
 
 <template>
-  <div class="read-paper">
+  <div class="in-row-wide">
     <slot name="button" :choose="choose" :busy="!!progress">
       <button type="button" class="choose" :disabled="!!progress" @click="choose">{{ word }}</button>
     </slot>
@@ -87,7 +87,6 @@ async function takeConfirmed() {
 </template>
 
 <style scoped>
-.read-paper { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 12px; }
 .choose {
   padding: 5px 15px; border: 1px solid var(--accent); border-radius: 4px; background: var(--surface); color: var(--accent); font: inherit; cursor: pointer;
 }

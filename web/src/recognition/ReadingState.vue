@@ -6,7 +6,7 @@ const emit = defineEmits<{ cancel: [] }>()
 </script>
 
 <template>
-  <span v-if="progress" class="reading" role="status">
+  <span v-if="progress" class="muted" role="status">
     <progress :value="progress.share" max="1" aria-label="识别进度" /> {{ progress.text }}
     <button type="button" @click="emit('cancel')">停止识别</button>
   </span>
@@ -14,7 +14,6 @@ const emit = defineEmits<{ cancel: [] }>()
 </template>
 
 <style scoped>
-.reading { color: var(--ink-2); }
 progress { accent-color: var(--accent); }
 button { padding: 4px; border: 0; background: none; color: var(--accent); font: inherit; cursor: pointer; }
 .fault { color: var(--overdue-text, var(--bad)); }

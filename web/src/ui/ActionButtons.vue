@@ -33,7 +33,7 @@ async function runAction(act: PageAction) {
 </script>
 
 <template>
-  <div class="acts no-print">
+  <div class="acts no-print in-row">
     <el-tooltip v-for="act in ranked.slice(0, buttonCount)" :key="act.key" :content="act.refused" :disabled="!act.refused">
       <span>
         <el-button :type="act.danger ? 'danger' : act.primary ? 'primary' : 'default'" :plain="act.danger" :size="size" :disabled="Boolean(act.refused)"
@@ -49,7 +49,7 @@ async function runAction(act: PageAction) {
       <template #dropdown>
         <el-dropdown-menu>
           <el-dropdown-item v-for="act in ranked.slice(buttonCount)" :key="act.key" :command="act" :disabled="Boolean(act.refused)">
-            <div :class="{ danger: act.danger && !act.refused }"><span>{{ act.word }}</span><small v-if="act.refused">{{ act.refused }}</small></div>
+            <div :class="{ fault: act.danger && !act.refused }"><span>{{ act.word }}</span><small v-if="act.refused">{{ act.refused }}</small></div>
           </el-dropdown-item>
         </el-dropdown-menu>
       </template>
@@ -60,8 +60,6 @@ async function runAction(act: PageAction) {
 </template>
 
 <style scoped>
-.acts { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
-.danger { color: var(--overdue-text); }
 small { display: block; width: 20em; color: var(--ink-3); font-size: 12px; line-height: 1.5; white-space: normal; }
 .why { margin: 0; max-width: 40em; }
 </style>

@@ -8,7 +8,7 @@ defineProps<{ why: Why }>()
 </script>
 
 <template>
-  <div class="why">
+  <div class="why in-column">
     <p v-if="why.conclusion" class="conclusion">{{ why.conclusion }}</p>
     <section v-if="why.rules.length">
       <h3>规则</h3>
@@ -56,7 +56,6 @@ defineProps<{ why: Why }>()
 </template>
 
 <style scoped>
-.why { display: flex; flex-direction: column; gap: var(--gap-4); }
 .conclusion { padding: var(--gap-3); border-left: 3px solid var(--accent); background: var(--accent-soft); font-size: 15px; }
 h3 { margin-bottom: var(--gap-2); color: var(--ink-2); }
 .rule .state-tag { margin-left: var(--gap-2); }

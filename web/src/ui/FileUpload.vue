@@ -71,7 +71,7 @@ function retryUpload(entry: PendingUpload) {
       <el-button @click="input?.click()">选择文件</el-button>
       <span class="hint">或拖到此处；单个不超过 {{ sizeText(mostBytes) }}</span>
     </div>
-    <ul v-if="files.length || transfers.length">
+    <ul v-if="files.length || transfers.length" class="unmarked gap-above">
       <li v-for="file in files" :key="file.id">
         <a :href="`/api/files/${file.id}`" download>{{ plainText(file.name) }}</a>
         <span class="hint">{{ sizeText(file.size) }}</span>
@@ -101,8 +101,6 @@ function retryUpload(entry: PendingUpload) {
   border: 1px dashed #cfd7d3; border-radius: var(--radius);
 }
 .over { border-color: var(--accent); background: var(--accent-soft); }
-ul { list-style: none; margin: var(--gap-2) 0 0; padding: 0; }
 li { display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-3); padding: 4px 0; border-bottom: 1px solid var(--line); overflow-wrap: anywhere; }
-.fault { color: var(--overdue-text); }
 progress { accent-color: var(--accent); }
 </style>

@@ -19,7 +19,7 @@ const faults = computed(() => tie?.errors.value[props.field] ?? [])
     <p v-if="hint" class="hint">{{ hint }}</p>
     <slot :id="id" />
     <FieldOrigin v-if="origin" :origin="origin.origin" :path="origin.path" />
-    <p v-for="fault in faults" :key="fault" class="fault">{{ fault }}</p>
+    <p v-for="fault in faults" :key="fault" class="fault small-text">{{ fault }}</p>
   </div>
 </template>
 
@@ -28,6 +28,5 @@ const faults = computed(() => tie?.errors.value[props.field] ?? [])
 label { color: var(--ink); font-weight: 600; font-size: 13px; }
 .must { color: var(--overdue-text); font-weight: 400; font-size: 12px; }
 .hint { font-size: 12px; }
-.fault { color: var(--overdue-text); font-size: 13px; }
 .faulty :deep(.el-input__wrapper), .faulty :deep(.el-textarea__inner), .faulty :deep(.el-select__wrapper) { box-shadow: 0 0 0 1px var(--overdue) inset; }
 </style>

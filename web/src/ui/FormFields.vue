@@ -41,7 +41,7 @@ const set = (question: FormQuestion, answer: string) => change(question, answeri
 </script>
 
 <template>
-  <section v-for="items in groups" :key="items[0]!.question.id" class="group">
+  <section v-for="items in groups" :key="items[0]!.question.id" class="in-column">
     <h3>{{ items[0]!.question.group }}</h3>
     <article v-for="{ question, answer } in items" :key="question.id" class="item">
       <p :class="{ question: question.answerType !== 'note' }">{{ question.question }}<span v-if="question.key" class="must"> 必答</span></p>
@@ -75,8 +75,8 @@ const set = (question: FormQuestion, answer: string) => change(question, answeri
       <p v-if="question.default && !answer?.answer">
         <button type="button" class="as-link" @click="set(question, question.default)">填入：{{ answerText(question, question.default) }}</button>
       </p>
-      <p v-if="unlocatedId === question.id" class="wrong">没有取到位置，请允许浏览器定位，或者直接填写。</p>
-      <p v-if="wrong({ question, answer }, questions)" class="wrong">{{ wrong({ question, answer }, questions) }}</p>
+      <p v-if="unlocatedId === question.id" class="wrong fault">没有取到位置，请允许浏览器定位，或者直接填写。</p>
+      <p v-if="wrong({ question, answer }, questions)" class="wrong fault">{{ wrong({ question, answer }, questions) }}</p>
       <FindingFields v-if="answer && (answer.note || isFinding({ question, answer }))" :question="question" :given="answer" :offers="offersFacts"
         @change="made => change(question, made)" />
       <p v-if="photos && (question.answerType === 'photo' || (question.evidenceOnNo && isFinding({ question, answer })))">
@@ -87,11 +87,9 @@ const set = (question: FormQuestion, answer: string) => change(question, answeri
 </template>
 
 <style scoped>
-.group { display: flex; flex-direction: column; gap: var(--gap-3); }
 .item { display: flex; flex-direction: column; gap: 6px; padding-bottom: var(--gap-3); border-bottom: 1px solid var(--line); }
 .question { font-weight: 600; }
 .must { color: var(--overdue-text); font-size: 12px; font-weight: 400; }
-.wrong { color: var(--overdue-text); }
 .choices { display: grid; grid-template-columns: repeat(3, 1fr); gap: var(--gap-2); max-width: 420px; }
 .choices button { min-height: 48px; border: 1px solid var(--line); border-radius: var(--radius); background: var(--surface); cursor: pointer; font-size: 16px; }
 .choices button[aria-checked=true] { border-color: var(--accent); background: var(--accent-soft); color: var(--accent); font-weight: 600; }

@@ -123,11 +123,11 @@ async function focusFaults() {
 <template>
   <form class="form-page" novalidate @submit.prevent="submit" @input="hasTyped = true">
     <h1 v-if="title">{{ title }}</h1>
-    <p v-if="draft" class="note" role="status">
+    <p v-if="draft" class="note box-caution" role="status">
       有一份未提交的草稿（{{ shortText(draft.at) }}）。
       <button type="button" class="as-link" @click="restoreDraft">继续填写</button>　<button type="button" class="as-link" @click="dropDraft">不要了</button>
     </p>
-    <div v-if="problem || faultList.length" ref="top" class="faults" role="alert" tabindex="-1">
+    <div v-if="problem || faultList.length" ref="top" class="faults box-refused fault" role="alert" tabindex="-1">
       <p v-if="problem">
         <b>{{ faultsHeading }}</b><template v-if="problem.detail">；{{ problem.detail }}</template> <CodeLink :code="problem.code" />
         <a v-if="problem.path" :href="problem.path" target="_blank" rel="noopener"> 去补全 ›</a>
@@ -143,7 +143,7 @@ async function focusFaults() {
     <footer class="end">
       <el-button type="primary" native-type="submit" :loading="busy" :disabled="blockReason !== ''">{{ verb }}</el-button>
       <el-button @click="emit('cancel')">取消</el-button>
-      <b v-if="blockReason" class="held" role="status">{{ blockReason }}</b>
+      <b v-if="blockReason" class="caution" role="status">{{ blockReason }}</b>
       <span v-else-if="next" class="hint">{{ next }}</span>
     </footer>
   </form>
@@ -151,14 +151,8 @@ async function focusFaults() {
 
 <style scoped>
 .form-page { max-width: 720px; display: flex; flex-direction: column; gap: var(--gap-4); }
-.note { padding: var(--gap-2) var(--gap-3); background: #fdf6e3; border: 1px solid #ecd9a0; border-radius: var(--radius); }
-.faults {
-  padding: var(--gap-3); border: 1px solid #e3b7b1; border-left: 3px solid var(--overdue);
-  border-radius: var(--radius); background: #fbeeec; color: var(--overdue-text);
-}
 .faults ul { margin: 4px 0 0; padding-left: 1.4em; }
 .faults a { color: inherit; text-decoration: underline; }
 .end { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); padding-top: var(--gap-3); border-top: 1px solid var(--line); }
 .end .el-button + .el-button { margin-left: 0; }
-.held { color: var(--near-text); }
 </style>

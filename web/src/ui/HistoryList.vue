@@ -18,8 +18,8 @@ const showsRoutine = ref(false)
     <li v-for="entry in newestFirst" :key="entry.id" :class="[entry.tone, { folded: entry.routine && !showsRoutine }]">
       <p class="what">{{ plainText(entry.title) }}</p>
       <p class="who"><DateTimeText :value="entry.at" /><template v-if="entry.who"> · {{ plainText(entry.who) }}</template></p>
-      <p v-if="entry.reason" class="reason">{{ plainText(entry.reason) }}</p>
-      <p v-if="entry.path || entry.proof" class="ways">
+      <p v-if="entry.reason" class="written small-text">{{ plainText(entry.reason) }}</p>
+      <p v-if="entry.path || entry.proof" class="ways in-row-wide small-text">
         <RouterLink v-if="entry.path" :to="entry.path">查看</RouterLink>
         <a v-if="entry.proof" :href="entry.proof" title="存证日志中的位置与包含证明">存证</a>
       </p>
@@ -38,7 +38,5 @@ li::before {
 li.bad::before { border-color: var(--overdue); } li.near::before { border-color: var(--near); } li.paused::before { border-color: var(--paused); }
 .what { font-weight: 600; text-wrap: pretty; }
 .who { font-size: 12px; color: var(--ink-2); word-break: keep-all; overflow-wrap: anywhere; }
-.reason { font-size: 13px; white-space: pre-wrap; overflow-wrap: anywhere; }
-.ways { display: flex; gap: var(--gap-3); font-size: 13px; }
 @media screen { .folded { display: none; } }
 </style>

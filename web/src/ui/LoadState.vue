@@ -24,7 +24,7 @@ defineSlots<{
   </EmptyState>
   <el-skeleton v-else-if="data === undefined" :rows="rows ?? 6" animated class="bones" aria-label="正在加载" />
   <template v-else>
-    <p v-if="problem" class="stale no-print" role="status">
+    <p v-if="problem" class="stale no-print box-caution gap-below" role="status">
       未能更新：{{ problem.title.replace(/。$/, '') }}，下面是之前的数据。<button type="button" class="as-link" @click="load.reload()">重试</button>
     </p>
     <slot :data="data" />
@@ -33,5 +33,4 @@ defineSlots<{
 
 <style scoped>
 .bones { padding: var(--gap-4); background: var(--surface); }
-.stale { padding: var(--gap-2) var(--gap-3); margin-bottom: var(--gap-2); background: #fdf6e3; border: 1px solid #ecd9a0; border-radius: var(--radius); }
 </style>

@@ -21,10 +21,10 @@ const isReplaced = (at: number, code = '') => props.reissued?.includes(code) && 
 </script>
 
 <template>
-  <section v-if="papers.length" class="papers">
+  <section v-if="papers.length" class="papers gap-above">
     <h3>文书</h3>
-    <ul>
-      <li v-for="(paper, at) in papers" :key="paper.id">
+    <ul class="in-column-close unmarked gap-above">
+      <li v-for="(paper, at) in papers" :key="paper.id" class="in-row-wide">
         <RouterLink :to="`/papers/${paper.id}`">{{ paper.title }}</RouterLink>
         <span>{{ paper.number ?? '不编号' }}</span>
         <span class="hint">{{ plainText(paper.issuedByName) }} {{ factText(paper.printedOn) }} 制作</span>
@@ -43,9 +43,3 @@ const isReplaced = (at: number, code = '') => props.reissued?.includes(code) && 
     <ScanStack :papers="copies.all()" @changed="copies.reload()" />
   </section>
 </template>
-
-<style scoped>
-.papers { margin-top: var(--gap-4); }
-ul { list-style: none; margin: var(--gap-2) 0 0; padding: 0; display: flex; flex-direction: column; gap: var(--gap-2); }
-li { display: flex; flex-wrap: wrap; gap: var(--gap-3); align-items: center; }
-</style>

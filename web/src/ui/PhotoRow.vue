@@ -6,7 +6,7 @@ const addressOf = (id: string) => (props.at ? `${props.at}/${id}` : `/api/files/
 </script>
 
 <template>
-  <div class="photos">
+  <div class="photos in-row">
     <a v-for="(id, place) in ids" :key="id" :href="addressOf(id)" target="_blank" rel="noopener"><img :src="addressOf(id)"
       :alt="`${label} ${place + 1}`"></a>
     <span v-if="!ids.length" class="hint">没有照片</span>
@@ -14,6 +14,5 @@ const addressOf = (id: string) => (props.at ? `${props.at}/${id}` : `/api/files/
 </template>
 
 <style scoped>
-.photos { display: flex; flex-wrap: wrap; gap: var(--gap-2); }
 img { display: block; height: 150px; max-width: 100%; border-radius: var(--radius); object-fit: cover; }
 </style>

@@ -113,5 +113,4 @@ canvas {
   background: #fff; touch-action: none; cursor: crosshair;
 }
 .acts { display: flex; align-items: center; gap: var(--gap-2); margin-top: var(--gap-2); }
-.fault { color: var(--overdue-text); }
 </style>

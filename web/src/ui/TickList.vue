@@ -37,7 +37,7 @@ const linkOf = ({ path, paperId, fileId }: Schemas['ItemMaterial']) => path ?? (
         <el-button v-if="data.items.length > 2" size="small" @click="passRest(data.items.map(item => item.name))">
           {{ ticks.length ? '其余各项均符合' : '已逐项核对，均符合' }}
         </el-button>
-        <ol :id="id" class="ticks">
+        <ol :id="id" class="ticks unmarked small-text">
           <li v-for="item in data.items" :key="item.name">
             <div class="item">
               <p><b>{{ item.name }}</b>　{{ item.text }}</p>
@@ -65,7 +65,6 @@ const linkOf = ({ path, paperId, fileId }: Schemas['ItemMaterial']) => path ?? (
 </template>
 
 <style scoped>
-.ticks { margin: 0; padding: 0; list-style: none; font-size: 13px; }
 li { display: grid; grid-template-columns: minmax(0, 5fr) minmax(0, 6fr); gap: var(--gap-3); padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
 .item { display: flex; flex-direction: column; gap: 2px; } .item .hint { font-size: 12px; }
 .materials { max-height: 168px; padding: var(--gap-2); overflow-y: auto; background: var(--page); border-radius: var(--radius); font-size: 12px; }

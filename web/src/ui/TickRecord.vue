@@ -11,7 +11,7 @@ watch(() => props.version, () => void load.reload())
 </script>
 
 <template>
-  <section v-if="load.data.value?.length || load.problem.value" class="ticked" aria-label="审核记录">
+  <section v-if="load.data.value?.length || load.problem.value" class="in-column-close" aria-label="审核记录">
     <h3>审核记录</h3>
     <p v-if="load.problem.value" class="hint">没有读出：{{ load.problem.value.title }}</p>
     <table v-for="(taken, at) in load.data.value" :key="at" class="ruled">
@@ -20,7 +20,7 @@ watch(() => props.version, () => void load.reload())
         <tr v-for="item in taken.items" :key="item.name">
           <th scope="row">{{ item.name }}</th>
           <td>{{ item.text }} <span class="hint">{{ item.article }}</span></td>
-          <td :class="{ failed: !item.passed }">{{ item.passed ? '符合要求' : '不符合要求' }}{{ item.note && `：${plainText(item.note)}` }}</td>
+          <td :class="{ fault: !item.passed }">{{ item.passed ? '符合要求' : '不符合要求' }}{{ item.note && `：${plainText(item.note)}` }}</td>
         </tr>
       </tbody>
     </table>
@@ -28,9 +28,8 @@ watch(() => props.version, () => void load.reload())
 </template>
 
 <style scoped>
-.ticked { display: grid; gap: var(--gap-2); }
 table { table-layout: fixed; }
 caption, th { text-align: left; } caption { padding-bottom: 4px; }
 th, td { overflow-wrap: anywhere; }
-th { width: 18%; color: var(--ink-2); font-weight: 600; } td:last-child { width: 26%; } .failed { color: var(--overdue-text); }
+th { width: 18%; color: var(--ink-2); font-weight: 600; } td:last-child { width: 26%; }
 </style>

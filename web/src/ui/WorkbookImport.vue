@@ -46,7 +46,7 @@ async function importFile() {
 </script>
 
 <template>
-  <div class="card import">
+  <div class="card import in-column">
     <h1>{{ title }}</h1>
     <p><slot /></p>
     <p>
@@ -55,7 +55,7 @@ async function importFile() {
       <el-button type="primary" :loading="busy" @click="input?.click()">选择表格并导入</el-button>
     </p>
     <section v-if="failure" class="faults" role="alert">
-      <p><b>{{ plainText(failure.name) }}：{{ failure.problem.message }}</b> <CodeLink :code="failure.problem.code" /></p>
+      <p><b class="fault">{{ plainText(failure.name) }}：{{ failure.problem.message }}</b> <CodeLink :code="failure.problem.code" /></p>
       <dl>
         <template v-for="(faults, place) in failure.problem.errors" :key="place">
           <dt>{{ plainText(place) }}</dt><dd><p v-for="one in faults" :key="one">{{ plainText(one) }}</p></dd>
@@ -68,9 +68,7 @@ async function importFile() {
 </template>
 
 <style scoped>
-.import { display: flex; flex-direction: column; gap: var(--gap-3); }
 .faults { padding: var(--gap-3); border-left: 3px solid var(--overdue); }
-.faults b { color: var(--overdue-text); }
 dl { display: grid; grid-template-columns: minmax(120px, 320px) 1fr; }
 dt, dd { padding: 7px var(--gap-3) 7px 0; border-bottom: 1px solid var(--line); overflow-wrap: anywhere; }
 </style>

@@ -68,7 +68,7 @@ function leave() {
             <span role="status">已确认 {{ confirmedCount }} / {{ proposals.length }}</span>
           </header>
           <slot name="above" />
-          <ol ref="list">
+          <ol class="unmarked" ref="list">
             <template v-for="(proposal, at) in proposals" :key="proposal.key">
               <h3 v-if="proposal.section !== proposals[at - 1]?.section">{{ proposal.section }}</h3>
               <ProposalRow :proposal="proposal" :count="at + 1" :picture="proposal.place && pictures[proposal.place.page - 1]"
@@ -104,7 +104,6 @@ h2 span { color: var(--near-text, var(--near)); }
 aside { display: flex; flex-direction: column; }
 .pane :deep(header) { display: flex; flex-wrap: wrap; align-items: center; gap: 0 8px; padding: 10px 12px; border-bottom: 1px solid var(--line); }
 .frame :deep(.quiet) { flex: 1; color: var(--ink-2); font-size: 0.93em; }
-ol { margin: 0; padding: 0; list-style: none; }
 h3 { padding: 4px 12px; background: var(--page); color: var(--ink-2); font-size: 1em; }
 footer { display: flex; align-items: center; justify-content: flex-end; gap: 12px; }
 footer button { padding: 9px 20px; border: 1px solid var(--edge, #cfd7d3); border-radius: 4px; background: var(--surface); font: inherit; cursor: pointer; }

@@ -41,7 +41,7 @@ async function takeOver(verb: string) {
 <template>
   <div class="checked">
     <p class="hint">模型生成的草稿。系统只核对条文、数字、名称和时间有没有出处，不判断说得对不对，请通读。</p>
-    <p v-for="note in draft.notes" :key="note" class="note">{{ plainText(note) }}</p>
+    <p v-for="note in draft.notes" :key="note" class="note caution small-text">{{ plainText(note) }}</p>
     <p class="answer">
       <template v-for="piece in pieces" :key="piece.at">
         <br v-if="piece.text === '\n'">
@@ -59,7 +59,7 @@ async function takeOver(verb: string) {
       <b>出处：{{ plainText(openedPiece.check.says) }}</b> <a v-if="openedPiece.check.path" :href="openedPiece.check.path" target="_blank" rel="noopener">打开原文</a>
       <p>{{ plainText(openedPiece.check.excerpt ?? '') }}</p>
     </blockquote>
-    <ol v-if="marks.length" aria-label="没有核对上的内容">
+    <ol v-if="marks.length" class="unmarked" aria-label="没有核对上的内容">
       <li v-for="(mark, at) in marks" :key="mark.at" :class="{ settled: isSettled(mark) }">
         <b>{{ at + 1 }}．{{ mark.text }}</b>
         <p>{{ plainText(mark.check!.says) }} <a v-if="mark.check!.path" :href="mark.check!.path" target="_blank" rel="noopener">打开原文</a></p>
@@ -74,7 +74,7 @@ async function takeOver(verb: string) {
       </li>
     </ol>
     <p v-if="fault" class="fault" role="alert">{{ plainText(fault) }}</p>
-    <div class="foot">
+    <div class="foot in-row">
       <el-button v-for="(verb, at) in verbs" :key="verb" :type="at ? 'default' : 'primary'" :disabled="undecidedCount > 0 || busy" @click="takeOver(verb)">
         {{ verb }}
       </el-button>
@@ -86,7 +86,6 @@ async function takeOver(verb: string) {
 
 <style scoped>
 .checked { display: flex; flex-direction: column; gap: var(--gap-2); min-width: 0; color: var(--ink); overflow-wrap: anywhere; }
-.note { color: var(--near-text); font-size: 13px; }
 /* Selecting and copying would take the text without its marks. */
 .answer { padding: var(--gap-3); border: 1px solid var(--line); border-radius: var(--radius); line-height: 1.9; user-select: none; }
 .found { border-bottom: 1px solid var(--accent); cursor: pointer; }
@@ -95,9 +94,7 @@ mark.settled { background: var(--accent-soft); color: var(--ink); }
 sup { margin: 0 2px; padding: 0 4px; border: 1px solid; border-radius: 8px; font-size: 10px; line-height: 1; }
 del { color: var(--ink-3); }
 blockquote { margin: 0; padding: 6px var(--gap-2); background: var(--page); font-size: 13px; }
-ol { margin: 0; padding: 0; list-style: none; }
 li { display: grid; gap: 4px; margin-bottom: var(--gap-3); padding-left: var(--gap-3); border-left: 3px solid var(--overdue); }
 li.settled { border-color: var(--accent); }
-.fault { color: var(--overdue-text); }
-.foot { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); } .foot :deep(.el-button) { margin: 0; }
+.foot :deep(.el-button) { margin: 0; }
 </style>

@@ -95,7 +95,7 @@ async function takeAction() {
       <label v-if="chosenOffer?.text && count" class="text">
         <span>{{ chosenOffer.text.required ? '理由' : '意见' }}</span>
         <el-input v-model="text" :placeholder="chosenOffer.text.required ? '必填，记入每一项' : '可不填；记入每一项'" maxlength="500" @input="lacksReason = false" />
-        <span v-if="lacksReason" class="lacking" role="alert">请填写理由。</span>
+        <span v-if="lacksReason" class="lacking fault" role="alert">请填写理由。</span>
       </label>
       <span class="last" />
       <slot />
@@ -138,7 +138,6 @@ async function takeAction() {
 .acts { gap: var(--gap-2); padding: var(--gap-2) var(--gap-4); border-top: 1px solid var(--line); }
 .acts :deep(.el-button + .el-button) { margin-left: 0; }
 .text { display: flex; flex: 1; align-items: center; gap: var(--gap-2); min-width: 240px; max-width: 560px; white-space: nowrap; }
-.lacking { color: var(--overdue-text); }
 .progress { flex: 1; min-width: 120px; }
 /* Not where the button stood that began it: a double click would stop at once. */
 .stop { order: -1; }

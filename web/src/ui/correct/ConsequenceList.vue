@@ -13,11 +13,11 @@ const choose = (choice: string, on: boolean) => { declined.value = [...(declined
 </script>
 
 <template>
-  <ul class="consequences">
+  <ul class="unmarked">
     <li v-for="one in items" :key="one.subject + one.text" :class="one.kind">
       <span><StateTag v-bind="withdraws && one.kind === 'follows' ? followsTag : words.ConsequenceKind[one.kind]" /></span>
       <b>{{ plainText(one.subject) }}</b>
-      <span class="text">{{ plainText(one.text) }}</span>
+      <span class="text muted">{{ plainText(one.text) }}</span>
       <el-checkbox v-if="one.choice" :model-value="declined ? !declined.includes(one.choice) : one.chosen" :disabled="!declined"
         @update:model-value="on => choose(one.choice!, Boolean(on))">
         {{ one.choice }}
@@ -27,9 +27,8 @@ const choose = (choice: string, on: boolean) => { declined.value = [...(declined
 </template>
 
 <style scoped>
-.consequences { list-style: none; margin: 0; padding: 0; }
 li { display: grid; grid-template-columns: 76px 200px minmax(0, 1fr) auto; align-items: center; gap: var(--gap-3); padding: 10px var(--gap-4); }
 li { min-height: 48px; border-top: 1px solid var(--line); overflow-wrap: anywhere; }
-.toDecide { background: #fdf6e3; } .unlawful { background: #fdf2f1; } .text { color: var(--ink-2); }
+.toDecide { background: #fdf6e3; } .unlawful { background: #fdf2f1; }
 @media (max-width: 900px) { li { grid-template-columns: 76px minmax(0, 1fr); } .text, .el-checkbox { grid-column: 2; } }
 </style>

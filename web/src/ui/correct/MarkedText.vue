@@ -7,12 +7,11 @@ defineProps<{ text: string, other: string }>()
 </script>
 
 <template>
-  <span class="marked">
+  <span class="marked written">
     <span v-for="(run, at) in marked(plainText(text), plainText(other))" :key="at" :class="{ differs: run.differs }">{{ run.text }}</span>
   </span>
 </template>
 
 <style scoped>
-.marked { white-space: pre-wrap; overflow-wrap: anywhere; }
 .differs { font-weight: 700; color: var(--marked, inherit); }
 </style>

@@ -27,16 +27,10 @@ const paragraphs = (thing: ShownRow) => fields.filter(field => field.paragraph &
     :facts="(it: ShownRow) => facts.map(field => [field.label, textOf(field, it)])">
     <template #texts="{ thing }">
       <template v-for="field in paragraphs(thing)" :key="field.key">
-        <h3>{{ field.label }}</h3>
-        <p class="paragraph">{{ plainText(textOf(field, thing)) }}</p>
+        <h3 class="subheading">{{ field.label }}</h3>
+        <p class="written">{{ plainText(textOf(field, thing)) }}</p>
       </template>
     </template>
-    <p v-if="hint" class="hint">{{ hint }}</p>
+    <p v-if="hint" class="hint gap-above">{{ hint }}</p>
   </AnyLife>
 </template>
-
-<style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-1); }
-.hint { margin-top: var(--gap-3); }
-.paragraph { margin: 0; white-space: pre-wrap; overflow-wrap: anywhere; }
-</style>

@@ -12,12 +12,8 @@ watch(isOpen, now => { if (!now) emit('changed') })
 </script>
 
 <template>
-  <p v-if="isOpen || papers.some(takesScan)" class="scan-stack no-print">
+  <p v-if="isOpen || papers.some(takesScan)" class="no-print gap-above">
     <el-button size="small" @click="isOpen = true">批量上传签章件</el-button>
     <ScanStackForm v-if="isOpen" v-model:open="isOpen" :papers="papers" />
   </p>
 </template>
-
-<style scoped>
-.scan-stack { margin-top: var(--gap-2); }
-</style>

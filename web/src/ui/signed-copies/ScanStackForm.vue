@@ -42,11 +42,11 @@ async function confirm() {
         @change="choose($event.target as HTMLInputElement)">
       <el-button @click="input?.click()">选择扫描件</el-button>
     </div>
-    <section v-if="unplaced.length" aria-label="不上传的页面">
+    <section v-if="unplaced.length" class="in-column-close" aria-label="不上传的页面">
       <h3>不上传的页面 <small class="hint">如需上传，请选择所属文书</small></h3>
       <div class="pages"><StackPageCard v-for="page in unplaced" :key="page.place" :page="page" :choices="choices" @assign="assign(page, $event)" /></div>
     </section>
-    <section v-for="{ paper, pages: own, answer, isGuessed, doubt, present } in groups" :key="paper.paperId" :aria-label="paper.title">
+    <section v-for="{ paper, pages: own, answer, isGuessed, doubt, present } in groups" :key="paper.paperId" class="in-column-close" :aria-label="paper.title">
       <h3>
         {{ paper.title }} {{ paper.number }} <small class="hint">{{ plainText(paper.party ?? '') }} {{ paper.printedOn }}，{{ own.length }} 页</small>
         <StateTag v-if="isOfOtherMatter(paper)" word="其他事项的文书" tone="near" /><StateTag v-if="answer.isSaved" word="已上传" tone="good" />
@@ -73,8 +73,6 @@ async function confirm() {
 <style scoped>
 .start { display: grid; gap: var(--gap-3); justify-items: start; }
 progress { accent-color: var(--accent); }
-section { display: grid; gap: var(--gap-2); }
 h3 { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: baseline; } small { font-weight: 400; }
 .pages { display: grid; grid-template-columns: repeat(auto-fill, minmax(200px, 1fr)); gap: var(--gap-3); }
-.fault { color: var(--overdue-text); }
 </style>

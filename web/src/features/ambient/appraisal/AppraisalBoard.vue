@@ -26,7 +26,7 @@ const exportSheet = () => perform(() => download('/api/monitoring-appraisals/she
 
 <template>
   <section class="card">
-    <header>
+    <header class="gap-below">
       <PageTitle />
       <el-select v-model="year" aria-label="年度" class="year">
         <el-option v-for="back in 6" :key="back" :value="thisYear() + 1 - back" :label="`${thisYear() + 1 - back}年`" />
@@ -47,6 +47,6 @@ const exportSheet = () => perform(() => download('/api/monitoring-appraisals/she
 
 <style scoped>
 header, header p { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-3); }
-header { margin-bottom: var(--gap-3); } header p { flex: 1 1 240px; }
+header p { flex: 1 1 240px; }
 .year { width: 110px; }
 </style>

@@ -20,7 +20,7 @@ function showFigure(county: County, at: number) { [opened.value, isDrawerOpen.va
 </script>
 
 <template>
-  <div class="sheet">
+  <div class="sheet in-column">
     <p class="hint">
       数据截至 {{ minuteText(sheet.at) }}。依据：<RouterLink :to="`/rules/${sheet.digest}`">{{ sheet.source }}</RouterLink>
       <b v-if="sheet.exampleOnly" class="example">权重是示例，正式使用前请换成本市的评估办法。</b>
@@ -73,7 +73,6 @@ function showFigure(county: County, at: number) { [opened.value, isDrawerOpen.va
 </template>
 
 <style scoped>
-.sheet { display: flex; flex-direction: column; gap: var(--gap-3); }
 .example { margin-left: var(--gap-2); color: var(--near-text); font-weight: 400; }
 figcaption { display: flex; flex-wrap: wrap; justify-content: flex-end; gap: 0 var(--gap-4); margin-bottom: var(--gap-1); font-size: 13px; }
 figcaption i { display: inline-block; width: 10px; height: 10px; }

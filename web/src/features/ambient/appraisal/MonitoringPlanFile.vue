@@ -44,17 +44,16 @@ async function drop({ siteId, pace }: Schemas['MonitoringTask']) {
   <WorkflowPage ref="page" v-slot="{ thing }" :path="`/api/monitoring-plans/${id}`" topic="monitoring-plans" :title="it => `${it.county}${it.year}年监测方案`"
     :state="it => words.MonitoringPlanState[it.state]" :beside="['dropSite']" :looks="{ planSite: { primary: true } }"
     :facts="it => [['手工点位', `${it.manual} 个`], ['自动点位', `${it.automatic} 个`]]" :form="() => siteForm">
-    <h3>完成情况</h3>
+    <h3 class="subheading">完成情况</h3>
     <p class="hint">一个项目在一个周期里有值算一项次；没有结束的周期不计入。按季度、半年、全年的，记在周期的最后一个月。</p>
     <LoadState v-slot="{ data: { lines, sites } }" :load="load">
       <PlanMonths :lines="lines" :editable="thing.state === 'draft' && session.may('writeReports')" @drop="drop" />
-      <p v-if="unplannedSites.length" class="unplanned">没有列入方案的点位：{{ unplannedSites.map(site => site.name).join('、') }}</p>
-      <p v-else-if="!sites.length" class="unplanned">这个区县尚未登记点位，请先登记。</p>
+      <p v-if="unplannedSites.length" class="box-caution caution">没有列入方案的点位：{{ unplannedSites.map(site => site.name).join('、') }}</p>
+      <p v-else-if="!sites.length" class="box-caution caution">这个区县尚未登记点位，请先登记。</p>
     </LoadState>
   </WorkflowPage>
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-1); } h3 + p { margin-bottom: var(--gap-2); }
-.unplanned { padding: var(--gap-2) var(--gap-3); border-radius: var(--radius); background: #fdf6e3; color: var(--near-text); }
+h3 + p { margin-bottom: var(--gap-2); }
 </style>

@@ -33,7 +33,7 @@ function barStyle(round: Round, score: number) {
     :facts="it => [
       ['项目', `${it.item}（${it.unit}）`], ['标准值', it.revealed ?? '揭晓之前不显示'], ['评定', describeRule(it)], ['发放', `${it.organiser} ${dateText(it.sentAt)}`],
     ]">
-    <h3>各站的结果</h3>
+    <h3 class="subheading">各站的结果</h3>
     <el-table :data="thing.answers" size="small">
       <TableColumn v-slot="{ row }" :of="thing.answers" label="监测站" min-width="150">{{ plainText(row.laboratory) }}</TableColumn>
       <TableColumn v-slot="{ row }" :of="thing.answers" label="报送" min-width="180">{{ row.at ? `${row.by} ${shortText(row.at)}` : '未报送' }}</TableColumn>
@@ -52,7 +52,6 @@ function barStyle(round: Round, score: number) {
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); }
 .score { display: grid; grid-template-columns: 3.5em 1fr; align-items: center; gap: var(--gap-2); }
 .track { position: relative; height: 18px; background: linear-gradient(var(--ink-3), var(--ink-3)) center / 1px 100% no-repeat; }
 i { position: absolute; top: 3px; bottom: 3px; background: var(--overdue); }

@@ -15,21 +15,20 @@ const id = String(useRoute().params.id)
     :state="it => words.StationAuditState[it.state]" :due="it => it.dueAt ?? undefined"
     :looks="{ cancel: { danger: true } }"
     :facts="it => [['核查日期', it.day], ['核查人', it.auditor], ['核查内容', it.scope]]">
-    <h3>发现的问题</h3>
+    <h3 class="subheading">发现的问题</h3>
     <p v-for="(finding, at) in thing.findings" :key="at">
       {{ at + 1 }}. <StateTag v-bind="words.StationFault[finding.severity]" /> {{ plainText(finding.text) }}
     </p>
     <p v-if="!thing.findings.length" class="hint">没有记录问题。</p>
-    <h3 v-if="thing.mendings.length">整改情况</h3>
+    <h3 v-if="thing.mendings.length" class="subheading">整改情况</h3>
     <p v-for="(mending, at) in thing.mendings" :key="at">
       <span class="hint">{{ shortText(mending.at) }} {{ mending.by }}</span> {{ plainText(mending.text) }} <FileLinks :ids="mending.fileIds" />
     </p>
-    <h3>登记核查时的能力 <RouterLink :to="`/laboratories/${thing.laboratoryId}`">看现在的</RouterLink></h3>
+    <h3 class="subheading">登记核查时的能力 <RouterLink class="beside-heading" :to="`/laboratories/${thing.laboratoryId}`">看现在的</RouterLink></h3>
     <CapabilityBars :checks="thing.capability" />
   </WorkflowPage>
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); } h3 a { margin-left: var(--gap-2); font-size: 13px; font-weight: 400; }
 p { margin: var(--gap-1) 0; overflow-wrap: anywhere; }
 </style>

@@ -63,9 +63,9 @@ const points = computed(() => rows.value.map((found): MapPoint => ({
 </script>
 
 <template>
-  <div class="element-page">
+  <div class="in-column">
     <header class="card">
-      <div class="tools">
+      <div class="tools in-row-wide gap-below">
         <PageTitle />
         <el-radio-group :model-value="kind" aria-label="要素" @change="selectElement">
           <el-radio-button v-for="one in elements" :key="one" :value="one">{{ words.SiteKind[one].word }}</el-radio-button>
@@ -118,8 +118,6 @@ const points = computed(() => rows.value.map((found): MapPoint => ({
 </template>
 
 <style scoped>
-.element-page { display: flex; flex-direction: column; gap: var(--gap-3); }
-.tools { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-4); align-items: center; margin-bottom: var(--gap-2); }
 header p { margin: var(--gap-1) 0 0; }
 .figures { display: grid; grid-template-columns: repeat(auto-fit, minmax(150px, 1fr)); gap: var(--gap-3); }
 .figures button { display: flex; flex-direction: column; padding: var(--gap-2) var(--gap-4); color: var(--ink-2); text-align: left; cursor: pointer; }

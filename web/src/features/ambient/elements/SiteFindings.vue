@@ -35,7 +35,7 @@ const otherParts = computed(() => props.found.parts.filter(part => !charts.value
     <header>
       <h2>{{ plainText(found.site.name) }}</h2>
       <span v-if="found.on && isSampled" class="hint">{{ paperDate(found.on) }}的数据</span>
-      <RouterLink :to="{ path: `/sites/${found.site.id}`, query: isSampled ? {} : { from: board.from, to: board.to } }">原始数据和来源 ›</RouterLink>
+      <RouterLink class="at-end" :to="{ path: `/sites/${found.site.id}`, query: isSampled ? {} : { from: board.from, to: board.to } }">原始数据和来源 ›</RouterLink>
     </header>
     <p v-if="!found.parts.length" class="hint">{{ found.says }}。</p>
     <div class="parts">
@@ -71,7 +71,6 @@ const otherParts = computed(() => props.found.parts.filter(part => !charts.value
 
 <style scoped>
 header { display: flex; flex-wrap: wrap; gap: var(--gap-3); align-items: baseline; margin-bottom: var(--gap-2); }
-header a { margin-left: auto; }
 .parts { display: flex; flex-wrap: wrap; gap: var(--gap-4); align-items: flex-start; }
 figure, .rest { flex: 1 1 380px; width: auto; min-width: 0; margin: 0; }
 figcaption b { font-size: 18px; }

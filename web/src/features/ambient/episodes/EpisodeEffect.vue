@@ -31,7 +31,7 @@ const orders = computed(() => filterOrders(resultFilter.value))
   <LoadState :load="load">
     <template #default="{ data }">
       <template v-if="data.stages.length > 0">
-        <h2>停限产执行情况</h2>
+        <h2 class="subheading">停限产执行情况</h2>
         <p v-for="stage in data.stages" :key="stage.from" class="stage">
           <StateTag v-bind="words.ControlLevel[stage.level]" /> {{ minuteText(stage.from) }} 至 {{ minuteText(stage.to) }}，停产{{ stage.stopped }}家，限产{{
             stage.limited }}家
@@ -53,19 +53,18 @@ const orders = computed(() => filterOrders(resultFilter.value))
             <TableColumn v-slot="{ row }" :of="orders" label="签收" width="76">{{ row.received ? '已签收' : '未签收' }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="orders" label="用电核查" width="180"><StateTag v-bind="resultOf(row)" /></TableColumn>
           </el-table>
-          <h2>减排量估算</h2>
+          <h2 class="subheading">减排量估算</h2>
           <SavedMasses :pollutants="data.pollutants" />
-          <p class="hint">
+          <p class="hint gap-above">
             清单的数是假定各企业都执行时到目前应减的量。实测只含有在线监测的企业和有数据的小时，与其启动前{{ data.baselineDays }}天的平均相比；检修和订单变化也会算在里面。
           </p>
         </template>
       </template>
-      <p v-if="data.forecastId" class="hint"><RouterLink :to="`/forecasts/${data.forecastId}`">查看提请时的模型预报</RouterLink></p>
+      <p v-if="data.forecastId" class="hint gap-above"><RouterLink :to="`/forecasts/${data.forecastId}`">查看提请时的模型预报</RouterLink></p>
     </template>
   </LoadState>
 </template>
 
 <style scoped>
-h2 { margin: var(--gap-6) 0 var(--gap-3); } .stage, .el-radio-group { margin-bottom: var(--gap-2); }
-p.hint { margin-top: var(--gap-2); }
+.stage, .el-radio-group { margin-bottom: var(--gap-2); }
 </style>

@@ -19,8 +19,8 @@ const isOwn = (code: string) => rowsOf(divisions.tree, []).some(one => one.code 
 </script>
 
 <template>
-  <div class="board">
-    <header><PageTitle /><div><EnterOfficial @done="outlook.reload()" /></div></header>
+  <div class="board in-column">
+    <header class="in-row-wide"><PageTitle /><div><EnterOfficial @done="outlook.reload()" /></div></header>
     <LoadState v-slot="{ data }" :load="outlook">
       <p v-if="data.length === 0" class="card">暂无正式预报。录入或者导入省里下发的、会商得出的预报后，公众页面、驾驶舱和预警建议都以它为准。</p>
       <OfficialOutlook v-for="area in data" :key="area.division" :area="area" linked>
@@ -32,6 +32,5 @@ const isOwn = (code: string) => rowsOf(divisions.tree, []).some(one => one.code 
 </template>
 
 <style scoped>
-.board { display: flex; flex-direction: column; gap: var(--gap-3); }
-header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); } h1 { flex: 1; }
+h1 { flex: 1; }
 </style>

@@ -24,17 +24,13 @@ const initialValues = (it: Forecast) =>
       ['发布单位', it.issuer], ['发布时间', issuedText(it.issuedAt)], ['录入人', it.enteredBy], ['录入时间', shortText(it.wordings[0]!.at)],
     ]">
     <template #default="{ thing }">
-      <h2 v-if="thing.wordings.length > 1" class="part">订正前的内容</h2>
+      <h2 v-if="thing.wordings.length > 1" class="part gap-above">订正前的内容</h2>
       <p v-for="(one, at) in thing.wordings.slice(0, -1)" :key="at">
         {{ shortText(one.at) }}起：{{ gradesText(one) }} {{ indexText(one) }} {{ one.primary.join('、') }} {{ plainText(one.words) }}
       </p>
-      <p class="hint part">
+      <p class="hint part gap-above">
         <RouterLink :to="`/forecast-comparison?division=${thing.division}`">预报检验</RouterLink>按当时已经录入的内容计算，事后订正或者撤回不改变结果。
       </p>
     </template>
   </WorkflowPage>
 </template>
-
-<style scoped>
-.part { margin-top: var(--gap-4); }
-</style>

@@ -12,7 +12,7 @@ const load = useLoad(() => get('/api/public/forecast'))
 
 <template>
   <PublicLinks />
-  <h1>空气质量预报</h1>
+  <h1 class="gap-around">空气质量预报</h1>
   <LoadState :load="load">
     <template #default="{ data }">
       <WarningBanners :warnings="data.warnings" />
@@ -24,6 +24,5 @@ const load = useLoad(() => get('/api/public/forecast'))
 </template>
 
 <style scoped>
-h1 { margin: var(--gap-3) 0; }
 .calm { margin-top: var(--gap-4); }
 </style>

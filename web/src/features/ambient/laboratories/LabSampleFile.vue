@@ -45,18 +45,14 @@ function overridesFor(act: string): FieldOverrides {
       ['来源', it.origin], ['类别', words.SampleMatrix[it.matrix].word], ['采样', `${it.takenBy} ${shortText(it.takenAt)}`],
       ['接收', `${it.receivedBy} ${shortText(it.receivedAt)}`], ['待测项目', it.wanted], ['样品状态', it.condition], ['提示', it.doubts],
     ]">
-    <h3>
+    <h3 class="subheading">
       结果和溯源
-      <RouterLink v-if="thing.siteId" :to="`/sites/${thing.siteId}`">点位的数据</RouterLink>
-      <RouterLink v-if="thing.bottleId" :to="`/samples/${thing.bottleId}`">样品瓶的流转</RouterLink>
+      <RouterLink v-if="thing.siteId" class="beside-heading" :to="`/sites/${thing.siteId}`">点位的数据</RouterLink>
+      <RouterLink v-if="thing.bottleId" class="beside-heading" :to="`/samples/${thing.bottleId}`">样品瓶的流转</RouterLink>
     </h3>
     <AnalysisChain v-for="place in indexesOf(thing, false)" :key="place" :sample="thing" :place="place" />
     <p v-if="!indexesOf(thing, false).length" class="hint">暂无结果。每个项目由分析的人自己录入，附上原始记录。</p>
-    <h3 v-if="indexesOf(thing, true).length">更正前的记录</h3>
+    <h3 v-if="indexesOf(thing, true).length" class="subheading">更正前的记录</h3>
     <AnalysisChain v-for="place in indexesOf(thing, true)" :key="place" :sample="thing" :place="place" />
   </WorkflowPage>
 </template>
-
-<style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); } h3 a { margin-left: var(--gap-2); font-size: 13px; font-weight: 400; }
-</style>

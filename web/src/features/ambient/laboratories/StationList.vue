@@ -24,8 +24,8 @@ async function openForm() {
 </script>
 
 <template>
-  <div class="stations">
-    <header class="card">
+  <div class="in-column">
+    <header class="card in-row">
       <PageTitle />
       <p class="hint">各站的能力是否达到本级的要求：面积、人员、检定有效的仪器和资质认定项目。</p>
       <template v-if="session.may('manageMonitors')">
@@ -37,7 +37,7 @@ async function openForm() {
       <template #default="{ data }">
         <EmptyState v-if="!data.length" kind="empty" title="尚未登记监测站" detail="由监控工程师把有实验室的机构登记为监测站，再导入它的资质认定项目。" />
         <section v-for="station in data" :key="station.id" class="card">
-          <h2><RouterLink :to="`/laboratories/${station.id}`">{{ plainText(station.name) }}</RouterLink></h2>
+          <h2 class="gap-below"><RouterLink :to="`/laboratories/${station.id}`">{{ plainText(station.name) }}</RouterLink></h2>
           <CapabilityBars :checks="station.checks" />
         </section>
       </template>
@@ -48,7 +48,5 @@ async function openForm() {
 </template>
 
 <style scoped>
-.stations { display: flex; flex-direction: column; gap: var(--gap-3); }
-header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); } header p { flex: 1 1 240px; }
-h2 { margin-bottom: var(--gap-2); }
+header p { flex: 1 1 240px; }
 </style>

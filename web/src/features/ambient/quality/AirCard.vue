@@ -9,7 +9,7 @@ defineProps<{ place: AirPlace, chosen: boolean, note?: string }>()
 
 <template>
   <button type="button" :aria-pressed="chosen">
-    <span class="name">{{ plainText(place.name) }}</span>
+    <span class="name one-line">{{ plainText(place.name) }}</span>
     <span class="index"><b>{{ figure(place.now?.air.index) }}</b><GradeChip :grade="place.now?.air.grade" :none="airWord(place)" /></span>
     <small>{{ note ?? (place.now?.air.primary.join('、') || (place.now?.air.grade ? '无首要污染物' : '没有指数')) }}</small>
   </button>
@@ -22,7 +22,6 @@ button {
 }
 button:hover, button[aria-pressed='true'] { border-color: var(--accent); }
 button[aria-pressed='true'] { box-shadow: 0 0 0 1px var(--accent); }
-.name { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .index { display: flex; align-items: center; justify-content: space-between; gap: 4px; font-size: 12px; }
 b { font-size: 24px; line-height: 1.3; }
 small { color: var(--ink-2); font-size: 12px; }

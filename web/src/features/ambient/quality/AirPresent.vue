@@ -35,7 +35,7 @@ const toggle = (key: string) => { place.value = key === place.value ? '' : key }
           <AirCard v-for="one in now.air.counties" :key="one.division" :place="one" :chosen="one.division === place" @click="toggle(one.division)" />
         </div>
       </template>
-      <h2>站点 <RouterLink v-if="station" :to="`/sites/${station.id}`">查看{{ station.place.name }}的档案和数据</RouterLink></h2>
+      <h2>站点 <RouterLink v-if="station" class="beside-heading" :to="`/sites/${station.id}`">查看{{ station.place.name }}的档案和数据</RouterLink></h2>
       <div class="cards">
         <AirCard v-for="one in now.air.stations" :key="one.id" :place="one.place" :chosen="one.id === place"
           :note="purposeNote(one)" @click="toggle(one.id)" />
@@ -47,6 +47,5 @@ const toggle = (key: string) => { place.value = key === place.value ? '' : key }
 <style scoped>
 .map, .places { display: flex; flex-direction: column; gap: var(--gap-2); min-width: 0; }
 .map .region-map { height: 460px; }
-h2 a { margin-left: var(--gap-2); font-size: 13px; font-weight: 400; }
 .cards { display: grid; grid-template-columns: repeat(auto-fill, minmax(136px, 1fr)); gap: var(--gap-2); }
 </style>

@@ -16,7 +16,7 @@ const load = useLoad(async () => {
   <LoadState v-slot="{ data }" :load="load" :rows="1">
     <section v-if="data.length">
       <h2>其他部门的数据有 {{ data.length }} 项不一致</h2>
-      <p class="hint">通报只用生态环境部门的数据。签发前请在<RouterLink to="/data-releases">统一发布</RouterLink>中核对原因；这一部分不公开。</p>
+      <p class="hint gap-around">通报只用生态环境部门的数据。签发前请在<RouterLink to="/data-releases">统一发布</RouterLink>中核对原因；这一部分不公开。</p>
       <PlaceCard v-for="line in data" :key="line.place.key" :line="line" />
     </section>
   </LoadState>
@@ -24,6 +24,5 @@ const load = useLoad(async () => {
 
 <style scoped>
 section { margin-top: var(--gap-4); }
-.hint { margin: var(--gap-2) 0; }
 a { text-decoration: underline; }
 </style>

@@ -36,7 +36,7 @@ watch(id, () => void load.reload())
         </p>
         <RankTables v-if="bulletin.figures" :sheet="bulletin.figures" />
         <p v-else class="card">这份通报已经撤回：{{ plainText(bulletin.withdrawnReason ?? '') }}</p>
-        <section v-if="bulletin.remarks" class="card"><header><h2>工作要求</h2></header><p class="remarks">{{ plainText(bulletin.remarks) }}</p></section>
+        <section v-if="bulletin.remarks" class="card"><header><h2>工作要求</h2></header><p class="written">{{ plainText(bulletin.remarks) }}</p></section>
       </template>
     </LoadState>
   </div>
@@ -44,5 +44,4 @@ watch(id, () => void load.reload())
 
 <style scoped>
 select { max-width: 100%; min-height: 40px; padding: 0 var(--gap-2); border: 1px solid #82908a; border-radius: var(--radius); font: inherit; }
-.remarks { white-space: pre-line; }
 </style>

@@ -23,7 +23,7 @@ const lines = computed(() => filterLines(resultFilter.value !== 'agreeing'))
 
 <template>
   <div class="card">
-    <header>
+    <header class="in-row-wide">
       <PageTitle />
       <el-radio-group :model-value="resultFilter ?? 'differing'" aria-label="比对结果" @change="one => { resultFilter = String(one) }">
         <el-radio-button value="differing">不一致 {{ filterLines(true).length }}</el-radio-button>
@@ -33,7 +33,7 @@ const lines = computed(() => filterLines(resultFilter.value !== 'agreeing'))
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <p class="hint how">
+        <p class="hint how gap-around">
           不同部门在同一处的点位，比较这段时间有效值的平均。多近算同一处、允许相差多少，见<RouterLink :to="`/rules/${data.rule.digest}`">{{ data.rule.title }}</RouterLink>。
           不一致的在<RouterLink to="/data-releases">统一发布</RouterLink>中说明。
         </p>
@@ -46,7 +46,5 @@ const lines = computed(() => filterLines(resultFilter.value !== 'agreeing'))
 </template>
 
 <style scoped>
-header { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-4); align-items: center; }
-.how { margin: var(--gap-2) 0 var(--gap-3); }
 .how a { text-decoration: underline; }
 </style>

@@ -16,13 +16,13 @@ const valuesPath = (figure: Schemas['PlaceFiguresFigure']) =>
 
 <template>
   <section class="place-card">
-    <header>
+    <header class="in-row gap-below">
       <h3>{{ plainText(place.place) }} · {{ place.factor }}</h3>
       <StateTag v-if="!line.differs" word="一致" tone="good" />
       <StateTag v-else-if="line.holds" word="已说明" tone="blue" />
       <StateTag v-else :word="line.outdated ? '说明后数据有变' : '不一致'" tone="bad" />
       <span class="hint">相差 {{ formatAmount(place.spread) }}，允许 {{ formatAmount(place.allowed) }}</span>
-      <span class="act"><slot /></span>
+      <span class="act at-end"><slot /></span>
     </header>
     <div class="sides">
       <div v-for="figure in place.figures" :key="figure.siteId" class="side" :class="{ holds: line.differs && line.holds?.siteId === figure.siteId }">
@@ -31,14 +31,14 @@ const valuesPath = (figure: Schemas['PlaceFiguresFigure']) =>
           <StateTag v-if="line.differs && line.holds?.siteId === figure.siteId" word="以此为准" tone="accent" />
         </p>
         <span class="bar"><i :style="{ width: `${100 * Math.abs(figure.mean) / maxMean}%` }" /></span>
-        <dl>
+        <dl class="term-list small-text">
           <dt>方法</dt><dd>{{ plainText(figure.method) || '未登记' }}</dd>
           <dt>时间</dt><dd>{{ words.SitePeriod[figure.period].word }} {{ figure.values }} 个，{{ shortText(figure.first) }} 至 {{ shortText(figure.last) }}</dd>
           <dt>位置</dt><dd>{{ plainText(figure.site) }}{{ figure.metres ? `，相距 ${figure.metres} 米` : '' }}</dd>
         </dl>
       </div>
     </div>
-    <p v-if="line.explanation" class="reason">
+    <p v-if="line.explanation" class="gap-above">
       {{ line.outdated ? '此前的说明' : '说明' }}：{{ plainText(line.explanation.reason) }}
       <span class="hint">{{ plainText(line.explanation.by) }} {{ minuteText(line.explanation.at) }}</span>
     </p>
@@ -47,8 +47,6 @@ const valuesPath = (figure: Schemas['PlaceFiguresFigure']) =>
 
 <style scoped>
 .place-card { padding: var(--gap-3) 0; border-top: 1px solid var(--line); }
-header { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center; margin-bottom: var(--gap-2); }
-.act { margin-left: auto; }
 .sides { display: grid; grid-template-columns: repeat(auto-fit, minmax(260px, 1fr)); gap: var(--gap-3); }
 .side { padding: var(--gap-2) var(--gap-3); border: 1px solid var(--line); border-radius: var(--radius); }
 .side.holds { border-color: var(--accent); }
@@ -56,6 +54,4 @@ header { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center;
 .bar { display: block; height: 6px; margin: var(--gap-1) 0 var(--gap-2); background: var(--page); }
 .bar i { display: block; height: 100%; background: var(--series-2); }
 .side:first-child .bar i { background: var(--series-1); }
-dl { display: grid; grid-template-columns: auto 1fr; gap: 2px var(--gap-3); font-size: var(--text-table); }
-.reason { margin: var(--gap-2) 0 0; }
 </style>

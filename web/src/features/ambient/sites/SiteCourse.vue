@@ -52,7 +52,7 @@ function onRangeDrawn(first: number, last: number) {
 </script>
 
 <template>
-  <div class="tools no-print">
+  <div class="tools no-print in-row gap-below">
     <el-radio-group :model-value="period ?? course?.period" aria-label="数据类型" @change="one => ask({ period: String(one), from: undefined, to: undefined })">
       <el-radio-button v-for="({ word }, key) in words.SitePeriod" :key="key" :value="key">{{ word }}</el-radio-button>
     </el-radio-group>
@@ -76,7 +76,7 @@ function onRangeDrawn(first: number, last: number) {
             <small v-if="tile.due">捕集率 {{ numberText(100 * tile.captured / tile.due, 1) }}%</small>
           </button>
         </div>
-        <p class="hint sum">
+        <p class="hint sum gap-above">
           {{ factor.name }}：{{ factor.due ? `应有 ${factor.due} 个时段，${factor.captured} 个有有效值` : `${factor.captured} 个有效值` }}
           <template v-if="factor.mean !== null">；平均 {{ numberText(factor.mean, 8) }} {{ factor.unit }}</template>
         </p>
@@ -109,7 +109,6 @@ function onRangeDrawn(first: number, last: number) {
 </template>
 
 <style scoped>
-.tools { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center; margin-bottom: var(--gap-3); }
 .tools .el-button + .el-button { margin-left: 0; }
 .tiles { display: grid; grid-template-columns: repeat(auto-fill, minmax(150px, 1fr)); gap: var(--gap-2); }
 .tiles button {
@@ -119,6 +118,5 @@ function onRangeDrawn(first: number, last: number) {
 .tiles button[aria-pressed=true] { border-color: var(--accent); background: var(--accent-soft); }
 .tiles b { font-size: var(--text-title); font-variant-numeric: tabular-nums; }
 .tiles small { color: var(--ink-2); font-size: 12px; }
-.sum { margin: var(--gap-3) 0 0; }
 .pages { justify-content: flex-end; margin-top: var(--gap-2); }
 </style>

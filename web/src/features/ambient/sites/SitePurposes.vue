@@ -22,7 +22,7 @@ useLive('sites', () => void suspects.reload(), 5000)
 </script>
 
 <template>
-  <div v-if="file.site.purpose && file.presumed" class="purposes">
+  <div v-if="file.site.purpose && file.presumed" class="in-column-close">
     <p>
       现在是 <b>{{ words.SitePurpose[file.site.purpose].word }}</b>
       <PurposeButton v-if="session.may('manageMonitors')" :sites="[file.site]" @done="emit('done')" />
@@ -45,6 +45,5 @@ useLive('sites', () => void suspects.reload(), 5000)
 </template>
 
 <style scoped>
-.purposes { display: flex; flex-direction: column; gap: var(--gap-2); }
 b, span { margin-right: var(--gap-3); }
 </style>

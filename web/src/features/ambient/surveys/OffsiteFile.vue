@@ -21,11 +21,11 @@ useLive(['offsite-findings', 'tasks'], () => void reload())
     :facts="one => [['手段', words.OffsiteKind[one.kind].word], ['环境要素', words.OffsiteElement[one.element].word], ['发现时间', shortText(one.foundAt)],
                     ['登记人', one.byName]]">
     <template #default="{ thing }">
-      <div class="beside">
-        <p class="text">{{ plainText(thing.text) }}</p>
+      <div class="beside in-column gap-above">
+        <p class="text written">{{ plainText(thing.text) }}</p>
         <PhotoRow v-if="related?.pictures.length" :ids="related.pictures" label="图片" />
         <FileLinks v-if="related?.files.length" :ids="related.files" />
-        <p class="links">
+        <p class="in-row-wide">
           <RouterLink :to="`/sources/${thing.enterpriseId}`">企业档案</RouterLink>
           <RouterLink v-if="related?.surveyId" :to="`/surveys/${related.surveyId}`">走航轨迹</RouterLink>
         </p>
@@ -34,9 +34,3 @@ useLive(['offsite-findings', 'tasks'], () => void reload())
     </template>
   </WorkflowPage>
 </template>
-
-<style scoped>
-.beside { display: grid; gap: var(--gap-3); margin-top: var(--gap-3); }
-.text { white-space: pre-line; overflow-wrap: anywhere; }
-.links { display: flex; gap: var(--gap-4); }
-</style>

@@ -15,11 +15,7 @@ const id = String(useRoute().params.id)
     :facts="survey => [['里程', `${numberText(survey.metres / 1000, 1)} 公里，${numberText(survey.points)} 个点`], ['设备', survey.device]]">
     <template #default="{ thing }">
       <SurveyTrack :id="id" :division="thing.division" :withdrawn="thing.state === 'withdrawn'" />
-      <p v-if="thing.fileId" class="file">原始文件：<FileLinks :ids="[thing.fileId]" /></p>
+      <p v-if="thing.fileId" class="gap-above">原始文件：<FileLinks :ids="[thing.fileId]" /></p>
     </template>
   </WorkflowPage>
 </template>
-
-<style scoped>
-.file { margin-top: var(--gap-3); }
-</style>

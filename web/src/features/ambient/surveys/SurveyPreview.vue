@@ -23,7 +23,7 @@ const ends = computed((): MapPoint[] => [track.value?.line[0], track.value?.line
 
 <template>
   <section class="read" aria-label="读到的内容" :aria-busy="load.loading.value">
-    <p v-if="fault" class="fault" role="alert">{{ plainText(fault) }}</p>
+    <p v-if="fault" class="fault box-refused" role="alert">{{ plainText(fault) }}</p>
     <p v-else-if="!view" class="waiting hint">{{ load.loading.value ? '正在读取……' : '上传数据文件后，这里显示轨迹和各列读作什么，核对后再登记。' }}</p>
     <template v-if="view && track">
       <p><b>{{ numberText(track.metres / 1000, 1) }} 公里，{{ numberText(track.points) }} 个点</b>，{{ stretchText(track.fromAt, track.untilAt) }}</p>
@@ -47,7 +47,6 @@ const ends = computed((): MapPoint[] => [track.value?.line[0], track.value?.line
 .read { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap-2); }
 .map { height: 320px; }
 .waiting { padding: 120px var(--gap-4); border: 1px dashed var(--line); border-radius: var(--radius); text-align: center; }
-.fault { padding: var(--gap-3); border-left: 3px solid var(--overdue); background: #fbeeec; color: var(--overdue-text); }
 .note { padding-left: var(--gap-2); border-left: 3px solid #c98a00; }
 .columns { display: grid; grid-template-columns: repeat(auto-fill, minmax(170px, 1fr)); gap: var(--gap-2); max-height: 260px; overflow-y: auto; }
 .column { display: grid; grid-template-columns: minmax(0, 1fr); gap: 2px; padding: var(--gap-2); border: 1px solid var(--line); border-radius: var(--radius); }

@@ -50,7 +50,7 @@ async function createFinding(spot: number, enterpriseId: string) {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <div class="track">
+      <div class="in-column gap-above">
         <el-radio-group v-if="data.factors.length > 1" :model-value="data.factor.name" aria-label="因子" @update:model-value="name => { factor = String(name) }">
           <el-radio-button v-for="name in data.factors" :key="name" :value="name">{{ plainText(name) }}</el-radio-button>
         </el-radio-group>
@@ -73,7 +73,7 @@ async function createFinding(spot: number, enterpriseId: string) {
             <span class="hint">{{ fullText(found.at).slice(11) }} · {{ found.points }} 个点</span>
           </p>
           <p class="hint">{{ found.way }}：{{ found.sources.length ? '' : '辖区里没有登记的来源。' }}{{ beyond ? '辖区以外还有来源，请报上级协调。' : '' }}</p>
-          <p v-for="source in found.sources" :key="source.enterpriseId" class="source">
+          <p v-for="source in found.sources" :key="source.enterpriseId" class="source in-row to-ends">
             <span><RouterLink :to="`/sources/${source.enterpriseId}`">{{ plainText(source.name) }}</RouterLink> {{ source.where }}</span>
             <RouterLink v-if="findings[source.enterpriseId]" :to="`/offsite-findings/${findings[source.enterpriseId]}`">打开已登记的发现</RouterLink>
             <el-button v-else-if="!withdrawn && session.may('checkOrders')" size="small" :disabled="isSaving"
@@ -86,11 +86,9 @@ async function createFinding(spot: number, enterpriseId: string) {
 </template>
 
 <style scoped>
-.track { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap-3); margin-top: var(--gap-3); }
 .shade { margin-left: var(--gap-3); white-space: nowrap; }
 .shade i { display: inline-block; width: 16px; height: 6px; margin-right: var(--gap-1); border-radius: 3px; vertical-align: 1px; }
 .spot { display: grid; gap: var(--gap-1); padding: var(--gap-2) var(--gap-3); border: 1px solid var(--line); border-radius: var(--radius); }
 .spot b { font-size: 18px; }
 .chosen { border-color: var(--accent); }
-.source { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: var(--gap-2); }
 </style>

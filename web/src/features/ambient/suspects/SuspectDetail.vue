@@ -35,7 +35,7 @@ async function onDecided() {
       <header>
         <h2>{{ plainText(matter.name) }}：{{ words.SuspectCause[matter.cause].word }}</h2>
         <StateTag v-bind="words.SuspectState[matter.state]" />
-        <RouterLink :to="`/sites/${matter.siteId}?to=${matter.lastDay}`">点位和逐时数据</RouterLink>
+        <RouterLink class="at-end" :to="`/sites/${matter.siteId}?to=${matter.lastDay}`">点位和逐时数据</RouterLink>
       </header>
       <p v-if="matter.hours">
         {{ daysText(matter) }}，{{ matter.factors }}共有 <b>{{ matter.hours }}</b> 个小时可疑。{{
@@ -73,7 +73,6 @@ async function onDecided() {
 .suspect { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; padding: var(--gap-4); overflow-y: auto; }
 .suspect > :deep(*) { flex: none; }
 header, .tools { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
-header a { margin-left: auto; }
 .tools .el-select { width: 170px; }
 .tools .el-button { margin: 0; }
 </style>

@@ -8,7 +8,7 @@ defineProps<{ response: Schemas['ResponseStanding'] }>()
 </script>
 
 <template>
-  <div class="response">
+  <div class="in-row">
     <RouterLink v-if="response.taskId" :to="`/tasks/${response.taskId}`">{{ response.taskNumber }}</RouterLink>
     <RouterLink v-else :to="`/clues/${response.clueId}`">{{ response.clueNumber }}</RouterLink>
     <StateTag :word="response.state" :tone="response.tone" />
@@ -17,6 +17,5 @@ defineProps<{ response: Schemas['ResponseStanding'] }>()
 </template>
 
 <style scoped>
-.response { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-1) var(--gap-2); }
 p { flex-basis: 100%; color: var(--ink-2); overflow-wrap: anywhere; }
 </style>

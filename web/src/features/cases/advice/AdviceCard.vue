@@ -8,11 +8,7 @@ const emit = defineEmits<{ done: [] }>()
 
 <template>
   <section class="card" aria-label="专家意见">
-    <h2>专家意见</h2>
+    <h2 class="gap-below">专家意见</h2>
     <MatterAdvice :matter="file.case.id" @moved="emit('done')" />
   </section>
 </template>
-
-<style scoped>
-h2 { margin-bottom: var(--gap-2); }
-</style>

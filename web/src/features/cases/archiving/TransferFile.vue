@@ -39,7 +39,7 @@ useLive('case-volumes', () => void load.reload())
               第{{ line.edition }}版 · {{ words.ArchiveTerm[line.term].word }} · {{ line.pieces }} 件 · {{ line.pages }} 页 · {{ sizeText(line.size) }}
             </p>
             <p class="hint digest">摘要 {{ line.sha256 }}</p>
-            <p v-if="line.returnedFor" class="returned">已退回：{{ plainText(line.returnedFor) }}</p>
+            <p v-if="line.returnedFor" class="fault">已退回：{{ plainText(line.returnedFor) }}</p>
           </li>
         </ol>
       </template>
@@ -50,5 +50,5 @@ useLive('case-volumes', () => void load.reload())
 <style scoped>
 .line { display: flex; flex-wrap: wrap; gap: var(--gap-3); margin: var(--gap-3) 0 var(--gap-2); }
 ol { margin: 0; padding-left: 2.5em; } li { padding: var(--gap-2) 0; border-bottom: 1px solid var(--line); }
-.digest { word-break: break-all; } .returned { color: var(--overdue-text); }
+.digest { word-break: break-all; }
 </style>

@@ -15,11 +15,7 @@ const id = String(useRoute().params.id)
       ['档号', it.number], ['分类号', it.classCode], ['保管期限', it.archivedOn && words.ArchiveTerm[it.term].word], ['办结日期', dateText(it.closedAt)],
       ['归档日期', it.archivedOn], ['立卷人', it.archivedByName], ['备考说明', it.remark],
     ]">
-    <p class="case">案件：<RouterLink :to="`/${thing.onTheSpot ? 'spot-penalties' : 'cases'}/${thing.caseId}`">{{ thing.caseNumber }}</RouterLink></p>
+    <p class="case gap-around">案件：<RouterLink :to="`/${thing.onTheSpot ? 'spot-penalties' : 'cases'}/${thing.caseId}`">{{ thing.caseNumber }}</RouterLink></p>
     <VolumePackages :key="thing.state" :case-id="thing.caseId" />
   </WorkflowPage>
 </template>
-
-<style scoped>
-.case { margin: var(--gap-3) 0; }
-</style>

@@ -22,7 +22,7 @@ useLive(['case-volumes', 'cases'], () => void load.reload())
       <div class="packages">
         <h2 v-if="brief">
           档案 {{ plainText(volume?.number ?? '') }} <StateTag v-bind="words.VolumeState[volume?.state ?? 'waiting']" />
-          <RouterLink :to="volume ? `/case-volumes/${volume.id}` : '/case-volumes'">生成档案包和移交 ›</RouterLink>
+          <RouterLink class="beside-heading at-end" :to="volume ? `/case-volumes/${volume.id}` : '/case-volumes'">生成档案包和移交 ›</RouterLink>
         </h2>
         <p v-if="!volume || volume.state === 'waiting'" class="hint">
           款项了结、起诉期限届满后可以归档。建议的保管期限是{{ words.ArchiveTerm[proposedTerm].word }}，归档时可以另选。
@@ -69,7 +69,6 @@ useLive(['case-volumes', 'cases'], () => void load.reload())
 <style scoped>
 .packages, article { display: grid; gap: var(--gap-2); }
 h2, header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
-h2 a { margin-left: auto; font-size: 13px; font-weight: 400; }
 .digest { word-break: break-all; }
 ul { margin: 0; padding: 0; font-size: 13px; } li b { font-weight: 500; }
 li { display: grid; grid-template-columns: 14em 6em minmax(0, 1fr); padding: 5px 0; border-bottom: 1px solid var(--line); }

@@ -46,7 +46,7 @@ useLive('cases', () => void load.reload())
                     <RouterLink v-else-if="item.path" :to="item.path">{{ plainText(item.title) }}</RouterLink>
                     <a v-else-if="item.fileId" :href="`/api/files/${item.fileId}`" target="_blank" rel="noopener">{{ plainText(item.title) }}</a>
                     <template v-else>{{ plainText(item.title) }}</template>
-                    <div class="marks">
+                    <div class="in-row-wide">
                       <StampState :stamp="stamps.of(item.paperId)" @asked="stamps.reload()" />
                       <SignedCopy :paper="copies.of(item.paperId)" @changed="copies.reload()" />
                     </div>
@@ -61,7 +61,7 @@ useLive('cases', () => void load.reload())
         </section>
         <section class="card">
           <h2>办案经过与存证日志核对</h2>
-          <p class="finding" :class="{ broken: !file.whole }" role="status">{{ file.finding }}</p>
+          <p class="finding gap-below" :class="{ broken: !file.whole }" role="status">{{ file.finding }}</p>
           <table class="ruled">
             <thead><tr><th scope="col">时间</th><th scope="col">步骤</th><th scope="col" class="short">日志序号</th><th scope="col">核对</th></tr></thead>
             <tbody>
@@ -85,8 +85,7 @@ h2 { margin-bottom: var(--gap-2); } h2 small { color: var(--ink-2); font-size: 1
 .halves { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap-3); align-items: start; }
 th, td { overflow-wrap: anywhere; }
 tbody th { background: #f3f6f4; } .side th { background: #fdf6e3; }
-.marks { display: flex; flex-wrap: wrap; gap: 0 var(--gap-3); align-items: center; }
 .short { white-space: nowrap; }
-.finding { margin-bottom: var(--gap-2); } .broken { color: var(--overdue-text); font-weight: 600; }
+.broken { color: var(--overdue-text); font-weight: 600; }
 @media (max-width: 1100px) { .halves { grid-template-columns: minmax(0, 1fr); } }
 </style>

@@ -77,7 +77,7 @@ const dateProps = { 'type': 'date', 'value-format': 'YYYY-MM-DD', 'value-on-clea
     </div>
     <p class="whole"><button type="button" class="as-link" @click="basis.detention.push({ article: '', if: null, when: null })">＋ 移送拘留的条款</button></p>
   </div>
-  <dl v-else>
+  <dl v-else class="term-list small-text">
     <template v-for="[label, text] in facts" :key="label"><dt>{{ label }}</dt><dd>{{ plainText(text) }}</dd></template>
     <template v-if="successor && successor !== 'none'">
       <dt>此后</dt><dd>按<RouterLink :to="`/causes/${successor}`">案由 {{ successor }}</RouterLink> 处罚</dd>
@@ -90,5 +90,4 @@ const dateProps = { 'type': 'date', 'value-format': 'YYYY-MM-DD', 'value-on-clea
 .form :deep(.el-date-editor.el-input) { width: 100%; }
 .whole { grid-column: 1 / -1; }
 .ground { display: grid; grid-template-columns: 2fr 1fr 2fr auto; gap: var(--gap-2); }
-dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: var(--gap-1) var(--gap-4); font-size: var(--text-table); }
 </style>

@@ -35,13 +35,9 @@ async function createDraft() {
       <el-button v-if="canEdit" type="primary" @click="createDraft">新增案由</el-button>
     </template>
     <template #above>
-      <p v-if="missedSearches.data.value?.items.length" class="hint missed">
+      <p v-if="missedSearches.data.value?.items.length" class="hint gap-below">
         有人搜过却没有找到案由：{{ plainText(missedSearches.data.value.items.slice(0, 8).map(one => one.words).join('、')) }}。打开它所指的案由，在“常用名称”里加入。
       </p>
     </template>
   </ListPage>
 </template>
-
-<style scoped>
-.missed { margin-bottom: var(--gap-2); }
-</style>

@@ -157,7 +157,7 @@ async function onActionDone(key: string) {
         </header>
         <div class="body">
           <StatutePane v-if="basis" :basis="basis" :chosen="chosen" :reading="reading" :editing="editing" @use="applySelection" />
-          <div class="parts">
+          <div class="parts in-column">
             <section v-if="data.released.length" class="card near">
               <h2>程序更新更正了随附版本，本局的版本没有跟着变</h2>
               <p class="hint">请对照下面的更正：恢复到随附版本，或者修改本局的版本；认为不必改的，原样送确认一次，这条提示就消失。</p>
@@ -253,9 +253,7 @@ h2 .hint { font-weight: 400; }
 .versions { width: 168px; }
 .whole { width: 100%; }
 .lacks { margin-left: var(--gap-2); }
-.fault { color: var(--overdue-text); }
 .body { display: grid; grid-template-columns: minmax(300px, 31%) minmax(0, 1fr); gap: var(--gap-3); align-items: start; }
-.parts { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
 .parts .card { padding: var(--gap-3) var(--gap-4); }
 .parts .tiers { padding: var(--gap-3) 0 0; }
 .tiers > header { padding: 0 var(--gap-4); }

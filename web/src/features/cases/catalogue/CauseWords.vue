@@ -29,7 +29,7 @@ const examplesText = computed({ get: () => entry.value.told.join('\n'), set: tex
 </script>
 
 <template>
-  <div class="words">
+  <div class="words in-row">
     <el-tag v-for="(word, at) in entry.words" :key="word" type="info" disable-transitions :closable="editing" @close="entry.words.splice(at, 1)">
       {{ plainText(word) }}
     </el-tag>
@@ -54,7 +54,6 @@ const examplesText = computed({ get: () => entry.value.told.join('\n'), set: tex
 </template>
 
 <style scoped>
-.words { display: flex; flex-wrap: wrap; gap: 6px; }
 .typed, details { margin-top: var(--gap-2); }
 summary { color: var(--ink-2); font-size: 13px; }
 .missed { margin-top: var(--gap-2); padding-top: var(--gap-2); border-top: 1px solid var(--line); }

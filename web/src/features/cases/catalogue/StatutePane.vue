@@ -103,7 +103,7 @@ function applySelection(use: Use) {
           <span>{{ article.law === basisReading?.law ? '' : `${plainText(article.law)} ` }}{{ article.label }}</span>
           <StateTag v-for="role in article.roles" :key="role" :word="role" tone="accent" />
         </h3>
-        <p v-if="article.note" class="absent">{{ plainText(article.note) }}</p>
+        <p v-if="article.note" class="caution">{{ plainText(article.note) }}</p>
         <p v-for="(line, at) in article.lines" :key="at" :class="{ other: !line.cited }" :data-cited="citationOf(article, line)">
           <template v-for="(piece, place) in splitLine(line)" :key="place">
             <mark v-if="piece.hit" :class="{ hot: piece.hot }" :data-tags="piece.tags.join(' ') || undefined">{{ plainText(piece.text) }}</mark>
@@ -133,7 +133,6 @@ h3 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-1); }
 h3 > span:first-child { flex: 1; }
 article p { margin-top: 6px; line-height: 1.7; }
 .other { color: var(--ink-3); }
-.absent { color: var(--near-text); }
 mark { background: #dcebe5; color: var(--ink); }
 mark.hot { background: #fbe7b0; }
 mark[data-tags]::after {

@@ -54,7 +54,7 @@ function setFurtherOrder(one: Further | undefined, order: Schemas['Ordered'] | u
       <OrderChoice :order="tier.fine?.order" label="罚款" @choose="setFineOrder" />
       <FineEdit v-if="tier.fine" :model-value="tier.fine" label="罚款" />
       <strong v-if="tier.fine?.max && read?.fine">{{ plainText(read.fine) }}</strong>
-      <span v-if="differs" class="differs">与所引条文不一致</span>
+      <span v-if="differs" class="fault">与所引条文不一致</span>
     </template>
     <template v-else-if="row === 'persons'">
       <OrderChoice :order="tier.persons?.order" label="对责任人罚款" @choose="setPersonsOrder" />
@@ -110,7 +110,6 @@ function setFurtherOrder(one: Further | undefined, order: Schemas['Ordered'] | u
 <style scoped>
 .edit { display: flex; flex-direction: column; gap: var(--gap-1); }
 .as-link { text-align: left; font-size: 12px; }
-.differs { color: var(--overdue-text); }
 .cited { color: var(--accent); }
 .range { white-space: nowrap; }
 .range b { font-size: 17px; }

@@ -49,7 +49,7 @@ const describeValidity = (from: string | null, until: string | null) => (until ?
     <template #prefix>{{ items.length }} 种情形</template>
     <el-option v-for="one in items" :key="one.at" :value="one.at" :label="one.basis.itemName ?? one.basis.title ?? '一般情形'" />
   </el-select>
-  <div class="scroll" role="group" aria-label="处罚档次" tabindex="0">
+  <div class="scroll rolls" role="group" aria-label="处罚档次" tabindex="0">
     <table>
       <thead>
         <tr>
@@ -117,7 +117,7 @@ const describeValidity = (from: string | null, until: string | null) => (until ?
         <tr>
           <th scope="row">条款和金额</th>
           <td v-for="one in columns" :key="`${one.at}-${one.step}`" :class="{ chosen: one.chosen }">
-            <p v-for="(check, at) in one.differs" :key="at" class="differs">{{ plainText(check.says) }}</p>
+            <p v-for="(check, at) in one.differs" :key="at" class="fault">{{ plainText(check.says) }}</p>
             <StateTag v-if="!one.differs.length" :word="one.checked.word" :tone="one.checked.tone" />
             <p v-if="one.checked.rest" class="hint">{{ one.checked.rest }}</p>
           </td>
@@ -136,7 +136,6 @@ const describeValidity = (from: string | null, until: string | null) => (until ?
 
 <style scoped>
 .items { display: block; margin: 0 var(--gap-4) var(--gap-2); width: auto; }
-.scroll { overflow-x: auto; }
 table { width: 100%; font-size: var(--text-table); }
 th, td { padding: 6px var(--gap-2); border-top: 1px solid var(--line); text-align: left; vertical-align: top; overflow-wrap: anywhere; }
 thead th { min-width: 112px; padding: 0; }
@@ -150,5 +149,4 @@ tbody th {
 }
 td.chosen { background: #fffaeb; }
 thead th.chosen { background: #fbeec8; }
-.differs { color: var(--overdue-text); }
 </style>

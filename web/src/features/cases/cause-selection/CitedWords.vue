@@ -19,14 +19,14 @@ const hasMore = computed(() => load.data.value?.articles.some(article => article
 
 <template>
   <section class="cited" aria-label="条文">
-    <header>
+    <header class="in-row-wide to-ends small-text">
       <b>{{ cite }}</b>
       <button v-if="duty" type="button" class="as-link" @click="showsDuty = !showsDuty">{{ showsDuty ? '处罚的条款' : `违反${shortCite(duty)}` }} ›</button>
     </header>
     <p v-if="load.problem.value" class="hint">{{ load.problem.value.title }}</p>
     <div v-else class="words" tabindex="0">
       <template v-for="article in load.data.value?.articles" :key="article.law + article.number">
-        <p v-if="article.note" class="unloaded">《{{ article.title }}》{{ article.label }}：{{ article.note }}</p>
+        <p v-if="article.note" class="caution">《{{ article.title }}》{{ article.label }}：{{ article.note }}</p>
         <p v-for="(line, at) in article.lines.filter(one => showsWhole || one.cited)" :key="at" :class="{ other: !line.cited }">
           <span v-for="(piece, place) in piecesOf(line.text, line.cited ? lit : [], line.cited ? marked : [])" :key="place" :class="piece.look">{{
             piece.words }}</span>
@@ -43,9 +43,8 @@ const hasMore = computed(() => load.data.value?.articles.some(article => article
   display: flex; flex-direction: column; gap: 4px; min-width: 0; padding: var(--gap-2) var(--gap-3); background: var(--page);
   border: 1px solid var(--line); border-radius: var(--radius);
 }
-header { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 0 var(--gap-3); font-size: 13px; }
 .words { max-height: 230px; overflow-y: auto; font-size: 13.5px; line-height: 1.65; }
 .lit, .marked { background: var(--el-color-primary-light-8); color: var(--el-color-primary-dark-2); } .lit { font-weight: 700; }
-.other { color: var(--ink-3); } .unloaded { color: var(--near-text); }
+.other { color: var(--ink-3); }
 .whole { align-self: flex-start; font-size: 12px; }
 </style>

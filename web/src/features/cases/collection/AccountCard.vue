@@ -18,7 +18,7 @@ const archived = computed(() => props.file.case.closing?.archived)
 </script>
 
 <template>
-  <section v-if="hasAccount || archived" id="case-account" class="card execution">
+  <section v-if="hasAccount || archived" id="case-account" class="card in-column-close small-text">
     <h2>
       执行
       <el-date-picker v-if="hasAccount" v-model="asOfDay" size="small" value-format="YYYY-MM-DD" placeholder="截至今天" aria-label="截止日期"
@@ -34,6 +34,5 @@ const archived = computed(() => props.file.case.closing?.archived)
 </template>
 
 <style scoped>
-.execution { display: grid; gap: var(--gap-2); font-size: 13px; }
 h2 { display: flex; align-items: center; justify-content: space-between; }
 </style>

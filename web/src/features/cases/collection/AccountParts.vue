@@ -31,7 +31,7 @@ function explain() {
 </script>
 
 <template>
-  <div class="account">
+  <div class="account in-column-close small-text">
     <FineEquation :sums="sumsOf(account.balance)" />
     <p v-if="account.deferral">
       <b>{{ account.deferral.appliedOn }} 申请延期（分期）缴纳</b>：{{ plainText(account.deferral.wish) }}（{{ plainText(account.deferral.hardship) }}）
@@ -55,7 +55,7 @@ function explain() {
       </TableColumn>
       <TableColumn v-slot="{ row }" :of="parts" label="情况">{{ describeStatus(row) }}</TableColumn>
     </el-table>
-    <ul>
+    <ul class="unmarked">
       <li v-if="account.debt?.confiscated">没收的违法所得待缴 {{ yuan(account.debt.confiscated) }}，不计加处罚款</li>
       <li v-for="one in account.contests" :key="one.trackId">
         {{ one.word }}期间（{{ one.from }} 至{{ one.until ? ` ${one.until}` : '今' }}）不计加处罚款{{ one.stayed && !one.until ? '，已停止执行' : '' }}
@@ -76,6 +76,6 @@ function explain() {
 </template>
 
 <style scoped>
-.account { display: grid; gap: var(--gap-2); font-size: 13px; } ul { margin: 0; padding: 0; list-style: none; } ul:empty { display: none; }
+ul:empty { display: none; }
 .files { margin-right: var(--gap-2); }
 </style>

@@ -66,7 +66,7 @@ const preview = computed(() => `/api/previews/${props.at.startsWith('/api/cases/
           <el-input-number v-model="step.amount" class="money" :controls="false" :min="0" :precision="2" :aria-label="`第${nth + 1}期的金额`" /> 元
         </p>
       </div>
-      <p role="status"><b>合计 {{ yuan(owedAmount - shortfall) }}</b>，<span :class="{ apart: shortfall }">{{ shortfall ? gapText : '与尚欠罚款相等' }}</span></p>
+      <p role="status"><b>合计 {{ yuan(owedAmount - shortfall) }}</b>，<span :class="{ fault: shortfall }">{{ shortfall ? gapText : '与尚欠罚款相等' }}</span></p>
     </FormField>
     <FormField v-slot="{ id }" field="reason" label="审查意见" required><el-input :id="id" v-model="model.reason" type="textarea" :rows="2" /></FormField>
     <template #beside><PaperPreview :path="preview" :body="Object.values(check(model)).some(Boolean) ? undefined : body" /></template>
@@ -78,5 +78,4 @@ const preview = computed(() => `/api/previews/${props.at.startsWith('/api/cases/
 .shape :deep(.el-input-number), .shape :deep(.el-date-editor) { width: 100%; }
 .steps { max-height: 220px; overflow-y: auto; }
 .steps p { display: flex; gap: var(--gap-2); align-items: center; margin-bottom: var(--gap-1); white-space: nowrap; } .steps span { min-width: 56px; }
-.apart { color: var(--overdue-text); }
 </style>

@@ -14,7 +14,7 @@ defineProps<{ sums: Sums }>()
       <template v-for="({ key, word, colour }, at) in shares" :key="key">
         <b>{{ at ? '+' : '=' }}</b><p><span><i :style="{ background: colour }" />{{ word }}</span><Money :fen="sums[key]" bare /></p>
       </template>
-      <p v-if="sums.toRefund" class="refund"><span>另应退还</span><Money :fen="sums.toRefund" bare /></p>
+      <p v-if="sums.toRefund" class="fault at-end"><span>另应退还</span><Money :fen="sums.toRefund" bare /></p>
     </div>
     <div class="bar" aria-hidden="true"><i v-for="{ key, colour } in shares" :key="key" :style="{ flexGrow: sums[key], background: colour }" /></div>
   </div>
@@ -26,6 +26,5 @@ defineProps<{ sums: Sums }>()
 p { display: grid; justify-items: start; font-weight: 600; } b { color: var(--ink-3); font-weight: 400; }
 p > span:first-child { color: var(--ink-2); font-size: 12px; font-weight: 400; }
 span i { display: inline-block; width: 8px; height: 8px; margin-right: 4px; border-radius: 2px; }
-.refund { margin-left: auto; color: var(--overdue-text); }
 .bar { display: flex; height: 10px; overflow: hidden; border-radius: 5px; background: var(--line); }
 </style>

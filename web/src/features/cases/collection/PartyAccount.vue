@@ -13,7 +13,7 @@ watch(() => props.version, () => void load.reload())
 </script>
 
 <template>
-  <div v-if="load.data.value?.balance.imposed" class="party">
+  <div v-if="load.data.value?.balance.imposed" class="party in-column-close gap-above">
     <AccountParts :account="load.data.value" />
     <p v-if="load.data.value.mayDefer">
       <RequestButton :path="`/api/my/cases/${id}/apply-for-deferral`" word="申请延期（分期）缴纳" verb="提交申请" secondary :extra-body="{ version }"
@@ -25,7 +25,3 @@ watch(() => props.version, () => void load.reload())
     </p>
   </div>
 </template>
-
-<style scoped>
-.party { display: grid; gap: var(--gap-2); margin-top: var(--gap-4); }
-</style>

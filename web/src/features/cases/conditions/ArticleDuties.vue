@@ -10,7 +10,7 @@ const listPlainSteps = ({ steps }: Article['duties'][number]) => steps.filter(st
 
 <template>
   <article>
-    <div class="text">
+    <div class="text muted">
       <h3>{{ article.label }}</h3>
       <p v-for="(paragraph, at) in article.paragraphs" :key="at">{{ paragraph }}</p>
     </div>
@@ -37,7 +37,6 @@ const listPlainSteps = ({ steps }: Article['duties'][number]) => steps.filter(st
 <style scoped>
 article { display: grid; grid-template-columns: 2fr 3fr; gap: var(--gap-2) var(--gap-4); margin-top: var(--gap-3); padding-top: var(--gap-3); }
 article { border-top: 1px solid var(--line); }
-.text { color: var(--ink-2); }
 .duty { display: grid; grid-template-columns: 76px 1fr; gap: var(--gap-2); margin-bottom: var(--gap-3); }
 .opinion { display: none; }
 @media screen and (max-width: 760px) { article { grid-template-columns: 1fr; } }

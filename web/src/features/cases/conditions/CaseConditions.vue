@@ -11,7 +11,7 @@ const print = () => window.print()
 
 <template>
   <div class="page">
-    <header class="card" :class="{ 'no-print': view === 'articles' }">
+    <header class="card in-row-wide" :class="{ 'no-print': view === 'articles' }">
       <PageTitle />
       <el-radio-group v-model="view" class="no-print" aria-label="查看方式">
         <el-radio-button value="steps">按步骤</el-radio-button>
@@ -27,7 +27,6 @@ const print = () => window.print()
 
 <style scoped>
 .page { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap-3); }
-header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-4); }
 .el-input { width: 340px; max-width: 100%; margin-left: auto; }
 @media print { .page { display: block; } }
 </style>

@@ -37,7 +37,7 @@ const selection = computed(() => [query.trim(), chosenClass.value && words.Statu
           {{ words.StatutoryDutyClass[each].word }} {{ countDuties(listArticles(each)) }}
         </el-radio-button>
       </el-radio-group>
-      <p class="legend hint">
+      <p class="hint in-row-wide gap-above">
         <span v-for="each in classes" :key="each"><StateTag v-bind="words.StatutoryDutyClass[each]" /> {{ classMeanings[each] }}</span>
       </p>
       <ArticleDuties v-for="article in listArticles(chosenClass || undefined)" :key="article.label" :article />
@@ -50,7 +50,6 @@ const selection = computed(() => [query.trim(), chosenClass.value && words.Statu
 
 <style scoped>
 .el-radio-group { margin-top: var(--gap-3); }
-.legend { display: flex; flex-wrap: wrap; gap: var(--gap-1) var(--gap-4); margin-top: var(--gap-3); }
 .signature, .printed { display: none; }
 @media print {
   .duties { padding: 0; border: 0; font-size: 10pt; }

@@ -37,7 +37,7 @@ function buildForm({ members, tasks }: SpecialCase, act: string): Partial<FormOp
       ['专案组', it.members.map(one => `${one.name}（${one.part}）`).join('、')], ['目标和方案', it.aim], ['查办结果', it.result],
     ]">
     <template #default="{ thing, reload }">
-      <h3>计划</h3>
+      <h3 class="subheading">计划</h3>
       <p v-if="!thing.tasks.length" class="hint">尚未安排任务。</p>
       <table v-else class="ruled">
         <thead><tr><th scope="col">序号</th><th scope="col">任务</th><th scope="col">负责人</th><th scope="col">起止</th><th scope="col">结果</th></tr></thead>
@@ -59,6 +59,5 @@ function buildForm({ members, tasks }: SpecialCase, act: string): Partial<FormOp
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); }
 th { white-space: nowrap; }
 </style>

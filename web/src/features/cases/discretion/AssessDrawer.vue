@@ -240,6 +240,5 @@ summary { margin-top: var(--gap-2); color: var(--accent); }
 .factor { display: grid; grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); gap: var(--gap-2); } .scales .factor :deep(.el-select) { width: 100%; }
 .known { margin-top: 2px; color: var(--ink-2); font-size: 13px; }
 .adjust { display: flex; gap: var(--gap-2); align-items: center; } .scales .adjust :deep(.el-select) { width: 140px; }
-.fault { color: var(--overdue-text); }
 @media (max-width: 900px) { .scales { grid-template-columns: minmax(0, 1fr); } aside { position: static; } }
 </style>

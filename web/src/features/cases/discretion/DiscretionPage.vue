@@ -36,9 +36,9 @@ useLive('cases', () => void groundCounts.reload())
       <el-button v-if="keepsTables(session)" type="primary" @click="$router.push('/discretion-tables/sheets')">导入裁量表和目录</el-button>
     </header>
     <FindPenalty class="find" />
-    <div class="tables">
+    <div class="in-column">
       <section class="card">
-        <h2>本地裁量表 <RouterLink to="/discretion-tables">全部 ›</RouterLink></h2>
+        <h2 class="in-row to-ends gap-below">本地裁量表 <RouterLink to="/discretion-tables">全部 ›</RouterLink></h2>
         <LoadState :load="ownTables">
           <template #default="{ data }">
             <p v-if="!data.total" class="hint">尚未导入本省的裁量基准。导入并经法制人员确认以前，案件只能参考下面的随附表。</p>
@@ -52,7 +52,7 @@ useLive('cases', () => void groundCounts.reload())
         </LoadState>
       </section>
       <section class="card">
-        <h2>随附裁量表</h2>
+        <h2 class="in-row to-ends gap-below">随附裁量表</h2>
         <p class="hint">国家参考因子转引自环执法〔2019〕42号；折算成数额的办法是示例，不是任何省份的裁量基准。</p>
         <LoadState :load="shippedTables">
           <template #default="{ data }">
@@ -68,7 +68,7 @@ useLive('cases', () => void groundCounts.reload())
       </section>
     </div>
     <section class="card">
-      <h2>不予处罚、从轻减轻、不予强制事项清单 <DayRange v-model:from="from" v-model:to="to" /></h2>
+      <h2 class="in-row to-ends gap-below">不予处罚、从轻减轻、不予强制事项清单 <DayRange v-model:from="from" v-model:to="to" /></h2>
       <LoadState :load="groundCounts">
         <template #default="{ data }">
           <el-table :data="data" size="small">
@@ -91,8 +91,6 @@ useLive('cases', () => void groundCounts.reload())
 <style scoped>
 .discretion { display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 2fr); gap: var(--gap-3); align-items: start; }
 header, .find { grid-column: 1 / -1; } header { display: flex; align-items: center; } h1 { flex: 1; }
-.tables { display: flex; flex-direction: column; gap: var(--gap-3); }
-h2 { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: var(--gap-2); margin-bottom: var(--gap-2); }
 h2 a { font-size: 13px; font-weight: 400; } .hint { font-size: 12px; }
 ul { margin: 0; padding: 0; list-style: none; } li { padding-top: var(--gap-2); } li a { margin-right: 6px; }
 @media (max-width: 1100px) { .discretion { grid-template-columns: minmax(0, 1fr); } }

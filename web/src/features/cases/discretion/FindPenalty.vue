@@ -14,10 +14,10 @@ watch(q, () => void causes.reload())
 
 <template>
   <section class="card">
-    <h2>
+    <h2 class="in-row-wide gap-below">
       怎么罚，依据哪一条
       <el-input v-model="q" clearable placeholder="输入违法行为或者条款，如：暗管、扬尘、未批先建" aria-label="查违法行为的条款和罚款" />
-      <RouterLink :to="{ path: '/causes', query: q ? { q } : {} }">在案由库里看全部 {{ causes.data.value?.total }} 项 ›</RouterLink>
+      <RouterLink class="beside-heading at-end" :to="{ path: '/causes', query: q ? { q } : {} }">在案由库里看全部 {{ causes.data.value?.total }} 项 ›</RouterLink>
     </h2>
     <LoadState v-slot="{ data }" :load="causes">
       <el-table :data="data.items" size="small" empty-text="现行的案由里没有找到，请换一个说法。">
@@ -32,6 +32,5 @@ watch(q, () => void causes.reload())
 </template>
 
 <style scoped>
-h2 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-4); margin-bottom: var(--gap-2); }
-h2 .el-input { flex: 0 1 420px; } h2 a { margin-left: auto; font-size: 13px; font-weight: 400; }
+h2 .el-input { flex: 0 1 420px; }
 </style>

@@ -20,7 +20,7 @@ const describeDistance = (like: Schemas['LikeCasesLike'], terms: readonly Schema
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <div class="like">
+      <div class="in-column-close small-text">
         <SpreadChart :found="data" :own="own" />
         <p class="hint">比较了同一案由的 {{ data.compared }} 件决定：本市最近的 500 件（含导入的历史决定，不含保密案件），另有随附的外地公开决定。只列出您可以查看的。</p>
         <el-table :data="data.cases" size="small" empty-text="暂无同一案由的决定">
@@ -35,7 +35,7 @@ const describeDistance = (like: Schemas['LikeCasesLike'], terms: readonly Schema
           <TableColumn v-slot="{ row }" :of="data.cases" label="罚款" width="110" align="right">{{ fineText(row.fine) }}</TableColumn>
           <TableColumn v-slot="{ row }" :of="data.cases" label="距离" width="64" align="right">{{ row.distance.toFixed(2) }}</TableColumn>
         </el-table>
-        <h3>距离计算方法</h3>
+        <h3 class="gap-above">距离计算方法</h3>
         <p>{{ data.formula }}</p>
         <ul><li v-for="term in data.terms" :key="term.name">{{ term.name }}，权重 {{ term.weight }}：{{ term.how }}</li></ul>
         <p class="hint">通常范围：最相近的 20 件本市决定中有罚款的（含您不能查看的），取上下四分位数，再向外各加四分位距的 1.5 倍（四分位距至少按中位数的五分之一计）。权重是本系统的设定，只供参考。</p>
@@ -45,6 +45,6 @@ const describeDistance = (like: Schemas['LikeCasesLike'], terms: readonly Schema
 </template>
 
 <style scoped>
-.like { display: flex; flex-direction: column; gap: var(--gap-2); font-size: 13px; } h3 { margin-top: var(--gap-2); } ul { margin: 0; }
+ul { margin: 0; }
 .facts { display: block; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; } .hint { font-size: 12px; }
 </style>

@@ -54,7 +54,7 @@ const listedLines = computed(() => lines.value?.filter(line => !fateFilter.value
 
 <template>
   <div class="sheets">
-    <section class="card">
+    <section class="card in-column">
       <h1>导入本省的裁量表和目录</h1>
       <p>用 WPS 把省里的 PDF 转成表格，整个导入；也可以从表格或者文档里复制一张表粘贴。裁量表和不予处罚目录名称不同，请分两次导入。</p>
       <FormPage v-model="model" name="" verb="预览" next="预览不保存任何内容。" :save="() => send(true)" :check="check" @cancel="$router.push('/discretion')">
@@ -88,8 +88,8 @@ const listedLines = computed(() => lines.value?.filter(line => !fateFilter.value
         </FormField>
       </FormPage>
     </section>
-    <section v-if="lines" class="card" aria-live="polite">
-      <header>
+    <section v-if="lines" class="card in-column" aria-live="polite">
+      <header class="in-row to-ends">
         <el-radio-group v-model="fateFilter" size="small">
           <el-radio-button value="">全部 {{ lines.length }}</el-radio-button>
           <el-radio-button v-for="({ word }, fate) in words.ImportSheetsSheetFate" :key="fate" :value="fate">
@@ -115,9 +115,9 @@ const listedLines = computed(() => lines.value?.filter(line => !fateFilter.value
         </li>
       </ul>
     </section>
-    <section v-else class="card">
+    <section v-else class="card in-column">
       <h2>支持的格式</h2>
-      <dl>
+      <dl class="term-list">
         <dt>每张表</dt><dd>“违反条款”“处罚依据”各一行，下面是以“违法行为”开头的表头。可以各占一个工作表，也可以连着排，合并的单元格不必拆开。条款也可以写在表的标题或者表下的“注”里。</dd>
         <dt>一行一档的表</dt><dd>“序号”“违法行为”“法律依据”“裁量情节”“裁量标准”各一列，许多违法行为连着排。数额可以用汉字写；一格里另有对个人的罚款的，另成一张表。</dd>
         <dt>权重表</dt><dd>“裁量要素”“违法程度”“裁量权重”三列和一行“裁量起点”，权重写20%或者1/8；备注里写“罚款金额=裁量百分值总和×100万”。有几个起点的，每个起点成为一张表。</dd>
@@ -141,12 +141,9 @@ const listedLines = computed(() => lines.value?.filter(line => !fateFilter.value
 
 <style scoped>
 .sheets { display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); gap: var(--gap-3); align-items: start; }
-.card { display: flex; flex-direction: column; gap: var(--gap-3); }
-header { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center; justify-content: space-between; }
 .bounds { display: flex; gap: var(--gap-2); align-items: center; white-space: nowrap; } .sheets .bounds :deep(.el-input-number) { width: 72px; }
 ul { max-height: 72vh; margin: 0; padding: 0; overflow: auto; list-style: none; font-size: 13px; }
 li { padding: var(--gap-2) 0; border-top: 1px solid var(--line); overflow-wrap: anywhere; } li b { margin-right: var(--gap-2); }
 .fault { color: var(--overdue-text); }
-dl { display: grid; grid-template-columns: auto 1fr; gap: var(--gap-2) var(--gap-3); }
 @media (max-width: 1100px) { .sheets { grid-template-columns: minmax(0, 1fr); } }
 </style>

@@ -17,7 +17,7 @@ const downloadWorkbook = () => perform(() => download(`/api/shipped-discretion-t
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <article class="card">
+      <article class="card in-column-close">
         <header><h1>{{ data.title }}</h1><el-button @click="downloadWorkbook">下载表格</el-button></header>
         <p class="hint">{{ data.source }}</p>
         <TableSheet :sheet="data" />
@@ -27,5 +27,5 @@ const downloadWorkbook = () => perform(() => download(`/api/shipped-discretion-t
 </template>
 
 <style scoped>
-article { display: flex; flex-direction: column; gap: var(--gap-2); } header { display: flex; justify-content: space-between; gap: var(--gap-3); }
+header { display: flex; justify-content: space-between; gap: var(--gap-3); }
 </style>

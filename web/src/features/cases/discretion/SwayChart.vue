@@ -19,7 +19,7 @@ const leftOf = (amount: number) => `${axis.value.at(amount)}%`
   <figure class="sway">
     <figcaption>只改一个因素，罚款会是多少 <span class="hint">实心为现在的档次，空心为其他档次</span></figcaption>
     <div v-for="row in rows" :key="row.factorId" class="row">
-      <span class="name" :title="row.name">{{ plainText(row.name) }}</span>
+      <span class="name one-line" :title="row.name">{{ plainText(row.name) }}</span>
       <span class="track">
         <i class="now" :style="{ left: leftOf(now) }" />
         <i class="reach" :style="{ left: leftOf(row.least), width: `${axis.at(row.most) - axis.at(row.least)}%` }" />
@@ -37,7 +37,7 @@ const leftOf = (amount: number) => `${axis.value.at(amount)}%`
 <style scoped>
 .sway { margin: 0; font-size: 13px; } figcaption { margin-bottom: var(--gap-1); font-weight: 600; } figcaption .hint { font-weight: 400; }
 .row { display: grid; grid-template-columns: 128px minmax(0, 1fr) 112px; gap: var(--gap-3); align-items: center; }
-.name { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; } .ends { text-align: right; color: var(--ink-2); font-variant-numeric: tabular-nums; }
+.ends { text-align: right; color: var(--ink-2); font-variant-numeric: tabular-nums; }
 .track { position: relative; height: 24px; } .track > * { position: absolute; }
 .now { top: 0; bottom: 0; border-left: 1px dashed var(--ink-3); }
 .reach { top: 11px; height: 2px; background: var(--accent); opacity: .4; }

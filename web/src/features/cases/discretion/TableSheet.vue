@@ -13,8 +13,8 @@ const fromText = (factor: Schemas['DiscretionFactor'], option: Schemas['Discreti
 </script>
 
 <template>
-  <div class="sheet">
-    <p v-if="sheet.note" class="note">{{ plainText(sheet.note) }}</p>
+  <div class="sheet in-column-close">
+    <p v-if="sheet.note" class="note box-caution">{{ plainText(sheet.note) }}</p>
     <p>适用：{{ plainText(sheet.causes) || '未指定案由' }}</p>
     <p>{{ plainText(sheet.rule.join('')) }}</p>
     <table v-if="sheet.factors.length">
@@ -40,8 +40,7 @@ const fromText = (factor: Schemas['DiscretionFactor'], option: Schemas['Discreti
 </template>
 
 <style scoped>
-.sheet { display: flex; flex-direction: column; gap: var(--gap-2); } h2 { margin-top: var(--gap-2); }
-.note { padding: var(--gap-2) var(--gap-3); background: #fdf6e3; border: 1px solid #ecd9a0; border-radius: var(--radius); }
+h2 { margin-top: var(--gap-2); }
 table { font-size: 13px; } tbody { border-top: 1px solid var(--line); }
 th, td { padding: 4px var(--gap-3) 4px 0; text-align: left; vertical-align: top; } thead th { color: var(--ink-2); font-weight: 400; }
 tbody th { width: 22%; } tbody th .hint { font-weight: 400; } .value { white-space: nowrap; }

@@ -71,7 +71,7 @@ watch([() => route.query.field, page], async ([field]) => {
             <el-option v-for="one in agencies" :key="one.id" :value="one.id" :label="plainText(one.name)" />
           </el-select>
         </header>
-        <div class="forms">
+        <div class="in-column">
           <section class="card record">
             <h2>机关信息</h2>
             <p v-if="agency?.kind === 'branch'" class="hint">分局只在以自己的名义处罚时才需要填全；复议机关、法院和银行不填的沿用上级局的。</p>
@@ -94,7 +94,6 @@ watch([() => route.query.field, page], async ([field]) => {
 .agency { display: grid; grid-template-columns: minmax(0, 7fr) minmax(0, 5fr); gap: var(--gap-3); align-items: start; }
 header { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; grid-column: 1 / -1; }
 header .el-select { width: 300px; } h1 em { color: var(--overdue-text); font-style: normal; }
-.forms { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap-3); }
 h2, .record > .hint { margin-bottom: var(--gap-2); } .sheet { font-size: 13px; }
 .record :deep(.form-page) { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); align-items: end; max-width: none; }
 .record :deep(.form-page > :not(.form-field)) { grid-column: 1 / -1; }

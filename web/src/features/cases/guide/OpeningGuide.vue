@@ -88,7 +88,7 @@ const print = () => window.print()
               <RouterLink to="/manual/opening" class="no-print">开通说明 ›</RouterLink>
               <button type="button" class="as-link no-print" @click="print">打印分工表 ›</button>
             </h2>
-            <div class="scroll"><StepTable :steps="guide.steps" /></div>
+            <div class="scroll rolls"><StepTable :steps="guide.steps" /></div>
             <p v-if="choices.noLoggers || noOutlets" class="hint loggers no-print">
               {{ choices.noLoggers ? '本局不接收自动监测数据，相关的步骤、菜单和手册在登记第一台监测设备后显示。' : '没有自动监测设备，或者数据直接传上级平台？' }}
               <button v-if="session.may('managePeople')" type="button" class="as-link" @click="setNoLoggers(!choices.noLoggers)">
@@ -127,7 +127,7 @@ h2 > a, h2 > button { margin-left: var(--gap-3); font-size: 13px; font-weight: 4
 footer { display: flex; align-items: center; justify-content: space-between; min-height: 32px; margin-top: var(--gap-1); }
 .more { margin-top: var(--gap-2); font-size: 13px; }
 .below { display: grid; grid-template-columns: minmax(0, 1fr) 340px; gap: var(--gap-3); align-items: start; }
-.table { padding: var(--gap-3) 0 0; } .table h2 { padding: 0 var(--gap-4); } .scroll { overflow-x: auto; }
+.table { padding: var(--gap-3) 0 0; } .table h2 { padding: 0 var(--gap-4); }
 .paper { padding: var(--gap-3); } .paper h2 { justify-content: space-between; }
 @media (max-width: 1240px) { .below { grid-template-columns: minmax(0, 1fr); } }
 @media print { .below { display: block; } }

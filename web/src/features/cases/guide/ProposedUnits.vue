@@ -30,7 +30,7 @@ async function save() {
 <template>
   <section class="card units">
     <h2>执法队伍和分局</h2>
-    <p class="hint">按区划推测，尚未登记。名称不对的直接改，没有设的去掉勾；以后在<RouterLink to="/organisations">机构名录</RouterLink>中还可以增改。</p>
+    <p class="hint gap-below">按区划推测，尚未登记。名称不对的直接改，没有设的去掉勾；以后在<RouterLink to="/organisations">机构名录</RouterLink>中还可以增改。</p>
     <div v-for="row in rows" :key="`${row.kind} ${row.division}`" class="row">
       <el-checkbox v-model="row.wanted" :aria-label="`登记${row.shortName}`" />
       <el-input v-model="row.name" maxlength="100" aria-label="机构名称" />
@@ -41,6 +41,6 @@ async function save() {
 </template>
 
 <style scoped>
-h2 { margin-bottom: var(--gap-1); } .hint { margin-bottom: var(--gap-2); }
+h2 { margin-bottom: var(--gap-1); }
 .row { display: grid; grid-template-columns: auto minmax(0, 5fr) minmax(0, 2fr); gap: var(--gap-2); margin-bottom: var(--gap-2); }
 </style>

@@ -66,7 +66,7 @@ async function save() {
             </tr>
           </tbody>
         </table>
-        <p v-if="data.unmatched.length" class="unmatched">
+        <p v-if="data.unmatched.length" class="caution small-text gap-below">
           导入的文号中，{{ data.unmatched.slice(0, 5).map(plainText).join('、') }}的代字与上表都不同，系统不会接着它们编。是本机关的文号的，请把代字改成一致。
         </p>
         <footer>
@@ -83,6 +83,5 @@ h2 { margin-bottom: var(--gap-1); }
 table { width: 100%; margin: var(--gap-2) 0; font-size: 13px; }
 th, td { padding: 4px 8px 4px 0; text-align: left; } thead th { color: var(--ink-2); } tbody th { font-weight: 400; }
 .el-input { width: 130px; } .el-input-number { width: 80px; } small { display: block; }
-.unmatched { margin-bottom: var(--gap-2); color: var(--near-text); font-size: 13px; }
 footer { display: flex; align-items: center; justify-content: space-between; }
 </style>

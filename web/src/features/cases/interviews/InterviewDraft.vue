@@ -88,7 +88,7 @@ const finish = () => perform(async () => {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <div v-if="text" class="draft">
+      <div v-if="text" class="draft in-column">
         <div class="head"><RequestFields v-model="text" :fields="headFields" :known="data.known" /></div>
         <FormField v-slot="{ id: field }" field="from" label="开始时间" required><NowPicker :id="field" v-model="text.from" /></FormField>
         <el-checkbox v-model="text.rightsTold" label="两名执法人员已出示执法证件，并告知如实回答的义务和陈述、申辩、申请回避的权利" @change="noteStart" />
@@ -115,10 +115,8 @@ const finish = () => perform(async () => {
 </template>
 
 <style scoped>
-.draft { display: flex; flex-direction: column; gap: var(--gap-3); }
 .head { display: grid; grid-template-columns: repeat(auto-fill, minmax(220px, 1fr)); gap: var(--gap-3); }
 .pair { display: grid; grid-template-columns: 24px minmax(0, 1fr) auto; gap: 6px; align-items: center; }
 .answer { grid-column: 2; }
 .foot { position: sticky; bottom: 0; display: flex; gap: var(--gap-3); align-items: center; padding: var(--gap-2) 0; background: #fff; }
-.fault { color: var(--overdue-text); }
 </style>

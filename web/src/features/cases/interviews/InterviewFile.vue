@@ -18,7 +18,7 @@ const facts = (it: RowOf<'/api/interviews'>) => [['案件当事人', it.partyNam
   <WorkflowPage v-slot="{ thing, reload }" :path="`/api/interviews/${id}`" topic="cases" own-papers :facts="facts" :beside="['finish']"
     :looks="{ file: { primary: true }, drop: { danger: true } }" :title="it => it.number" :subtitle="it => it.partyName"
     :state="it => words.InterviewState[it.state]">
-    <div class="parts">
+    <div class="parts in-column gap-above">
       <p>所属案件：<RouterLink :to="`/cases/${thing.caseId}`">{{ thing.caseNumber }}</RouterLink></p>
       <p v-if="thing.fileIds.length">签名的笔录：<FileLinks :ids="thing.fileIds" /></p>
       <InterviewDraft v-if="thing.state === 'draft' && session.may('investigateCases')" :id="id" @saved="reload()" />
@@ -26,7 +26,3 @@ const facts = (it: RowOf<'/api/interviews'>) => [['案件当事人', it.partyNam
     </div>
   </WorkflowPage>
 </template>
-
-<style scoped>
-.parts { display: flex; flex-direction: column; gap: var(--gap-3); margin-top: var(--gap-3); }
-</style>

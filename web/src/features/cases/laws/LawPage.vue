@@ -101,7 +101,7 @@ async function switchLaw() {
         <h2>{{ compareView.comparison.otherIsLighter ? '现在所选的依据不能使用' : '告知书和决定书这样写' }}</h2>
         <p v-if="compareView.comparison.otherIsLighter">所选的是{{ compareView.law.chosen.penaltyLaw }}。{{ compareView.comparison.said }}</p>
         <p v-else class="paper">{{ plainText(compareView.wording) }}</p>
-        <footer v-if="may('chooseBasis')">
+        <footer v-if="may('chooseBasis')" class="in-row gap-above">
           <el-button v-if="correctSide" type="primary" :loading="busy" @click="switchLaw">
             适用{{ correctSide.word }}{{ correctSide.fine ? `，罚款 ${shortYuan(correctSide.fine)}` : '' }}
           </el-button>
@@ -112,7 +112,7 @@ async function switchLaw() {
         </footer>
       </section>
       <el-drawer v-model="isTextOpen" title="两条原文" size="min(720px, 96vw)" append-to-body>
-        <div class="texts">
+        <div class="in-column">
           <BasisWords v-for="{ basis } in compareView.sides" :key="basis.key" :cite="basis.penaltyLaw"
             :day="basis.inForceOnActDay ? compareView.one.actTo : undefined" />
         </div>
@@ -136,8 +136,6 @@ h2 { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 var(--gap-2);
 small { color: var(--ink-2); font-size: 12px; font-weight: 400; } h2 button { margin-left: auto; font-size: 13px; font-weight: 400; }
 .wording { display: flex; flex-direction: column; border-color: var(--accent); }
 .paper { font-family: FangSong, 'Noto Serif CJK SC', serif; font-size: 15px; line-height: 1.8; text-indent: 2em; }
-footer { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); margin-top: var(--gap-3); }
 footer .el-button { margin: 0; } footer small { margin-left: auto; }
-.texts { display: flex; flex-direction: column; gap: var(--gap-3); }
 @media (max-width: 900px) { .laws { display: flex; flex-direction: column; } }
 </style>

@@ -12,7 +12,7 @@ const now = today()
 </script>
 
 <template>
-  <figure v-if="days.length" class="strip">
+  <figure v-if="days.length" class="strip gap-above">
     <div class="days" role="img" :aria-label="sums.map(sum => `${sum.word} ${sum.days} 日`).join('，')">
       <span v-for="(one, at) in days" :key="one.day" class="day" :title="`${one.day} ${one.word}`">
         <small>{{ one.day === now ? '今天' : at === 0 || one.day.endsWith('-01') ? `${Number(one.day.slice(5, 7))}月` : '' }}</small>
@@ -24,7 +24,7 @@ const now = today()
 </template>
 
 <style scoped>
-.strip { margin: var(--gap-2) 0 0; } .days { display: flex; flex-wrap: wrap; gap: 2px; }
+.days { display: flex; flex-wrap: wrap; gap: 2px; }
 .day { display: grid; width: 24px; } small { height: 16px; color: var(--ink-2); font-size: 11px; white-space: nowrap; }
 i { border-radius: 3px; font-size: 11px; font-style: normal; line-height: 24px; text-align: center; }
 .counted { background: var(--series-1); color: var(--surface); } .more { background: var(--series-2); color: var(--surface); }

@@ -32,8 +32,8 @@ const barWidth = (lines: readonly Line[], figure: Schemas['Figure']) =>
 </script>
 
 <template>
-  <div class="counts">
-    <header class="card head">
+  <div class="in-column">
+    <header class="card head in-row-wide">
       <PageTitle />
       <DayRange v-model:from="from" v-model:to="to" />
     </header>
@@ -71,8 +71,6 @@ const barWidth = (lines: readonly Line[], figure: Schemas['Figure']) =>
 </template>
 
 <style scoped>
-.counts { display: flex; flex-direction: column; gap: var(--gap-4); }
-.head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
 .sums { display: grid; grid-template-columns: repeat(auto-fill, minmax(220px, 1fr)); gap: var(--gap-3); margin: 0; padding: 0; list-style: none; }
 .sums b { font-size: var(--text-figure); } .sums .hint { font-size: 12px; }
 table { table-layout: fixed; }

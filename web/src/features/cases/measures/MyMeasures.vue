@@ -25,13 +25,13 @@ function openForm(path: string, act: string, word: string, version: number) {
 </script>
 
 <template>
-  <div class="held">
-    <header class="card line"><h1>查封扣押和限产停产</h1><RouterLink :to="`/my-cases/${id}`">案件和文书</RouterLink></header>
+  <div class="in-column">
+    <header class="card in-row-wide to-ends"><h1>查封扣押和限产停产</h1><RouterLink :to="`/my-cases/${id}`">案件和文书</RouterLink></header>
     <LoadState :load="load">
       <template #default="{ data }">
         <EmptyState v-if="data.length === 0" kind="nothing-found" title="本案没有查封扣押，也没有限产停产" />
-        <section v-for="one in data" :key="one.path" class="card held">
-          <div class="line">
+        <section v-for="one in data" :key="one.path" class="card in-column">
+          <div class="in-row-wide to-ends">
             <h2>{{ one.facts.measure }} {{ one.facts.number }}（{{ one.state }}）</h2>
             <el-button v-for="next in one.next.filter(each => !each.blocked)" :key="next.act" type="primary"
               @click="openForm(one.path, next.act, next.word, one.version)">
@@ -49,8 +49,3 @@ function openForm(path: string, act: string, word: string, version: number) {
       :overrides="filingFit(action.act, true)" @done="load.reload()" />
   </div>
 </template>
-
-<style scoped>
-.held { display: flex; flex-direction: column; gap: var(--gap-3); }
-.line { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: var(--gap-3); }
-</style>

@@ -12,14 +12,10 @@ function toggleLine(line: number) {
 </script>
 
 <template>
-  <div v-for="({ name, quantity, model }, at) in held" :key="at" class="line">
+  <div v-for="({ name, quantity, model }, at) in held" :key="at" class="in-row to-ends">
     <el-checkbox :id="at ? undefined : id" :model-value="Boolean(findPart(at + 1))" @change="toggleLine(at + 1)">
       {{ plainText([name, quantity, model].filter(Boolean).join(' ')) }}
     </el-checkbox>
     <el-input-number v-if="findPart(at + 1)" v-model="findPart(at + 1)!.amount" :min="0" :controls="false" placeholder="全部" :aria-label="`第${at + 1}项解除的数量`" />
   </div>
 </template>
-
-<style scoped>
-.line { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: var(--gap-2); }
-</style>

@@ -20,7 +20,7 @@ watch(page, () => void reload())
       </p>
       <p class="hint">{{ row.agency }} {{ row.number }}</p>
     </article>
-    <p v-if="data.total > data.size" class="line">
+    <p v-if="data.total > data.size" class="line in-row-wide">
       <button type="button" :disabled="page === 1" @click="page--">上一页</button>
       第 {{ page }} 页，共 {{ data.total }} 条
       <button type="button" :disabled="page * data.size >= data.total" @click="page++">下一页</button>
@@ -29,6 +29,6 @@ watch(page, () => void reload())
 </template>
 
 <style scoped>
-section, .card, .line { margin-top: var(--gap-3); } .line { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
+section, .card, .line { margin-top: var(--gap-3); }
 button { padding: 6px 12px; border: 1px solid var(--line); border-radius: 4px; background: var(--surface); font: inherit; }
 </style>

@@ -24,7 +24,7 @@ function search() {
 <template>
   <h1>查封扣押和限产停产</h1>
   <p class="hint">已经实施的查封、扣押和责令限制生产、停产整治，以及延期和解除的情况。</p>
-  <form class="line" role="search" @submit.prevent="search">
+  <form class="line in-row-wide" role="search" @submit.prevent="search">
     <label v-for="(word, key) in kinds" :key="key"><input v-model="kind" type="radio" :value="key"> {{ word }}</label>
     <input v-model="q" type="search" aria-label="当事人或者文号" placeholder="当事人或者文号">
     <button type="submit">查找</button>
@@ -44,7 +44,7 @@ function search() {
           }}{{ row.partsReleasedOn.map(day => `；${day} 部分解除`).join('') }}{{ row.endedOn ? `；${row.endedOn} 解除` : '' }}
         </p>
       </article>
-      <p v-if="data.total > data.size" class="line">
+      <p v-if="data.total > data.size" class="line in-row-wide">
         <button type="button" :disabled="page === 1" @click="page--">上一页</button>
         第 {{ page }} 页，共 {{ data.total }} 条
         <button type="button" :disabled="page * data.size >= data.total" @click="page++">下一页</button>
@@ -55,6 +55,6 @@ function search() {
 </template>
 
 <style scoped>
-.card, .line { margin-top: var(--gap-3); } .line { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
+.card, .line { margin-top: var(--gap-3); }
 input[type='search'], button { padding: 6px 12px; border: 1px solid var(--line); border-radius: 4px; background: var(--surface); font: inherit; }
 </style>

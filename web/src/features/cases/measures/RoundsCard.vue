@@ -22,13 +22,13 @@ const findings = { corrected: '已改正', continuing: '仍在继续', stopped: 
 </script>
 
 <template>
-  <section v-if="dailyFine" class="card rounds" aria-label="按日计罚">
+  <section v-if="dailyFine" class="card in-column-close small-text" aria-label="按日计罚">
     <h2>按日计罚：{{ dailyFine.days }} 日，{{ yuan(dailyFine.total) }}</h2>
     <DayStrip :spans="spansOfRounds(dailyFine.stretches)" between="不计" />
     <ol><li v-for="line in dailyFine.working" :key="line">{{ plainText(line) }}</li></ol>
     <p>原处罚决定：<RouterLink :to="`/cases/${file.originalId}`">{{ dailyFine.originalNumber }}</RouterLink></p>
   </section>
-  <section v-else-if="hasRounds" class="card rounds" aria-label="责令改正和复查">
+  <section v-else-if="hasRounds" class="card in-column-close small-text" aria-label="责令改正和复查">
     <h2>责令改正和复查</h2>
     <p v-for="(order, at) in orders" :key="order.paperId">
       <RouterLink :to="`/papers/${order.paperId}`">第{{ at + 1 }}轮</RouterLink>
@@ -52,7 +52,6 @@ const findings = { corrected: '已改正', continuing: '仍在继续', stopped: 
 </template>
 
 <style scoped>
-.rounds { display: flex; flex-direction: column; gap: var(--gap-2); font-size: 13px; }
 .report { display: block; color: var(--ink-2); }
 ol { display: grid; gap: 2px; margin: 0; padding: 0; color: var(--ink-2); list-style: none; }
 </style>

@@ -18,7 +18,7 @@ const sides = computed(() => sidesOf(props.chosen, props.comparison))
       <RangeScale :sides="sides" :counted="counted" />
       <ConsequenceTable :rows="comparison.consequences" />
     </template>
-    <p :class="{ warned: comparison.otherIsLighter || comparison.needsReason }" role="status">
+    <p :class="{ 'box-caution': comparison.otherIsLighter || comparison.needsReason }" role="status">
       {{ comparison.said }}<template v-if="comparison.ceiling">罚款不得超过 {{ yuan(comparison.ceiling) }}。</template>
     </p>
   </section>
@@ -26,5 +26,4 @@ const sides = computed(() => sidesOf(props.chosen, props.comparison))
 
 <style scoped>
 .comparison { display: flex; flex-direction: column; gap: var(--gap-2); font-size: 13px; }
-.warned { padding: var(--gap-2) var(--gap-3); background: #fdf6e3; border: 1px solid #ecd9a0; border-radius: var(--radius); }
 </style>

@@ -116,7 +116,7 @@ async function submit() {
 <template>
   <FormDrawer v-slot="{ close }" v-model="open" :title="titled('选定法律依据', file, violation)" :width="1180">
     <LoadState v-slot="{ data: choices }" :load="load">
-      <p v-if="choices.oldOrLighter" class="note">{{ choices.oldOrLighter }}</p>
+      <p v-if="choices.oldOrLighter" class="note box-caution gap-below">{{ choices.oldOrLighter }}</p>
       <div class="basis">
         <FormPage v-model="model" name="" :save="submit" :check="check" verb="选定依据" next="全部候选依据和选择理由一并存档。" @cancel="close">
           <FormField v-if="items.size > 1" v-slot="{ id }" field="item" label="违法情形">
@@ -148,7 +148,7 @@ async function submit() {
             </el-radio-group>
             <p v-if="chosenBasis && besideFine(chosenBasis).length" class="beside"><b>这一档另有：</b>{{ besideFine(chosenBasis).join('；') }}。</p>
           </FormField>
-          <p v-if="preview?.powerless" class="note" role="alert">
+          <p v-if="preview?.powerless" class="note box-caution gap-below" role="alert">
             {{ preview.powerless }}<RouterLink :to="`/causes/${chosenBasis?.code}`">打开案由 ›</RouterLink>
           </p>
           <FormField v-if="preview?.counts" v-slot="{ id }" field="counted" :label="preview.counts" required
@@ -189,7 +189,7 @@ async function submit() {
             <el-input :id="id" v-model="model.reason" type="textarea" :rows="2" />
           </FormField>
         </FormPage>
-        <aside aria-label="条文">
+        <aside class="in-column" aria-label="条文">
           <BasisWords v-if="citedBasis" :cite="[citedBasis.penaltyLaw, citedBasis.violatedLaw].filter(Boolean).join('；')"
             :day="citedBasis.inForceOnActDay ? thisViolation.actTo : undefined" />
           <p v-else class="hint">选定一项依据后，在这里对照条文。</p>
@@ -201,8 +201,6 @@ async function submit() {
 
 <style scoped>
 .basis { display: grid; grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); gap: var(--gap-6); align-items: start; }
-aside { display: flex; flex-direction: column; gap: var(--gap-3); }
-.note { padding: var(--gap-3); margin-bottom: var(--gap-3); background: #fdf6e3; border: 1px solid #ecd9a0; border-radius: var(--radius); }
 .basis .whole { width: 100%; max-width: none; }
 .candidates, .options { display: flex; flex-direction: column; align-items: stretch; gap: var(--gap-2); width: 100%; }
 .tiers { display: grid; grid-template-columns: repeat(auto-fill, minmax(240px, 1fr)); gap: var(--gap-2); align-items: stretch; width: 100%; }

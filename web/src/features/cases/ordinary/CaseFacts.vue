@@ -27,15 +27,15 @@ const words = computed(() => props.file.case.party.form ? partyWords[props.file.
       <div><dt>违法行为起止</dt><dd>{{ one.actFrom }} 至 {{ one.actTo }}</dd></div>
       <div><dt>发现日期</dt><dd>{{ one.foundOn }}<template v-if="one.number === 1">（{{ file.sourceWord }}）</template></dd></div>
       <div><dt>违法地点</dt><dd>{{ plainText(one.place) }}</dd></div>
-      <div class="wide"><dt>违法事实</dt><dd class="text">{{ plainText(one.facts) }}</dd></div>
+      <div class="wide whole-row"><dt>违法事实</dt><dd class="text written">{{ plainText(one.facts) }}</dd></div>
     </template>
-    <div class="wide"><dt>来源</dt><dd class="ways">
+    <div class="wide whole-row"><dt>来源</dt><dd class="ways in-row-wide">
       <RouterLink :to="originOf(file)">{{ file.originalId ? '原案' : file.firmCaseId ? '关联案件，线索' : '线索' }} {{ file.case.clueNumber }}</RouterLink>
       <RouterLink v-if="file.case.inspectionId" :to="`/inspections/${file.case.inspectionId}`">现场检查笔录</RouterLink>
       <RouterLink v-if="file.case.orderId" :to="`/orders/${file.case.orderId}`">电子督办</RouterLink>
       <RouterLink v-if="file.case.enterpriseId" :to="`/sources/${file.case.enterpriseId}`">企业档案</RouterLink>
     </dd></div>
-    <div class="wide">
+    <div class="wide whole-row">
       <dt>办理人员</dt>
       <dd>
         <span v-for="role in file.case.roles" :key="role.personId + role.role" class="role">
@@ -49,8 +49,6 @@ const words = computed(() => props.file.case.party.form ? partyWords[props.file.
 <style scoped>
 .facts { display: grid; grid-template-columns: repeat(auto-fit, minmax(260px, 1fr)); gap: var(--gap-3) var(--gap-4); margin: 0; }
 dt { font-size: 12px; }
-.wide { grid-column: 1 / -1; } .first { grid-column-start: 1; }
-.text { white-space: pre-wrap; }
-.ways { display: flex; flex-wrap: wrap; gap: var(--gap-4); }
+.first { grid-column-start: 1; }
 .role { display: inline-block; margin-right: var(--gap-4); }
 </style>

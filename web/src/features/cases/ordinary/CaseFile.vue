@@ -147,13 +147,13 @@ const recordsOf = (file: CaseFileView) => file.evidence.filter(one => one.eviden
 <template>
   <LoadState :load="load">
     <template #default="{ data: file }">
-      <article v-if="closedElsewhere(file)" class="case">
+      <article v-if="closedElsewhere(file)" class="case in-column">
         <CaseHead :file="file" @done="reload()" />
         <ImportedNote :id="id" :on="file.importedOn!" whole @done="reload()" />
         <p class="hint">本案的文书和证据不在系统中，不制作档案包，请按原案卷归档。</p>
         <section class="card"><h2>办理记录</h2><HistoryList :entries="entries" /></section>
       </article>
-      <article v-else class="case">
+      <article v-else class="case in-column">
         <CaseHead :file="file" @done="reload()" />
         <ImportedNote v-if="file.importedOn" :id="id" :key="file.case.version" :on="file.importedOn" @done="reload()" />
         <ProcedureBar :file="file" />
@@ -179,7 +179,7 @@ const recordsOf = (file: CaseFileView) => file.evidence.filter(one => one.eviden
           <el-radio-group v-model="part" class="no-print" aria-label="案卷的部分">
             <el-radio-button v-for="(word, key) in parts" :key="key" :value="key">{{ word }}</el-radio-button>
           </el-radio-group>
-          <div v-for="(word, key) in parts" :key="key" class="part" :class="{ shown: key === part }">
+          <div v-for="(word, key) in parts" :key="key" class="part gap-above" :class="{ shown: key === part }">
             <h2>{{ word }}</h2>
             <PaperTable v-if="key === 'papers'" :papers="file.papers" @act="(next, paper) => startAction({ ...next, key: next.act, paper })" />
             <template v-else-if="key === 'evidence'">
@@ -193,7 +193,7 @@ const recordsOf = (file: CaseFileView) => file.evidence.filter(one => one.eviden
             <CaseStages v-else-if="key === 'stages'" :file="file" />
             <CaseFacts v-else-if="key === 'facts'" :file="file" />
             <template v-else>
-              <p class="proven no-print"><RouterLink :to="`/cases/${id}/dossier`">与存证日志核对 ›</RouterLink></p>
+              <p class="no-print gap-below"><RouterLink :to="`/cases/${id}/dossier`">与存证日志核对 ›</RouterLink></p>
               <HistoryList :entries="entries" />
             </template>
           </div>
@@ -209,11 +209,9 @@ const recordsOf = (file: CaseFileView) => file.evidence.filter(one => one.eviden
 </template>
 
 <style scoped>
-.case { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
 .grid { display: grid; grid-template-columns: minmax(280px, 3fr) minmax(0, 5fr) minmax(280px, 3fr); gap: var(--gap-3); }
 .steps { order: 1; display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
 h2 { margin-bottom: var(--gap-2); }
-.part { margin-top: var(--gap-3); } .proven { margin-bottom: var(--gap-2); }
 @media screen { .part:not(.shown), .part > h2 { display: none; } }
 [id^=case-] { scroll-margin-top: var(--gap-3); }
 @media (max-width: 1180px) { .grid { grid-template-columns: repeat(2, minmax(0, 1fr)); } .steps { order: 0; } .grid > :last-child { grid-column: 1 / -1; } }

@@ -32,7 +32,7 @@ const provenCount = computed(() => props.file.elements.filter(one => one.evidenc
         <RouterLink v-if="file.case.enterpriseId" :to="`/sources/${file.case.enterpriseId}`" class="source">污染源档案</RouterLink>
         <button v-if="correctOffer" type="button" class="as-link" @click="emit('take', correctOffer)">更正</button>
       </h3>
-      <dl>
+      <dl class="term-list">
         <dt>{{ words.name }}</dt><dd>{{ plainText(party.name) }}</dd>
         <dt>类别</dt><dd>{{ kindOf(party) }}</dd>
         <template v-if="party.legalRepresentative && words.representative">
@@ -49,7 +49,7 @@ const provenCount = computed(() => props.file.elements.filter(one => one.evidenc
         <RouterLink v-if="one.number === 1 && verdict" :to="`/verdicts/${verdict}`" class="source">判定依据</RouterLink>
         <RouterLink v-else-if="one.number === 1 && file.case.inspectionId" :to="`/inspections/${file.case.inspectionId}`" class="source">现场检查笔录</RouterLink>
       </h3>
-      <dl>
+      <dl class="term-list">
         <dt>案由</dt><dd>{{ plainText(one.title ?? one.causeName) }}</dd>
         <dt>起止</dt><dd>{{ one.actFrom }}{{ one.actTo === one.actFrom ? '' : ` 至 ${one.actTo}` }}</dd>
         <template v-if="one.law"><dt>罚则</dt><dd>{{ plainText(one.law.chosen.penaltyLaw) }}</dd></template>
@@ -66,7 +66,7 @@ const provenCount = computed(() => props.file.elements.filter(one => one.evidenc
     </div>
     <div class="block">
       <h3>已出文书 <small>{{ papers.length }} 份</small><DossierButton :id="file.case.id" class="dossier" /></h3>
-      <ul class="papers-short">
+      <ul class="papers-short unmarked">
         <li v-for="paper in papers.slice(0, 5)" :key="paper.id">
           <RouterLink :to="`/papers/${paper.id}`">{{ paper.title }}</RouterLink>
           <span v-if="paper.cancelledReason">已作废</span>
@@ -91,8 +91,6 @@ h3 { display: flex; align-items: center; gap: 6px; min-height: 24px; }
 h3 > .as-link, h3 > .source, h3 > .dossier { margin-left: auto; font-size: 13px; font-weight: 400; white-space: nowrap; }
 h3 > .as-link + .as-link, h3 > .source + .as-link { margin-left: var(--gap-1); }
 h3 > .source { padding: 0 6px; border-radius: 3px; background: #e4edfa; color: #1d4f91; font-size: 12px; }
-dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 2px var(--gap-2); }
-.papers-short { list-style: none; margin: 0; padding: 0; }
 .papers-short li { display: flex; justify-content: space-between; gap: var(--gap-3); padding: 2px 0; }
 .papers-short span { flex: none; color: var(--ink-2); } .papers-short .good { color: var(--in-time-text); }
 .papers-short .bad { color: var(--overdue-text); font-weight: 600; } .papers-short .near { color: var(--near-text); font-weight: 600; }

@@ -27,9 +27,9 @@ const hint = (offer: Offer) => (props.choices ? hintOf(offer, props.file, props.
 
 <template>
   <section class="card next acts" aria-label="下一步">
-    <h2>下一步</h2>
+    <h2 class="inset">下一步</h2>
     <p v-if="done" class="done" role="status">已{{ done }}。{{ !steps.first && goal ? thenOf(goal, file) : '' }}</p>
-    <p v-if="returnReason" class="goal count">调查报告已被退回：{{ plainText(returnReason) }}</p>
+    <p v-if="returnReason" class="goal caution">调查报告已被退回：{{ plainText(returnReason) }}</p>
     <div v-if="steps.first" class="first">
       <el-button type="primary" @click="emit('take', steps.first)">{{ steps.first.word }}</el-button>
       <p>{{ hint(steps.first) }}</p>
@@ -38,7 +38,7 @@ const hint = (offer: Offer) => (props.choices ? hintOf(offer, props.file, props.
     <p v-else-if="!sideTracks[0]?.mine && !(done && goal)" class="first">
       {{ goal || sideTracks.length ? `现在没有等您办理的步骤。${goal ? thenOf(goal, file) : ''}` : `本案${file.stateWord}，不再办理。` }}
     </p>
-    <p v-if="goal?.warning" class="goal count" role="alert">{{ plainText(goal.warning) }}</p>
+    <p v-if="goal?.warning" class="goal caution" role="alert">{{ plainText(goal.warning) }}</p>
     <ul v-if="sideTracks.length" class="goal beside" aria-label="配套措施、移送和救济的下一步">
       <li v-for="track in sideTracks" :key="track.id">
         <RouterLink :to="track.path"><b>{{ track.kind }}</b> {{ plainText(track.step!) }} ›</RouterLink>
@@ -49,7 +49,7 @@ const hint = (offer: Offer) => (props.choices ? hintOf(offer, props.file, props.
     <div v-if="pendingGoal" class="goal">
       <h3>{{ pendingGoal.word }} <small>由{{ namesOf(pendingGoal.by, file) }}办理</small></h3>
       <template v-if="pendingGoal.lacks.length">
-        <b class="count">还缺 {{ pendingGoal.lacks.length }} 项</b>
+        <b class="caution">还缺 {{ pendingGoal.lacks.length }} 项</b>
         <ul>
           <li v-for="lack in pendingGoal.lacks" :key="lack.what">
             <i aria-hidden="true">×</i><p>{{ plainText(lack.what) }}<small v-if="lack.why">{{ lack.why }}</small>
@@ -58,7 +58,7 @@ const hint = (offer: Offer) => (props.choices ? hintOf(offer, props.file, props.
           </li>
         </ul>
       </template>
-      <p v-else-if="hindrance" class="count">{{ hindrance }}</p>
+      <p v-else-if="hindrance" class="caution">{{ hindrance }}</p>
       <p v-else-if="pendingGoal.why">{{ pendingGoal.why }}</p>
       <p v-else-if="!pendingGoal.warning" class="ready">条件已齐</p>
     </div>
@@ -72,7 +72,7 @@ const hint = (offer: Offer) => (props.choices ? hintOf(offer, props.file, props.
     </div>
   </section>
   <LaterSteps :steps="file.later" />
-  <section v-if="otherOffers.length" class="card acts aside" aria-label="其他操作">
+  <section v-if="otherOffers.length" class="card acts in-row-wide inset small-text" aria-label="其他操作">
     <span class="hint">也可以</span>
     <button v-for="one in otherOffers" :key="one.key" type="button" class="as-link" :title="hint(one)" @click="emit('take', one)">{{ one.word }}</button>
   </section>
@@ -80,17 +80,14 @@ const hint = (offer: Offer) => (props.choices ? hintOf(offer, props.file, props.
 
 <style scoped>
 .next { padding: 0; border-color: var(--accent); overflow: hidden; }
-h2 { padding: var(--gap-2) var(--gap-4); }
 .done { margin: 0 var(--gap-4) var(--gap-2); color: var(--in-time-text); font-size: 13px; }
 .first, .goal { padding: var(--gap-2) var(--gap-4); border-top: 1px solid var(--line); font-size: 13px; }
 .first > p { margin-top: 6px; color: var(--ink-2); } .first .el-button { width: 100%; margin-top: 4px; font-weight: 600; }
 h3 small { margin-left: 4px; color: var(--ink-2); font-size: 13px; font-weight: 400; }
-.count { color: var(--near-text); }
 ul { list-style: none; margin: 4px 0 0; padding: 0; }
 li { display: flex; gap: 6px; padding: 2px 0; } li i { color: var(--near-text); font-style: normal; }
 li span { margin-left: auto; color: var(--ink-2); white-space: nowrap; }
 .beside { margin: 0; padding-top: var(--gap-2); padding-bottom: var(--gap-2); } li small { display: block; color: var(--ink-2); font-size: 12px; }
 .later { display: block; color: var(--ink-2); } .later b { color: var(--ink); font-weight: 600; }
 .ready { color: var(--in-time-text); }
-.aside { display: flex; flex-wrap: wrap; gap: var(--gap-1) var(--gap-3); padding: var(--gap-2) var(--gap-4); font-size: 13px; }
 </style>

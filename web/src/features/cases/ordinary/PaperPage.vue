@@ -50,13 +50,13 @@ const print = () => window.print()
         <el-button v-if="receipt.data.value" @click="perform(() => download(`/api/papers/${paper.id}/receipt/docx`))">下载空白送达回证</el-button>
         <el-button :type="paper.stampedWith ? 'default' : 'primary'" @click="print()">打印</el-button>
       </div>
-      <p v-if="paper.cancelledReason" class="gone">本文书已作废：{{ paper.cancelledReason }}</p>
-      <p v-else-if="paper.stampedWith" class="seal hint no-print">已加盖“{{ paper.stampedWith }}”。印章在 PDF 和 OFD 文件中；本页和 Word 文档不带印章。</p>
-      <p v-else-if="paper.forParty" class="seal hint no-print">本文书没有加盖电子印章，下载和打印的都不带印章。</p>
-      <p v-if="paper.corrects" class="near">
+      <p v-if="paper.cancelledReason" class="box-refused fault gap-below">本文书已作废：{{ paper.cancelledReason }}</p>
+      <p v-else-if="paper.stampedWith" class="hint no-print gap-below">已加盖“{{ paper.stampedWith }}”。印章在 PDF 和 OFD 文件中；本页和 Word 文档不带印章。</p>
+      <p v-else-if="paper.forParty" class="hint no-print gap-below">本文书没有加盖电子印章，下载和打印的都不带印章。</p>
+      <p v-if="paper.corrects" class="near box-caution gap-below">
         本补正书补正的文书：<RouterLink :to="paperPath(paper.corrects.id)">{{ paper.corrects.title }} {{ paper.corrects.number }}</RouterLink>
       </p>
-      <p v-for="one in paper.correctedBy" :key="one.id" class="near">
+      <p v-for="one in paper.correctedBy" :key="one.id" class="near box-caution gap-below">
         本文书已有补正，须与补正书一并阅读：<RouterLink :to="paperPath(one.id)">{{ one.title }} {{ one.number }}</RouterLink>（{{ one.printedOn }}）
       </p>
       <div :class="{ beside: plain.data.value?.sheet }">
@@ -79,7 +79,4 @@ const print = () => window.print()
   .beside { display: grid; grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); gap: var(--gap-3); align-items: start; }
   .beside .plain { margin-top: 0; }
 }
-.seal { margin-bottom: var(--gap-3); }
-.gone { padding: var(--gap-2) var(--gap-3); margin-bottom: var(--gap-3); background: #fbeeec; color: var(--overdue-text); }
-.near { padding: var(--gap-2) var(--gap-3); margin-bottom: var(--gap-3); background: #fdf6e3; border: 1px solid #ecd9a0; border-radius: var(--radius); }
 </style>

@@ -59,14 +59,14 @@ const numberOf = (id?: string | null) => props.papers.find(paper => paper.id ===
           <StateTag v-if="paper.undone && !paper.cancelledReason" :word="paper.undone" tone="bad" class="undone" />
           <StateTag v-if="paper.outdated && !paper.cancelledReason" word="此后监测结果有变化" tone="bad" class="undone" :title="paper.outdated" />
           <div v-if="seals" class="hint">{{ isStamped(paper) ? '已盖电子印章' : '未盖电子印章' }}</div>
-          <div v-else class="ways">
+          <div v-else class="ways in-row-wide">
             <StampState :stamp="stamps.of(paper.id)" @asked="stamps.reload()" />
             <SignedCopy :paper="copies.of(paper.id)" @changed="copies.reload()" />
           </div>
           <div v-if="paper.service?.portal" class="hint">网上送达，{{ paper.service.portal.acknowledgedAt ? '已' : '尚未' }}确认收到</div>
         </td>
         <td class="no-print">
-          <div class="ways">
+          <div class="ways in-row-wide">
             <el-button v-for="one in paper.next.filter(next => next.act.startsWith('serve'))" :key="one.act" size="small" type="primary"
               @click="$emit('act', { ...one, word: '送达' }, paper)">
               {{ paper.byPortal ? '网上送达' : '送达' }}
@@ -100,7 +100,6 @@ const numberOf = (id?: string | null) => props.papers.find(paper => paper.id ===
 </template>
 
 <style scoped>
-.ways { display: flex; flex-wrap: wrap; gap: var(--gap-3); align-items: center; }
 .undone { margin-left: var(--gap-1); }
 .small { display: block; font-size: 12px; }
 .gone { color: var(--ink-3); text-decoration: line-through; }

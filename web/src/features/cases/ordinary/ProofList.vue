@@ -8,7 +8,7 @@ defineProps<{ elements: readonly Schemas['ElementProof'][] }>()
 </script>
 
 <template>
-  <ul class="proofs">
+  <ul class="proofs unmarked small-text">
     <li v-for="{ element, items } in elements" :key="element.id">
       <el-icon :class="{ lacks: !items.length }" :aria-label="items.length ? '有证据' : '没有证据'"><Check v-if="items.length" /><Close v-else /></el-icon>
       <b>{{ element.name }}</b>
@@ -17,17 +17,15 @@ defineProps<{ elements: readonly Schemas['ElementProof'][] }>()
           <RouterLink v-if="item.path" :to="item.path">{{ plainText(item.name) }}</RouterLink>
           <a v-else :href="`/api/files/${item.fileId}`">{{ plainText(item.name) }}</a>
         </template>
-        <span v-if="!items.length" class="missing">缺，如{{ element.how }}</span>
+        <span v-if="!items.length" class="missing caution">缺，如{{ element.how }}</span>
       </span>
     </li>
   </ul>
 </template>
 
 <style scoped>
-.proofs { list-style: none; margin: 0; padding: 0; font-size: 13px; }
 li { display: grid; grid-template-columns: 14px minmax(0, 2fr) minmax(0, 3fr); gap: 6px; align-items: baseline; padding: 2px 0; }
 .el-icon { top: 2px; color: var(--in-time); } .el-icon.lacks { color: var(--near-text); }
 b { font-weight: 400; }
 .items { display: flex; flex-wrap: wrap; gap: 0 var(--gap-3); min-width: 0; overflow-wrap: anywhere; }
-.missing { color: var(--near-text); }
 </style>

@@ -206,13 +206,13 @@ async function save() {
                   <CausePicker :id="id" v-model="model.cause" :facts="actText" :act-day="model.actTo || draft.actTo" :element="draft.element"
                     :suggested="draft.suggestedCauses" :exceedance="draft.exceedance" :form="model.party.form" with-tiers @tier="tier = $event" />
                 </FormField>
-                <p v-if="outlook.data.value?.law" class="near" role="status">{{ outlook.data.value.law }}</p>
+                <p v-if="outlook.data.value?.law" class="near caution small-text" role="status">{{ outlook.data.value.law }}</p>
               </div>
             </section>
             <section v-if="doubles.length">
               <h2>可能重复</h2>
               <div>
-                <p v-for="(one, at) in doubles" :key="at" class="near" role="alert">
+                <p v-for="(one, at) in doubles" :key="at" class="near caution small-text" role="alert">
                   {{ plainText(one.said) }} <RouterLink v-if="one.path" :to="one.path">打开 ›</RouterLink>
                 </p>
                 <FormField v-slot="{ id }" field="anotherAct" label="不是同一违法行为的理由" required
@@ -308,7 +308,7 @@ h1 { line-height: 1.35; overflow-wrap: anywhere; }
 .bare > :deep(label) { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); } .bare { position: relative; }
 .line, .days { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center; } .harm { flex: 1; min-width: 220px; }
 .days :deep(.el-date-editor) { width: 150px; }
-.near { color: var(--near-text); font-size: 13px; } .bad { color: var(--overdue-text); font-size: 13px; }
+.bad { color: var(--overdue-text); font-size: 13px; }
 .conditions { gap: 0; padding: var(--gap-3) var(--gap-4) var(--gap-2); }
 .conditions p:not(.hint):not(.fault) { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; }
 .conditions .el-checkbox { height: 26px; margin-right: 0; } .conditions :deep(.el-checkbox__label) { font-size: 13px; }

@@ -27,7 +27,7 @@ function togglePersons(on: unknown) {
 </script>
 
 <template>
-  <div class="responsible">
+  <div class="in-column-close">
     <FormField :field="`${at}persons`" label="责任人员" :hint="`${said ? `${said}。` : ''}每人一案，共用证据，分别告知、听证和决定。`">
       <el-checkbox v-if="!later" :model-value="typed.persons.length > 0" @update:model-value="togglePersons">同时对责任人员立案</el-checkbox>
     </FormField>
@@ -46,7 +46,7 @@ function togglePersons(on: unknown) {
       </FormField>
       <el-button v-if="typed.persons.length > 1" link type="danger" class="drop" @click="typed.persons.splice(index, 1)">去掉此人</el-button>
     </div>
-    <div v-if="typed.persons.length" class="more">
+    <div v-if="typed.persons.length" class="more in-row-wide">
       <el-button size="small" @click="typed.persons.push(personTyped())">再加一人</el-button>
       <el-checkbox v-if="!later" v-model="typed.alone">只对责任人员立案（单位已另案处理或者已注销）</el-checkbox>
     </div>
@@ -58,11 +58,9 @@ function togglePersons(on: unknown) {
 </template>
 
 <style scoped>
-.responsible { display: flex; flex-direction: column; gap: var(--gap-2); }
 .person {
   display: grid; grid-template-columns: repeat(auto-fit, minmax(180px, 1fr)); gap: var(--gap-2) var(--gap-3); padding: var(--gap-3);
   background: var(--page); border-radius: var(--radius);
 }
 .drop { grid-column: 1 / -1; justify-self: end; }
-.more { display: flex; flex-wrap: wrap; gap: var(--gap-4); align-items: center; }
 </style>

@@ -12,7 +12,7 @@ const offers = computed(() => props.file.next.filter(next => beginning.has(next.
 </script>
 
 <template>
-  <section v-if="file.tracks.length || offers.length" id="case-tracks" class="card tracks" aria-label="配套措施和移送">
+  <section v-if="file.tracks.length || offers.length" id="case-tracks" class="card in-column-close small-text" aria-label="配套措施和移送">
     <h2>配套措施、移送和救济</h2>
     <ul v-if="file.tracks.length" class="lines">
       <li v-for="track in file.tracks" :key="track.id" :class="{ over: !track.step }">
@@ -20,7 +20,7 @@ const offers = computed(() => props.file.next.filter(next => beginning.has(next.
         <span>{{ dayText(track.begunAt) }}起</span>
       </li>
     </ul>
-    <p v-if="offers.some(one => !one.blocked)" class="offers">
+    <p v-if="offers.some(one => !one.blocked)" class="offers in-row">
       <el-button v-for="one in offers.filter(each => !each.blocked)" :key="one.act" size="small" @click="emit('take', one)">{{ one.word }}</el-button>
     </p>
     <details v-if="offers.some(one => one.blocked)">
@@ -31,10 +31,9 @@ const offers = computed(() => props.file.next.filter(next => beginning.has(next.
 </template>
 
 <style scoped>
-.tracks { display: flex; flex-direction: column; gap: var(--gap-2); font-size: 13px; }
 .lines { display: grid; grid-template-columns: repeat(auto-fill, minmax(260px, 1fr)); gap: var(--gap-2); list-style: none; margin: 0; padding: 0; }
 .lines li { display: flex; justify-content: space-between; gap: var(--gap-2); padding: var(--gap-2) var(--gap-3); border: 1px solid var(--line);
   border-left: 3px solid var(--accent); border-radius: 4px; }
 .lines .over { border-left-color: var(--line); } .lines li > span, details { color: var(--ink-2); } details b { color: var(--ink); }
-.offers { display: flex; flex-wrap: wrap; gap: var(--gap-2); } .offers .el-button { margin: 0; }
+.offers .el-button { margin: 0; }
 </style>

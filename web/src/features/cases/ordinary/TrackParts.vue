@@ -33,24 +33,21 @@ async function onActionDone() {
 </script>
 
 <template>
-  <div v-if="load.data.value" class="parts">
+  <div v-if="load.data.value" class="parts in-column-close gap-above">
     <p>所属案件：<RouterLink :to="`/cases/${track.caseId}`">{{ track.caseNumber || '待立案' }}</RouterLink></p>
-    <h3>违法事实</h3>
-    <p class="said">{{ plainText(load.data.value.facts) }}</p>
+    <h3 class="gap-above">违法事实</h3>
+    <p class="said written">{{ plainText(load.data.value.facts) }}</p>
     <details>
       <summary>证据 {{ load.data.value.evidence.length }} 份：{{ plainText(load.data.value.evidence.map(one => one.evidence.name).join('、')) }}</summary>
       <EvidenceTable :evidence="load.data.value.evidence" />
     </details>
-    <template v-if="load.data.value.papers.length"><h3>文书和送达</h3><PaperTable :papers="load.data.value.papers" @act="openForm" /></template>
-    <template v-if="load.data.value.clocks.length"><h3>期限</h3><ClockTable :clocks="load.data.value.clocks" /></template>
+    <template v-if="load.data.value.papers.length"><h3 class="gap-above">文书和送达</h3><PaperTable :papers="load.data.value.papers" @act="openForm" /></template>
+    <template v-if="load.data.value.clocks.length"><h3 class="gap-above">期限</h3><ClockTable :clocks="load.data.value.clocks" /></template>
     <RequestForm v-if="formOptions" v-model:open="open" v-bind="formOptions" :extra-body="{ version: load.data.value.caseVersion }" tells @done="onActionDone()"
       @stale="onActionDone()" />
   </div>
 </template>
 
 <style scoped>
-.parts { display: flex; flex-direction: column; gap: var(--gap-2); margin-top: var(--gap-3); }
-.said { white-space: pre-wrap; overflow-wrap: anywhere; }
 summary { overflow: hidden; color: var(--accent); text-overflow: ellipsis; white-space: nowrap; }
-h3 { margin-top: var(--gap-2); }
 </style>

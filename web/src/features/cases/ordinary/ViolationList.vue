@@ -22,13 +22,13 @@ const startAction = (next: CaseFileView['next'][number], { number }: Violation) 
 <template>
   <section v-if="several(file)" id="case-violations" class="card violations">
     <h2>违法行为 <small>{{ file.violations.length }} 项，分别裁量，写入同一份决定书<template v-if="totalFine()">；合计 {{ yuan(totalFine()!) }}</template></small></h2>
-    <ol>
+    <ol class="unmarked small-text">
       <li v-for="one in file.violations" :key="one.number">
         <b>{{ ordinalOf(one.number) }}</b>
         <div>
           <b>{{ one.causeName }}</b> <span class="hint">{{ one.actFrom }} 至 {{ one.actTo }} · {{ plainText(one.place) }}</span>
           <p>{{ plainText(one.facts) }}</p>
-          <p class="does no-print">
+          <p class="no-print in-row-wide">
             <button v-for="next in actsOf(one)" :key="next.act" type="button" class="as-link" @click="startAction(next, one)">{{ next.word }}</button>
           </p>
         </div>
@@ -49,8 +49,7 @@ const startAction = (next: CaseFileView['next'][number], { number }: Violation) 
 <style scoped>
 .violations { padding: var(--gap-3) 0 0; scroll-margin-top: var(--gap-3); }
 h2 { padding: 0 var(--gap-4) var(--gap-2); } h2 small { color: var(--ink-2); font-size: 13px; font-weight: 400; }
-ol { list-style: none; margin: 0; padding: 0; font-size: 13px; }
 li { display: grid; grid-template-columns: 48px minmax(0, 3fr) minmax(0, 1fr) 110px; gap: var(--gap-3); padding: var(--gap-2) var(--gap-4);
   border-top: 1px solid var(--line); overflow-wrap: anywhere; }
-.does { display: flex; flex-wrap: wrap; gap: 0 var(--gap-3); } .fine { text-align: right; }
+.fine { text-align: right; }
 </style>

@@ -10,7 +10,7 @@ defineProps<{ visits: CaseFileView['visits'] }>()
 
 <template>
   <section v-if="visits.length" class="card" aria-label="再次检查">
-    <h2>再次检查</h2>
+    <h2 class="gap-below">再次检查</h2>
     <p v-for="visit in visits" :key="visit.taskId">
       <b>{{ words.VisitPurpose[visit.purpose].word }}</b> {{ dayText(visit.askedOn) }}申请
       <RouterLink :to="`/tasks/${visit.taskId}`">{{ visit.taskNumber }}</RouterLink>
@@ -26,6 +26,5 @@ defineProps<{ visits: CaseFileView['visits'] }>()
 </template>
 
 <style scoped>
-h2 { margin-bottom: var(--gap-2); }
 p { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); padding: 2px 0; font-size: 13px; }
 </style>

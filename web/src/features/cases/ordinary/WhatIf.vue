@@ -31,7 +31,7 @@ watch([open, query], async (_, __, cleanUp) => {
 
 <template>
   <el-dialog v-model="open" title="期限试算" width="720px" append-to-body>
-    <div class="asked">
+    <div class="asked in-row-wide gap-below">
       <el-select v-model="query.key" filterable aria-label="期限">
         <el-option v-for="one in limits" :key="one.key" :value="one.key" :label="`${one.name}（${one.length}）`" />
       </el-select>
@@ -51,8 +51,7 @@ watch([open, query], async (_, __, cleanUp) => {
 </template>
 
 <style scoped>
-.asked { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-4); margin-bottom: var(--gap-3); }
-.asked .el-input-number { width: 120px; } .fault { color: var(--overdue-text); }
+.asked .el-input-number { width: 120px; }
 details { padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
 summary { color: var(--ink); } summary b { float: right; font-size: 16px; font-variant-numeric: tabular-nums; }
 ol { margin: var(--gap-2) 0 0; color: var(--ink-2); font-size: 13px; }

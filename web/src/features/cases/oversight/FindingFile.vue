@@ -33,15 +33,9 @@ const textsOf = (finding: Finding) => ({
       ['责任人', finding.ownerName], ['计划完成', finding.ownerName && finding.dueAt && dateText(finding.dueAt)],
     ]">
     <template v-for="(text, name) in textsOf(thing)" :key="name">
-      <template v-if="text"><h3>{{ name }}</h3><p class="text">{{ plainText(text) }}</p></template>
+      <template v-if="text"><h3 class="subheading">{{ name }}</h3><p class="text written">{{ plainText(text) }}</p></template>
     </template>
-    <template v-if="thing.files.length"><h3>证明材料</h3><FileLinks :ids="thing.files" /></template>
-    <p class="back"><RouterLink :to="`/oversights/${thing.roundId}`">所属的稽查和意见书 ›</RouterLink></p>
+    <template v-if="thing.files.length"><h3 class="subheading">证明材料</h3><FileLinks :ids="thing.files" /></template>
+    <p class="gap-above"><RouterLink :to="`/oversights/${thing.roundId}`">所属的稽查和意见书 ›</RouterLink></p>
   </WorkflowPage>
 </template>
-
-<style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-1); }
-.text { white-space: pre-line; overflow-wrap: anywhere; }
-.back { margin-top: var(--gap-4); }
-</style>

@@ -31,7 +31,7 @@ const { member } = useChoices()
         ，用 <span class="code">qj-verify</span> 可以重新抽取并比对。
       </template>
     </p>
-    <template v-if="thing.opinion"><h3>总体评价</h3><p class="opinion">{{ plainText(thing.opinion) }}</p></template>
+    <template v-if="thing.opinion"><h3>总体评价</h3><p class="written">{{ plainText(thing.opinion) }}</p></template>
     <OversightWork v-if="thing.state !== 'planned'" :round="thing" @done="reload" />
   </WorkflowPage>
 </template>
@@ -39,5 +39,4 @@ const { member } = useChoices()
 <style scoped>
 .draw { margin-top: var(--gap-3); overflow-wrap: anywhere; }
 h3 { margin: var(--gap-4) 0 var(--gap-2); }
-.opinion { white-space: pre-line; }
 </style>

@@ -50,7 +50,7 @@ async function remove() {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <div ref="root" class="check">
+      <div ref="root" class="check in-column-close">
         <header>
           <div>
             <h1 v-if="!data.reading">这个文件没能读取</h1>
@@ -78,7 +78,7 @@ async function remove() {
           <section class="pane paper">
             <div class="bar">
               <h2>原文</h2><span class="hint">点编号看对应的问题；身份证号已隐去</span>
-              <button type="button" class="as-link" @click="isCorrecting = true">查看、更正读出的内容 ›</button>
+              <button type="button" class="as-link at-end small-text" @click="isCorrecting = true">查看、更正读出的内容 ›</button>
             </div>
             <div class="scrolls desk" tabindex="0" role="region" aria-label="原文">
               <MarkedPaper :text="data.text" :findings="findings" :chosen="chosenNumber" @choose="number => scrollToFinding(number, 'finding')" />
@@ -88,7 +88,7 @@ async function remove() {
             <div class="scrolls" tabindex="0" role="region" aria-label="核查结果">
               <template v-for="{ grade, all } in groups" :key="grade">
                 <h2 class="group" :class="grade">{{ words.FindingGrade[grade].word }} <span class="hint">{{ count(grade) }}</span></h2>
-                <ul>
+                <ul class="unmarked">
                   <FindingRow v-for="one in all" :key="one.number" :one="one" :chosen="chosenNumber === one.number" :busy="busy"
                     @choose="scrollToFinding(one.number, 'mark')" @review="confirmed => review(one, confirmed)" @explain="explained = one" />
                 </ul>
@@ -121,7 +121,6 @@ async function remove() {
 </template>
 
 <style scoped>
-.check { display: flex; flex-direction: column; gap: var(--gap-2); }
 header { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: var(--gap-2); overflow-wrap: anywhere; }
 h1 .hint { margin-left: var(--gap-2); font-weight: 400; }
 .grave { color: var(--overdue-text); }
@@ -129,12 +128,10 @@ h1 .hint { margin-left: var(--gap-2); font-weight: 400; }
 .sides { display: flex; flex-direction: column-reverse; gap: var(--gap-3); }
 .pane { display: flex; flex-direction: column; min-width: 0; background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
 .bar { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); padding: var(--gap-2) var(--gap-3); }
-.bar .as-link { margin-left: auto; font-size: 13px; }
 .foot { border-top: 1px solid var(--line); background: var(--page); }
 .desk { padding: var(--gap-3); background: #e9ecea; }
 .group { padding: var(--gap-1) var(--gap-3); font-size: 14px; background: var(--page); }
 .group .hint { font-weight: 400; }
-ul { margin: 0; padding: 0; list-style: none; }
 dl { display: grid; grid-template-columns: minmax(7em, 13em) minmax(0, 1fr); gap: 2px var(--gap-3); margin: var(--gap-2) var(--gap-3); font-size: 13px; }
 dd { color: var(--ink-2); }
 details { margin: var(--gap-2) var(--gap-3); font-size: 13px; }

@@ -16,13 +16,9 @@ const steps = computed(() => (load.data.value?.lines ?? []).flatMap(({ next, pat
 
 <template>
   <div v-if="steps.length">
-    <p v-for="one in steps" :key="one.title" :title="one.title">
+    <p v-for="one in steps" :key="one.title" class="in-row" :title="one.title">
       <RouterLink v-if="one.path" :to="one.path">{{ one.step }} ›</RouterLink><template v-else>{{ one.step }}</template>
       <span class="hint">由{{ one.by }}办理</span><DeadlineTag v-if="one.dueAt" :due="one.dueAt" />
     </p>
   </div>
 </template>
-
-<style scoped>
-p { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
-</style>

@@ -23,7 +23,7 @@ function setLink(elementId: string, evidenceId: string, on: boolean) {
 </script>
 
 <template>
-  <div v-for="{ title, elements } in blocks" :key="title" class="scroll" tabindex="0" role="group" :aria-label="`${title}要件与证据对照表`">
+  <div v-for="{ title, elements } in blocks" :key="title" class="scroll rolls" tabindex="0" role="group" :aria-label="`${title}要件与证据对照表`">
     <table class="ruled">
       <caption v-if="title">{{ title }}</caption>
       <thead>
@@ -59,7 +59,7 @@ function setLink(elementId: string, evidenceId: string, on: boolean) {
 </template>
 
 <style scoped>
-.scroll { overflow-x: auto; } .scroll + .scroll { margin-top: var(--gap-4); }
+.scroll + .scroll { margin-top: var(--gap-4); }
 caption { padding: 4px 8px; }
 th, td { text-align: center; }
 thead th { vertical-align: top; } td small { color: var(--ink-2); } small { display: block; font-size: 12px; font-weight: 400; }

@@ -23,7 +23,7 @@ watch(() => props.held, () => {
     <div v-for="(one, at) in held.materials.filter(each => !each.paperId)" :key="at" class="piece">
       <a v-if="one.path || one.fileId" :href="one.path ?? `/api/files/${one.fileId}`" target="_blank" rel="noopener">{{ plainText(one.name) }}</a>
       <b v-else>{{ plainText(one.name) }}</b>
-      <p v-if="one.text">{{ plainText(one.text) }}</p>
+      <p v-if="one.text" class="written">{{ plainText(one.text) }}</p>
     </div>
     <PaperSheet v-for="(paper, at) in papers.data.value" :key="`paper ${at}`" :agency="paper.agency" :title="paper.title" :number="paper.number"
       :lines="paper.lines" />
@@ -33,5 +33,5 @@ watch(() => props.held, () => {
 <style scoped>
 .materials { position: sticky; top: 0; display: flex; flex-direction: column; gap: var(--gap-2); max-height: calc(100vh - 110px); overflow-y: auto; }
 .materials > :deep(.paper) { width: 100%; padding: var(--gap-6); }
-.piece { padding: var(--gap-3); border: 1px solid var(--line); border-radius: var(--radius); } .piece p { white-space: pre-wrap; overflow-wrap: anywhere; }
+.piece { padding: var(--gap-3); border: 1px solid var(--line); border-radius: var(--radius); }
 </style>

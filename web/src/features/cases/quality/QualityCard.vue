@@ -58,7 +58,7 @@ function openPath(path: string) {
     </div>
     <div>
       <h2>三项制度</h2>
-      <dl class="systems">
+      <dl class="term-list">
         <template v-for="system in quality.systems" :key="system.name">
           <dt>{{ system.name }} <StateTag v-bind="words.SystemStanding[system.standing]" /></dt>
           <dd>
@@ -86,7 +86,6 @@ h2 small { margin-left: var(--gap-2); color: var(--ink-2); font-size: 13px; font
 .meter .lacks { border-top-color: var(--near); color: var(--near-text); font-weight: 600; }
 .lines { display: flex; flex-wrap: wrap; gap: 0 var(--gap-4); list-style: none; margin: 0; padding: 0; }
 .lines li { display: flex; align-items: baseline; gap: var(--gap-2); padding: 2px 0; overflow-wrap: anywhere; }
-.systems { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: var(--gap-2) var(--gap-3); margin: 0; }
 dt { display: flex; align-items: flex-start; justify-content: space-between; gap: var(--gap-2); font-weight: 600; white-space: nowrap; }
 dd a { display: block; color: var(--ink); overflow-wrap: anywhere; } dd a.lacking { color: var(--near-text); }
 .elements { grid-column: 1 / -1; min-width: 0; padding-top: var(--gap-2); border-top: 1px solid var(--line); }

@@ -31,7 +31,7 @@ const signedPercent = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : 
 </script>
 
 <template>
-  <div class="quality">
+  <div class="quality in-column">
     <header>
       <PageTitle />
       <DayRange v-model:from="period.from" v-model:to="period.to" />
@@ -41,7 +41,7 @@ const signedPercent = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : 
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <p class="card outcome">
+        <p class="card outcome rolls">
           <template v-if="(data.filing[0]?.percent ?? null) === null">这段时间没有可以判断是否逾期的立案，</template>
           <template v-else>这段时间逾期立案 <b :class="{ bad: data.filing[0]?.late.value }">{{ data.filing[0]?.late.value }}</b> 件，</template>
           <template v-if="data.undone.length">被纠正的决定 <b class="bad">{{ data.undone.reduce((sum, ground) => sum + (ground.value ?? 0), 0) }}</b> 件。</template>
@@ -49,17 +49,17 @@ const signedPercent = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : 
           <span class="hint">导入的历史案件不计入立案及时率和裁量偏离度；其处罚依据只有原表的文字，列为“历史导入（未归类）”。</span>
         </p>
         <div class="cards">
-          <section class="card">
+          <section class="card rolls">
             <h2>各环节用时 <small>按决定日期，自然日；深色是一般用时（中位数），浅色是九成案件的最长用时</small></h2>
             <BarRows label="各环节用时" :heads="['一般 / 九成以内', '案件']" :bars="data.steps.map(row =>
               ({ name: row.cases.title, value: row.median, behind: row.p90, text: `${row.median} / ${row.p90} 日`, figures: [row.cases] }))" />
           </section>
-          <section class="card">
+          <section class="card rolls">
             <h2>立案及时率 <small>按立案日期</small></h2>
             <BarRows label="立案及时率" :heads="['及时率', '按期', '逾期']" :bars="data.filing.map(row =>
               ({ name: row.name, value: row.percent, behind: row.percent === null ? null : 100, text: `${row.percent}%`, figures: [row.inTime, row.late] }))" />
           </section>
-          <section class="card">
+          <section class="card rolls">
             <h2>法条使用频率 <small>按决定日期，不含不予处罚</small></h2>
             <p v-if="!data.articles.length" class="hint">这段时间没有处罚决定的记录。</p>
             <div v-else class="long">
@@ -73,7 +73,7 @@ const signedPercent = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : 
               </ul>
             </details>
           </section>
-          <section class="card">
+          <section class="card rolls">
             <h2>裁量偏离度 <small>决定的罚款与裁量表的建议数额相比</small></h2>
             <p v-if="!data.weighing[0]?.decisions.value" class="hint">这段时间没有按裁量表算出建议数额的罚款决定。</p>
             <template v-else>
@@ -83,11 +83,11 @@ const signedPercent = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : 
                 figures: [row.decisions] }))" />
             </template>
           </section>
-          <section class="card">
+          <section class="card rolls">
             <h2>案卷评查 <small>按抽取日期</small><RouterLink to="/file-reviews">全部案卷 ›</RouterLink></h2>
             <ScoreChart :asked="query" />
           </section>
-          <section class="card">
+          <section class="card rolls">
             <h2>被纠正的决定 <small>变更、撤销、确认违法或者无效，按原因</small><RouterLink to="/undone-decisions">全部 ›</RouterLink></h2>
             <p v-if="!data.undone.length" class="hint">这段时间没有这样的记录。</p>
             <BarRows v-else label="被纠正的原因" :heads="['决定']" :bars="toBars(data.undone)" />
@@ -100,9 +100,8 @@ const signedPercent = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : 
 </template>
 
 <style scoped>
-.quality { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
 header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); } h1 { flex: 1; } header .el-button { margin: 0; }
-.cards { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap-3); } .card { overflow-x: auto; }
+.cards { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap-3); }
 h2 { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 var(--gap-2); margin-bottom: var(--gap-2); }
 h2 small, h2 a { font-size: 13px; font-weight: 400; } h2 small { color: var(--ink-2); } h2 a { margin-left: auto; }
 .outcome { margin: 0; } .outcome b { font-size: 22px; } .outcome .bad { color: var(--overdue-text); } .outcome .hint { display: block; }

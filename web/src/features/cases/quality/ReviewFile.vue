@@ -28,12 +28,12 @@ const version = ref(0)
     @act="(_, file) => { version = file.version; isScoringOpen = true }">
     <LoadState :load="sheet">
       <template #default="{ data }">
-        <div class="review">
+        <div class="in-column gap-above">
           <p class="hint"><RouterLink :to="`/cases/${thing.caseId}`">打开案件</RouterLink> · 依据{{ data.source }}</p>
           <ScoringTable v-if="thing.scoring" :scoring="thing.scoring" :sheet="data" />
           <template v-else>
             <p v-for="(one, at) in data.found" :key="at">
-              <b class="fatal">疑似重大问题第{{ one.ordinal }}项</b> <RouterLink :to="one.path">{{ plainText(one.sentence) }}</RouterLink>
+              <b class="fault">疑似重大问题第{{ one.ordinal }}项</b> <RouterLink :to="one.path">{{ plainText(one.sentence) }}</RouterLink>
             </p>
           </template>
           <section v-for="(one, at) in thing.objections" :key="`objection ${at}`" class="objection">
@@ -51,7 +51,6 @@ const version = ref(0)
 </template>
 
 <style scoped>
-.review { display: grid; gap: var(--gap-3); margin-top: var(--gap-3); } .fatal { color: var(--overdue-text); }
 .objection { display: grid; gap: 4px; padding: var(--gap-2) var(--gap-3); border-left: 3px solid var(--near); background: var(--page);
   overflow-wrap: anywhere; }
 summary { color: var(--accent); }

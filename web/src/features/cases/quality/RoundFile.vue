@@ -22,7 +22,7 @@ const id = String(useRoute().params.id)
         <button type="button" class="as-link" @click="perform(() => download(`/api/review-rounds/${id}/file`), '已下载')">下载抽取记录</button>
         ：内有名单、随机种子和公开随机数，用 <span class="code">qj-verify</span> 可以重新抽取并比对。
       </p>
-      <h3>各县区结果 <RouterLink :to="`/file-reviews?round=${id}`">抽中的案卷 ›</RouterLink></h3>
+      <h3>各县区结果 <RouterLink class="beside-heading" :to="`/file-reviews?round=${id}`">抽中的案卷 ›</RouterLink></h3>
       <ScoreChart :asked="{ round: id }" />
     </template>
   </WorkflowPage>
@@ -30,5 +30,5 @@ const id = String(useRoute().params.id)
 
 <style scoped>
 .digests { margin: var(--gap-3) 0 var(--gap-2); overflow-wrap: anywhere; }
-h3 { display: flex; justify-content: space-between; margin: var(--gap-4) 0 var(--gap-2); } h3 a { font-size: 13px; font-weight: 400; }
+h3 { display: flex; justify-content: space-between; margin: var(--gap-4) 0 var(--gap-2); }
 </style>

@@ -71,7 +71,7 @@ async function save() {
         <div v-for="({ item, present }, at) in items" :key="item.name" class="item" :class="{ current: at === currentIndex }" @focusin="currentIndex = at">
           <p class="head">
             <button type="button" class="as-link" @click="currentIndex = at">{{ item.name }}</button><span class="hint">{{ item.worth }} 分</span>
-            <span v-if="!present" class="lacks">{{ item.absent === 'zero' ? '案卷中没有，得0分' : '案卷中没有' }}</span>
+            <span v-if="!present" class="caution at-end">{{ item.absent === 'zero' ? '案卷中没有，得0分' : '案卷中没有' }}</span>
           </p>
           <ul v-if="at === currentIndex"><li v-for="one in item.criteria" :key="one.text">{{ one.text }}（{{ one.worth }}）</li></ul>
           <p v-if="present || item.absent !== 'zero'" class="mark">
@@ -100,7 +100,7 @@ async function save() {
 .defect { display: grid; gap: 4px; padding: var(--gap-2) var(--gap-3); border-left: 3px solid var(--overdue); background: var(--page); font-size: 13px; }
 .item { padding: 6px var(--gap-3); border-left: 3px solid var(--line); font-size: 13px; }
 .item.current { border-left-color: var(--accent); background: var(--accent-soft); }
-.head { display: flex; gap: var(--gap-2); } .head button { font-weight: 600; } .lacks { margin-left: auto; color: var(--near-text); }
+.head { display: flex; gap: var(--gap-2); } .head button { font-weight: 600; }
 ul { margin: 4px 0; padding-left: 18px; color: var(--ink-2); }
 .mark { display: flex; gap: var(--gap-2); margin-top: 4px; } .mark .el-input-number { flex: none; width: 84px; }
 .deductions { display: grid; } .deductions .el-checkbox { height: auto; padding: 3px 0; white-space: normal; }

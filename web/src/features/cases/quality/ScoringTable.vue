@@ -10,7 +10,7 @@ const textOf = (ordinal: number) => props.sheet.defects.find(one => one.ordinal 
 
 <template>
   <div class="scoring">
-    <p v-for="one in scoring.defects" :key="one.ordinal"><b class="fatal">重大问题第{{ one.ordinal }}项</b> {{ textOf(one.ordinal) }}：{{ plainText(one.reason) }}</p>
+    <p v-for="one in scoring.defects" :key="one.ordinal"><b class="fault">重大问题第{{ one.ordinal }}项</b> {{ textOf(one.ordinal) }}：{{ plainText(one.reason) }}</p>
     <p v-for="one in scoring.dismissed" :key="one.ordinal"><b>规则提示的第{{ one.ordinal }}项不成立</b> {{ plainText(one.reason) }}</p>
     <table v-if="scoring.marks.length" class="ruled">
       <thead><tr><th scope="col">评查项目</th><th scope="col">标准分</th><th scope="col">不涉及</th><th scope="col">得分</th><th scope="col">说明</th></tr></thead>
@@ -31,5 +31,5 @@ const textOf = (ordinal: number) => props.sheet.defects.find(one => one.ordinal 
 </template>
 
 <style scoped>
-.scoring { display: grid; gap: var(--gap-2); font-size: 13px; overflow-wrap: anywhere; } .fatal { color: var(--overdue-text); }
+.scoring { display: grid; gap: var(--gap-2); font-size: 13px; overflow-wrap: anywhere; }
 </style>

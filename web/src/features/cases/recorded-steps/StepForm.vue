@@ -51,16 +51,14 @@ const overrides = computed((): FieldOverrides => ({
     :next="chosen?.approval ? '负责人批准后生效' : undefined" :overrides="overrides" :adds="fields" :order="['kind', ...fields.map(field => field.key)]"
     :initial="{ kind: code, ...usualAnswers(chosen) }" :more="entered => ({ answers: answersOf(chosen, entered) })"
     :extra-body="{ version: offered.caseVersion }" @done="emit('done')" @stale="loadKinds">
-    <details v-if="!chosen && blocked.length" :open="!possible.length">
+    <details v-if="!chosen && blocked.length" class="muted small-text" :open="!possible.length">
       <summary>暂不能办理 {{ blocked.length }} 项</summary>
-      <div class="reasons" tabindex="0"><p v-for="kind in blocked" :key="kind.code"><b>{{ kind.name }}</b> {{ kind.blocked }}</p></div>
+      <div class="reasons" tabindex="0"><p v-for="kind in blocked" :key="kind.code" class="gap-above"><b>{{ kind.name }}</b> {{ kind.blocked }}</p></div>
     </details>
   </RequestForm>
 </template>
 
 <style scoped>
-details { color: var(--ink-2); font-size: 13px; }
 .reasons { max-height: 50vh; overflow-y: auto; }
-p { margin-top: var(--gap-2); }
 b { color: var(--ink); }
 </style>

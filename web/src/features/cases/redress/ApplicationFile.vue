@@ -18,13 +18,9 @@ const facts = (it: RowOf<'/api/review-applications'>) => [
   <WorkflowPage v-slot="{ thing, reload }" :path="`/api/review-applications/${id}`" topic="cases" :own-papers="it => !it.onTheSpot" :facts="facts"
     :initial="() => ({ on: today() })" :looks="{ passOn: { primary: true } }" :title="it => `复议申请 ${it.decisionNumber}`" :subtitle="it => it.partyName"
     :due="it => it.dueAt ?? undefined" :state="it => words.ReviewApplicationState[it.state]">
-    <p v-if="thing.state === 'passedOn'" class="line hint">收到复议机关的答复通知后，请在案件中“登记行政复议”，申请日期填 {{ thing.receivedOn }}。</p>
-    <p v-if="thing.fileIds.length" class="line">申请书：<FileLinks :ids="thing.fileIds" /></p>
-    <p v-if="thing.onTheSpot" class="line">当场处罚：<RouterLink :to="`/spot-penalties/${thing.caseId}`">{{ thing.caseNumber }}</RouterLink></p>
+    <p v-if="thing.state === 'passedOn'" class="hint gap-above">收到复议机关的答复通知后，请在案件中“登记行政复议”，申请日期填 {{ thing.receivedOn }}。</p>
+    <p v-if="thing.fileIds.length" class="gap-above">申请书：<FileLinks :ids="thing.fileIds" /></p>
+    <p v-if="thing.onTheSpot" class="gap-above">当场处罚：<RouterLink :to="`/spot-penalties/${thing.caseId}`">{{ thing.caseNumber }}</RouterLink></p>
     <TrackParts v-else :track="thing" @done="reload" />
   </WorkflowPage>
 </template>
-
-<style scoped>
-.line { margin-top: var(--gap-2); }
-</style>

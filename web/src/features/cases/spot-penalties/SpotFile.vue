@@ -44,7 +44,7 @@ const facts = (it: Spot) => [
     :facts="facts" :state="it => words.SpotState[it.state]" :due="it => it.dueAt ?? undefined"
     :initial="(_, act) => (act === 'recordPayment' ? {} : { on: today() })" own-papers :own-forms="['approveDeferral', 'recordStep']"
     @act="openOwnForm">
-    <div class="parts">
+    <div class="parts in-column gap-above">
       <p>来源线索：<RouterLink :to="`/clues/${thing.clueId}`">{{ thing.clueNumber }}</RouterLink></p>
       <PartyHistory :history="parts?.partyHistory" />
       <VolumePackages v-if="thing.state === 'closed' || thing.state === 'revoked'" :case-id="id" brief />
@@ -63,7 +63,3 @@ const facts = (it: Spot) => [
     </div>
   </WorkflowPage>
 </template>
-
-<style scoped>
-.parts { display: grid; gap: var(--gap-3); margin-top: var(--gap-3); }
-</style>

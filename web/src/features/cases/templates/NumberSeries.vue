@@ -26,7 +26,7 @@ const editSeries = (one: Series) => { [editedSeries.value, open.value] = [one, t
       <p class="hint">
         每种文号每年连续编号，接在<RouterLink to="/opening/agency?field=numbers">启用本系统以前已用的文号</RouterLink>之后。修改格式只影响此后的文书，序号接着编。
       </p>
-      <div class="card">
+      <div class="card rolls gap-above">
         <table class="ruled">
           <thead>
             <tr><th scope="col">文书</th><th scope="col">下一个文号</th><th scope="col">今年已编</th><th scope="col">其中作废</th><th scope="col">连号</th></tr>
@@ -47,7 +47,3 @@ const editSeries = (one: Series) => { [editedSeries.value, open.value] = [one, t
     </template>
   </LoadState>
 </template>
-
-<style scoped>
-.card { margin-top: var(--gap-3); overflow-x: auto; }
-</style>

@@ -80,14 +80,14 @@ async function toggleEdition(edition: Edition) {
         </nav>
         <section class="card">
           <h2>{{ kind.name }}</h2>
-          <div class="upload">
+          <div class="in-row gap-around">
             上传省里或者本局的表式（.docx，不超过 2 MB），空白处不用改
             <FileChoice id="template-file" :key="uploadCount" accept=".docx,.doc,.wps,.docm" @chosen="upload" />
             <button type="button" class="as-link" @click="perform(() => download(`/api/paper-templates/kinds/${code}/docx`))">下载现行模板</button>
           </div>
-          <div v-if="faults.length" class="faults" role="alert">
+          <div v-if="faults.length" class="faults box-refused fault gap-below" role="alert">
             <b>没有保存，请修改后再上传：</b>
-            <ul><li v-for="fault in faults" :key="fault">{{ plainText(fault) }}</li></ul>
+            <ul class="bulleted"><li v-for="fault in faults" :key="fault">{{ plainText(fault) }}</li></ul>
           </div>
           <p v-if="!kind.editions.length" class="hint">尚未上传过，现在使用{{ stateOf(kind) === '内置' ? '内置版式（GB/T 9704）' : '通用模板' }}。</p>
           <table v-else class="ruled">
@@ -109,7 +109,7 @@ async function toggleEdition(edition: Edition) {
             </tbody>
           </table>
           <template v-if="shownEdition">
-            <h3>
+            <h3 class="subheading">
               第{{ shownEdition.number }}版
               <span class="hint">{{ shownEdition.putAt ? '这一版启用过，修改会另存为新的一版' : '修改随即保存，启用后生效' }}。每页左上角留给核验码。</span>
             </h3>
@@ -124,7 +124,6 @@ async function toggleEdition(edition: Edition) {
 <style scoped>
 header { display: flex; flex-wrap: wrap; align-items: center; margin-bottom: var(--gap-3); }
 h1 { flex: 1; } h1 small, h3 .hint { color: var(--ink-2); font-size: 13px; font-weight: 400; }
-h3 { margin: var(--gap-4) 0 var(--gap-2); }
 .desk { display: grid; grid-template-columns: 220px minmax(0, 1fr); gap: var(--gap-3); align-items: start; }
 nav { max-height: 78vh; overflow-y: auto; } nav .el-input { margin-bottom: var(--gap-2); }
 nav button {
@@ -132,9 +131,6 @@ nav button {
   background: none; color: inherit; font: inherit; text-align: left; cursor: pointer;
 }
 nav button[aria-pressed=true] { background: #e8f1ec; font-weight: 600; } nav .hint { flex: none; font-weight: 400; }
-.upload { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); margin: var(--gap-3) 0; }
-.faults { margin-bottom: var(--gap-3); padding: var(--gap-3); background: #fbeeec; color: var(--overdue-text); overflow-wrap: anywhere; }
-.faults ul { margin: 0; padding-left: 20px; }
 .ways .as-link { margin-right: var(--gap-3); }
 @media (max-width: 900px) { .desk { grid-template-columns: minmax(0, 1fr); } nav { max-height: 30vh; } }
 </style>

@@ -24,13 +24,13 @@ const initialDate = (act: string) => ['start', 'decline', 'reject'].includes(act
       ['赔偿金', it.owed === null ? null : `应缴 ${yuan(it.owed)}，已缴 ${yuan(it.paid)}`], ['修复内容', it.repair], ['履行期限', it.performBy], ['损害事实', it.harm],
     ]">
     <template #default="{ thing, reload }">
-      <ol class="stages" aria-label="办理进度">
+      <ol class="stages unmarked small-text gap-above" aria-label="办理进度">
         <li v-for="(stage, at) in stages" :key="stage" :class="{ done: at < stageOf[thing.state] }"
           :aria-current="at === stageOf[thing.state] ? 'step' : undefined">
           {{ at < stageOf[thing.state] ? '✓ ' : '' }}{{ stage }}
         </li>
       </ol>
-      <ol class="entries">
+      <ol class="entries unmarked small-text gap-above">
         <li v-for="(entry, at) in thing.entries" :key="at">
           <b>{{ dayText(entry.on) }} {{ words.DamageStep[entry.step].word }}</b> <span class="hint">{{ plainText(entry.byName) }}</span>
           <p>{{ plainText(entry.text) }}</p>
@@ -45,7 +45,6 @@ const initialDate = (act: string) => ['start', 'decline', 'reject'].includes(act
 </template>
 
 <style scoped>
-ol { list-style: none; margin: var(--gap-4) 0 0; padding: 0; font-size: 13px; }
 .stages { display: flex; gap: 4px; } .stages li { flex: 1; padding-top: 6px; border-top: 4px solid var(--line); color: var(--ink-2); }
 .stages .done { border-color: var(--accent); } .stages [aria-current] { border-color: var(--near-text); color: var(--ink); font-weight: 600; }
 .entries li { margin-bottom: var(--gap-2); padding-left: var(--gap-3); border-left: 3px solid var(--line); }

@@ -9,8 +9,8 @@ defineProps<{ path: string, replies: readonly Schemas['TransferReply'][] }>()
 
 <template>
   <template v-if="replies.length">
-    <h3>往来</h3>
-    <ol class="replies">
+    <h3 class="subheading">往来</h3>
+    <ol class="unmarked small-text">
       <li v-for="(reply, at) in replies" :key="at">
         <b>{{ reply.on }} {{ reply.word }}</b>
         <span class="hint">{{ plainText([reply.number, reply.by, reply.fromPaper ? `依文书登记，${reply.toldOn} 收到` : ''].filter(Boolean).join(' · ')) }}</span>
@@ -22,8 +22,6 @@ defineProps<{ path: string, replies: readonly Schemas['TransferReply'][] }>()
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); }
-.replies { list-style: none; margin: 0; padding: 0; font-size: 13px; }
 li { margin-bottom: var(--gap-2); padding-left: var(--gap-3); border-left: 3px solid var(--line); }
 .hint { margin-left: var(--gap-2); } p { white-space: pre-line; overflow-wrap: anywhere; }
 </style>

@@ -38,7 +38,7 @@ watch(() => props.track.version, () => void load.reload())
         <tr v-for="line in load.data.value.materials" :key="line.material">
           <th scope="row">{{ words.TransferMaterial[line.material].word }}</th>
           <td>
-            <b v-if="line.missing" class="missing">缺：{{ line.need === 'always' ? '须补充' : '须补充，或者说明没有的原因' }}</b>
+            <b v-if="line.missing" class="missing fault">缺：{{ line.need === 'always' ? '须补充' : '须补充，或者说明没有的原因' }}</b>
             <el-button v-if="line.missing && !track.deliveredAt && session.may('investigateCases')" size="small" text @click="addMaterial(line.material)">
               补上这项
             </el-button>
@@ -58,5 +58,5 @@ watch(() => props.track.version, () => void load.reload())
 <style scoped>
 h3 { margin: var(--gap-4) 0 var(--gap-2); } small { font-weight: 400; }
 p { white-space: pre-line; overflow-wrap: anywhere; }
-th { width: 190px; color: var(--ink-2); font-weight: 600; } .missing { color: var(--overdue-text); }
+th { width: 190px; color: var(--ink-2); font-weight: 600; }
 </style>

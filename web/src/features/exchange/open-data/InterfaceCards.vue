@@ -48,7 +48,7 @@ WHERE v.outcome = 'Exceeded' GROUP BY e.id, e.name ORDER BY 2 DESC;`
 </script>
 
 <template>
-  <p class="hint">程序凭个人令牌调用，看到的范围与您的岗位相同。令牌在<RouterLink to="/me">我的会话与令牌</RouterLink>里新建。</p>
+  <p class="hint gap-below">程序凭个人令牌调用，看到的范围与您的岗位相同。令牌在<RouterLink to="/me">我的会话与令牌</RouterLink>里新建。</p>
   <div class="ways">
     <section v-for="way in interfaces" :key="way.path" class="card" :aria-label="way.title">
       <h2>{{ way.title }}</h2>
@@ -57,7 +57,7 @@ WHERE v.outcome = 'Exceeded' GROUP BY e.id, e.name ORDER BY 2 DESC;`
       <code class="example">curl -H 'Authorization: Bearer 令牌' '{{ origin }}{{ way.example }}'{{ way.saved }}</code>
       <a :href="way.example" target="_blank" rel="noopener">在浏览器里试一试</a>
     </section>
-    <section class="card wide" aria-label="只读视图">
+    <section class="card wide whole-row" aria-label="只读视图">
       <h2>只读视图（SQL）</h2>
       <p>
         企业、排放口、日均值、导入的历史数据、判定、督办、线索、检查、已决定的案件、点位及其数值，不含个人信息和保密案件。
@@ -69,12 +69,10 @@ WHERE v.outcome = 'Exceeded' GROUP BY e.id, e.name ORDER BY 2 DESC;`
 </template>
 
 <style scoped>
-.hint { margin: 0 0 var(--gap-3); }
 .hint a { text-decoration: underline; }
 .ways { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap-3); }
 .card { display: flex; flex-direction: column; gap: var(--gap-2); overflow-wrap: anywhere; }
 .card h2, .card p { margin: 0; }
 .card a { align-self: flex-start; }
-.wide { grid-column: 1 / -1; }
 .example { padding: var(--gap-2); border-radius: var(--radius); background: var(--page); font: 12px/1.6 var(--mono); white-space: pre-wrap; }
 </style>

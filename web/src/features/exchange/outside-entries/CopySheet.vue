@@ -98,7 +98,7 @@ function openSupplyForm(cell: Cell) {
           <el-button v-if="isPending && data.takesFile && mayReport" size="small" @click="makeFile">生成上传的表格</el-button>
           <el-button v-if="isPending && !isSmallWindow" size="small" @click="openSmallWindow">缩成小窗</el-button>
         </header>
-        <ol>
+        <ol class="unmarked gap-around">
           <li v-for="{ cell, place } in shownCells" :key="cell.heading" :class="{ current: cell === nextCell, lacking: cell.fault }">
             <span class="heading"><i>{{ place + 1 }}</i>{{ plainText(cell.heading) }}</span>
             <span class="value">
@@ -137,7 +137,6 @@ function openSupplyForm(cell: Cell) {
 header, footer, li { display: flex; align-items: center; gap: var(--gap-2); }
 header { position: sticky; top: calc(-1 * var(--gap-4)); z-index: 1; flex-wrap: wrap; background: var(--surface); }
  header > span { flex: 1; min-width: 14em; }
-ol { margin: var(--gap-2) 0; padding: 0; list-style: none; }
 li { min-height: 36px; padding: 2px var(--gap-2); border-top: 1px solid var(--line); border-left: 3px solid transparent; }
 .current { border-left-color: var(--accent); background: var(--accent-soft); } .lacking { border-left-color: var(--near); }
 .heading { display: flex; flex: 0 0 32%; color: var(--ink-2); } .heading i { flex: 0 0 1.7em; font-style: normal; }

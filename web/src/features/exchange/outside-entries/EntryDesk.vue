@@ -71,7 +71,7 @@ const dueToday = computed(() => entries.value.filter(one => !isLate(one) && date
                 <span class="due"><DeadlineTag :due="entry.dueAt" /><span class="hint">{{ monthAndDay(dateText(entry.dueAt)) }}</span></span>
                 <span>
                   <b>{{ plainText(entry.party || entry.title) }}</b>
-                  <span v-if="entry.changes" class="changed">录入后改过{{ plainText(entry.changes) }}，对方系统也要改</span>
+                  <span v-if="entry.changes" class="changed caution small-text">录入后改过{{ plainText(entry.changes) }}，对方系统也要改</span>
                   <span v-else class="hint">{{ plainText(`${entry.title} · ${entry.persons || '负责上报的人员'}`) }}</span>
                 </span>
               </button>
@@ -109,7 +109,7 @@ h3 { padding: 6px var(--gap-4); border-top: 1px solid var(--line); background: v
   background: none; color: inherit; font: inherit; text-align: left; cursor: pointer;
 }
 .entry > span { display: grid; min-width: 0; overflow-wrap: anywhere; } .entry .due { flex: 0 0 6.5em; justify-items: start; }
-.entry.late { box-shadow: inset 3px 0 var(--overdue-text); } .changed { color: var(--near-text); font-size: var(--text-table); }
+.entry.late { box-shadow: inset 3px 0 var(--overdue-text); }
 .entry[aria-current="true"] { box-shadow: inset 3px 0 var(--accent); background: var(--accent-soft); }
 .chosen { padding-bottom: 0; overflow-y: auto; } .chosen > p { margin: var(--gap-1) 0; }
 .small { position: fixed; top: 0; right: 0; bottom: 0; left: 0; z-index: 100; display: grid; } .small .chosen { border: 0; border-radius: 0; }

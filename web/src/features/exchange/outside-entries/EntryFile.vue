@@ -27,17 +27,13 @@ async function openNextEntry() {
       ['已录入', one.enteredAt && `${one.enteredBy} ${shortText(one.enteredAt)}`],
     ]">
     <template #default="{ thing, reload }">
-      <p class="way">
-        <b v-if="thing.changes">录入后改过{{ plainText(thing.changes) }}，对方系统也要改。</b>
+      <p class="way gap-around">
+        <b v-if="thing.changes" class="caution">录入后改过{{ plainText(thing.changes) }}，对方系统也要改。</b>
         <RouterLink :to="thing.path">打开事项</RouterLink>
       </p>
-      <p v-if="thing.fileIds.length" class="way">回执截图 <FileLinks :ids="thing.fileIds" /></p>
+      <p v-if="thing.fileIds.length" class="way gap-around">回执截图 <FileLinks :ids="thing.fileIds" /></p>
       <CopySheet v-if="mayCorrect && thing.state !== 'lapsed' && thing.state !== 'waived'" :entry="thing" @entered="reload().then(openNextEntry)"
         @stale="reload" />
     </template>
   </WorkflowPage>
 </template>
-
-<style scoped>
-.way { margin: var(--gap-2) 0; } .way b { color: var(--near-text); }
-</style>

@@ -31,14 +31,14 @@ function openForm(form: string, set?: Schemas['SetOutsideSystemRequest']) {
 <template>
   <article class="card systems">
     <PageTitle />
-    <p class="hint">须录入的系统和时限，由本局按上级的要求设定。清鉴不代您登录或者提交。</p>
+    <p class="hint gap-around">须录入的系统和时限，由本局按上级的要求设定。清鉴不代您登录或者提交。</p>
     <LoadState :load="load">
       <template #default="{ data }">
         <p v-if="!data.systems.length" class="row">还没有设定。请在下面选择本局须录入的系统。</p>
         <div v-for="{ area, own, set, personName } in data.systems" :key="set.form + area" class="row">
           <span>
             <b>{{ plainText(set.form) }}</b> <StateTag v-bind="set.stopped ? { word: '已停用', tone: 'paused' } : { word: '在用', tone: 'good' }" /><br>
-            <span class="hint">
+            <span class="hint gap-around">
               {{ area }}设定：自 {{ set.since }} 起，{{ set.dayField }}后 {{ set.workingDays }} 个工作日内，由{{
                 plainText(personName ?? (set.takesFile ? '负责上报的人员' : '承办人员')) }}{{ set.takesFile ? '上传表格' : '逐项录入' }}
             </span>
@@ -46,8 +46,8 @@ function openForm(form: string, set?: Schemas['SetOutsideSystemRequest']) {
           <el-button v-if="mayConfigure" @click="openForm(set.form, set)">{{ own ? '修改' : '本局另行设定' }}</el-button>
         </div>
         <template v-if="mayConfigure">
-          <h2>还可以选</h2>
-          <p class="hint">名称带“示例”的不是官方模板。栏目与对方不同的，在<RouterLink to="/upward-forms">上报报表</RouterLink>下载、修改后添加，再选它。</p>
+          <h2 class="gap-above">还可以选</h2>
+          <p class="hint gap-around">名称带“示例”的不是官方模板。栏目与对方不同的，在<RouterLink to="/upward-forms">上报报表</RouterLink>下载、修改后添加，再选它。</p>
           <div v-for="{ form } in unusedForms" :key="form" class="row">
             <span>{{ plainText(form) }}</span>
             <el-button :aria-label="`本局要录${plainText(form)}`" @click="openForm(form)">本局要录</el-button>
@@ -64,6 +64,6 @@ function openForm(form: string, set?: Schemas['SetOutsideSystemRequest']) {
 </template>
 
 <style scoped>
-.systems { max-width: 900px; } h2 { margin-top: var(--gap-4); } .hint { margin: var(--gap-2) 0; }
+.systems { max-width: 900px; }
 .row { display: flex; justify-content: space-between; align-items: center; gap: var(--gap-3); padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
 </style>

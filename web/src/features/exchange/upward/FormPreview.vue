@@ -25,7 +25,3 @@ watch(key, async requestedKey => {
     <FormColumns :form="parsed" />
   </section>
 </template>
-
-<style scoped>
-.fault { color: var(--overdue-text); }
-</style>

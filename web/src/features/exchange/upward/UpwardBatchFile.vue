@@ -40,8 +40,8 @@ const looks = {
       ['上报日期', one.sentOn], ['交换包', one.parcelNumber && `第${one.parcelNumber}号`], ['收到回执', one.answeredAt && shortText(one.answeredAt)],
       ['留待下一批', one.further ? `${one.further} 条（每批最多 5000 条、25 MB 附件）` : null]]">
     <template #default="{ thing }">
-      <p v-if="thing.state === 'draft' && thing.held" class="hint ways">有缺项的 {{ thing.held }} 条不会报出。点名称到事项里更正，或者展开补填，然后重新核对。</p>
-      <p v-else-if="['sealed', 'sent'].includes(thing.state) && session.may('reportUpward')" class="ways no-print">
+      <p v-if="thing.state === 'draft' && thing.held" class="hint ways gap-around">有缺项的 {{ thing.held }} 条不会报出。点名称到事项里更正，或者展开补填，然后重新核对。</p>
+      <p v-else-if="['sealed', 'sent'].includes(thing.state) && session.may('reportUpward')" class="ways no-print gap-around">
         <el-button v-if="thing.parcelNumber" type="primary" @click="perform(() => download(`/api/upward-batches/${id}/parcel`))">下载交换包</el-button>
         <span v-if="thing.partner" class="hint">
           {{ thing.parcelNumber ? '交换包没有加密，请用政务网或者专人送给' : '点“制成交换包”，再下载后送给' }}{{ plainText(thing.partner) }}。
@@ -71,7 +71,3 @@ const looks = {
     </template>
   </WorkflowPage>
 </template>
-
-<style scoped>
-.ways { margin: var(--gap-3) 0; }
-</style>

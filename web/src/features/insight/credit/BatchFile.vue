@@ -24,14 +24,14 @@ const exportFile = (format: string) => perform(() => download(`/api/credit-batch
     :looks="{ seal: { primary: true, confirm: '定稿后，这一批的内容不再变动。' }, send: { primary: true } }"
     :facts="one => [['报送机关', one.agency], ['件数', one.count], ['报送日期', one.sentOn], ['平台回执', one.receipt]]">
     <template #default="{ thing }">
-      <p v-if="thing.state === 'collecting'" class="hint ways">新公开的决定自动列入本批。定稿后下载文件，上传到平台，再登记报送。</p>
-      <p v-else-if="thing.state !== 'emptied' && session.may('publish')" class="ways no-print">
+      <p v-if="thing.state === 'collecting'" class="hint ways gap-around">新公开的决定自动列入本批。定稿后下载文件，上传到平台，再登记报送。</p>
+      <p v-else-if="thing.state !== 'emptied' && session.may('publish')" class="ways no-print gap-around">
         <el-button @click="exportFile('xlsx')">下载 Excel（中文表头）</el-button><el-button @click="exportFile('csv')">下载纯文本表格（字段代码）</el-button>
         <RouterLink v-if="thing.state === 'sent'" to="/upward-receipts" class="receipt">有退回的，导入平台的回执</RouterLink>
       </p>
       <LoadState :load="entries">
         <template #default="{ data }">
-          <table v-if="data.length" class="ruled">
+          <table v-if="data.length" class="ruled gap-below">
             <thead><tr><th scope="col">决定</th><th scope="col">内容</th><th scope="col">报送期限</th><th scope="col">缺少的必填项</th></tr></thead>
             <tbody>
               <tr v-for="line in data" :key="line.publicationId">
@@ -50,6 +50,6 @@ const exportFile = (format: string) => perform(() => download(`/api/credit-batch
 </template>
 
 <style scoped>
-.ways { margin: var(--gap-3) 0; } table { margin-bottom: var(--gap-2); } .day { white-space: nowrap; }
+.day { white-space: nowrap; }
 .gap { color: var(--near); } .receipt { margin-left: var(--gap-3); }
 </style>

@@ -6,7 +6,7 @@ defineProps<{ conditions: readonly Schemas['RepairCondition'][] }>()
 </script>
 
 <template>
-  <table v-if="conditions.length" class="ruled">
+  <table v-if="conditions.length" class="ruled gap-around">
     <caption>修复条件，按案卷核对</caption>
     <tbody>
       <tr v-for="one in conditions" :key="one.name">
@@ -19,6 +19,5 @@ defineProps<{ conditions: readonly Schemas['RepairCondition'][] }>()
 </template>
 
 <style scoped>
-table { margin: var(--gap-3) 0; }
 th { width: 140px; } .met { width: 90px; }
 </style>

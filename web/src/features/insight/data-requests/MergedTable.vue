@@ -17,7 +17,7 @@ const isUnconfirmed = (row: { counts: boolean, prefilled: readonly unknown[] }) 
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <header class="head">
+      <header class="head gap-above">
         <h2>汇总表</h2>
         <span class="hint end">
           {{ data.rows.length }} 个地区中 {{ data.rows.filter(row => row.counts).length }} 个已填报{{ data.rows.some(isUnconfirmed) ? '；括号里是待确认的系统数，不计入合计' : '' }}
@@ -59,6 +59,5 @@ const isUnconfirmed = (row: { counts: boolean, prefilled: readonly unknown[] }) 
 <style scoped src="../analysis/head.css"></style>
 <style scoped src="../analysis/table.css"></style>
 <style scoped>
-header.head { margin-top: var(--gap-4); }
 small { display: block; color: var(--ink-2); font-size: 12px; font-weight: 400; }
 </style>

@@ -39,7 +39,7 @@ const save = () =>
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <p class="about">统计时段：{{ data.days }}。{{ plainText(data.note) }} <RouterLink :to="`/canvasses/${canvassId}`">打开调度表</RouterLink></p>
+      <p class="gap-around">统计时段：{{ data.days }}。{{ plainText(data.note) }} <RouterLink :to="`/canvasses/${canvassId}`">打开调度表</RouterLink></p>
       <table v-if="row">
         <thead><tr><th scope="col" class="name">列</th><th v-if="row.prefilled.length" scope="col">系统当前数值</th><th scope="col">填报</th></tr></thead>
         <tbody>
@@ -69,6 +69,5 @@ const save = () =>
 
 <style scoped src="../analysis/table.css"></style>
 <style scoped>
-.about { margin: var(--gap-3) 0; }
 td.answer { white-space: normal; }
 </style>

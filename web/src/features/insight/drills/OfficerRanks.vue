@@ -19,14 +19,14 @@ const mayImport = computed(() => session.may('runTraining') && props.drill.state
 </script>
 
 <template>
-  <header>
+  <header class="in-row gap-around">
     <h3>个人名次</h3>
     <el-tag v-if="unit" closable @close="unit = ''">{{ ranks.units.find(one => one.id === unit)?.name }}</el-tag>
     <el-input v-model="searchText" size="small" clearable placeholder="查找姓名" aria-label="查找姓名" />
     <el-button v-if="mayImport" size="small" @click="$router.push('/drills/import')">导入成绩</el-button>
     <el-button size="small" @click="perform(() => download(`/api/drills/${drill.id}/ranks/export`), '已导出')">导出</el-button>
   </header>
-  <div class="scrolls" tabindex="0">
+  <div class="rolls" tabindex="0">
     <table aria-label="个人名次">
       <thead>
         <tr>
@@ -57,9 +57,7 @@ const mayImport = computed(() => session.may('runTraining') && props.drill.state
 </template>
 
 <style scoped>
-header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); margin: var(--gap-4) 0 var(--gap-2); }
 h3 { margin: 0 auto 0 0; } header .el-input { width: 140px; } header .el-button { margin: 0; }
-.scrolls { overflow-x: auto; }
 table { width: 100%; font-size: 13px; } tbody tr { border-top: 1px solid var(--line); }
 th, td { padding: 3px var(--gap-2); font-weight: 400; font-variant-numeric: tabular-nums; text-align: right; vertical-align: top; white-space: nowrap; }
 thead th { color: var(--ink-2); } .left { padding-left: 0; text-align: left; } small { display: block; color: var(--ink-3); font-size: 12px; }

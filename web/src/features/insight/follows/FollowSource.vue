@@ -42,7 +42,7 @@ async function copy() {
     <template #default="{ data }">
       <p><RouterLink :to="`/sources/${id}`">‹ {{ plainText(data.name) }}</RouterLink></p>
       <h1>关注{{ plainText(data.name) }}</h1>
-      <p class="say">公布了处罚、黄红牌、信用评价，或者监测结果超出限值，您会收到通知。</p>
+      <p class="gap-around">公布了处罚、黄红牌、信用评价，或者监测结果超出限值，您会收到通知。</p>
       <section v-if="channels.data.value?.byMail" class="card">
         <h2>用邮件</h2>
         <p v-if="isSent" role="status">请打开刚发到 <b>{{ address }}</b> 的邮件，点一下里面的链接就开始关注。几分钟内没有收到的，请看看垃圾邮件。</p>
@@ -73,11 +73,11 @@ async function copy() {
 </template>
 
 <style scoped>
-h1 { font-size: 26px; overflow-wrap: anywhere; } h2 { font-size: 18px; margin-bottom: var(--gap-2); } .say { margin: var(--gap-2) 0 var(--gap-4); }
+h1 { font-size: 26px; overflow-wrap: anywhere; } h2 { font-size: 18px; margin-bottom: var(--gap-2); }
 section { max-width: 680px; margin-bottom: var(--gap-4); padding: var(--gap-4); }
 fieldset { margin: 0 0 var(--gap-3); padding: 0; border: 0; } fieldset label { display: block; padding: 4px 0; } legend { padding: 0; }
 .line { display: flex; flex-wrap: wrap; gap: var(--gap-2); margin: var(--gap-2) 0; }
 .line input { flex: 1; min-width: 200px; padding: 9px 12px; border: 1px solid #cfd7d3; border-radius: var(--radius); font: inherit; }
 button { padding: 9px 18px; border: 1px solid #cfd7d3; border-radius: var(--radius); background: var(--surface); cursor: pointer; }
-.main { border-color: var(--accent); background: var(--accent); color: #fff; } .fault { color: var(--overdue-text); }
+.main { border-color: var(--accent); background: var(--accent); color: #fff; }
 </style>

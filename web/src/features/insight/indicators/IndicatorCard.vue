@@ -34,7 +34,7 @@ const formatValue = (value: number) => `${numberText(value, 2)}${props.reading.u
     <p v-if="!reading.cell" class="hint">{{ reading.definition }}</p>
     <el-popover v-else trigger="click" :width="380" placement="bottom-start" :persistent="false">
       <template #reference><el-button link type="primary" class="no-print">口径和各区县</el-button></template>
-      <dl>
+      <dl class="term-list">
         <dt>口径</dt><dd>{{ reading.definition }}</dd>
         <dt>时段</dt><dd>{{ reading.days }}</dd>
         <template v-if="reading.forecastBy"><dt>预计</dt><dd>{{ reading.forecastBy }}</dd></template>
@@ -69,7 +69,6 @@ h3 { flex: 1; font-weight: 400; color: var(--ink-2); }
 .near .bar i { background: var(--near); }
 .bad .bar i { background: var(--overdue); }
 .aims { display: flex; justify-content: space-between; gap: var(--gap-2); margin-top: 2px; color: var(--ink-2); font-size: 12px; }
-dl { display: grid; grid-template-columns: 3em 1fr; gap: var(--gap-1); }
 .counties { max-height: 300px; margin: var(--gap-2) 0 0; padding: 0; overflow: auto; list-style: none; }
 .counties li { display: grid; grid-template-columns: 7em 1fr 4.5em; align-items: center; gap: var(--gap-2); padding: 2px 0; }
 .counties li > :last-child { text-align: right; }

@@ -42,7 +42,7 @@ const isMet = ({ standing }: { standing: string }) => standing === 'met' || stan
           <el-button @click="router.push('/local-rules')">打开本地规则</el-button>
         </EmptyState>
         <section v-for="plan in data.plans" :key="plan.sha256">
-          <h2>
+          <h2 class="subheading">
             {{ plan.title }}
             <small>{{ plan.indicators.length }} 项中已达标 {{ plan.indicators.filter(isMet).length }} 项；目标取自{{ plan.document }}</small>
           </h2>
@@ -57,7 +57,6 @@ const isMet = ({ standing }: { standing: string }) => standing === 'met' || stan
 header { display: flex; align-items: center; gap: var(--gap-3); }
 header .el-button { margin-left: auto; }
 .year { width: 110px; }
-h2 { margin: var(--gap-4) 0 var(--gap-2); }
 h2 small { margin-left: var(--gap-2); color: var(--ink-3); font-size: 13px; font-weight: 400; }
 .cards { display: grid; grid-template-columns: repeat(auto-fill, minmax(270px, 1fr)); gap: var(--gap-3); }
 </style>

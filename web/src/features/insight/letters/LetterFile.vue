@@ -16,14 +16,10 @@ const id = String(useRoute().params.id)
       ['对方采取的措施', one.reply], ['停止的原因', one.recallReason],
     ]">
     <template #default="{ thing }">
-      <p class="links">
+      <p class="in-row-wide gap-above">
         <RouterLink :to="`/publication/${thing.publicationId}`">所依据的决定</RouterLink>
         <a v-for="(file, at) in thing.fileIds" :key="file" :href="`/api/files/${file}`" download>复函{{ at + 1 }}</a>
       </p>
     </template>
   </WorkflowPage>
 </template>
-
-<style scoped>
-.links { display: flex; flex-wrap: wrap; gap: var(--gap-4); margin-top: var(--gap-3); }
-</style>

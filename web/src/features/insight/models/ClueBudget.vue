@@ -28,7 +28,7 @@ function choose(budget: number) { [chosenBudget.value, isDraftOpen.value] = [bud
     <PageTitle />
     <LoadState :load="load">
       <template #default="{ data }">
-        <section class="card">
+        <section class="card gap-above">
           <h2>现行：{{ describeSetting(data.present) }}</h2>
           <p v-if="data.coming">自 {{ data.coming.from }} 起：{{ describeSetting(data.coming) }}。</p>
           <p class="hint">预算越小，误报越少，漏报越多。达不到阈值的仍列在<RouterLink to="/morning">今日核实</RouterLink>，可以人工转为线索。</p>
@@ -51,7 +51,7 @@ function choose(budget: number) { [chosenBudget.value, isDraftOpen.value] = [bud
             调整由监控或者监管人员起草，法制人员在<RouterLink to="/rule-drafts">规则草案</RouterLink>中施行。
           </p>
         </section>
-        <section class="card">
+        <section class="card gap-above">
           <h2>本辖区实际的误报</h2>
           <el-table :data="data.months" size="small">
             <TableColumn v-slot="{ row }" :of="data.months" label="登记月份" min-width="140">
@@ -66,7 +66,7 @@ function choose(budget: number) { [chosenBudget.value, isDraftOpen.value] = [bud
             <TableColumn v-slot="{ row }" :of="data.months" label="每 100 个排放口的误报" min-width="200" align="right">
               <span v-if="row.groundless === null" class="hint">{{ row.clues ? '暂无结论' : '没有线索' }}</span>
               <template v-else>
-                <b v-if="row.groundless > (data.present.budget ?? Infinity)" class="over">超出现行预算</b> {{ row.unknown ? '至少' : '' }} {{ row.groundless }} 条
+                <b v-if="row.groundless > (data.present.budget ?? Infinity)" class="over fault">超出现行预算</b> {{ row.unknown ? '至少' : '' }} {{ row.groundless }} 条
               </template>
             </TableColumn>
           </el-table>
@@ -81,5 +81,5 @@ function choose(budget: number) { [chosenBudget.value, isDraftOpen.value] = [bud
 </template>
 
 <style scoped>
-.budget { min-width: 0; } .card { margin-top: var(--gap-3); } p { margin: var(--gap-2) 0; } .over { color: var(--overdue-text); }
+.budget { min-width: 0; } p { margin: var(--gap-2) 0; }
 </style>

@@ -31,7 +31,7 @@ const rates = [['precision', '查实率（到过现场的线索）'], ['yield', 
 </script>
 
 <template>
-  <div class="results">
+  <div class="in-column">
     <header><PageTitle /><DayRange v-model:from="filters.from" v-model:to="filters.to" /></header>
     <LoadState :load="load">
       <template #default="{ data }">
@@ -41,7 +41,7 @@ const rates = [['precision', '查实率（到过现场的线索）'], ['yield', 
             <dl>
               <div v-for="[key, word] in counts" :key="key"><dt>{{ word }}</dt><dd><CellLink :cell="data.whole[key]" /></dd></div>
             </dl>
-            <p v-if="failingModels.length" class="failing">不见效的模型：{{ failingModels.map(line => line.name).join('、') }}。可以在阈值试算中调低权重或者收紧阈值。</p>
+            <p v-if="failingModels.length" class="fault">不见效的模型：{{ failingModels.map(line => line.name).join('、') }}。可以在阈值试算中调低权重或者收紧阈值。</p>
             <p v-else class="hint">还没有哪个模型能够断定为不见效。</p>
           </section>
           <section class="card">
@@ -79,7 +79,7 @@ const rates = [['precision', '查实率（到过现场的线索）'], ['yield', 
               <RouterLink v-if="row.hits.rows" :to="{ path: '/model-tuning', query: { along: row.key, from: filters.from, to: filters.to } }">试算</RouterLink>
             </TableColumn>
           </el-table>
-          <p v-if="lines.length && grouping?.key === 'model'" class="hint foot">一条线索计入每个起了主要作用的模型，所以各行相加可能多于总数。结论很少的不作判断。</p>
+          <p v-if="lines.length && grouping?.key === 'model'" class="hint foot gap-above">一条线索计入每个起了主要作用的模型，所以各行相加可能多于总数。结论很少的不作判断。</p>
         </section>
       </template>
     </LoadState>
@@ -87,13 +87,11 @@ const rates = [['precision', '查实率（到过现场的线索）'], ['yield', 
 </template>
 
 <style scoped>
-.results { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
 header, .by { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-4); } h1 { flex: 1; white-space: nowrap; }
-h2, .by { margin-bottom: var(--gap-3); } .foot { margin-top: var(--gap-2); } .none { padding-left: var(--gap-2); }
+h2, .by { margin-bottom: var(--gap-3); } .none { padding-left: var(--gap-2); }
 .top { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(420px, 100%), 1fr)); gap: var(--gap-3); }
 dl { display: flex; flex-wrap: wrap; gap: var(--gap-2); margin: 0 0 var(--gap-2); } dl div { flex: 1; }
 dt { font-size: 13px; white-space: nowrap; }
 dd { color: var(--ink-3); font-size: var(--text-figure); font-weight: 600; } dd a { text-decoration: none; }
-.failing { color: var(--overdue-text); }
 .way { display: grid; grid-template-columns: 9.5em minmax(0, 1fr) 4.5em; align-items: center; min-height: 32px; }
 </style>

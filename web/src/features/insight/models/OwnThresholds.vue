@@ -82,14 +82,14 @@ watch(outcome, now => emit('said', now.join('')), { immediate: true })
             {{ row.factor }}：{{ plainText(row.say) }}
           </TableColumn>
         </el-table>
-        <p class="hint foot">只复算一部分命中，有核查结论的优先；分钟数据得出的、按现行阈值也不再成立的不计。起草后，法制人员的试算覆盖全部排放口。</p>
+        <p class="hint foot gap-above">只复算一部分命中，有核查结论的优先；分钟数据得出的、按现行阈值也不再成立的不计。起草后，法制人员的试算覆盖全部排放口。</p>
       </template>
     </LoadState>
   </section>
 </template>
 
 <style scoped>
-h2, .thresholds { margin-bottom: var(--gap-2); } .foot { margin-top: var(--gap-2); }
+h2, .thresholds { margin-bottom: var(--gap-2); }
 .thresholds { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-6); }
 label { display: flex; align-items: center; gap: var(--gap-2); } .el-input-number { width: 90px; }
 .outcome { margin: var(--gap-3) 0; font-size: 16px; font-weight: 600; line-height: 26px; }

@@ -85,7 +85,7 @@ const isDraftOpen = ref(false)
 </script>
 
 <template>
-  <div class="what-if">
+  <div class="in-column">
     <header>
       <PageTitle />
       <DayRange v-model:from="params.from" v-model:to="params.to" />
@@ -149,7 +149,6 @@ const isDraftOpen = ref(false)
 </template>
 
 <style scoped>
-.what-if { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
 header, .settings { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-3); } h1 { flex: 1; white-space: nowrap; }
 h2 { margin-bottom: var(--gap-2); }
 .along { width: 230px; } .slider { width: 240px; margin: 0 var(--gap-2); } .tried { width: 2.5em; }

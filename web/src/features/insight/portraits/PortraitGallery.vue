@@ -29,8 +29,8 @@ const pathOf = (kind: string, key: string, query = days.value) => ({ path: `/por
 </script>
 
 <template>
-  <div class="gallery">
-    <header>
+  <div class="in-column">
+    <header class="in-row-wide">
       <PageTitle />
       <el-radio-group v-model="filters.kind" aria-label="画像的对象">
         <el-radio-button v-for="({ word }, key) in kinds" :key="key" :value="key">{{ word }}</el-radio-button>
@@ -57,7 +57,6 @@ const pathOf = (kind: string, key: string, query = days.value) => ({ path: `/por
 </template>
 
 <style scoped>
-.gallery { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
-header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-4); } .firm { width: 220px; } .days { margin-left: auto; }
+.firm { width: 220px; } .days { margin-left: auto; }
 .cards { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(350px, 100%), 1fr)); gap: var(--gap-3); }
 </style>

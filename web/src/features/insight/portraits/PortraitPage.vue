@@ -49,7 +49,7 @@ const barStyle = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitP
               <template v-if="kind === 'enterprise'"> · <RouterLink :to="`/sources/${key}`">企业档案</RouterLink></template>
             </p>
             <h1>{{ plainText(data.card.name) }}</h1>
-            <p class="tags"><StateTag v-for="tag in data.card.tags" :key="tag.word" v-bind="tag" /></p>
+            <p class="in-row"><StateTag v-for="tag in data.card.tags" :key="tag.word" v-bind="tag" /></p>
           </div>
           <div class="acts no-print">
             <DayRange v-model:from="filters.from" v-model:to="filters.to" v-model:period="filters.period" />
@@ -58,10 +58,10 @@ const barStyle = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitP
             <PeerRadar :percentiles="data.card.percentiles" :titles="data.sides.map(side => side.title)" />
             <figcaption class="hint">越靠外越高，虚线是同类的中间水平{{ data.card.percentiles.includes(null) ? '；* 无法比较' : '' }}</figcaption>
           </figure>
-          <div class="told">
+          <div class="told in-column gap-above">
             <section v-for="part in summaries" :key="part.title">
               <h2>{{ part.title }}</h2>
-              <ul v-if="part.sentences.length">
+              <ul v-if="part.sentences.length" class="unmarked">
                 <li v-for="one in part.sentences" :key="one.say" :class="one.tone"><RouterLink :to="one.path">{{ one.say }}</RouterLink></li>
               </ul>
               <p v-else class="hint">{{ part.none }}</p>
@@ -71,7 +71,7 @@ const barStyle = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitP
           </div>
         </header>
 
-        <section class="card sides" aria-label="各方面的数值">
+        <section class="card rolls inset" aria-label="各方面的数值">
           <table>
             <thead>
               <tr>
@@ -133,15 +133,12 @@ header, .nearest { grid-column: 1 / -1; }
 header { display: grid; grid-template-columns: minmax(0, 1fr) 430px; grid-template-rows: auto 1fr; gap: 0 var(--gap-6); padding: var(--gap-4) var(--gap-6);
   border-top: 3px solid var(--accent); }
 h1 { margin: 2px 0 6px; font-size: 24px; } h2 { margin-bottom: 6px; font-size: 14px; }
-.tags { display: flex; flex-wrap: wrap; gap: 6px; }
 .acts { display: flex; flex-wrap: wrap; align-items: center; align-self: start; justify-content: flex-end; gap: var(--gap-4); }
 figure { order: 1; margin: -36px 0 0; pointer-events: none; } figcaption { text-align: center; font-size: 12px; }
-.told { display: flex; flex-direction: column; gap: var(--gap-3); margin-top: var(--gap-4); } .told > p { margin-top: auto; font-size: 12px; }
-ul { margin: 0; padding: 0; list-style: none; }
+.told > p { margin-top: auto; font-size: 12px; }
 li { margin: 6px 0; padding-left: 10px; border-left: 3px solid var(--series-2); line-height: 20px; }
 li.bad { border-color: var(--overdue); } li.good { border-color: var(--in-time); }
 li a { color: inherit; text-decoration: none; } li a:hover { color: var(--accent); text-decoration: underline; }
-.sides { padding: var(--gap-2) var(--gap-4); overflow-x: auto; }
 table { width: 100%; height: 100%; font-size: var(--text-table); }
 th, td { padding: 6px var(--gap-2); font-weight: 400; text-align: left; white-space: nowrap; } td, thead th { color: var(--ink-3); }
 tbody tr { border-top: 1px solid var(--line); } .number { text-align: right; } .now { color: var(--ink); font-size: 15px; font-weight: 600; }

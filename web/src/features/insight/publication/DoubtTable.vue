@@ -12,7 +12,7 @@ const guessedPieces = computed(() => props.pieces.filter(one => !one.doubt))
 </script>
 
 <template>
-  <div v-if="pieces.length" class="doubts">
+  <div v-if="pieces.length" class="gap-around">
     <table v-if="doubtfulPieces.length" class="ruled">
       <caption>存疑 {{ doubtfulPieces.length }} 处，请决定是否隐去</caption>
       <thead><tr><th scope="col">内容</th><th scope="col">存疑原因</th><th scope="col">现在</th><th v-if="mayDecide" scope="col">决定</th></tr></thead>
@@ -41,6 +41,5 @@ const guessedPieces = computed(() => props.pieces.filter(one => !one.doubt))
 </template>
 
 <style scoped>
-.doubts { margin: var(--gap-3) 0; }
 .ways { white-space: nowrap; } ul { margin: 6px 0; padding-left: 20px; } summary { padding: 6px 0; }
 </style>

@@ -12,8 +12,8 @@ defineProps<{ fields: readonly PublicField[] }>()
     <tbody>
       <tr v-for="field in fields" :key="field.key">
         <th scope="row">{{ field.label }}</th>
-        <td><MarkedText :text="field.before" :hits="field.hits" side="before" /></td>
-        <td><MarkedText :text="field.before" :hits="field.hits" side="after" /></td>
+        <td class="written"><MarkedText :text="field.before" :hits="field.hits" side="before" /></td>
+        <td class="written"><MarkedText :text="field.before" :hits="field.hits" side="after" /></td>
       </tr>
     </tbody>
   </table>
@@ -22,5 +22,4 @@ defineProps<{ fields: readonly PublicField[] }>()
 <style scoped>
 table { margin: var(--gap-3) 0; table-layout: fixed; } thead th:first-child { width: 96px; }
 th { color: var(--ink-2); font-weight: 600; }
-td { overflow-wrap: anywhere; white-space: pre-wrap; }
 </style>

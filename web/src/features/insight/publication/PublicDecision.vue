@@ -16,7 +16,7 @@ const load = useLoad(() => get(`/api/public/decisions/${String(route.params.id)}
       <p><RouterLink to="/decisions">‹ 全部处罚决定</RouterLink></p>
       <article class="card">
         <h1>{{ one.number }}</h1>
-        <p v-if="one.withdrawnAt" class="gone">本决定的公开已于 {{ fullText(one.withdrawnAt) }} 撤回。理由：{{ plainText(one.withdrawnReason ?? '') }}</p>
+        <p v-if="one.withdrawnAt" class="box-refused gap-around">本决定的公开已于 {{ fullText(one.withdrawnAt) }} 撤回。理由：{{ plainText(one.withdrawnReason ?? '') }}</p>
         <p v-else-if="one.endedAt" class="ended">{{ dateText(one.endedAt) }}：{{ one.endNote }}</p>
         <dl>
           <template v-if="!one.withdrawnAt && !one.endedAt">
@@ -50,7 +50,7 @@ const load = useLoad(() => get(`/api/public/decisions/${String(route.params.id)}
 </template>
 
 <style scoped>
-.card { margin-top: var(--gap-3); padding: var(--gap-6); } .gone { padding: var(--gap-3); margin: var(--gap-3) 0; background: #fbeeec; }
+.card { margin-top: var(--gap-3); padding: var(--gap-6); }
 .ended { padding: var(--gap-3); margin: var(--gap-3) 0; background: var(--accent-soft); }
 dl { margin: var(--gap-4) 0 0; }
 dl > div { display: grid; grid-template-columns: 150px 1fr; gap: var(--gap-3); padding: 10px 0; border-bottom: 1px solid var(--line); }

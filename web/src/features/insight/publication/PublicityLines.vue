@@ -7,7 +7,7 @@ defineProps<{ lines: readonly Schemas['PublicityOfCaseLine'][] }>()
 </script>
 
 <template>
-  <ul>
+  <ul class="unmarked">
     <li v-for="(line, at) in lines" :key="at">
       <span class="hint">{{ line.kind }}</span>
       <RouterLink v-if="line.path" :to="line.path">{{ plainText(line.title) }}</RouterLink><span v-else>{{ plainText(line.title) }}</span>
@@ -17,6 +17,5 @@ defineProps<{ lines: readonly Schemas['PublicityOfCaseLine'][] }>()
 </template>
 
 <style scoped>
-ul { list-style: none; margin: 0; padding: 0; }
 li { display: grid; grid-template-columns: 64px minmax(0, 1fr) auto; gap: var(--gap-3); padding: 6px 0; border-bottom: 1px solid var(--line); }
 </style>

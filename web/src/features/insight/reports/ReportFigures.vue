@@ -22,7 +22,7 @@ const maxExceeded = computed(() => Math.max(1, ...props.figures.days.map(day => 
     <div><dt>断线时长</dt><dd>{{ figures.silentHours }} 小时</dd></div>
   </dl>
   <template v-if="figures.days.length > 1 && !figures.nothingArrived">
-    <h3>逐日超标次数</h3>
+    <h3 class="subheading">逐日超标次数</h3>
     <div class="bars" role="img" :aria-label="figures.days.map(day => `${day.day} ${day.nothingArrived ? '没有数据' : `${day.exceeded} 次`}`).join('，')">
       <i v-for="day in figures.days" :key="day.day" :style="{ height: `${(day.exceeded / maxExceeded) * 100}%` }"
         :title="`${day.day}：${day.nothingArrived ? '没有数据' : `超标 ${day.exceeded} 次`}，下发督办 ${day.issued} 件`" />
@@ -33,7 +33,7 @@ const maxExceeded = computed(() => Math.max(1, ...props.figures.days.map(day => 
     <p class="hint ends"><span>{{ figures.days[0]?.day }}</span><span>{{ figures.days[figures.days.length - 1]?.day }}</span></p>
   </template>
   <template v-if="orders.length">
-    <h3>电子督办</h3>
+    <h3 class="subheading">电子督办</h3>
     <table class="ruled">
       <thead>
         <tr>
@@ -56,7 +56,7 @@ const maxExceeded = computed(() => Math.max(1, ...props.figures.days.map(day => 
     </table>
   </template>
   <template v-if="figures.enterprises.length">
-    <h3>超标企业（{{ figures.enterprises.length }} 家）</h3>
+    <h3 class="subheading">超标企业（{{ figures.enterprises.length }} 家）</h3>
     <table class="ruled">
       <thead>
         <tr>
@@ -86,7 +86,6 @@ const maxExceeded = computed(() => Math.max(1, ...props.figures.days.map(day => 
 .sums { display: flex; flex-wrap: wrap; gap: var(--gap-4); margin: 0 0 var(--gap-3); }
 .sums dt { font-size: 13px; }
 .sums dd { font-size: 17px; font-weight: 600; font-variant-numeric: tabular-nums; }
-h3 { margin: var(--gap-3) 0 var(--gap-2); }
 .bars { display: flex; align-items: flex-end; gap: 2px; height: 90px; border-bottom: 1px solid var(--line); }
 .bars i { flex: 1; min-height: 1px; background: #c0392b; }
 .ends { display: flex; justify-content: space-between; }

@@ -22,7 +22,7 @@ async function lookUp() {
 
 <template>
   <h1>查质疑答复</h1>
-  <form role="search" @submit.prevent="lookUp">
+  <form class="gap-around" role="search" @submit.prevent="lookUp">
     <input v-model="code" required maxlength="20" placeholder="12 位查询码" aria-label="查询码"> <button type="submit">查询</button>
   </form>
   <p v-if="fault" role="alert">{{ fault }}</p>
@@ -37,7 +37,6 @@ async function lookUp() {
 </template>
 
 <style scoped>
-form { margin: var(--gap-4) 0; }
 input { padding: 10px 12px; border: 1px solid #cfd7d3; border-radius: var(--radius); font-size: 15px; }
 button { padding: 10px 18px; border: 1px solid var(--accent); border-radius: var(--radius); background: var(--accent); color: #fff; cursor: pointer; }
 </style>

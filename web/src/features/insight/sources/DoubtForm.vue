@@ -60,5 +60,5 @@ label { display: block; margin-top: var(--gap-3); }
 button { padding: 8px 18px; border: 1px solid #cfd7d3; border-radius: var(--radius); background: var(--surface); cursor: pointer; }
 .main { border-color: var(--accent); background: var(--accent); color: #fff; }
 .acts { display: flex; justify-content: flex-end; gap: var(--gap-2); margin-top: var(--gap-3); }
-.fault { color: var(--overdue-text); } b { font-size: 18px; }
+b { font-size: 18px; }
 </style>

@@ -32,8 +32,8 @@ const monthName = (key: string) => `${key.slice(0, 4)}年${Number(key.slice(5))}
           <h2 v-if="row.id"><RouterLink :to="`/sources/${row.id}`">{{ plainText(row.name) }}</RouterLink></h2><h2 v-else>{{ plainText(row.name) }}</h2>
           <span class="hint">{{ row.divisionName }}</span>
         </header>
-        <dl>
-          <dt>超标</dt><dd><b>{{ row.days.length }} 天</b>（{{ row.days.map(day => Number(day.slice(8))).join('、') }}日）。{{ plainText(row.say) }}</dd>
+        <dl class="term-list">
+          <dt>超标</dt><dd><b class="fault">{{ row.days.length }} 天</b>（{{ row.days.map(day => Number(day.slice(8))).join('、') }}日）。{{ plainText(row.say) }}</dd>
           <dt>督办</dt><dd>{{ row.orders ? `下发 ${row.orders} 份，企业已反馈 ${row.answered} 份，已办结 ${row.closed} 份` : '没有可以公开的督办' }}</dd>
           <dt>此后</dt>
           <dd>
@@ -49,6 +49,4 @@ const monthName = (key: string) => `${key.slice(0, 4)}年${Number(key.slice(5))}
 
 <style scoped>
 select { min-height: 40px; padding: 0 var(--gap-2); border: 1px solid #82908a; border-radius: var(--radius); font: inherit; }
-dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 4px var(--gap-4); }
-b { color: var(--overdue-text); }
 </style>

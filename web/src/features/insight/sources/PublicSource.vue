@@ -27,7 +27,7 @@ const figures = computed(() => [
 <template>
   <LoadState :load="load" :rows="10">
     <template #default="{ data }">
-      <header>
+      <header class="in-row-wide to-ends gap-below">
         <div><h1>{{ plainText(data.name) }}</h1><p>{{ data.industryName }}，{{ plainText(data.address) || data.divisionName }}</p></div>
         <RouterLink class="follow" :to="`/sources/${id}/follow`">关注这家企业</RouterLink>
       </header>
@@ -44,7 +44,7 @@ const figures = computed(() => [
               <h2>{{ plainText(outlet.name) }}</h2>
               <span>{{ outlet.at ? `${minuteText(outlet.at)} 起的小时均值，未经审核` : '近 24 小时没有数据' }}</span>
             </div>
-            <ul v-if="outlet.values.length" class="values">
+            <ul v-if="outlet.values.length" class="values unmarked">
               <li v-for="value in outlet.values" :key="value.name">
                 <span>{{ value.name }}</span>
                 <b v-if="value.value !== null">{{ shortNumber(value.value) }}</b><b v-else class="word" :title="'这个数值不计入'">{{ value.word ?? '未上传' }}</b>
@@ -95,7 +95,6 @@ const figures = computed(() => [
 </template>
 
 <style scoped>
-header { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-4); }
 h1 { font-size: 28px; overflow-wrap: anywhere; } header p { color: var(--ink-2); font-size: 15px; }
 .follow { padding: 9px 18px; border: 2px solid var(--accent); border-radius: var(--radius); font-weight: 600; }
 .over {
@@ -108,7 +107,6 @@ section { margin-top: var(--gap-6); }
 .title { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: baseline; gap: 2px var(--gap-3); }
 .title { padding-bottom: 8px; border-bottom: 1px solid var(--line); }
 .title span { color: var(--ink-2); font-size: 13px; } h2 { font-size: 18px; }
-.values { margin: 0; padding: 0; list-style: none; }
 .values li { display: grid; grid-template-columns: 84px 78px minmax(60px, 1fr) 124px; align-items: center; gap: var(--gap-3); padding: 10px 0; }
 .values li { border-bottom: 1px solid var(--line); }
 .values b { font-size: 22px; text-align: right; } .values .word { font-size: 14px; font-weight: 400; color: var(--ink-2); }

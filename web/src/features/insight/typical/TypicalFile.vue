@@ -26,18 +26,14 @@ const decide = (piece: Piece, hidden: boolean) =>
     :initial="(one, key) => key === 'edit' ? Object.fromEntries(one.fields.map(field => [field.key, field.before])) : {}"
     :facts="one => [['决定书文号', one.number], ['已隐去', `${hiddenIn(one.fields)} 处`]]">
     <template #default="{ thing, reload }">
-      <p class="hint">隐去的标红，拿不准的标黄。典型案例不点名：当事人的名称、代码和决定书文号也隐去。</p>
+      <p class="hint gap-above">隐去的标红，拿不准的标黄。典型案例不点名：当事人的名称、代码和决定书文号也隐去。</p>
       <DoubtTable :pieces="piecesOf(thing.fields)" :may-decide="thing.state === 'drafted' && session.may('publish')"
         @decide="(piece, hidden) => decide(piece, hidden).then(reload)" />
       <MaskedFields :fields="thing.fields" />
-      <p class="links">
+      <p class="in-row-wide">
         <RouterLink :to="`/publication/${thing.publicationId}`">所依据的决定</RouterLink>
         <a v-if="thing.state === 'published'" :href="`/public/typical-cases/${id}`" target="_blank">公开页面</a>
       </p>
     </template>
   </WorkflowPage>
 </template>
-
-<style scoped>
-.hint { margin-top: var(--gap-3); } .links { display: flex; gap: var(--gap-4); }
-</style>

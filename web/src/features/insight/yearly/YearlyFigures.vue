@@ -42,7 +42,7 @@ function save() {
 
 <template>
   <ActionDialog v-model="model" v-model:open="open" title="填写数字" verb="保存" wide :save="save" @done="$emit('done')">
-    <p class="ways">
+    <p class="ways in-row-wide">
       本系统没有这些记录，请按本局的台账填写。“启用前的”只填没有导入的部分，系统把它与已有的记录相加。
       <el-button size="small" @click="zeroTheRest">其余都是 0</el-button>
       <el-checkbox v-model="isAdjusting">还要增减系统统计的数字</el-checkbox>
@@ -59,5 +59,5 @@ function save() {
 </template>
 
 <style scoped>
-.ways { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-3); } .figure { width: 100%; }
+.figure { width: 100%; }
 </style>

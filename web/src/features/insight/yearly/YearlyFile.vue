@@ -50,7 +50,7 @@ const initialValues = (one: Report) => ({ ...one, sentTo: one.sentTo ?? '', sent
         <p v-if="thing.knownFrom && thing.state === 'draft'" class="blank">
           本系统从 {{ thing.knownFrom }} 起才有记录。此前的处罚和检查只算导入的，请核对是否导全；标着“待填”的，请填写启用以前没有导入的数。
         </p>
-        <p class="ways">
+        <p class="ways in-row-wide">
           <el-button class="no-print" @click="perform(() => download(`${reportPath}/paper`), '已下载')">下载年报</el-button>
           <b v-if="changedCount">统计以后有 {{ changedCount }} 个数字变了。{{ thing.state === 'draft' ? '请重新统计。' : '要更正的，请先退回或者撤下。' }}</b>
           <span v-else class="hint">点数字看明细。保密的专案没有计入。</span>
@@ -77,6 +77,6 @@ const initialValues = (one: Report) => ({ ...one, sentTo: one.sentTo ?? '', sent
 
 <style scoped>
 .words { margin: var(--gap-3) 0; white-space: pre-wrap; overflow-wrap: anywhere; line-height: 1.8; }
-.ways { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); } .ways b, .blank { color: var(--near-text); }
+.ways b, .blank { color: var(--near-text); }
 small { display: block; font-size: 12px; }
 </style>

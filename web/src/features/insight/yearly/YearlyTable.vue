@@ -6,7 +6,7 @@ defineSlots<{ default(props: { cell: Cell }): unknown }>()
 
 <template>
   <section class="yearly">
-    <h3>{{ sheet.title }}</h3>
+    <h3 class="subheading">{{ sheet.title }}</h3>
     <dl>
       <div v-for="cell in sheet.cells" :key="cell.heading"><dt>{{ cell.heading }}</dt><dd><slot :cell="cell" /></dd></div>
     </dl>
@@ -15,7 +15,6 @@ defineSlots<{ default(props: { cell: Cell }): unknown }>()
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); }
 dl { display: grid; grid-template-columns: repeat(auto-fill, minmax(104px, 1fr)); margin: 0 0 var(--gap-1); padding: 1px 0 0 1px; text-align: center; }
 dl > div { display: flex; flex-direction: column; margin: -1px 0 0 -1px; border: 1px solid var(--line); }
 dt { display: grid; flex: 1; place-items: center; padding: var(--gap-1); background: var(--page); font-size: 13px; }

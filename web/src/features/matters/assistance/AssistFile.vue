@@ -15,11 +15,11 @@ const id = String(useRoute().params.id)
     :facts="it => [['请求单位', it.asker], ['协助单位', it.helper], ['发出', shortText(it.askedAt)], ['联系人', it.contact]]">
     <template #default="{ thing }">
       <p v-if="!thing.inHouse" class="hint said">对方不在本系统中：请下载协助调查函寄出，它的签收和答复由您登记。</p>
-      <h3>协助事项</h3>
+      <h3 class="gap-above">协助事项</h3>
       <p class="said">{{ plainText(thing.matter) }}</p>
-      <template v-if="thing.answer"><h3>调查情况</h3><p class="said">{{ plainText(thing.answer) }}</p></template>
+      <template v-if="thing.answer"><h3 class="gap-above">调查情况</h3><p class="said">{{ plainText(thing.answer) }}</p></template>
       <section v-for="custody in thing.custodies" :key="custody.handedAt">
-        <h3>证据：{{ plainText(custody.handedBy) }} {{ shortText(custody.handedAt) }} 交回</h3>
+        <h3 class="gap-above">证据：{{ plainText(custody.handedBy) }} {{ shortText(custody.handedAt) }} 交回</h3>
         <p class="said">{{ plainText(`${custody.takenBy}于 ${shortText(custody.takenAt)} 在${custody.takenWhere}取得。${custody.how}`) }}</p>
         <p v-for="one in custody.exhibits" :key="one.fileId" class="said">
           <a :href="`/api/assist-requests/${id}/exhibits/${one.fileId}`" target="_blank" rel="noopener">{{ plainText(one.name) }}</a>
@@ -31,5 +31,5 @@ const id = String(useRoute().params.id)
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 0; } .said { margin-top: var(--gap-2); white-space: pre-line; overflow-wrap: anywhere; }
+.said { margin-top: var(--gap-2); white-space: pre-line; overflow-wrap: anywhere; }
 </style>

@@ -39,8 +39,8 @@ const menu = useMenuChoices()
 <template>
   <LoadState :load="years">
     <template #default="{ data }">
-      <div class="calendar">
-        <header class="card head">
+      <div class="in-column">
+        <header class="card head page-head">
           <div>
             <PageTitle />
             <p class="hint">法定期限按这里的工作日计算。没有载入的年份不推算日期，只说最早可能的一天；没有正式安排的年份标“暂定”。</p>
@@ -49,7 +49,7 @@ const menu = useMenuChoices()
         </header>
         <EmptyState v-if="data.length === 0" kind="empty" title="暂无工作日历" detail="由系统管理员载入。" />
         <template v-else>
-          <nav class="years" aria-label="年份">
+          <nav class="in-row" aria-label="年份">
             <button v-for="year in data" :key="year.year" type="button" class="year" :class="{ on: year.year === chosenYear }"
               :aria-pressed="year.year === chosenYear"
               @click="chosenYear = year.year">
@@ -59,7 +59,7 @@ const menu = useMenuChoices()
           <LoadState :load="file">
             <template #default="{ data: shown }">
               <section class="card">
-                <div class="line">
+                <div class="line in-row-wide gap-below">
                   <h2>{{ shown.year.year }}年 <StateTag v-if="shown.year.provisional" word="暂定" tone="near" /><StateTag v-else word="已发布" tone="good" /></h2>
                   <span class="hint">工作日 {{ shown.year.workdays }} 天 · {{ plainText(shown.year.document) }}</span>
                   <span class="legend"><i class="holiday">休</i>节假日 <i class="makeup">班</i>调休上班 <i class="weekend" />周末</span>
@@ -69,7 +69,7 @@ const menu = useMenuChoices()
               <section class="card">
                 <h2>载入记录</h2>
                 <p v-if="shown.year.loadings.length === 0" class="hint">{{ shown.year.provisional ? '没有载入过，按周末和固定日期的节日推算。' : '随程序发布，没有另外载入过。' }}</p>
-                <article v-for="row in shown.year.loadings" :key="row.at" class="loading">
+                <article v-for="row in shown.year.loadings" :key="row.at" class="gap-above">
                   <p>
                     <DateTimeText :value="row.at" form="full" /> {{ plainText(row.byName) }}
                     载入{{ row.provisional ? '暂定日历' : '正式日历' }}：{{ plainText(row.document) }}
@@ -98,15 +98,11 @@ const menu = useMenuChoices()
 </template>
 
 <style scoped>
-.calendar { display: flex; flex-direction: column; gap: var(--gap-4); }
-.head { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: flex-start; gap: var(--gap-3); }
-.years { display: flex; flex-wrap: wrap; gap: var(--gap-2); }
 .year {
   display: inline-flex; align-items: center; gap: 6px; padding: 4px 12px; border: 1px solid var(--line);
   border-radius: var(--radius); background: var(--surface); cursor: pointer;
 }
 .year.on { border-color: var(--accent); color: var(--accent); background: var(--accent-soft); font-weight: 600; }
-.line { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-3); }
 .line h2 { display: flex; align-items: center; gap: 6px; }
 .legend { margin-left: auto; display: inline-flex; align-items: center; gap: 6px; font-size: 12px; color: var(--ink-2); }
 .legend i {
@@ -116,5 +112,5 @@ const menu = useMenuChoices()
 .holiday { color: var(--overdue-text); background: #fbeeec; }
 .makeup { color: var(--accent); background: var(--accent-soft); }
 .weekend { background: var(--page); }
-.loading { margin-top: var(--gap-3); } .moved { margin-top: 6px; }
+.moved { margin-top: 6px; }
 </style>

@@ -62,10 +62,10 @@ function onLoaded() {
     <FormField v-slot="{ id }" field="text" label="日历文件" required hint="Excel、WPS 表格、CSV 或 JSON，一次一个年份。列名：日期、是否工作日（或类型）、名称。列出全年，或者只列放假和调休的日子。">
       <FileChoice :id="id" accept=".xlsx,.xls,.csv,.txt,.json" @chosen="previewFile" />
     </FormField>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+    <p v-if="fault" class="fault gap-below" role="alert">{{ fault }}</p>
     <section v-else-if="preview && model.file" class="read" aria-label="读到的内容">
       <b>读到 {{ preview.year }} 年的安排，请对照通知核对</b>
-      <p v-if="warning" class="fault" role="status">{{ warning }}</p>
+      <p v-if="warning" class="fault gap-below" role="status">{{ warning }}</p>
       <p v-for="[title, days] in lines" :key="title">{{ title }}：{{ days.join('、') }}</p>
     </section>
     <FormField v-slot="{ id }" field="provisional" label="性质">
@@ -79,5 +79,4 @@ function onLoaded() {
 
 <style scoped>
 .read { margin-bottom: var(--gap-3); padding: var(--gap-2) var(--gap-3); background: var(--page); font-size: 13px; }
-.fault { margin-bottom: var(--gap-3); color: var(--overdue-text); }
 </style>

@@ -16,7 +16,7 @@ const editedMark = shallowRef<Mark>()
 </script>
 
 <template>
-  <div v-if="load.data.value?.calls.length" class="call-clips">
+  <div v-if="load.data.value?.calls.length" class="call-clips in-column-close gap-above">
     <h3>视频连线</h3>
     <template v-for="one in load.data.value.calls" :key="one.id">
       <p>
@@ -40,6 +40,5 @@ const editedMark = shallowRef<Mark>()
 </template>
 
 <style scoped>
-.call-clips { display: grid; gap: var(--gap-2); margin-top: var(--gap-3); }
 ul { display: grid; grid-template-columns: repeat(auto-fill, minmax(280px, 1fr)); gap: var(--gap-3); margin: 0; padding: 0; list-style: none; }
 </style>

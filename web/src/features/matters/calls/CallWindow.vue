@@ -51,7 +51,7 @@ function hangUp() {
 </script>
 
 <template>
-  <div class="call-window">
+  <div class="in-column-close">
     <LivePlayer :signal="signal" label="现场画面" sound />
     <p v-if="micFault" role="alert">现场听不到您：{{ micFault }} <el-button size="small" @click="startMicrophone">再试一次</el-button></p>
     <p v-else-if="connection?.state.value !== 'live'" class="hint">现场还听不到您：{{ connection?.trouble.value || '正在接通麦克风。浏览器询问时，请选“允许”。' }}</p>
@@ -63,7 +63,3 @@ function hangUp() {
     </p>
   </div>
 </template>
-
-<style scoped>
-.call-window { display: grid; gap: var(--gap-2); }
-</style>

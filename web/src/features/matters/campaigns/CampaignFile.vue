@@ -101,7 +101,7 @@ function addSiteAt(lon: number, lat: number) {
 <template>
   <LoadState :load="load">
     <template #default="{ data: { file, board, progress, plan, open, left } }">
-      <header class="head">
+      <header class="head in-row gap-below">
         <div class="name">
           <h1>
             {{ plainText(headline) }}：<span v-if="open" class="bad">{{ open }} 个问题未整改</span>{{ open && left ? '，' : '' }}{{
@@ -161,18 +161,18 @@ function addSiteAt(lon: number, lat: number) {
         <OpenProblems :id="id" v-model:selected="selected" :board="board" @done="load.reload()" />
         <GroupDays :board="board" :campaign="file.thing" :version="file.version" @show="showPoints" @group="editGroup" @done="load.reload()" />
       </div>
-      <div ref="table" class="below">
+      <div ref="table" class="below gap-above">
         <PointTable v-model:by="narrowing" :board="board" :campaign="file.thing" :withheld="tally(board, {}).points < progress.totals.points"
           @done="load.reload()" />
       </div>
-      <div class="below pair">
+      <div class="below pair gap-above">
         <section class="card">
           <h2>行动方案</h2>
           <p class="hint">{{ words.Presence[file.thing.presence].word }} · {{ plainText(file.thing.begunBy) }}发起 {{ plainText(file.thing.hours) }}</p>
-          <p class="said">{{ plainText(file.thing.scheme) }}</p>
+          <p class="said written gap-above">{{ plainText(file.thing.scheme) }}</p>
           <p v-for="one in file.thing.groups.filter(each => each.duty)" :key="one.name">{{ plainText(`${one.name}：${one.duty}`) }}</p>
-          <p v-if="file.thing.summary" class="said"><b>总结</b> {{ plainText(file.thing.summary) }}</p>
-          <table v-if="progress.counties.length > 1" class="parts">
+          <p v-if="file.thing.summary" class="said written gap-above"><b>总结</b> {{ plainText(file.thing.summary) }}</p>
+          <table v-if="progress.counties.length > 1" class="parts gap-above">
             <thead><tr><th>区县</th><th>点位</th><th>已查</th><th>有问题</th></tr></thead>
             <tbody>
               <tr v-for="one in progress.counties" :key="one.name">
@@ -193,7 +193,7 @@ function addSiteAt(lon: number, lat: number) {
 </template>
 
 <style scoped>
-.head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); margin-bottom: var(--gap-3); } .head p { margin: 0; }
+.head p { margin: 0; }
 .name { flex: 1; min-width: 280px; } .bad { color: var(--overdue-text); }
 .head .clock { display: flex; flex-direction: column; margin-right: var(--gap-4); }
 .board {
@@ -201,7 +201,7 @@ function addSiteAt(lon: number, lat: number) {
   height: calc(100vh - 182px); min-height: 540px;
 }
 .ground { grid-row: span 2; } .ground .map { flex: 1; border: 0; border-radius: 0; }
-.below { margin-top: var(--gap-3); } .pair { display: grid; grid-template-columns: minmax(0, 13fr) minmax(0, 10fr); gap: var(--gap-3); align-items: start; }
+.pair { display: grid; grid-template-columns: minmax(0, 13fr) minmax(0, 10fr); gap: var(--gap-3); align-items: start; }
 .board > .panel, .below :deep(.panel) {
   display: flex; flex-direction: column; overflow: hidden; background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius);
 }
@@ -210,8 +210,6 @@ function addSiteAt(lon: number, lat: number) {
 }
 .board :deep(.panel > header), .below :deep(.panel > header) { border-bottom: 1px solid var(--line); }
 .board :deep(h2), .below :deep(h2) { margin: 0; font-size: 15px; } .board :deep(.more), .below :deep(.more) { margin-left: auto; }
-.said { margin-top: var(--gap-2); white-space: pre-wrap; overflow-wrap: anywhere; }
-.parts { margin-top: var(--gap-3); }
 .parts th, .parts td { padding: 3px 20px 3px 0; border-bottom: 1px solid var(--line); text-align: right; font-weight: 400; }
 .parts th:first-child, .parts td:first-child { text-align: left; } .parts th { color: var(--ink-2); }
 @media (max-width: 1100px) { .board, .pair { grid-template-columns: minmax(0, 1fr); grid-template-rows: none; height: auto; } }

@@ -40,14 +40,14 @@ function openForm(point: Point) {
           {{ one.from }} 至 {{ one.until }} · {{ plainText(one.group ?? '全部点位') }} · 派发给本地执法人员的点位，在他们到场后显示
           <button type="button" class="as-link" @click="load.reload()">刷新</button>
         </p>
-        <details><summary>行动方案</summary><p class="said">{{ plainText(one.scheme) }}</p></details>
+        <details><summary>行动方案</summary><p class="said written">{{ plainText(one.scheme) }}</p></details>
         <div v-for="point in one.points" :key="point.id" class="point">
           <div>
             <b>{{ plainText(point.name) }}</b> <StateTag v-bind="words.PointState[point.state]" />
             <p class="hint">{{ plainText(describePoint(point)) }}</p>
-            <p v-if="point.note" class="said">{{ plainText(`${point.visitedBy ?? '情况'}：${point.note}`) }}</p>
+            <p v-if="point.note" class="said written">{{ plainText(`${point.visitedBy ?? '情况'}：${point.note}`) }}</p>
             <p v-if="point.photos" class="hint">已上传照片 {{ point.photos }} 张</p>
-            <p v-if="point.accompanied" class="said">我登记的协同情况：{{ plainText(point.accompanied) }}</p>
+            <p v-if="point.accompanied" class="said written">我登记的协同情况：{{ plainText(point.accompanied) }}</p>
           </div>
           <el-button v-if="canRecord(point)" :aria-label="`${wordOf(point)}：${plainText(point.name)}`" @click="openForm(point)">{{ wordOf(point) }}</el-button>
         </div>
@@ -62,7 +62,7 @@ function openForm(point: Point) {
 
 <style scoped>
 .joined { max-width: 960px; margin-bottom: var(--gap-3); } p { margin: var(--gap-1) 0; }
-summary { margin: var(--gap-2) 0; color: var(--ink-2); } .said { white-space: pre-wrap; }
+summary { margin: var(--gap-2) 0; color: var(--ink-2); }
 .point { display: flex; justify-content: space-between; align-items: center; gap: var(--gap-3); padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
 .point > div { min-width: 0; overflow-wrap: anywhere; }
 </style>

@@ -55,7 +55,7 @@ async function recheck(problem: Finding) {
           <RouterLink :to="`/problems/${one.id}`" class="matter">{{ plainText(one.matter) }}</RouterLink>
           <p class="hint">{{ plainText(placeOf(one)) }}</p>
           <p class="hint">
-            <b v-if="one.inQuietHours" class="quiet">禁噪时段内发现 · </b>{{ plainText(statusText(one)) }}
+            <b v-if="one.inQuietHours" class="quiet fault">禁噪时段内发现 · </b>{{ plainText(statusText(one)) }}
             <DeadlineTag v-if="one.mendBy && one.state !== 'mended'" :due="one.mendBy" />
             <template v-if="one.recheck"> · <RouterLink :to="`/tasks/${one.recheck.taskId}`">{{ plainText(recheckText(one.recheck)) }}</RouterLink></template>
             <template v-else-if="mayDispatch"> · 尚未安排复查</template>
@@ -80,5 +80,5 @@ li.chosen { background: #fbeeec; } li > div:first-of-type { flex: 1; min-width: 
 .matter { display: block; overflow: hidden; color: var(--ink); font-weight: 600; text-overflow: ellipsis; white-space: nowrap; }
 .figure { flex: none; width: 20px; height: 20px; padding: 0; border: 0; background: var(--overdue); cursor: pointer; transform: rotate(45deg); }
 .figure span { display: block; color: #fff; font-size: 12px; font-weight: 600; transform: rotate(-45deg); }
-.quiet { color: var(--overdue-text); } .steps { display: flex; flex: none; } .none { padding: var(--gap-6); text-align: center; }
+.steps { display: flex; flex: none; } .none { padding: var(--gap-6); text-align: center; }
 </style>

@@ -19,7 +19,7 @@ const slowestHours = computed(() => Math.max(...rows.value.map(one => one.hours 
 
 <template>
   <button v-if="rows.length" type="button" class="as-link" @click="open = true">
-    圈内投诉 <b>{{ rows.length }}</b><span v-if="waitingCount" class="bad">，{{ waitingCount }} 件未到场</span>
+    圈内投诉 <b>{{ rows.length }}</b><span v-if="waitingCount" class="bad fault">，{{ waitingCount }} 件未到场</span>
     <template v-else-if="slowestHours >= 0">，最慢 {{ hoursText(slowestHours) }}到场</template>
   </button>
   <span v-else>圈内投诉 <b>0</b></span>
@@ -36,7 +36,3 @@ const slowestHours = computed(() => Math.max(...rows.value.map(one => one.hours 
     </table>
   </el-dialog>
 </template>
-
-<style scoped>
-.bad { color: var(--overdue-text); }
-</style>

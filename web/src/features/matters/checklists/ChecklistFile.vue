@@ -34,7 +34,7 @@ const downloadForm = () => perform(() => download(`/api/checklists/${id}/xlsform
         <b>导入时的说明</b>
         <p v-for="(one, at) in thing.remarks" :key="at">{{ plainText(one) }}</p>
       </section>
-      <p class="save">
+      <p class="gap-above">
         <BeginButtons :copy-of="id" :revisable="!['editing', 'drafted'].includes(thing.state)" />
         <el-button @click="downloadForm">下载表格（XLSForm）</el-button>
       </p>
@@ -45,5 +45,4 @@ const downloadForm = () => perform(() => download(`/api/checklists/${id}/xlsform
 
 <style scoped>
 .remarks { margin-top: var(--gap-3); padding: var(--gap-2) var(--gap-3); border-left: 3px solid var(--near-text); }
-.save { margin-top: var(--gap-3); }
 </style>

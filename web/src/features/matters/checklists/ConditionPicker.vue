@@ -41,7 +41,7 @@ function remove(test: FormTest) {
     <template v-for="(tests, index) in condition?.anyOf" :key="index">
       <b v-if="index" class="hint">或者</b>
       <div class="all">
-        <div v-for="(test, at) in tests" :key="at" class="test">
+        <div v-for="(test, at) in tests" :key="at" class="test in-row">
           <template v-if="isPickable(test)">
             <el-select v-if="offered.length > 1 || offered[0]?.id !== own.id" :model-value="findOffered(test.item)?.id" class="which" aria-label="选择题目"
               filterable
@@ -73,7 +73,6 @@ function remove(test: FormTest) {
 <style scoped>
 .condition, .all { display: grid; grid-template-columns: minmax(0, 1fr); gap: 6px; }
 .all { padding: var(--gap-2); border-radius: var(--radius); background: var(--page); }
-.test { display: flex; flex-wrap: wrap; align-items: center; gap: 6px; }
 .which { flex: 1 1 100%; }
 .how { width: 110px; }
 .what { flex: 1 1 100px; width: auto; }

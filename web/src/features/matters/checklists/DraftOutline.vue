@@ -62,7 +62,7 @@ const addAll = () => Promise.resolve(pasteForm.value.lines.split('\n').filter(li
         :aria-current="one.id === openId" @click="openId = one.id">
         <span class="hint">{{ numbers.get(one.id) }}</span>
         <span class="words">{{ one.answerType === 'repeat' ? '逐项填写：' : '' }}{{ one.question || '（未填写）' }}</span>
-        <span v-if="flawed.has(one.id)" class="mark flawed">待改</span><span v-else-if="one.askedWhen" class="mark hint">有条件</span>
+        <span v-if="flawed.has(one.id)" class="mark fault">待改</span><span v-else-if="one.askedWhen" class="mark hint">有条件</span>
       </button>
       <p class="adding">
         <button type="button" class="as-link" @click="add(section)">添加问题</button>
@@ -88,6 +88,5 @@ const addAll = () => Promise.resolve(pasteForm.value.lines.split('\n').filter(li
 .member { padding-left: var(--gap-6); }
 .words { flex: 1; min-width: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .mark { font-size: 12px; }
-.flawed { color: var(--overdue-text); }
 .adding { display: flex; gap: var(--gap-3); padding: 4px var(--gap-2); }
 </style>

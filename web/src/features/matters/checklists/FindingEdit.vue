@@ -69,7 +69,7 @@ const sentences = computed(() => ([['yes', '答为是'], ['no', '答为否'], ['
   </FormField>
   <details v-if="question.answerType !== 'note' || question.says" :open="!!question.says">
     <summary>证据和写入笔录的语句</summary>
-    <div class="more">
+    <div class="more in-column gap-above">
       <FormField field="evidence" label="要取的证据">
         <el-checkbox-group v-model="question.evidence" aria-label="要取的证据">
           <el-checkbox v-for="(word, key) in evidenceWords" :key="key" :value="key">{{ word }}</el-checkbox>
@@ -90,7 +90,6 @@ const sentences = computed(() => ([['yes', '答为是'], ['no', '答为否'], ['
 </template>
 
 <style scoped>
-.more { display: grid; gap: var(--gap-3); margin-top: var(--gap-3); }
 .fact { display: grid; grid-template-columns: 9em minmax(0, 1fr) auto; align-items: start; gap: var(--gap-2); }
 summary { font-weight: 600; }
 .as-link { text-align: left; }

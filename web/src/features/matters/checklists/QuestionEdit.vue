@@ -109,7 +109,6 @@ function reword(choice: string) {
 
 <style scoped>
 .row { display: flex; align-items: flex-end; gap: var(--gap-3); }
-.grow { flex: 1; }
 .full { width: 100%; }
 .choice { display: flex; align-items: center; gap: var(--gap-2); white-space: nowrap; }
 .more { display: grid; gap: var(--gap-3); margin-top: var(--gap-3); }

@@ -20,11 +20,11 @@ const load = useLoad(() => get(`/api/clues/${props.id}`))
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <p class="top">
+      <p class="top in-row-wide gap-below">
         <StateTag v-bind="clueStates[data.state]" /> <DeadlineTag :due="data.filingDue" :done="!data.running"
           :late="daysLate(data.filingDue, data.filingDone)" :provisional="data.filingProvisional" :why="() => get(`/api/clues/${id}/filing-clock`)" />
       </p>
-      <dl class="facts">
+      <dl class="facts term-list gap-below">
         <dt>被反映对象</dt>
         <dd>{{ plainText(data.target) }}</dd>
         <dt>事项</dt>
@@ -43,14 +43,8 @@ const load = useLoad(() => get(`/api/clues/${props.id}`))
           <template v-if="!data.tasks.length">还没有</template>
         </dd>
       </dl>
-      <h3>办理记录</h3>
+      <h3 class="gap-below">办理记录</h3>
       <HistoryList :entries="historyOf(data.steps)" />
     </template>
   </LoadState>
 </template>
-
-<style scoped>
-.top { display: flex; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-3); }
-.facts { display: grid; grid-template-columns: 6em 1fr; gap: 6px var(--gap-3); margin: 0 0 var(--gap-4); }
-h3 { margin-bottom: var(--gap-2); }
-</style>

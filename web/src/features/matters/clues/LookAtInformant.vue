@@ -19,16 +19,16 @@ async function openDialog() {
 </script>
 
 <template>
-  <div class="informant">
+  <div class="gap-above">
     <el-button v-if="!informant" size="small" @click="openDialog">查看举报人</el-button>
     <dl v-else class="seen">
       <template v-if="informant.name || informant.phone">
-        <dt>举报人</dt><dd class="person">{{ plainText(informant.name ?? '') || '未留姓名' }}　{{ informant.phone || '未留电话' }}</dd>
+        <dt>举报人</dt><dd class="person written">{{ plainText(informant.name ?? '') || '未留姓名' }}　{{ informant.phone || '未留电话' }}</dd>
       </template>
-      <template v-for="(one, at) in informant.words" :key="at"><dt>{{ plainText(one.label) }}</dt><dd>{{ plainText(one.text) }}</dd></template>
+      <template v-for="(one, at) in informant.words" :key="at"><dt>{{ plainText(one.label) }}</dt><dd class="written">{{ plainText(one.text) }}</dd></template>
       <template v-if="files?.length">
         <dt>下载原件</dt>
-        <dd><a v-for="file in files" :key="file.id" :href="`/api/${of}/${id}/originals/${file.id}`">{{ plainText(file.name) }}</a></dd>
+        <dd class="written"><a v-for="file in files" :key="file.id" :href="`/api/${of}/${id}/originals/${file.id}`">{{ plainText(file.name) }}</a></dd>
       </template>
     </dl>
     <RequestForm v-model:open="isDialogOpen" :path="`/api/${of}/${id}/informant`" title="查看举报人" verb="查看" next="查看的时间、人员和用途记入办理记录。"
@@ -37,10 +37,9 @@ async function openDialog() {
 </template>
 
 <style scoped>
-.informant { margin-top: var(--gap-3); }
 .seen {
   display: grid; grid-template-columns: auto minmax(0, 1fr); gap: var(--gap-2) var(--gap-4); margin: 0; padding: var(--gap-3);
   border-radius: var(--radius); background: var(--accent-soft);
 }
-dd { white-space: pre-wrap; } a { margin-right: var(--gap-3); }
+a { margin-right: var(--gap-3); }
 </style>

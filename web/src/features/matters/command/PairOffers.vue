@@ -32,7 +32,7 @@ async function send(pair: Pair) {
 
 <template>
   <div class="offers">
-    <p v-if="refusal || offers.problem.value" class="refusal" role="alert">{{ refusal || offers.problem.value?.message }}</p>
+    <p v-if="refusal || offers.problem.value" class="fault" role="alert">{{ refusal || offers.problem.value?.message }}</p>
     <div v-for="(pair, at) in offers.data.value?.slice(0, 2)" :key="pair.lead.personId" class="pair">
       <span>
         <b>{{ plainText(`${pair.lead.name}、${pair.second.name}`) }}</b>
@@ -42,7 +42,7 @@ async function send(pair: Pair) {
         {{ confirmingId === pair.lead.personId ? '确认派出' : '派给他们' }}
       </button>
     </div>
-    <p v-if="offers.data.value?.length === 0" class="none">今天没有两名可派又符合条件的执法人员，请在任务里改期或另选。</p>
+    <p v-if="offers.data.value?.length === 0" class="muted">今天没有两名可派又符合条件的执法人员，请在任务里改期或另选。</p>
   </div>
 </template>
 
@@ -58,6 +58,4 @@ button {
 button.filled { background: var(--accent); color: var(--surface); }
 button:disabled { opacity: .5; cursor: wait; }
 p { padding: .3em 0; font-size: .87em; line-height: 1.35; }
-.refusal { color: var(--overdue-text); }
-.none { color: var(--ink-2); }
 </style>

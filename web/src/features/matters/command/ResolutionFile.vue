@@ -18,12 +18,8 @@ const { owner } = usePeople()
       [it.state === 'done' ? '完成情况' : '理由', it.result], ['结束时间', it.endedAt && shortText(it.endedAt)],
     ]">
     <template #default="{ thing }">
-      <p>来自会商：<RouterLink :to="`/joint-sessions/${thing.sessionId}`">{{ plainText(thing.topic) }}</RouterLink></p>
-      <p v-if="thing.taskId">检查任务：<RouterLink :to="`/tasks/${thing.taskId}`">{{ thing.taskNumber }}</RouterLink></p>
+      <p class="gap-above">来自会商：<RouterLink :to="`/joint-sessions/${thing.sessionId}`">{{ plainText(thing.topic) }}</RouterLink></p>
+      <p v-if="thing.taskId" class="gap-above">检查任务：<RouterLink :to="`/tasks/${thing.taskId}`">{{ thing.taskNumber }}</RouterLink></p>
     </template>
   </WorkflowPage>
 </template>
-
-<style scoped>
-p { margin-top: var(--gap-3); }
-</style>

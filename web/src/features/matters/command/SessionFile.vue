@@ -45,15 +45,15 @@ async function removeLine(line: { id: string, text: string }) {
       ['参加人员', it.attendees.map(one => `${one.name}（${one.unit}）`).join('、')], ['其他单位', it.others],
     ]">
     <template #default="{ thing }">
-      <p v-if="thing.aboutPath" class="about">涉及：<RouterLink :to="thing.aboutPath">{{ plainText(thing.about ?? '') }}</RouterLink></p>
-      <h3>
+      <p v-if="thing.aboutPath" class="gap-above">涉及：<RouterLink :to="thing.aboutPath">{{ plainText(thing.about ?? '') }}</RouterLink></p>
+      <h3 class="subheading">
         议定事项
         <small v-if="progress.data.value?.length" class="hint">
           {{ progress.data.value.length }} 项，已完成 {{ progress.data.value.filter(one => one.state === 'done').length }} 项
         </small>
       </h3>
       <p v-if="!thing.motions.length" class="hint">{{ thing.state === 'open' ? '每项写明负责人和期限，形成记录时交到他的待办。' : '没有议定事项。' }}</p>
-      <ol>
+      <ol class="unmarked">
         <li v-for="(one, at) in decisionsOf(thing)" :key="one.id" class="decision" :class="one.now?.state">
           <b class="ordinal">{{ at + 1 }}</b>
           <div>
@@ -70,9 +70,9 @@ async function removeLine(line: { id: string, text: string }) {
           <button v-else-if="mayWrite(thing)" type="button" class="as-link" @click="removeLine(one)">删去</button>
         </li>
       </ol>
-      <h3>发言要点</h3>
+      <h3 class="subheading">发言要点</h3>
       <p v-if="!thing.remarks.length" class="hint">尚未记录发言。</p>
-      <ol>
+      <ol class="unmarked">
         <li v-for="one in thing.remarks" :key="one.id">
           <b class="speaker">{{ plainText(one.speaker) }}</b>
           <div>{{ plainText(one.text) }}</div>
@@ -84,10 +84,7 @@ async function removeLine(line: { id: string, text: string }) {
 </template>
 
 <style scoped>
-.about { margin-top: var(--gap-3); }
-h3 { margin: var(--gap-4) 0 var(--gap-2); }
 h3 small { font-weight: 400; }
-ol { margin: 0; padding: 0; list-style: none; }
 li { display: flex; align-items: baseline; gap: var(--gap-3); padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
 li > div { flex: 1; min-width: 0; overflow-wrap: anywhere; }
 li:not(.decision) > div { white-space: pre-wrap; }

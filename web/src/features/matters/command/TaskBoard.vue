@@ -32,7 +32,7 @@ function onSendTried(sent: boolean) {
         <button type="button" :aria-expanded="one.id === chosenId" @click="chosenId = one.id === chosenId ? '' : one.id">
           <b>{{ plainText(one.target) }}</b>
           <span class="hint facts">{{ plainText(one.facts) }}</span>
-          <span class="tags">
+          <span class="in-row">
             <StateTag v-if="one.priority !== 'normal'" v-bind="words.TaskPriority[one.priority]" /><StateTag v-bind="words.TaskState[one.state]" />
             <DeadlineTag :due="one.stepDue" />
           </span>
@@ -66,7 +66,6 @@ section > button {
   text-align: left; cursor: pointer;
 }
 section:not(.chosen) .facts { max-width: 100%; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
-.tags { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-1) var(--gap-2); }
 .more { padding: 0 var(--gap-3) var(--gap-2); }
 @media (max-width: 1200px) { .board { width: auto; } .waiting { flex: none; max-height: 420px; } }
 </style>

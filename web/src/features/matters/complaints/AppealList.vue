@@ -13,11 +13,10 @@ defineProps<{ appeals: Answer<'/api/public/complaints/{code}'>['appeals'] }>()
     <p class="hint">
       {{ dayText(one.askedOn) }}向{{ plainText(one.body) }}提出{{ !one.toldOn && one.answerBy ? `，${dayText(one.answerBy)}前答复` : '' }}
     </p>
-    <p v-if="one.opinion" class="said">{{ plainText(one.opinion) }}</p>
+    <p v-if="one.opinion" class="said written">{{ plainText(one.opinion) }}</p>
   </section>
 </template>
 
 <style scoped>
 h3 { margin: var(--gap-4) 0 4px; font-size: 1.07em; }
-.said { white-space: pre-wrap; overflow-wrap: anywhere; }
 </style>

@@ -66,7 +66,7 @@ async function noteSecrecy() {
     <p v-if="isAssistantOn && session.may('registerComplaints')"><button type="button" class="as-link" @click="noteSecrecy">记下保密要求</button></p>
     <template v-if="beside.files.length">
       <h3>照片和录像</h3>
-      <div class="files">
+      <div class="files in-row">
         <a v-for="file in beside.files" :key="file.id" :href="`/api/files/${file.id}`" target="_blank" rel="noopener">
           <img v-if="file.type.startsWith('image/')" :src="`/api/files/${file.id}`" :alt="plainText(file.name)">
           <span v-else>{{ plainText(file.name) }}</span>
@@ -102,6 +102,6 @@ async function noteSecrecy() {
 .words { padding: 10px var(--gap-3); border-radius: var(--radius); background: var(--page); }
 h3 { margin-bottom: 4px; } h3 small { font-weight: 400; }
 .look { margin-top: 0; }
-.files { display: flex; flex-wrap: wrap; gap: var(--gap-2); } .files img { height: 72px; border-radius: var(--radius); }
+.files img { height: 72px; border-radius: var(--radius); }
 .map { height: 190px; min-height: 0; border: 1px solid var(--line); border-radius: var(--radius); overflow: hidden; }
 </style>

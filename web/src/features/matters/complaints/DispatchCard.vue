@@ -104,7 +104,7 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
             {{ isPickingFirm ? '查看建议的企业' : '另选，或到现场再定' }}
           </button>
           <FirmPicker v-if="isPickingFirm" :id="id" :model-value="model.firm" @update:model-value="chooseFirm" />
-          <div v-else :id="id" role="radiogroup" aria-label="被反映方" class="suspects">
+          <div v-else :id="id" role="radiogroup" aria-label="被反映方" class="suspects in-column-close">
             <label v-for="(firm, at) in proposal.suspects" :key="firm.id" :class="{ on: model.firm === firm.id }">
               <input type="radio" :name="id" :checked="model.firm === firm.id" @change="chooseFirm(firm.id)">
               <span><b>{{ at + 1 }}　{{ plainText(firm.name) }}</b><small>{{ plainText(firm.why) }}</small></span>
@@ -173,7 +173,6 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
 
 <style scoped>
 .noted { position: relative; } .note { position: absolute; top: 1px; right: 0; font-size: 12px; } span.note { color: var(--ink-3); }
-.suspects { display: flex; flex-direction: column; gap: 6px; }
 .suspects label { display: flex; align-items: center; gap: 10px; padding: 5px 10px; border: 1px solid #cfd7d3; border-radius: var(--radius); cursor: pointer; }
 .suspects .on { border-color: var(--accent); background: var(--accent-soft); }
 .suspects input { accent-color: var(--accent); } .suspects span { flex: 1; min-width: 0; } .suspects b { font-weight: 500; }

@@ -59,7 +59,7 @@ const note = computed(() => {
         <b>复查</b><span class="wide">{{ dayName(order.reinspectedOn) }}，{{ order.corrected ? '已改正' : progress.case ? '见案件' : '见现场责令改正' }}</span>
       </li>
       <li v-for="problem in progress.problems" :key="problem.id">
-        <b>整改</b><RouterLink class="wide cut" :to="`/problems/${problem.id}`">{{ plainText(problem.matter) }}</RouterLink>
+        <b>整改</b><RouterLink class="wide cut one-line" :to="`/problems/${problem.id}`">{{ plainText(problem.matter) }}</RouterLink>
         <span class="end">
           {{ problem.withCase && problem.state !== 'closed' ? '随案件办理' : words.ProblemState[problem.state].word }}{{
             problem.by && problem.state !== 'closed' ? `，${dayName(problem.by)}前` : '' }}
@@ -84,5 +84,4 @@ li.bad::before { content: '×'; color: var(--overdue); } li.good::before { conte
 .photos img { display: block; width: 100%; height: 66px; border: 1px solid var(--line); border-radius: var(--radius); object-fit: cover; }
 .photos small { color: var(--ink-2); font-size: 12px; }
 .last { padding-top: 10px; border-top: 1px solid var(--line); } .last a { font-size: 12px; font-weight: 400; }
-.cut { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 </style>

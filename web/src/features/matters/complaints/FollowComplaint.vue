@@ -68,7 +68,7 @@ async function uploadFiles(event: Event) {
     <p class="hint">{{ complaint.number }}，{{ complaint.desk }}</p>
     <ol><li v-for="step in steps" :key="step.word" :class="{ done: step.done }"><b>{{ step.word }}</b> <span>{{ step.at }}</span></li></ol>
     <p v-if="complaint.extendedFor" class="hint">办理期限已经延长，原因：{{ plainText(complaint.extendedFor) }}</p>
-    <section v-if="complaint.reply"><h3>答复</h3><p class="said">{{ plainText(complaint.reply) }}</p></section>
+    <section v-if="complaint.reply"><h3>答复</h3><p class="said written">{{ plainText(complaint.reply) }}</p></section>
     <p v-if="complaint.filesRemovedAt" class="hint">保留期满，您上传的照片和录像已于 {{ dayText(complaint.filesRemovedAt) }}删除。</p>
     <section v-if="complaint.state === 'received' || complaint.state === 'accepted'">
       <p role="status">{{ isUploading ? '正在上传…' : `已收到 ${complaint.files} 个照片或录像` }}</p>
@@ -103,7 +103,6 @@ button {
 article { max-width: 640px; font-size: 16px; } h2 { font-size: 22px; } h3 { margin: var(--gap-4) 0 4px; font-size: 17px; }
 ol { list-style: none; margin: var(--gap-4) 0; padding: 0; } li { padding: 10px 0 10px var(--gap-4); border-left: 3px solid var(--line); color: var(--ink-2); }
 li span { margin-left: var(--gap-3); } .done { border-color: var(--accent); color: var(--ink); }
-.said { white-space: pre-wrap; overflow-wrap: anywhere; }
 .rate { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); margin: var(--gap-4) 0 var(--gap-2); } .rate + input { width: 100%; }
 .reward { padding: var(--gap-4); border-radius: var(--radius); background: var(--accent-soft); } .reward h3 { margin-top: 0; } .reward b { font-size: 20px; }
 .add {
@@ -111,5 +110,4 @@ li span { margin-left: var(--gap-3); } .done { border-color: var(--accent); colo
   margin: var(--gap-2) 0;
 }
 .add input { position: absolute; inset: 0; width: 100%; min-height: 0; opacity: 0; cursor: pointer; } .add:focus-within { outline: 2px solid var(--accent); }
-.fault { color: var(--overdue-text); }
 </style>

@@ -125,9 +125,9 @@ async function uploadFiles() {
     <p>查询码 <b class="code">{{ sentCode }}</b></p>
     <p>记下或者截图保存。办到哪一步、怎么答复，都凭它在“<RouterLink :to="`/complaints?code=${sentCode}`">查投诉进度</RouterLink>”里看。</p>
     <p v-if="progressText" role="status">{{ progressText }}</p>
-    <p v-else-if="files.length"><span role="alert" class="fault">{{ fault }}</span> <button type="button" class="plain"
+    <p v-else-if="files.length"><span role="alert" class="fault gap-above">{{ fault }}</span> <button type="button" class="plain"
       @click="fault = ''; uploadFiles()">再传一次</button></p>
-    <p v-else-if="lostFiles" class="fault">照片或录像尚未传完，请在“查投诉进度”中补传。</p>
+    <p v-else-if="lostFiles" class="fault gap-above">照片或录像尚未传完，请在“查投诉进度”中补传。</p>
   </div>
   <div v-else class="two">
     <form @submit.prevent="step < 3 ? next() : send()">
@@ -160,7 +160,7 @@ async function uploadFiles() {
           <button v-for="[key, { word }] in durations" :key="key" type="button" role="radio" :aria-checked="model.lasting === key"
             @click="model.lasting = key">{{ word }}</button>
         </div>
-        <p class="photos"><b>照片或录像</b> <small>可以不传</small></p>
+        <p class="photos gap-around"><b>照片或录像</b> <small>可以不传</small></p>
         <label class="plain file">添加照片或录像<input type="file" multiple accept="image/*,video/*" @change="chooseFiles"></label>
         <p v-if="files.length" class="hint">
           已选 {{ files.length }} 个：{{ files.map(file => plainText(file.name)).join('、') }} <button type="button" class="as-link" @click="files = []">重选</button>
@@ -174,12 +174,12 @@ async function uploadFiles() {
         <dl>
           <dt>您写的</dt>
           <dd>{{ summary }} <button type="button" class="as-link" @click="goToStep(1)">改</button></dd>
-          <dt>经过</dt><dd class="said">{{ plainText(model.text) }} <button type="button" class="as-link" @click="goToStep(2)">改</button></dd>
+          <dt>经过</dt><dd class="said written">{{ plainText(model.text) }} <button type="button" class="as-link" @click="goToStep(2)">改</button></dd>
           <template v-if="model.phone"><dt>电话</dt><dd>{{ model.phone }}</dd></template>
         </dl>
       </template>
-      <p v-if="step > 1 && lostFiles" class="fault">页面已刷新，请在“说说经过”中重新添加照片或录像。</p>
-      <p v-if="fault" role="alert" class="fault">{{ fault }}</p>
+      <p v-if="step > 1 && lostFiles" class="fault gap-above">页面已刷新，请在“说说经过”中重新添加照片或录像。</p>
+      <p v-if="fault" role="alert" class="fault gap-above">{{ fault }}</p>
       <p class="acts">
         <button v-if="step > 1" type="button" class="plain" @click="router.back()">上一步</button>
         <button type="submit" class="main" :disabled="progressText !== ''">{{ progressText || (step < 3 ? '下一步' : '发送投诉') }}</button>
@@ -222,7 +222,7 @@ input:not(.trap):not([type="file"]), textarea, select {
 .county { display: flex; align-items: center; gap: var(--gap-3); margin-top: var(--gap-3); white-space: nowrap; color: var(--ink-2); }
 label { display: block; margin-top: var(--gap-4); font-weight: 600; } .county { font-weight: 400; }
 small { font-weight: 400; color: var(--ink-2); font-size: 14px; }
-.photos { margin: var(--gap-4) 0 var(--gap-2); } .file { position: relative; display: inline-grid; place-items: center; margin: 0; font-weight: 400; }
+.file { position: relative; display: inline-grid; place-items: center; margin: 0; font-weight: 400; }
 .file input { position: absolute; inset: 0; opacity: 0; cursor: pointer; } .file:focus-within { outline: 2px solid var(--accent); outline-offset: 2px; }
 .trap { position: absolute; left: -4000px; width: 1px; }
 .acts { display: flex; align-items: center; gap: var(--gap-3); margin-top: var(--gap-6); }
@@ -230,11 +230,11 @@ small { font-weight: 400; color: var(--ink-2); font-size: 14px; }
   min-height: 50px; padding: 0 28px; border: 2px solid var(--accent); border-radius: var(--radius); font-size: 17px; cursor: pointer; white-space: nowrap;
 }
 .main { background: var(--accent); color: #fff; font-weight: 600; } .plain { background: var(--surface); color: var(--accent); }
-.fault { margin-top: var(--gap-3); color: var(--overdue-text); } aside { padding: var(--gap-6); border-radius: var(--radius); background: var(--accent-soft); }
+aside { padding: var(--gap-6); border-radius: var(--radius); background: var(--accent-soft); }
 aside h2 { margin-top: 0; } ol { list-style: none; margin: 0; padding: 0 0 0 var(--gap-4); border-left: 2px solid #9cc1b5; }
 li + li { margin-top: var(--gap-4); } li p { margin: 2px 0 0; color: var(--ink-2); }
 .lock { margin: var(--gap-4) 0 0; padding: var(--gap-3); border-radius: var(--radius); background: var(--surface); }
-dt { margin-top: var(--gap-3); font-weight: 600; } .said { white-space: pre-wrap; overflow-wrap: anywhere; } dd { margin: 4px 0 0; }
+dt { margin-top: var(--gap-3); font-weight: 600; } dd { margin: 4px 0 0; }
 @media (max-width: 860px) {
   .two { grid-template-columns: minmax(0, 1fr); gap: var(--gap-6); } .kinds:not(.three) { grid-template-columns: repeat(4, minmax(0, 1fr)); }
   .main { flex: 1; } form .map { height: 240px; } .where .plain { padding: 0 var(--gap-3); }

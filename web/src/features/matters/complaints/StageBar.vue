@@ -68,7 +68,7 @@ const progressEnd = computed(() => Math.min(places.value[dueIndex.value < 0 ? st
     <i v-for="(stage, at) in stages" :key="stage.word" class="dot" :class="{ done: stage.done, due: at === dueIndex }"
       :style="{ left: `${places[at]!.dot}%` }" />
     <b v-if="deadline" class="limit" :style="{ left: `${endPosition}%` }" />
-    <ol aria-label="办理进度">
+    <ol class="unmarked" aria-label="办理进度">
       <li v-for="(stage, at) in stages" :key="stage.word" :class="{ done: stage.done, due: at === dueIndex }" :style="{ left: `${places[at]!.words}%` }">
         <span>{{ stage.word }}</span><small>{{ withoutYear(stage.note) }}</small>
       </li>
@@ -86,7 +86,6 @@ const progressEnd = computed(() => Math.min(places.value[dueIndex.value < 0 ? st
 .days span { flex: 1; padding: 4px 6px; color: var(--ink-3); font-size: 12px; } .days span + span { border-left: 1px solid var(--line); }
 .days .rest { background: var(--page); }
 .way { position: absolute; top: calc(var(--top) + 6px); border-top: 2px dashed #9fbdb4; } .gone { border-top: 2px solid var(--accent); }
-ol { margin: 0; padding: 0; list-style: none; }
 li {
   position: absolute; top: calc(var(--top) + 18px); display: flex; flex-direction: column; align-items: center;
   transform: translateX(-50%); white-space: nowrap;

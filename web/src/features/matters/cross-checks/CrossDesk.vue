@@ -56,7 +56,7 @@ const unjudgedCheck = shallowRef<Check>()
   <LoadState v-slot="{ data }" :load="load">
     <div class="head">
       <h1>
-        数据碰撞：<span v-if="data.parties" class="bad">{{ data.parties }} 家数据不符</span><template v-else>{{ hasRun ? '已比对的数据均相符' : '还没有比对' }}</template>{{
+        数据碰撞：<span v-if="data.parties" class="bad fault">{{ data.parties }} 家数据不符</span><template v-else>{{ hasRun ? '已比对的数据均相符' : '还没有比对' }}</template>{{
           idleCount && hasRun ? `，另有 ${idleCount} 项因数据过旧或缺表未比对` : '' }}
       </h1>
       <span v-if="data.ranAt" class="hint">{{ shortText(data.ranAt) }} 比对</span>
@@ -77,14 +77,14 @@ const unjudgedCheck = shallowRef<Check>()
               <span v-if="typeof check.open === 'number'"><b class="count">{{ check.open }}</b> 条</span>
               <p class="hint">
                 <template v-for="table in check.tables.filter(one => one.exportedOn ?? one.lacks)" :key="table.name">
-                  <RouterLink v-if="table.lacks && session.may('checkOrders')" class="lacks" :to="`/cross-checks/import?kind=${table.kind}`">
+                  <RouterLink v-if="table.lacks && session.may('checkOrders')" class="caution" :to="`/cross-checks/import?kind=${table.kind}`">
                     {{ table.exportedOn ? `${table.name} ${ageOf(table.exportedOn)}，更新` : `缺${table.name}` }}
                   </RouterLink>
                   <span v-else>{{ table.exportedOn ? `${table.name} ${ageOf(table.exportedOn)}` : `缺${table.name}` }}</span>
                 </template>
                 <button v-if="check.unjudged" type="button" class="as-link" @click="unjudgedCheck = check">{{ check.unjudged }} 行无法判断</button>
                 <span v-if="check.clues">转线索 {{ check.clues }} 条，查实 {{ check.confirmed }} 条</span>
-                <span v-if="check.failure" class="bad">{{ check.failure }}</span>
+                <span v-if="check.failure" class="bad fault">{{ check.failure }}</span>
               </p>
             </div>
             <template v-if="check === expandedCheck">
@@ -118,7 +118,7 @@ const unjudgedCheck = shallowRef<Check>()
 
 <style scoped>
 .head { display: flex; align-items: baseline; justify-content: space-between; gap: var(--gap-3); margin-bottom: var(--gap-3); }
-.bad { color: var(--overdue-text); } h2 { white-space: nowrap; }
+h2 { white-space: nowrap; }
 .desk { display: grid; grid-template-columns: 380px minmax(0, 1fr); gap: var(--gap-3); height: calc(100vh - 205px); min-height: 460px; }
 .checks, .chosen { display: flex; flex-direction: column; padding: 0; overflow: hidden; } .rows { flex: 1; overflow-y: auto; }
 header, footer { display: flex; align-items: center; gap: var(--gap-2); padding: var(--gap-2) var(--gap-3); white-space: nowrap; }
@@ -126,7 +126,7 @@ header .hint { flex: 1; overflow: hidden; } footer { justify-content: space-betw
 .check { display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--gap-2); padding: 10px var(--gap-3); border-top: 1px solid var(--line); }
 .title { flex: 1; padding: 0; border: 0; background: none; color: inherit; font: inherit; font-weight: 600; text-align: left; cursor: pointer; }
 .idle .title { color: var(--ink-2); } .count { font-size: 17px; }
-.check p { display: flex; flex-wrap: wrap; gap: 0 var(--gap-2); width: 100%; margin: 2px 0 0; font-size: 12px; } .lacks { color: var(--near-text); }
+.check p { display: flex; flex-wrap: wrap; gap: 0 var(--gap-2); width: 100%; margin: 2px 0 0; font-size: 12px; }
 .hit {
   display: flex; justify-content: space-between; gap: var(--gap-2); width: 100%; padding: 7px var(--gap-3) 7px 26px; border: 0;
   border-top: 1px solid var(--line); background: none; font: inherit; font-size: var(--text-table); text-align: left; cursor: pointer;

@@ -47,7 +47,7 @@ async function remove(table: Table) {
     <PageTitle />
     <p><button type="button" class="as-link" @click="restartImport(importing.kind)">‹ 导入别的表格</button></p>
   </template>
-  <section v-else class="card own" aria-label="本局自建的表">
+  <section v-else class="card own gap-below" aria-label="本局自建的表">
     <header>
       <h2>本局自建的表</h2>
       <span class="hint">下面的种类里没有的表，选一个文件，说明各列是什么，就能导入和比对。</span>
@@ -72,7 +72,6 @@ async function remove(table: Table) {
 </template>
 
 <style scoped>
-.own { margin-bottom: var(--gap-3); }
 header, .own p { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-1) var(--gap-3); }
 header .hint, b + .hint { flex: 1; }
 .own p { margin: var(--gap-2) 0 0; padding-top: var(--gap-2); border-top: 1px solid var(--line); }

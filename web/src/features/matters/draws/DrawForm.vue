@@ -118,12 +118,12 @@ async function save() {
             @change="shares[code] = undefined" /></td>
         </tr></tbody>
       </table>
-      <p v-if="!quotas.length" class="heavy">没有符合条件的对象，请放宽定向的范围。</p>
-      <p v-else role="status" :class="{ heavy: (load ?? 0) > 3 }">
+      <p v-if="!quotas.length" class="caution">没有符合条件的对象，请放宽定向的范围。</p>
+      <p v-else role="status" :class="{ caution: (load ?? 0) > 3 }">
         共抽 <b>{{ total }}</b> 家。检查人员 {{ proposal.data.value.inspectors }} 名，到查完有 {{ proposal.data.value.workdays }} 个工作日{{
           load === undefined ? '' : `，每人每天约 ${load} 家` }}。
       </p>
-      <p v-for="[reason, names] in unstaffed" :key="reason" class="heavy">
+      <p v-for="[reason, names] in unstaffed" :key="reason" class="caution">
         {{ reason }}：{{ plainText(names.slice(0, 2).join('、')) }}{{ names.length > 2 ? `等 ${names.length} 家` : '' }}抽中后须另行指定人员。可以先补齐人员和证件再封存。
       </p>
       <details v-if="leftOut.length" class="hint"><summary>未列入的对象和人员 {{ proposal.data.value.leftOut.length }} 个，查看原因</summary>
@@ -132,7 +132,7 @@ async function save() {
         </p>
       </details>
     </FormField>
-    <p v-else-if="proposal.problem.value" class="heavy">{{ proposal.problem.value.title }}</p>
+    <p v-else-if="proposal.problem.value" class="caution">{{ proposal.problem.value.title }}</p>
     <FormField v-slot="{ id }" field="matters" label="抽查事项" hint="列入任务和手机上的检查表，随抽查公开。清单在 检查计划 › 事项目录 中查看和更换。">
       <el-select :id="id" v-model="model.matters" multiple filterable placeholder="与对象有关的全部事项">
         <el-option v-for="one in choices.data.value?.matters" :key="one.code" :value="one.code" :label="plainText(one.name)" />
@@ -173,7 +173,7 @@ async function save() {
 .row { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap-3); }
 .row.three { grid-template-columns: repeat(3, minmax(0, 1fr)); } .row.value { grid-template-columns: minmax(0, 5fr) minmax(0, 3.4fr) minmax(0, 2.4fr); }
 .row :deep(.el-date-editor) { width: 100%; }
-.heavy { color: var(--near-text); } details p { margin: var(--gap-2) 0; }
+details p { margin: var(--gap-2) 0; }
 .joint summary { margin-bottom: var(--gap-2); color: var(--accent); }
 @media (max-width: 700px) { .row, .row.three, .row.value { grid-template-columns: minmax(0, 1fr); } }
 </style>

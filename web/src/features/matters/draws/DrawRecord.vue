@@ -27,11 +27,11 @@ useLive('draws', () => { if (session.may('dispatchTasks')) void drawLists.reload
       ['公开随机数', `${plainText(it.valueName)}，${it.valueAt ? shortText(it.valueAt) : dayText(it.valueOn)} 公布`], ['录入的数', it.value],
       ['作废理由', it.voidedFor]]">
     <template #default="{ thing }">
-      <div class="bar">
+      <div class="bar in-row-wide gap-around">
         <el-button v-if="thing.drawnAt && thing.state !== 'voided'" @click="emit('back')">‹ 回到进度</el-button>
         <a :href="`/public/draws/${id}`" target="_blank" rel="noopener">公众看到的页面</a>
       </div>
-      <details :open="Boolean(thing.drawnAt)">
+      <details class="gap-below" :open="Boolean(thing.drawnAt)">
         <summary>抽取凭证</summary>
         <p>名单的校验码 <code>{{ thing.poolDigest }}</code></p>
         <p>随机种子的校验码 <code>{{ thing.secretDigest }}</code></p>
@@ -55,7 +55,6 @@ useLive('draws', () => { if (session.may('dispatchTasks')) void drawLists.reload
 </template>
 
 <style scoped>
-.bar { display: flex; align-items: center; gap: var(--gap-4); margin: var(--gap-3) 0 var(--gap-2); }
-details { margin-bottom: var(--gap-3); } summary { color: var(--accent); }
+summary { color: var(--accent); }
 details p { margin-top: var(--gap-1); } code { font-family: var(--mono); font-size: 12px; overflow-wrap: anywhere; }
 </style>

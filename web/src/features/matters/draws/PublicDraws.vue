@@ -18,7 +18,7 @@ function turnPage(by: number) { page.value += by; void load.reload() }
   <LoadState :load="load">
     <template #default="{ data }">
       <p v-if="data.items.length === 0" class="card empty">暂无双随机抽查。封存名单后当场在这里公开。</p>
-      <ul v-else><li v-for="row in data.items" :key="row.id" class="card">
+      <ul v-else class="in-column unmarked gap-above"><li v-for="row in data.items" :key="row.id" class="card">
         <RouterLink :to="`/draws/${row.id}`"><b>{{ row.year }}年第{{ row.quarter }}季度</b> {{ row.number }}</RouterLink>
         <p>{{ row.classes.filter(one => Number(one.objects)).map(one => `${one.name} ${one.objects} 家抽 ${one.count} 家`).join('，') }}</p>
         <p class="hint">{{ plainText(row.agency) }} · {{ dayText(row.sealedAt) }}封存 · {{ words.DrawState[row.state].word }}</p>
@@ -32,6 +32,6 @@ function turnPage(by: number) { page.value += by; void load.reload() }
 </template>
 
 <style scoped>
-ul { list-style: none; margin: var(--gap-4) 0 0; padding: 0; display: flex; flex-direction: column; gap: var(--gap-3); } .empty { padding: var(--gap-6); }
+.empty { padding: var(--gap-6); }
 nav { margin-top: var(--gap-4); text-align: center; }
 </style>

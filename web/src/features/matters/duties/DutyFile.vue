@@ -18,18 +18,14 @@ const id = String(useRoute().params.id)
       ['计算方式', it.measure && words.DutyMeasure[it.measure].word], ['最近更新', shortText(it.changedAt)],
     ]">
     <template #default="{ thing }">
-      <p v-if="thing.summary" class="said">{{ plainText(thing.summary) }}</p>
-      <template v-if="thing.milestones.length"><h3>节点</h3>
+      <p v-if="thing.summary" class="said written gap-above">{{ plainText(thing.summary) }}</p>
+      <template v-if="thing.milestones.length"><h3 class="subheading">节点</h3>
         <p v-for="one in thing.milestones" :key="one.name + one.dueOn">
           {{ dayText(one.dueOn) }} {{ plainText(one.name) }}
           <span v-if="one.doneOn" class="hint">{{ dayText(one.doneOn) }} 完成</span><DeadlineTag v-else :due="one.dueOn" />
         </p></template>
-      <template v-if="thing.progress"><h3>进展</h3><p class="said">{{ plainText(thing.progress) }}</p></template>
-      <template v-if="thing.fileIds.length"><h3>佐证材料</h3><FileLinks :ids="thing.fileIds" /></template>
+      <template v-if="thing.progress"><h3 class="subheading">进展</h3><p class="said written gap-above">{{ plainText(thing.progress) }}</p></template>
+      <template v-if="thing.fileIds.length"><h3 class="subheading">佐证材料</h3><FileLinks :ids="thing.fileIds" /></template>
     </template>
   </WorkflowPage>
 </template>
-
-<style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); } .said { margin-top: var(--gap-3); white-space: pre-wrap; overflow-wrap: anywhere; }
-</style>

@@ -26,7 +26,7 @@ const isLate = (one: Item) => one.state === 'running' && (one.milestones.find(st
       <EmptyState v-if="!data.length" kind="empty" title="暂无责任清单" detail="在“专项工作 › 责任清单”中建立。" />
       <section v-for="[list, items] in groupItems(data, 'list')" :key="list" class="card">
         <h2>{{ plainText(list) }} <span class="hint">已完成 {{ items.filter(one => one.state === 'done').length }}/{{ items.length }}</span></h2>
-        <p v-if="items.some(isLate)" class="late">
+        <p v-if="items.some(isLate)" class="fault">
           逾期：{{ groupItems(items.filter(isLate), 'lead').map(([lead, some]) => `${plainText(lead)} ${some.length} 项`).join('，') }}
         </p>
         <template v-for="[goal, some] in groupItems(items, 'goal')" :key="goal">
@@ -44,7 +44,7 @@ const isLate = (one: Item) => one.state === 'running' && (one.milestones.find(st
 </template>
 
 <style scoped>
-section + section { margin-top: var(--gap-4); } h3 { margin: var(--gap-4) 0 var(--gap-2); } .late { color: var(--overdue-text); }
+section + section { margin-top: var(--gap-4); } h3 { margin: var(--gap-4) 0 var(--gap-2); }
 ul { margin: var(--gap-2) 0 0; padding: 0 0 0 var(--gap-4); border-left: 2px solid var(--line); list-style: none; }
 li { display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 1.2fr) 130px 80px; gap: var(--gap-3); align-items: center; padding: 5px 0; }
 .bar { display: inline-block; width: 80px; height: 6px; margin-right: 6px; border-radius: 3px; background: var(--line); overflow: hidden; }

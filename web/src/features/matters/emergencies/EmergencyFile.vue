@@ -57,8 +57,8 @@ const listSections = (it: Event) => [
       ['级别', words.EmergencyLevel[it.level].word], ['发生时间', shortText(it.happenedAt)], ['接报时间', shortText(it.reportedAt)], ['接报人', it.reportedBy],
     ]">
     <template #texts="{ thing }">
-      <p class="said">{{ plainText(thing.matter) }}</p>
-      <p v-if="thing.state === 'responding'" class="convene"><ConveneButton :about="{ emergencyId: id }" :topic="thing.title" size="small" /></p>
+      <p class="said written">{{ plainText(thing.matter) }}</p>
+      <p v-if="thing.state === 'responding'" class="gap-above"><ConveneButton :about="{ emergencyId: id }" :topic="thing.title" size="small" /></p>
     </template>
     <template #section-steps="{ thing }">
       <ol><li v-for="step in thing.steps" :key="step.name">
@@ -86,8 +86,8 @@ const listSections = (it: Event) => [
         <p>评估：{{ plainText(drillNotes.findings) }}</p>
       </template>
     </template>
-    <template #section-lessons="{ thing }"><p class="said">{{ plainText(thing.lessons ?? '') }}</p></template>
-    <template #section-assessment="{ thing }"><p class="said">{{ plainText(thing.assessment ?? '') }}</p></template>
+    <template #section-lessons="{ thing }"><p class="said written">{{ plainText(thing.lessons ?? '') }}</p></template>
+    <template #section-assessment="{ thing }"><p class="said written">{{ plainText(thing.assessment ?? '') }}</p></template>
     <template #section-nearby>
       <template v-if="nearby">
         <p v-if="nearby.supplies.length === 0" class="hint">没有登记应急物资；在企业档案的“应急物资”中登记后显示在这里。</p>
@@ -104,7 +104,6 @@ const listSections = (it: Event) => [
 </template>
 
 <style scoped>
-.said { white-space: pre-wrap; overflow-wrap: anywhere; } .convene { margin-top: var(--gap-2); }
 .map { height: 320px; border: 1px solid var(--line); border-radius: var(--radius); overflow: hidden; }
 ol { display: grid; grid-template-columns: repeat(auto-fit, minmax(130px, 1fr)); gap: var(--gap-3); margin: 0; padding: 0; list-style: none; }
 li { display: flex; flex-direction: column; padding-left: var(--gap-3); border-left: 1px solid var(--line); overflow-wrap: anywhere; }

@@ -60,7 +60,7 @@ async function openStrike(value: Value) { await refreshVersion(); [wrongValue.va
 
 <template>
   <p v-if="!event.points.length" class="hint">还没有监测方案。“制定监测方案”列出常用的点位，之后逐个调整名称和位置。</p>
-  <div v-else class="wide">
+  <div v-else class="wide rolls">
     <table class="ruled">
       <thead><tr><th>点位</th><th>项目和限值</th><th>最新结果</th><th>下次最迟采样</th><th>缺测</th></tr></thead>
       <tbody>
@@ -92,12 +92,12 @@ async function openStrike(value: Value) { await refreshVersion(); [wrongValue.va
     </p>
   </div>
   <section v-for="chart in charts" :key="chart.title">
-    <h3>{{ plainText(chart.title) }}</h3>
+    <h3 class="subheading">{{ plainText(chart.title) }}</h3>
     <SeriesChart :series="chart.series" :limits="chart.limits" :height="240" :label="`${chart.title}各点位的变化`" />
   </section>
   <template v-if="rounds.length">
-    <h3>各轮结果 <small v-if="isEditable">数值错的，按原轮次重新录入；点位、项目错的，点数值撤销</small></h3>
-    <div class="wide">
+    <h3 class="subheading">各轮结果 <small v-if="isEditable">数值错的，按原轮次重新录入；点位、项目错的，点数值撤销</small></h3>
+    <div class="wide rolls">
       <table class="ruled">
         <thead><tr><th>点位和项目</th><th v-for="[round, taken] in rounds" :key="round">第 {{ round }} 轮<small>{{ shortText(taken) }}</small></th></tr></thead>
         <tbody>
@@ -121,7 +121,6 @@ async function openStrike(value: Value) { await refreshVersion(); [wrongValue.va
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); } .wide { overflow-x: auto; }
 th, td { white-space: nowrap; }
 th, small { color: var(--ink-2); font-weight: 400; } small { font-size: 12px; } table small { display: block; white-space: normal; }
 .value { padding: 0; border: 0; background: none; color: inherit; font: inherit; } .value:enabled { cursor: pointer; }

@@ -28,8 +28,8 @@ function buildMendForm({ problems }: Audit): Partial<FormOptions> {
     :facts="it => [['填表人', it.madeBy], ['自查时间', shortText(it.madeAt)]]" :form="buildMendForm">
     <template #default="{ thing }">
       <template v-if="thing.problems.length">
-        <h3>发现的问题</h3>
-        <ul class="problems">
+        <h3 class="subheading">发现的问题</h3>
+        <ul class="problems unmarked">
           <li v-for="one in thing.problems" :key="one.itemId">
             <StateTag :word="one.mended ? '已整改' : '待整改'" :tone="one.mended ? 'good' : 'near'" /> <b>{{ one.question }}</b>
             <p>{{ plainText(one.found) }}</p>
@@ -40,7 +40,7 @@ function buildMendForm({ problems }: Audit): Partial<FormOptions> {
           </li>
         </ul>
       </template>
-      <h3>全部作答</h3>
+      <h3 class="subheading">全部作答</h3>
       <dl>
         <template v-for="{ question, answer } in asked(thing.form, thing.answers)" :key="question.id">
           <dt>{{ question.question }}</dt><dd>{{ answer?.answer ? answerText(question, answer.answer) : '未答' }}</dd>
@@ -51,8 +51,6 @@ function buildMendForm({ problems }: Audit): Partial<FormOptions> {
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); }
-.problems { margin: 0; padding: 0; list-style: none; }
 .problems li { padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
 .problems p { margin: 4px 0 0; white-space: pre-wrap; }
 dl { display: grid; grid-template-columns: minmax(0, 1fr) max-content; }

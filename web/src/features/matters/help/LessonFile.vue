@@ -15,12 +15,8 @@ const id = String(useRoute().params.id)
     :due="it => it.dueAt" :facts="it => [['发布人', it.publishedBy], ['发布时间', shortText(it.publishedAt)],
       ['已学人员', it.readers.map(reader => `${plainText(reader.name)}（${shortText(reader.at)}）`).join('、') || '还没有']]">
     <template #default="{ thing }">
-      <p class="said">{{ plainText(thing.text) }}</p>
+      <p class="said written">{{ plainText(thing.text) }}</p>
       <p v-if="thing.fileIds.length">附件：<FileLinks :ids="thing.fileIds" /></p>
     </template>
   </WorkflowPage>
 </template>
-
-<style scoped>
-.said { white-space: pre-wrap; overflow-wrap: anywhere; }
-</style>

@@ -27,11 +27,11 @@ function onCorrected() {
 
 <template>
   <section class="imported" aria-label="历史导入">
-    <div class="line">
+    <div class="in-row">
       <StateTag word="历史导入" tone="blue" />
-      <span class="said">{{ on }}<template v-if="pastRecord.data.value"> 由{{ pastRecord.data.value.row.byName }}</template>导入。此前的文书、签名和证据在原案卷中。</span>
+      <span class="said muted">{{ on }}<template v-if="pastRecord.data.value"> 由{{ pastRecord.data.value.row.byName }}</template>导入。此前的文书、签名和证据在原案卷中。</span>
       <button v-if="filledCells.length && !whole" type="button" class="as-link" @click="isExpanded = !isExpanded">{{ isExpanded ? '收起' : '导入的内容' }}</button>
-      <span v-if="pastRecord.data.value?.mayChange && !pastRecord.data.value.blocked" class="acts">
+      <span v-if="pastRecord.data.value?.mayChange && !pastRecord.data.value.blocked" class="acts at-end">
         <el-button size="small" @click="isCorrecting = true">更正</el-button>
         <RequestButton :path="`/api/past/${id}/remove`" word="撤回" size="small" next="撤回后不再出现在档案和统计里，可以重新导入。" @done="router.replace('/past')" />
       </span>
@@ -45,8 +45,6 @@ function onCorrected() {
 
 <style scoped>
 .imported { margin: var(--gap-2) 0; padding: var(--gap-2) var(--gap-4); border: 1px solid var(--line); border-radius: var(--radius); background: #fff; }
-.line { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
-.said { color: var(--ink-2); } .acts { margin-left: auto; }
 dl { display: grid; grid-template-columns: repeat(auto-fill, minmax(220px, 1fr)); gap: var(--gap-3) var(--gap-4); margin: var(--gap-3) 0 var(--gap-2); }
 dt { font-size: 12px; } dd { white-space: pre-wrap; }
 .wide { grid-column: 1 / -1; }

@@ -8,13 +8,12 @@ const setToNow = () => { value.value = isoText(Math.floor(Date.now() / 1000) * 1
 </script>
 
 <template>
-  <div class="now-picker">
+  <div class="now-picker in-row">
     <el-button size="large" :type="value ? 'default' : 'primary'" @click="setToNow">{{ value ? '改为现在' : verb ?? '现在' }}</el-button>
     <MomentPicker :id="id" v-model="value" placeholder="或选择时间" :clearable="false" />
   </div>
 </template>
 
 <style scoped>
-.now-picker { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center; }
 .now-picker .el-button, .now-picker :deep(.el-date-editor) { height: 44px; } .now-picker :deep(.el-date-editor) { width: 190px; }
 </style>

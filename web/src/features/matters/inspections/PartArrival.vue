@@ -46,7 +46,7 @@ const locationText = computed(() => {
   </FormField>
   <div class="block">
     <h3>一、出示证件</h3>
-    <ul class="crew">
+    <ul class="bulleted">
       <li v-for="one in file.crew" :key="one.personId">
         <b>{{ plainText(one.name) }}</b> 执法证号 {{ one.certificate }} <span class="hint">{{ plainText(one.unit) }}</span>
       </li>
@@ -116,6 +116,5 @@ const locationText = computed(() => {
 
 <style scoped>
 .block { display: flex; flex-direction: column; gap: var(--gap-3); padding-top: var(--gap-3); border-top: 1px solid var(--line); }
-.crew { margin: 0; padding-left: 1.2em; }
 blockquote { margin: 0; padding: var(--gap-3); border-left: 3px solid var(--accent); background: var(--accent-soft); font-size: 17px; line-height: 1.7; }
 </style>

@@ -46,7 +46,7 @@ function markNothingFound() {
   </FormField>
   <RecordSamples v-model="content.samples" :record="file.id" :content="content" />
   <FormField v-slot="{ id }" field="content.found" label="是否发现违法行为" required>
-    <div class="row">
+    <div class="row in-row-wide">
       <el-radio-group :id="id" aria-label="是否发现违法行为" :model-value="content.awaitsResults ? 'awaited' : content.found ?? undefined" size="large"
         @update:model-value="chosen => conclude(chosen === 'awaited' ? null : chosen === true)">
         <el-radio-button :value="true">发现</el-radio-button>
@@ -73,6 +73,5 @@ function markNothingFound() {
 
 <style scoped>
 .sources { padding: var(--gap-3); border-radius: var(--radius); background: var(--page); font-size: 14px; }
-.row { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
 .as-link { align-self: flex-start; min-height: 32px; }
 </style>

@@ -73,7 +73,7 @@ const addMeasurement = () => content.value.measurements.push({ point: '', item: 
       uploadProgress ? `上传 ${Math.round(uploadProgress * 100)}%` : '拍照 / 选择文件'
     }}
   </label>
-  <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+  <p v-if="fault" class="fault box-refused" role="alert">{{ fault }}</p>
   <div v-if="pendingPhoto" class="adding">
     <img v-if="/^image\/(jpeg|png|webp)$/.test(pendingPhoto.stored.type)" :src="`/api/files/${pendingPhoto.stored.id}`" alt="刚拍的照片">
     <p v-else>{{ plainText(pendingPhoto.stored.name) }} 已上传，加入笔录后可以查看。</p>
@@ -90,7 +90,7 @@ const addMeasurement = () => content.value.measurements.push({ point: '', item: 
       v-if="pendingPhoto.place.accuracy !== null">定位精度 {{ Math.round(pendingPhoto.place.accuracy) }} 米</template>
       <template v-else>没有定位</template>；原件摘要 {{ pendingPhoto.stored.sha256.slice(0, 16) }}…
     </p>
-    <div class="row">
+    <div class="row in-row">
       <el-button type="primary" size="large" :loading="busy" :disabled="!caption.subject.trim() || !caption.proves.trim()" @click="addPhoto">加入笔录</el-button>
       <el-button size="large" @click="pendingPhoto = undefined">不用这张</el-button>
     </div>
@@ -121,8 +121,6 @@ const addMeasurement = () => content.value.measurements.push({ point: '', item: 
 .camera:focus-within { outline: 2px solid var(--accent); outline-offset: 2px; }
 .adding { display: flex; flex-direction: column; gap: var(--gap-3); padding: var(--gap-3); border: 1px solid var(--accent); border-radius: var(--radius); }
 .adding img { max-height: 220px; object-fit: contain; }
-.fault { padding: var(--gap-3); border: 1px solid #e3b7b1; border-radius: var(--radius); background: #fbeeec; color: var(--overdue-text); }
-.row { display: flex; flex-wrap: wrap; gap: var(--gap-2); }
 .photos {
   display: grid; grid-template-columns: repeat(auto-fill, minmax(160px, 1fr)); gap: var(--gap-3); margin: 0;
   padding: 0; list-style: none; font-size: 14px;

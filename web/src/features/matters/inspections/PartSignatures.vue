@@ -105,7 +105,7 @@ async function seal() {
   </div>
   <section v-for="officer in file.crew" :key="officer.personId" class="signer">
     <h3>检查人 {{ plainText(officer.name) }}</h3>
-    <p v-if="signatureOf(officer.personId)" class="signed">
+    <p v-if="signatureOf(officer.personId)" class="signed in-row-wide">
       <img :src="`/api/files/${signatureOf(officer.personId)!.fileId}`" :alt="`${officer.name}的签名`">
       <DateTimeText :value="signatureOf(officer.personId)!.at" />
     </p>
@@ -115,10 +115,10 @@ async function seal() {
   </section>
   <section class="signer">
     <h3>被检查人</h3>
-    <p v-if="party?.refused" class="signed">
+    <p v-if="party?.refused" class="signed in-row-wide">
       {{ plainText(party.name) }}拒绝签名：{{ plainText(party.reason ?? '') }}；见证：{{ plainText(party.witness ?? '') }}
     </p>
-    <p v-else-if="party" class="signed">
+    <p v-else-if="party" class="signed in-row-wide">
       <img :src="`/api/files/${party.fileId}`" :alt="`${party.name}的签名`">{{ plainText(party.name) }} <DateTimeText :value="party.at" />
     </p>
     <template v-else-if="activeSigner === 'party'">
@@ -126,14 +126,14 @@ async function seal() {
       <SignaturePad :name="partyName || '被检查人'" :send="picture => sign('party', { role: 'party', name: partyName, fileId: picture.id })" />
     </template>
     <RefusalForm v-else-if="activeSigner === 'refused'" :busy="busy" @noted="refusal => sign('refused', { role: 'party', refused: true, ...refusal })" />
-    <div v-else class="row">
+    <div v-else class="row in-row">
       <el-button size="large" :disabled="!endedAt" @click="startSigning('party')">当事人签名</el-button>
       <el-button size="large" :disabled="!endedAt" @click="startSigning('refused')">拒绝签名</el-button>
     </div>
   </section>
   <section v-for="{ name, signed } in interviewees" :key="name" class="signer">
     <h3>被询问人 {{ plainText(name) }}</h3>
-    <p v-if="signed" class="signed">
+    <p v-if="signed" class="signed in-row-wide">
       <img v-if="signed.fileId" :src="`/api/files/${signed.fileId}`" :alt="`${name}的签名`">
       <template v-else>拒绝签名：{{ plainText(signed.reason ?? '') }}；见证：{{ plainText(signed.witness ?? '') }}</template> <DateTimeText :value="signed.at" />
     </p>
@@ -141,7 +141,7 @@ async function seal() {
       :send="picture => sign(`asked ${name}`, { role: 'interviewee', name, fileId: picture.id })" />
     <RefusalForm v-else-if="activeSigner === `refused ${name}`" :busy="busy"
       @noted="refusal => sign(`refused ${name}`, { role: 'interviewee', name, refused: true, ...refusal })" />
-    <div v-else class="row">
+    <div v-else class="row in-row">
       <el-button size="large" :disabled="!endedAt" @click="startSigning(`asked ${name}`)">被询问人签名</el-button>
       <el-button size="large" :disabled="!endedAt" @click="startSigning(`refused ${name}`)">被询问人拒签</el-button>
     </div>
@@ -160,10 +160,8 @@ async function seal() {
 .lacking ul { margin: 4px 0 0; padding-left: 1.4em; }
 .signer { display: flex; flex-direction: column; align-items: stretch; gap: var(--gap-2); padding-top: var(--gap-3); border-top: 1px solid var(--line); }
 .signer > .el-button { align-self: flex-start; }
-.signed { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
 .signed img { height: 64px; max-width: 220px; object-fit: contain; border: 1px solid var(--line); border-radius: var(--radius); background: #fff; }
 .whole { align-self: flex-start; }
-.row { display: flex; flex-wrap: wrap; gap: var(--gap-2); }
 .row .el-button + .el-button { margin-left: 0; }
 .seal { min-height: 52px; font-size: 17px; }
 </style>

@@ -48,7 +48,7 @@ function goToPart(key: string) {
   <div ref="top" class="record">
     <header class="head">
       <div>
-        <h1>现场检查（勘察）笔录 <StateTag v-bind="recordStates[file.state]!" /></h1>
+        <h1 class="in-row">现场检查（勘察）笔录 <StateTag v-bind="recordStates[file.state]!" /></h1>
         <p class="hint">{{ file.number }} · {{ plainText(file.target) }} · <RouterLink :to="`/tasks/${file.taskId}`">{{ file.taskNumber }}</RouterLink></p>
       </div>
       <div class="side">
@@ -58,7 +58,7 @@ function goToPart(key: string) {
     </header>
     <RequestForm v-model:open="isDiscardOpen" :path="`/api/inspections/${file.id}/discard`" :title="`作废笔录 ${file.number}`" verb="作废"
       next="笔录留存备查，任务等待重新到场。" :own="reasonField('理由', '例如：到达的不是检查地点')" :send="discardRecord" @done="record.again(true)" />
-    <div v-if="record.problem.value" class="problem" role="alert">
+    <div v-if="record.problem.value" class="box-refused fault gap-below" role="alert">
       <p>
         <b>{{ record.problem.value.title }}</b> <template v-for="(list, field) in record.problem.value.errors" :key="field">{{ list.join('；') }}</template>
         <CodeLink :code="record.problem.value.code" />
@@ -97,15 +97,9 @@ function goToPart(key: string) {
 <style scoped>
 .record { max-width: 860px; margin: 0 auto; width: 100%; min-width: 0; scroll-margin-top: var(--gap-4); }
 .head { display: flex; align-items: flex-start; justify-content: space-between; gap: var(--gap-3); margin-bottom: var(--gap-3); }
-h1 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
 .side { display: flex; flex-wrap: wrap; justify-content: flex-end; align-items: center; gap: var(--gap-2); }
 .saving { white-space: nowrap; font-size: 13px; color: var(--ink-2); }
 .saving.kept { color: var(--in-time-text); } .saving.stopped { color: var(--overdue-text); }
-.problem {
-  margin-bottom: var(--gap-3); padding: var(--gap-3); border: 1px solid #e3b7b1;
-  border-left: 3px solid var(--overdue); border-radius: var(--radius); background: #fbeeec;
-  color: var(--overdue-text);
-}
 .parts {
   position: sticky; top: 0; z-index: 15; display: flex; gap: 4px; margin-bottom: var(--gap-3);
   padding: var(--gap-2) 0; overflow-x: auto; background: var(--page);

@@ -7,8 +7,8 @@ defineProps<{ values: readonly Schemas['UnfitValue'][], /** Each names its recor
 </script>
 
 <template>
-  <div v-if="values.length" class="unfit" role="note">
-    <b>{{ values.length }} 个现场测量值不能作为证据：测量当天仪器没有有效的检定</b>
+  <div v-if="values.length" class="unfit box-refused" role="note">
+    <b class="fault">{{ values.length }} 个现场测量值不能作为证据：测量当天仪器没有有效的检定</b>
     <p v-for="({ value, instrumentNumber, why, path }, at) in values" :key="at">
       <template v-if="named"><RouterLink :to="`/inspections/${value.recordId}`">{{ value.recordNumber }}</RouterLink> {{ plainText(value.target) }}，</template>
       {{ plainText(value.words) }}（{{ minuteText(value.at) }}）。仪器
@@ -18,8 +18,6 @@ defineProps<{ values: readonly Schemas['UnfitValue'][], /** Each names its recor
 </template>
 
 <style scoped>
-.unfit { padding: var(--gap-2) var(--gap-3); border-left: 3px solid var(--overdue); background: #fbeeec; }
 .unfit:not(:last-child) { margin-bottom: var(--gap-2); }
-b { color: var(--overdue-text); }
 p { margin: 2px 0 0; }
 </style>

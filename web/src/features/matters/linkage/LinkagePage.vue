@@ -36,11 +36,11 @@ const maxHours = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(st
           </div>
           <p v-if="data.imported" class="hint">其中 {{ data.imported }} 件是导入的历史检查，没有各环节的时间，不计入下面的用时。</p>
           <section v-if="data.quick.alarms" class="quick">
-            <h2>报警到派人</h2>
+            <h2 class="subheading">报警到派人</h2>
             <p>{{ data.quick.alarms }} 件由自动监测报警引起，{{ data.quick.inTime }} 件在 {{ hoursText(data.quick.limitHours) }}内发起任务。
               一般 {{ hoursText(data.quick.taskMedian ?? 0) }}发起{{ data.quick.gateMedian === null ? '，还没有人到现场' : `，${hoursText(data.quick.gateMedian)}到现场` }}。</p>
           </section>
-          <h2>各环节用时</h2>
+          <h2 class="subheading">各环节用时</h2>
           <p v-if="!data.steps.length" class="hint">暂无已完成的环节。</p>
           <table v-else class="ruled">
             <thead><tr><th>环节</th><th class="wide">用时中位数，竖线是时限</th><th>中位数</th><th>时限</th><th>件数</th><th>超时</th></tr></thead>
@@ -68,7 +68,6 @@ const maxHours = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(st
 
 <style scoped>
 .page { padding: var(--gap-4); } header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-4); }
-h2 { margin: var(--gap-6) 0 var(--gap-2); }
 header a { margin-left: auto; } .figures { display: flex; flex-wrap: wrap; gap: var(--gap-6); margin-top: var(--gap-4); }
 .figures p { color: var(--ink-2); } .figures b { color: var(--ink); font-size: 26px; }
 th, td { white-space: nowrap; }

@@ -24,7 +24,7 @@ function offsetText({ offset }: Schemas['FieldNoteClocks']) {
   <LoadState :load="load">
     <template #default="{ data }">
       <p v-if="!data.notebooks.length" class="hint">手机没有传来记录。</p>
-      <div v-for="book in data.notebooks" :key="book.id" class="book">
+      <div v-for="book in data.notebooks" :key="book.id" class="book gap-below">
         <p>
           <RouterLink :to="`/notebooks/${book.id}`">{{ plainText(book.personName) }}的手机</RouterLink>
           <StateTag v-bind="words.NotebookState[book.state]" />
@@ -33,8 +33,8 @@ function offsetText({ offset }: Schemas['FieldNoteClocks']) {
               book.signed.length ? `，已签字：${plainText(book.signed.join('、'))}` : '' }}
           </span>
         </p>
-        <p v-if="book.obstacle" class="odd">没有入卷：{{ plainText(book.obstacle) }}</p>
-        <p v-if="book.uncovered" class="odd">其中 {{ book.uncovered }} 条答题和证据不在笔录签名的范围内。</p>
+        <p v-if="book.obstacle" class="caution">没有入卷：{{ plainText(book.obstacle) }}</p>
+        <p v-if="book.uncovered" class="caution">其中 {{ book.uncovered }} 条答题和证据不在笔录签名的范围内。</p>
         <p v-for="finding in book.state === 'filed' ? [] : book.findings" :key="finding">{{ plainText(finding) }}</p>
       </div>
       <template v-if="data.differences.length">
@@ -78,7 +78,7 @@ function offsetText({ offset }: Schemas['FieldNoteClocks']) {
               · <span :title="one.sha256">SHA-256 {{ one.sha256.slice(0, 12) }}</span> <span v-if="one.sm3"
                 :title="one.sm3">· SM3 {{ one.sm3.slice(0, 12) }}</span>
             </p>
-            <p v-if="one.marks.length" class="odd">{{ plainText(one.marks.join('；')) }}</p>
+            <p v-if="one.marks.length" class="caution">{{ plainText(one.marks.join('；')) }}</p>
           </div>
         </li>
       </ul>
@@ -87,9 +87,7 @@ function offsetText({ offset }: Schemas['FieldNoteClocks']) {
 </template>
 
 <style scoped>
-.book { margin-bottom: var(--gap-2); }
 .book p:first-child { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
-.odd { color: var(--near-text); }
 .part { margin-top: var(--gap-3); }
 .exhibits { display: grid; gap: var(--gap-3); margin-bottom: 0; padding: 0; list-style: none; }
 .exhibits li { display: grid; grid-template-columns: 112px minmax(0, 1fr); gap: var(--gap-3); overflow-wrap: anywhere; }

@@ -47,7 +47,7 @@ function describeNote({ sighted, arrival, write, answer, exhibit, caption, colle
     <template #default="{ data }">
       <p v-if="data.sightingId"><RouterLink :to="`/sightings/${data.sightingId}`">打开现场发现</RouterLink></p>
       <p v-if="data.recordId"><RouterLink :to="`/inspections/${data.recordId}`">检查笔录 {{ data.recordNumber }}</RouterLink></p>
-      <details v-if="data.sheet">
+      <details v-if="data.sheet" class="written gap-above">
         <summary>手机上签字的全文</summary>
         <p v-for="cell in data.sheet.head.flat()" :key="cell.label">{{ cell.label }}：{{ plainText(cell.value) }}</p>
         <template v-for="part in data.sheet.parts" :key="part.title">
@@ -55,7 +55,7 @@ function describeNote({ sighted, arrival, write, answer, exhibit, caption, colle
           <p v-for="(text, at) in part.paragraphs" :key="at">{{ plainText(text) }}</p>
         </template>
       </details>
-      <details>
+      <details class="written gap-above">
         <summary>逐条记录（{{ data.notes.length }} 条）</summary>
         <ol><li v-for="note in data.notes" :key="note.n"><span
           class="hint">{{ fullText(note.at).slice(5) }}</span> {{ plainText(describeNote(note)) }}</li></ol>
@@ -65,6 +65,5 @@ function describeNote({ sighted, arrival, write, answer, exhibit, caption, colle
 </template>
 
 <style scoped>
-details { margin-top: var(--gap-3); white-space: pre-wrap; overflow-wrap: anywhere; }
 summary { color: var(--accent); }
 </style>

@@ -11,12 +11,8 @@ const taskExists = useLoad(() => get(`/api/tasks/${props.taskId}`).then(() => tr
 
 <template>
   <template v-if="taskExists.data.value">
-    <p class="link"><RouterLink :to="`/tasks/${taskId}`">打开任务</RouterLink></p>
-    <h3 class="link">这项任务上各部手机传来的</h3>
+    <p class="gap-around"><RouterLink :to="`/tasks/${taskId}`">打开任务</RouterLink></p>
+    <h3 class="gap-around">这项任务上各部手机传来的</h3>
     <FromPhones :task-id="taskId" />
   </template>
 </template>
-
-<style scoped>
-.link { margin: var(--gap-3) 0 var(--gap-2); }
-</style>

@@ -15,7 +15,7 @@ const id = String(useRoute().params.id)
     <template #default="{ thing }">
       <template v-if="thing.state === 'looking'">
         <h3>查看</h3>
-        <p class="ways">
+        <p class="ways in-row-wide">
           <RouterLink :to="`/sources/${thing.enterpriseId}`">企业档案和监测数据</RouterLink>
           <RouterLink :to="`/readings?enterprise=${thing.enterpriseId}`">图表</RouterLink>
           <RouterLink to="/meters">用电监控</RouterLink>
@@ -24,14 +24,13 @@ const id = String(useRoute().params.id)
         </p>
       </template>
       <template v-if="thing.seen.length"><h3>作出结论时看到的</h3><ul><li v-for="line in thing.seen" :key="line">{{ plainText(line) }}</li></ul></template>
-      <template v-if="thing.findings"><h3>核查情况</h3><p class="said">{{ plainText(thing.findings) }}</p></template>
-      <p class="task"><RouterLink :to="`/tasks/${thing.taskId}`">查看任务</RouterLink></p>
+      <template v-if="thing.findings"><h3>核查情况</h3><p class="said written">{{ plainText(thing.findings) }}</p></template>
+      <p class="task gap-above"><RouterLink :to="`/tasks/${thing.taskId}`">查看任务</RouterLink></p>
     </template>
   </WorkflowPage>
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); } .said { white-space: pre-wrap; overflow-wrap: anywhere; }
-.task { margin-top: var(--gap-4); }
-.ways { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-4); } ul { margin: 0; padding-left: 20px; line-height: 1.8; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); }
+ul { margin: 0; padding-left: 20px; line-height: 1.8; }
 </style>

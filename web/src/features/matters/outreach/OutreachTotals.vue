@@ -17,9 +17,9 @@ useLive('tasks', () => void reload())
 </script>
 
 <template>
-  <p v-if="data" class="sums">普法 <b>{{ data.visits }}</b> 次，对象 <b>{{ data.targets }}</b> 家，<b>{{ data.people }}</b> 人次，发放材料 <b>{{ data.copies }}</b> 份</p>
+  <p v-if="data" class="inset">普法 <b>{{ data.visits }}</b> 次，对象 <b>{{ data.targets }}</b> 家，<b>{{ data.people }}</b> 人次，发放材料 <b>{{ data.copies }}</b> 份</p>
 </template>
 
 <style scoped>
-.sums { padding: var(--gap-2) var(--gap-4); } b { font-size: 18px; }
+b { font-size: 18px; }
 </style>

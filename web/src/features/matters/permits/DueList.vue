@@ -14,12 +14,8 @@ const session = useSession()
       <el-button @click="$router.push('/sources/import?kind=entry-permit-duty')">导入许可证规定的事项</el-button>
     </template>
     <template #above>
-      <p class="hint">持证企业按许可证应当做的事，每项列出上一期和下一期；点企业名称看它的许可证。“未核对”只表示本系统没有记录，不表示企业没有做。</p>
+      <p class="hint inset">持证企业按许可证应当做的事，每项列出上一期和下一期；点企业名称看它的许可证。“未核对”只表示本系统没有记录，不表示企业没有做。</p>
     </template>
     <template #bulk="{ rows, reload }"><DueActs :rows="rows" @done="reload" /></template>
   </ListPage>
 </template>
-
-<style scoped>
-.hint { padding: var(--gap-2) var(--gap-4); }
-</style>

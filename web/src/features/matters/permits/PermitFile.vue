@@ -51,7 +51,7 @@ const missedDue = computed(() => load.data.value?.duties.flatMap(duty => duty.du
               || missingPermit.lack === 'depends' ? '档案里没有许可证，是否应当持证？' : words.PermitLack[missingPermit.lack].word }}</h1>
             <h1 v-else-if="missedDue">{{ plainText(missedDue.title) }}<em>逾期未完成</em></h1>
             <h1 v-else>排污许可执行情况</h1>
-            <p class="sub">
+            <p class="in-row-wide muted small-text">
               <RouterLink :to="`/sources/${id}`"><b>{{ plainText(data.name) }}</b></RouterLink>
               <span v-if="data.number">{{ data.number }}</span><span v-if="data.level">{{ data.level }}</span>
               <span v-if="data.validTo">有效至 {{ dayName(data.validTo) }}</span>
@@ -82,7 +82,6 @@ const missedDue = computed(() => load.data.value?.duties.flatMap(duty => duty.du
 .head { display: flex; flex-wrap: wrap; justify-content: space-between; gap: var(--gap-3); }
 .said { flex: 1 1 520px; overflow-wrap: anywhere; }
 h1 em { color: var(--near-text); font-style: normal; }
-.sub { display: flex; flex-wrap: wrap; gap: 0 var(--gap-3); color: var(--ink-2); font-size: 13px; }
 .two { display: grid; grid-template-columns: minmax(0, 1fr) 360px; gap: var(--gap-3); align-items: start; }
 @media (max-width: 1200px) { .two { grid-template-columns: minmax(0, 1fr); } }
 </style>

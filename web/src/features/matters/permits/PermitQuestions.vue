@@ -58,7 +58,7 @@ async function toggleChecklist(visit: Schemas['PermitVisitsPlannedVisit']) {
     <el-dialog v-model="isChecklistOpen" title="按证检查清单" width="min(720px, 94vw)" top="5vh" append-to-body>
       <p class="hint">由档案生成，与行业清单合成一份，检查开始后不再改变。排放口和治理设施很多的，只问其中一部分。</p>
       <template v-for="group in groups" :key="group.name">
-        <h3>{{ group.name }}</h3>
+        <h3 class="subheading">{{ group.name }}</h3>
         <p v-for="one in group.items" :key="one.id" class="whole">{{ plainText(one.text) }}<br><small>{{ plainText(one.how) }}（{{ one.article }}）</small></p>
       </template>
     </el-dialog>
@@ -73,5 +73,4 @@ small { color: var(--ink-2); font-size: 12px; font-weight: 400; }
 .first { display: grid; grid-template-columns: auto 1fr; align-items: center; gap: var(--gap-2); }
 .groups { display: grid; grid-template-columns: 1fr 1fr; gap: var(--gap-1) var(--gap-6); }
 footer:last-child { padding-bottom: 0; }
-h3 { margin: var(--gap-3) 0 var(--gap-1); }
 </style>

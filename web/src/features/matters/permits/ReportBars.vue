@@ -24,7 +24,7 @@ const barStyle = (value: number) => ({ height: `${value / maxAmount.value * 160}
         <span v-else>{{ shortNumber(pair.measured) }}<i class="measured" :class="{ running: !pair.period.over }" :style="barStyle(pair.measured)" /></span>
         <span v-if="pair.reported === null" class="none">{{ !pair.period.over ? '未到\n报期' : pair.blank ? '未填' : '尚未\n录入' }}</span>
         <span v-else>
-          <template v-if="pair.gap"><b>少<br>{{ shortNumber(pair.gap) }}</b><i class="gap" :style="barStyle(pair.gap)" /></template>
+          <template v-if="pair.gap"><b class="caution">少<br>{{ shortNumber(pair.gap) }}</b><i class="gap" :style="barStyle(pair.gap)" /></template>
           <template v-else>{{ shortNumber(pair.reported) }}</template>
           <i class="reported" :style="barStyle(pair.reported)" />
         </span>
@@ -45,5 +45,4 @@ i { display: block; }
 .measured { background: var(--series-1); } .running { opacity: 0.45; }
 .reported { background: var(--series-2); opacity: 0.7; }
 .gap { border: 1px dashed var(--near); border-bottom: 0; background: var(--el-color-warning-light-9); }
-b { color: var(--near-text); }
 </style>

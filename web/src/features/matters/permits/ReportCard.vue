@@ -44,7 +44,7 @@ function onChanged(period?: string) {
 
 <template>
   <section class="card" aria-label="执行报告与实测">
-    <header>
+    <header class="in-row gap-below">
       <h2>执行报告与实测</h2>
       <el-select :model-value="year" class="year" size="small" aria-label="年度" @change="(chosen: number) => emit('show', String(chosen))">
         <el-option v-for="back in 5" :key="back" :value="currentYear + 1 - back" :label="`${currentYear + 1 - back}年`" />
@@ -52,7 +52,7 @@ function onChanged(period?: string) {
       <el-select :model-value="shownPeriod?.name" class="year" size="small" aria-label="查看哪一期" @change="(name: string) => emit('show', name)">
         <el-option v-for="one in periods" :key="one.name" :value="one.name" :label="one.name.slice(5) || '全年'" />
       </el-select>
-      <span v-if="session.may('editSources')" class="acts no-print">
+      <span v-if="session.may('editSources')" class="acts no-print at-end">
         <el-button v-if="shownPeriod?.stamp" link type="primary" @click="editedPeriod = shownPeriod; isFormOpen = true">更正</el-button>
         <el-button v-if="shownPeriod?.stamp" link type="primary" @click="editedPeriod = shownPeriod; isRemoveOpen = true">删除</el-button>
         <el-button size="small" @click="editedPeriod = undefined; isFormOpen = true">录入报告</el-button>
@@ -103,8 +103,7 @@ function onChanged(period?: string) {
 </template>
 
 <style scoped>
-header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); margin-bottom: var(--gap-2); }
-.year { width: 92px; } .acts { margin-left: auto; }
+.year { width: 92px; }
 .both { display: grid; grid-template-columns: minmax(0, 4fr) minmax(0, 5fr); gap: var(--gap-4); }
 .key { font-size: var(--text-table); }
 .key i { display: inline-block; width: 10px; height: 10px; margin: 0 4px 0 12px; background: var(--series-1); }

@@ -12,11 +12,7 @@ const session = useSession()
     <template v-if="session.may('editSources')" #actions>
       <el-button @click="$router.push('/sources/import?kind=entry-permit')">导入许可证</el-button>
     </template>
-    <template #above><p class="hint">档案里没有，不等于无证排污。已经持证或者登记的，补进档案就不再列出；持证范围是名录的摘要，以原文为准。</p></template>
+    <template #above><p class="hint inset">档案里没有，不等于无证排污。已经持证或者登记的，补进档案就不再列出；持证范围是名录的摘要，以原文为准。</p></template>
     <template #bulk="{ rows, reload }"><QuestionActs :rows="rows" @done="reload" /></template>
   </ListPage>
 </template>
-
-<style scoped>
-.hint { padding: var(--gap-2) var(--gap-4); }
-</style>

@@ -9,7 +9,7 @@ const toPercent = (count: number) => `${count / maxCount.value * 100}%`
 
 <template>
   <div class="plan-chart">
-    <p class="hint keys"><i class="done" />已检查 <i class="sent" />已派发，尚未检查 <i class="line" />计划</p>
+    <p class="hint keys gap-below"><i class="done" />已检查 <i class="sent" />已派发，尚未检查 <i class="line" />计划</p>
     <div v-for="one in quarters" :key="one.name" class="quarter">
       <span>{{ one.name }}</span>
       <div class="bar" aria-hidden="true">
@@ -22,7 +22,6 @@ const toPercent = (count: number) => `${count / maxCount.value * 100}%`
 </template>
 
 <style scoped>
-.keys { margin-bottom: var(--gap-2); }
 .keys i { display: inline-block; width: 10px; height: 10px; margin: 0 4px 0 var(--gap-3); } .keys i:first-child { margin-left: 0; }
 .keys i.line { width: 0; }
 .quarter { display: grid; grid-template-columns: 48px minmax(0, 1fr) 220px; align-items: center; gap: var(--gap-3); padding: 5px 0; }

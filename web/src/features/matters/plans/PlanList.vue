@@ -27,9 +27,9 @@ useLive(['tasks', 'year-plans'], () => void planLoad.reload(), 5000)
     </template>
     <template v-if="currentPlan" #above>
       <section class="current">
-        <h2>
+        <h2 class="gap-below">
           今年{{ situation(currentPlan.plan.lines, currentPlan.made) }}
-          <RouterLink :to="`/year-plans/${currentPlan.plan.id}`">看各区县和行业 ›</RouterLink>
+          <RouterLink class="beside-heading" :to="`/year-plans/${currentPlan.plan.id}`">看各区县和行业 ›</RouterLink>
         </h2>
         <PlanChart :quarters="byQuarter(currentPlan.plan.lines, currentPlan.made)" />
       </section>
@@ -39,5 +39,4 @@ useLive(['tasks', 'year-plans'], () => void planLoad.reload(), 5000)
 
 <style scoped>
 .current { padding: var(--gap-3) var(--gap-4); }
-h2 { margin-bottom: var(--gap-2); } h2 a { margin-left: var(--gap-2); font-size: 13px; font-weight: 400; }
 </style>

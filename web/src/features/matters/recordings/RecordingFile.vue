@@ -29,7 +29,7 @@ const typedFields = computed(() => ({
         {{ words.RecorderKind[file.kind].word }}{{ words.RecordingForm[file.form].word }} · {{ file.codec }} · {{ sizeText(file.size) }}
         <template v-if="file.milliseconds"> · 时长 {{ lengthText(file.milliseconds) }}</template>
       </span>
-      <span class="acts no-print">
+      <span class="acts no-print at-end">
         <button v-if="file.form !== 'still'" type="button" class="as-link" @click="isPlaying = !isPlaying">{{ isPlaying ? '收起' : '播放' }}</button>
         <a :href="`/api/files/${file.fileId}`" :download="file.name">下载原件</a>
         <template v-if="mayChange && !file.withdrawnFor">
@@ -65,5 +65,4 @@ const typedFields = computed(() => ({
 .recording { display: flex; flex-direction: column; gap: var(--gap-1); padding: var(--gap-2) 0; border-top: 1px solid var(--line); overflow-wrap: anywhere; }
 .head, .facts, .acts { display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-1) var(--gap-3); }
 .facts > span { display: inline-flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-1); }
-.acts { margin-left: auto; }
 </style>

@@ -38,7 +38,7 @@ function uploadFiles(event: Event) {
     <slot />
     <span class="hint">可多选，单个最大 4 GB；请保留设备起的文件名。</span>
   </div>
-  <p v-if="unfinishedNames.length" class="left" role="status">上次没有传完：{{ plainText(unfinishedNames.join('、')) }}。再选一次，会从中断处接着传。</p>
+  <p v-if="unfinishedNames.length" class="left caution" role="status">上次没有传完：{{ plainText(unfinishedNames.join('、')) }}。再选一次，会从中断处接着传。</p>
   <div v-for="(one, at) in pendingUploads" :key="at" class="going">
     <span class="name">{{ plainText(one.file.name) }}（{{ sizeText(one.file.size) }}）</span>
     <span v-if="one.fault" class="fault" role="alert">{{ one.fault }}</span>
@@ -54,7 +54,5 @@ function uploadFiles(event: Event) {
 .pick { position: relative; padding: 5px 14px; border: 1px solid var(--accent); border-radius: var(--radius); color: var(--accent); cursor: pointer; }
 .pick:focus-within { outline: 2px solid var(--accent); outline-offset: 2px; }
 .name, .left { overflow-wrap: anywhere; }
-.left { color: var(--near-text); }
-.fault { color: var(--overdue-text); }
 progress { accent-color: var(--accent); }
 </style>

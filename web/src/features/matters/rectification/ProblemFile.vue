@@ -43,13 +43,13 @@ const looks = computed(() => {
       ['回头看', it.recurred === null ? it.recheckOn && `${dateText(it.recheckOn)}起` : it.recurred ? '问题反弹' : '没有反弹'],
     ]">
     <template #texts="{ thing }">
-      <p v-if="thing.delayUntil && isOpen(thing.state)" class="waits">
+      <p v-if="thing.delayUntil && isOpen(thing.state)" class="box-caution caution gap-above">
         申请延期至 {{ dayText(thing.delayUntil) }}，等待审批：{{ plainText(thing.delayReason ?? '') }}
       </p>
-      <p v-else-if="thing.state === 'mended' && session.may('readCases')" class="waits">
+      <p v-else-if="thing.state === 'mended' && session.may('readCases')" class="box-caution caution gap-above">
         等待执法队伍的负责人、监管科室或者局领导验收销号。提交整改的人不能自己验收。
       </p>
-      <p v-else-if="thing.proposal && session.may('readCases')" class="waits">
+      <p v-else-if="thing.proposal && session.may('readCases')" class="box-caution caution gap-above">
         已超过整改期限，建议{{ thing.proposal }}。文稿已拟好，由负责人核对并签发后才发出。
       </p>
     </template>
@@ -59,12 +59,12 @@ const looks = computed(() => {
         {{ paper.title }} {{ paper.number }}
         <button type="button" class="as-link" @click="perform(() => download(`/api/problems/${id}/papers/${paper.id}`))">下载</button>
       </p>
-      <h3>问题</h3>
-      <p class="said">{{ plainText(thing.matter) }}</p>
+      <h3 class="subheading">问题</h3>
+      <p class="said written">{{ plainText(thing.matter) }}</p>
       <div class="pair">
-        <section><h3>整改前</h3><PhotoRow :ids="thing.beforeIds" :at="`/api/problems/${id}/photos`" label="整改前" /></section>
-        <section><h3>整改后</h3><PhotoRow :ids="thing.afterIds" :at="`/api/problems/${id}/photos`" label="整改后" /><p v-if="thing.mending"
-          class="said">{{ plainText(thing.mending) }}</p></section>
+        <section><h3 class="subheading">整改前</h3><PhotoRow :ids="thing.beforeIds" :at="`/api/problems/${id}/photos`" label="整改前" /></section>
+        <section><h3 class="subheading">整改后</h3><PhotoRow :ids="thing.afterIds" :at="`/api/problems/${id}/photos`" label="整改后" /><p v-if="thing.mending"
+          class="said written">{{ plainText(thing.mending) }}</p></section>
       </div>
       <p v-if="session.may('readClues')" class="ways">
         <RouterLink v-if="thing.campaignId" :to="`/campaigns/${thing.campaignId}`">来源行动</RouterLink>
@@ -77,8 +77,6 @@ const looks = computed(() => {
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); } .said { white-space: pre-wrap; overflow-wrap: anywhere; }
-.waits { margin-top: var(--gap-3); padding: var(--gap-2) var(--gap-3); background: #fdf6e3; border-radius: var(--radius); color: var(--near-text); }
 .pair { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap-6); }
 .ways { display: flex; gap: var(--gap-4); margin-top: var(--gap-4); }
 @media (max-width: 700px) { .pair { grid-template-columns: minmax(0, 1fr); gap: 0; } }

@@ -21,7 +21,7 @@ for (const hook of [onDeactivated, onBeforeUnmount]) hook(() => setLabelPage(fal
 </script>
 
 <template>
-  <div class="sheets">
+  <div class="sheets rolls">
     <div v-for="(sheet, page) in sheets" :key="page" class="sheet">
       <div v-for="(label, at) in sheet" :key="at" class="label">
         <Code :text="label.code" :label="`二维码 ${label.title}`" />
@@ -32,7 +32,6 @@ for (const hook of [onDeactivated, onBeforeUnmount]) hook(() => setLabelPage(fal
 </template>
 
 <style scoped>
-.sheets { overflow-x: auto; }
 .sheet {
   display: grid; grid-template-columns: repeat(3, 63.5mm); grid-auto-rows: 38.1mm; column-gap: 2.5mm; width: 210mm; height: 296mm;
   margin: 0 auto var(--gap-3); padding: 15.1mm 7.2mm 0; background: #fff; color: #000;

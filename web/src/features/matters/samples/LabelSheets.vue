@@ -30,9 +30,9 @@ const print = () => window.print()
 
 <template>
   <div>
-    <section class="card no-print ask">
+    <section class="card no-print in-column gap-below">
       <h1>打印标签</h1>
-      <div class="row">
+      <div class="row in-row">
         <el-radio-group v-model="kind" aria-label="标签种类">
           <el-radio-button value="bottle">样品瓶</el-radio-button>
           <el-radio-button value="instrument">仪器</el-radio-button>
@@ -58,8 +58,5 @@ const print = () => window.print()
 </template>
 
 <style scoped>
-.ask { display: grid; gap: var(--gap-3); margin-bottom: var(--gap-3); }
-.row { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
 .row > .el-input { width: 160px; }
-.fault { color: var(--overdue-text); }
 </style>

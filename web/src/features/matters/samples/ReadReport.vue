@@ -85,7 +85,7 @@ async function fillForm(settled: Proposal[], files: ReadFile[]) {
       </div>
     </template>
     <template #below>
-      <p v-if="hasNoise" class="part noise" role="status">
+      <p v-if="hasNoise" class="part caution" role="status">
         报告中的噪声结果未识别，也不能登记在样品上。现场测得的噪声请填入检查笔录的“测量、采样”；检测机构的噪声报告请在案件中点击“登记证据”上传。
       </p>
       <p class="part">
@@ -113,6 +113,5 @@ async function fillForm(settled: Proposal[], files: ReadFile[]) {
 .part { display: flex; flex-wrap: wrap; gap: var(--gap-1) var(--gap-4); margin: 0; padding: var(--gap-2) var(--gap-3); }
 .part b, .coming .hint { width: 100%; }
 .coming { position: sticky; bottom: 0; margin-top: auto; border-top: 1px solid var(--line); background: var(--surface); }
-.noise { color: var(--near-text); }
 .term { margin-left: auto; color: var(--accent); font-weight: 600; }
 </style>

@@ -56,7 +56,7 @@ const findOutdated = (sample: Sample) => (sample.state === 'reported' ? sample.n
         <b>可能涉嫌犯罪：{{ one.name }}。</b>{{ one.working }}（{{ one.basis }}）。立案后须移送公安机关，或者写明不移送的理由。
       </div>
       <template v-if="thing.reports.length">
-        <h3>结果</h3>
+        <h3 class="subheading">结果</h3>
         <MeasurementTable v-if="thing.verdict" :key="thing.verdict.measurementIds.join()" :ids="thing.verdict.measurementIds" />
         <p v-if="work?.clue" class="onward">
           <el-button v-if="work.clue.mayFile" type="primary" @click="router.push(`/clues/${work.clue.id}/case`)">提出立案</el-button>
@@ -71,7 +71,7 @@ const findOutdated = (sample: Sample) => (sample.state === 'reported' ? sample.n
           <RouterLink v-if="report.paperId" :to="`/papers/${report.paperId}`">检测报告</RouterLink>
         </p>
       </template>
-      <h3 v-if="thing.notices.length || work?.notice">告知</h3>
+      <h3 v-if="thing.notices.length || work?.notice" class="subheading">告知</h3>
       <p v-for="(notice, at) in thing.notices" :key="at">
         <span class="hint">{{ dayText(notice.day) }}</span> {{ plainText(`${notice.reportNumber} 告知${notice.to}，${notice.how}`) }}
         <RouterLink v-if="notice.paperId" :to="`/papers/${notice.paperId}`" class="gap">{{ notice.paperNumber }}</RouterLink>
@@ -81,9 +81,9 @@ const findOutdated = (sample: Sample) => (sample.state === 'reported' ? sample.n
     </template>
     <template #default="{ thing }">
       <template v-if="thing.inspectionId">
-        <h3>流转</h3>
+        <h3 class="subheading">流转</h3>
         <p v-for="(step, at) in custodyOf(thing)" :key="at"><span class="hint">{{ shortText(step.at) }}</span> {{ plainText(step.text) }}</p>
-        <h3>来源</h3>
+        <h3 class="subheading">来源</h3>
         <p><RouterLink :to="`/inspections/${thing.inspectionId}`">检查笔录 {{ thing.inspectionNumber }}</RouterLink></p>
         <RecordSheets :key="thing.reports.length" :record="thing.inspectionId" />
         <p v-for="other in work?.others" :key="other.id">
@@ -93,7 +93,7 @@ const findOutdated = (sample: Sample) => (sample.state === 'reported' ? sample.n
       </template>
       <p v-else class="hint">这是导入的监测结果，采样于 {{ shortText(thing.takenAt) }}。点“更正结果”可以补上报告和监测机构的证书。</p>
       <template v-if="record">
-        <h3>本局实验室的记录</h3>
+        <h3 class="subheading">本局实验室的记录</h3>
         <p>
           <RouterLink :to="`/lab-samples/${record.id}`">{{ plainText(record.laboratoryName) }} {{ record.number }}</RouterLink>
           <StateTag v-bind="words.LabSampleState[record.state]" class="state" />
@@ -106,7 +106,6 @@ const findOutdated = (sample: Sample) => (sample.state === 'reported' ? sample.n
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); }
 p { margin: var(--gap-1) 0; }
 .state { margin: 0 var(--gap-2); }
 a[target], .gap { margin-right: var(--gap-2); }

@@ -14,7 +14,7 @@ const findStored = (taken: Taken) => stored.value?.find(one => one.inspectionId 
 </script>
 
 <template>
-  <p v-for="one in samples" :key="one.at + one.bottle">
+  <p v-for="one in samples" :key="one.at + one.bottle" class="gap-around">
     样品
     <template v-if="findStored(one)">
       <RouterLink :to="`/samples/${findStored(one)!.id}`">{{ plainText(one.bottle) }}</RouterLink>
@@ -26,6 +26,5 @@ const findStored = (taken: Taken) => stored.value?.find(one => one.inspectionId 
 </template>
 
 <style scoped>
-p { margin: var(--gap-2) 0; }
 .state { margin-left: var(--gap-2); }
 </style>

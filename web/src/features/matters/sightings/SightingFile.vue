@@ -40,13 +40,13 @@ function prefillAction(it: Sighting) {
       <LoadState :load="material">
         <template #default="{ data }">
           <div class="material">
-            <p class="links">
+            <p class="in-row-wide">
               <RouterLink v-if="thing.clueId" :to="`/clues/${thing.clueId}`">打开线索</RouterLink>
               <RouterLink v-if="data.recordId" :to="`/inspections/${data.recordId}`">检查笔录</RouterLink>
               <RouterLink v-if="thing.enterpriseId" :to="`/sources/${thing.enterpriseId}`">污染源档案</RouterLink>
               <RouterLink :to="`/notebooks/${thing.notebookId}`">手机上的逐条记录</RouterLink>
             </p>
-            <p v-if="data.obstacle" class="odd">笔录没有入卷：{{ plainText(data.obstacle) }}</p>
+            <p v-if="data.obstacle" class="caution">笔录没有入卷：{{ plainText(data.obstacle) }}</p>
             <div v-if="data.alike.length">
               <h3>建档前请核对，是不是其中一家</h3>
               <p v-for="one in data.alike" :key="one.id"><RouterLink :to="`/sources/${one.id}`">{{ plainText(one.name) }}</RouterLink>，{{ one.why }}</p>
@@ -55,12 +55,12 @@ function prefillAction(it: Sighting) {
             <a v-for="one in data.files.filter(file => !file.shownId)" :key="one.id" :href="`/api/files/${one.id}`" target="_blank" rel="noopener">
               录像或其他文件：{{ plainText(one.name) }}
             </a>
-            <p v-if="data.awaited" class="odd">还有 {{ data.awaited }} 份在手机里，没有传完。</p>
+            <p v-if="data.awaited" class="caution">还有 {{ data.awaited }} 份在手机里，没有传完。</p>
             <details v-if="data.text.length && !data.recordId" open>
               <summary>现场签字的笔录</summary>
               <template v-for="part in data.text" :key="part.title">
-                <h3>{{ plainText(part.title) }}</h3>
-                <p v-for="(text, at) in part.paragraphs" :key="at">{{ plainText(text) }}</p>
+                <h3 class="gap-above">{{ plainText(part.title) }}</h3>
+                <p v-for="(text, at) in part.paragraphs" :key="at" class="written">{{ plainText(text) }}</p>
               </template>
             </details>
           </div>
@@ -72,9 +72,5 @@ function prefillAction(it: Sighting) {
 
 <style scoped>
 .material { display: grid; gap: var(--gap-3); margin-top: var(--gap-3); overflow-wrap: anywhere; }
-.links { display: flex; flex-wrap: wrap; gap: var(--gap-4); }
-.odd { color: var(--near-text); }
 summary { color: var(--accent); }
-details h3 { margin-top: var(--gap-2); }
-details p { white-space: pre-wrap; }
 </style>

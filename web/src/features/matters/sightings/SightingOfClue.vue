@@ -8,11 +8,7 @@ const load = useLoad(() => get('/api/sightings', { clueId: props.clueId }))
 </script>
 
 <template>
-  <p v-for="one in load.data.value?.items" :key="one.id">
+  <p v-for="one in load.data.value?.items" :key="one.id" class="gap-below">
     <RouterLink :to="`/sightings/${one.id}`">来自现场发现{{ one.enterpriseId ? '' : '，还没有污染源档案，去建档' }}</RouterLink>
   </p>
 </template>
-
-<style scoped>
-p { margin-bottom: var(--gap-3); }
-</style>

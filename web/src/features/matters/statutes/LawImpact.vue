@@ -20,7 +20,7 @@ const OPEN_UP_TO = 12
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <section v-if="!('text' in of) || data.changes.length" class="impact" aria-label="影响范围">
+      <section v-if="!('text' in of) || data.changes.length" class="gap-around" aria-label="影响范围">
         <h3>影响范围</h3>
         <p v-for="one in data.changes" :key="one">{{ plainText(one) }}。</p>
         <p v-if="isEmpty" class="hint">未发现以此为依据的案由、期限、文书和在办案件。{{ 'change' in of ? '请核对法规名称是否正确。' : '' }}</p>
@@ -30,7 +30,7 @@ const OPEN_UP_TO = 12
           <p v-for="one in data.causes" :key="one.code" class="line">
             <RouterLink :to="`/causes/${one.code}`">{{ one.code }} {{ plainText(one.name) }}</RouterLink>
             <StateTag v-if="one.outdated" word="待更新" tone="near" />
-            <span class="hint">{{ plainText(one.cited) }}</span>
+            <span class="hint at-end">{{ plainText(one.cited) }}</span>
           </p>
         </details>
         <details v-if="data.caseCount" :open="data.caseCount <= OPEN_UP_TO">
@@ -39,7 +39,7 @@ const OPEN_UP_TO = 12
           <p v-for="one in data.cases" :key="one.id" class="line">
             <RouterLink :to="`/cases/${one.id}`">{{ plainText(one.title) }}</RouterLink>
             <StateTag v-bind="words.CaseState[one.state]" />
-            <span class="hint">{{ plainText(one.through) }}</span>
+            <span class="hint at-end">{{ plainText(one.through) }}</span>
           </p>
         </details>
         <details v-if="data.deadlines.length" :open="data.deadlines.length <= OPEN_UP_TO">
@@ -48,7 +48,7 @@ const OPEN_UP_TO = 12
           <p v-for="one in data.deadlines" :key="one.name" class="line">
             <span>{{ one.name }}（{{ one.limit }}）</span>
             <StateTag v-if="one.running" :word="`${one.running} 项计时中`" tone="blue" />
-            <span class="hint">{{ one.source }}</span>
+            <span class="hint at-end">{{ one.source }}</span>
           </p>
         </details>
         <details v-if="data.papers.length" open>
@@ -61,8 +61,6 @@ const OPEN_UP_TO = 12
 </template>
 
 <style scoped>
-.impact { margin: var(--gap-4) 0; }
 summary { padding: var(--gap-2) 0; font-weight: 600; }
 .line { display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--gap-2); padding: 6px 0; border-top: 1px solid var(--line); }
-.line .hint { margin-left: auto; }
 </style>

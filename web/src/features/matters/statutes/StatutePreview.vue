@@ -24,8 +24,8 @@ function findDifferences(lines: readonly string[], other: readonly string[]) {
 </script>
 
 <template>
-  <p v-if="text.document" class="hint about">{{ plainText(text.document) }}</p>
-  <p v-if="text.fileId" class="about">原文件：<a :href="`/api/files/${text.fileId}`" download>{{ plainText(text.fileName ?? '') }}</a></p>
+  <p v-if="text.document" class="hint gap-above">{{ plainText(text.document) }}</p>
+  <p v-if="text.fileId" class="gap-above">原文件：<a :href="`/api/files/${text.fileId}`" download>{{ plainText(text.fileName ?? '') }}</a></p>
   <LoadState :load="load">
     <template #default="{ data }">
       <p v-if="data.correctionId" class="box near">
@@ -37,11 +37,11 @@ function findDifferences(lines: readonly string[], other: readonly string[]) {
       <div v-if="data.remarks.length" class="box near"><b>核对时请注意</b><p v-for="one in data.remarks" :key="one">{{ plainText(one) }}</p></div>
       <LawImpact v-if="session.may('readCases')" :of="{ text: text.id }" />
       <template v-if="data.differences.length">
-        <h3>案由库有 {{ data.differences.length }} 处与这个文本不一致</h3>
+        <h3 class="subheading">案由库有 {{ data.differences.length }} 处与这个文本不一致</h3>
         <CauseDifferences :differences="data.differences" />
       </template>
       <template v-if="data.against">
-        <h3>与现用的版本（{{ paperDate(data.against) }}起施行）相比：新增 {{ data.added }} 条，{{ data.changes.length }} 条有改动或者没有了</h3>
+        <h3 class="subheading">与现用的版本（{{ paperDate(data.against) }}起施行）相比：新增 {{ data.added }} 条，{{ data.changes.length }} 条有改动或者没有了</h3>
         <details v-for="one in data.changes" :key="one.label" :open="data.changes.length <= 5">
           <summary>{{ one.label }}{{ one.now.length ? '' : '（这个文本里没有）' }}</summary>
           <div class="both">
@@ -50,15 +50,13 @@ function findDifferences(lines: readonly string[], other: readonly string[]) {
           </div>
         </details>
       </template>
-      <h3>条文</h3>
+      <h3 class="subheading">条文</h3>
       <ArticleList :articles="data.articles" />
     </template>
   </LoadState>
 </template>
 
 <style scoped>
-.about { margin-top: var(--gap-2); }
-h3 { margin: var(--gap-4) 0 var(--gap-2); }
 .box { margin-top: var(--gap-3); padding: var(--gap-2) var(--gap-3); border-left: 3px solid var(--near); background: var(--page); }
 .box.bad { border-color: var(--overdue); }
 summary { padding: 2px 0; }

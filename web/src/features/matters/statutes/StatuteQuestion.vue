@@ -28,7 +28,7 @@ function copyAnswer(text: string) {
 </script>
 
 <template>
-  <section class="card question" aria-label="问助手">
+  <section class="card in-column-close" aria-label="问助手">
     <form @submit.prevent="askQuestion">
       <h2>问助手</h2>
       <el-input v-model="question" class="words" maxlength="200" aria-label="法规问题" placeholder="例如：企业到期不交罚款怎么办？" />
@@ -56,7 +56,6 @@ function copyAnswer(text: string) {
 </template>
 
 <style scoped>
-.question { display: flex; flex-direction: column; gap: var(--gap-2); }
 form { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); } .words { flex: 1 1 260px; }
 .pair { display: grid; grid-template-columns: repeat(auto-fit, minmax(280px, 1fr)); align-items: start; gap: var(--gap-6); }
 h3 { margin: var(--gap-2) 0; }

@@ -29,7 +29,7 @@ watch(() => query, () => delayedSearch.start())
           <template v-else>找到 {{ data.total }} 条{{ data.total > data.hits.length ? `，列出最相符的 ${data.hits.length} 条` : '' }}，现行的在前。</template>
         </p>
         <article v-for="(hit, at) in data.hits.slice(0, shownCount)" :key="at">
-          <h3>
+          <h3 class="in-row">
             <RouterLink :to="readPath(hit.law, hit.inForceFrom, hit.article.label)">{{ plainText(hit.law) }} {{ hit.article.label }}</RouterLink>
             <StateTag v-if="!hit.holds" :word="`非现行：${daysText(hit)}`" tone="paused" />
           </h3>
@@ -44,6 +44,5 @@ watch(() => query, () => delayedSearch.start())
 
 <style scoped>
 article { margin-top: var(--gap-3); padding: var(--gap-3) 0 var(--gap-2); border-top: 1px solid var(--line); }
-h3 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
 .absent { margin-bottom: var(--gap-2); color: var(--near-text); font-weight: 600; }
 </style>

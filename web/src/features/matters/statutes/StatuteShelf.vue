@@ -38,7 +38,7 @@ useLive(['statute-texts', 'statute-changes'], () => void load.reload())
         <template #default="{ data }">
           <div class="shelf">
             <section v-if="session.may('confirmRules') || data.waiting" class="card" aria-label="导入">
-              <div class="head">
+              <div class="head in-row-wide gap-below">
                 <h2>导入</h2>
                 <RouterLink v-if="data.waiting" to="/statute-texts?state=drafted"><b>{{ data.waiting }} 份在等待核对 ›</b></RouterLink>
                 <RouterLink to="/statute-texts">导入记录：更正、撤回 ›</RouterLink>
@@ -50,7 +50,7 @@ useLive(['statute-texts', 'statute-changes'], () => void load.reload())
               </template>
             </section>
             <section class="card" aria-label="案由库与原文的核对">
-              <div class="head">
+              <div class="head in-row-wide gap-below">
                 <h2>案由库与原文的核对</h2>
                 <StateTag :word="`一致 ${numberText(data.check.agreeing)} 处`" tone="good" />
                 <StateTag :word="`不一致 ${data.check.differences.length} 处`" :tone="data.check.differences.length ? 'bad' : 'paused'" />
@@ -94,7 +94,6 @@ useLive(['statute-texts', 'statute-changes'], () => void load.reload())
 <style scoped>
 .shelf { display: flex; flex-direction: column; gap: var(--gap-3); max-width: 1180px; }
 h1 { margin-bottom: var(--gap-2); }
-.head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-2); }
 .head h2 { margin-right: auto; }
 .pair { display: grid; grid-template-columns: repeat(auto-fit, minmax(340px, 1fr)); align-items: start; gap: var(--gap-3); }
 ul { margin: var(--gap-2) 0 0; padding: 0; list-style: none; }

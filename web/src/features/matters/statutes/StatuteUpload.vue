@@ -44,7 +44,7 @@ async function importFiles(list?: FileList | null) {
     <el-button @click="isPasteOpen = true">粘贴条文</el-button>
     <span class="hint">从国家法律法规数据库下载的 Word 文档，或者网页、文本文件。可以一次选择或者拖入多个，每个不超过 {{ sizeText(largest) }}。</span>
   </div>
-  <ul aria-live="polite">
+  <ul class="unmarked" aria-live="polite">
     <li v-for="({ name, brought, fault }, at) in uploads" :key="at">
       <template v-if="brought">
         <StateTag :word="brought.faults.length ? '待补全' : '待第二人核对'" :tone="brought.faults.length ? 'bad' : 'near'" />
@@ -65,6 +65,5 @@ async function importFiles(list?: FileList | null) {
   display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); padding: var(--gap-3);
   border: 1px dashed #cfd7d3; border-radius: var(--radius);
 }
-ul { margin: 0; padding: 0; list-style: none; }
 li { display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-2); padding: var(--gap-2) 0; border-bottom: 1px solid var(--line); }
 </style>

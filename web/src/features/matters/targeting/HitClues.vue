@@ -13,7 +13,7 @@ useLive(['clues', 'findings'], () => void reload())
 </script>
 
 <template>
-  <p v-if="data" class="clues">
+  <p v-if="data" class="in-row-wide gap-below">
     <span v-for="clue in data.clues" :key="clue.id">
       <RouterLink :to="`/clues/${clue.id}`">{{ clue.number }}</RouterLink> <StateTag v-bind="words.ModelVerdict[clue.verdict]" />
     </span>
@@ -21,7 +21,3 @@ useLive(['clues', 'findings'], () => void reload())
       next="以这一项发现登记线索，立案审查期限从今天起算。" @done="reload" />
   </p>
 </template>
-
-<style scoped>
-.clues { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-4); margin-bottom: var(--gap-2); }
-</style>

@@ -10,12 +10,8 @@ import ReasonList from './ReasonList.vue'
     :looks="{ chance: { label: '预计发现问题的可能和区间' }, reasons: { minWidth: 470 } }" :row-path="row => `/sources/${row.id}`"
     :empty="{ title: '没有可以排序的企业', detail: '在产并且登记了行业的企业参加排序。' }">
     <template #actions><MakeList /></template>
-    <template #above><p class="hint note">按未核查的模型命中、本企业和同行业的检查结果估计；核查结论越少，区间越宽。排序只用于安排检查，不是违法结论。</p></template>
+    <template #above><p class="hint note inset">按未核查的模型命中、本企业和同行业的检查结果估计；核查结论越少，区间越宽。排序只用于安排检查，不是违法结论。</p></template>
     <template #cell-chance="{ row }"><ChanceBand :chance="row.chance" /></template>
     <template #cell-reasons="{ row }"><ReasonList :reasons="row.reasons" /></template>
   </ListPage>
 </template>
-
-<style scoped>
-.note { padding: var(--gap-2) var(--gap-4); }
-</style>

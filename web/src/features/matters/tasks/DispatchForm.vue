@@ -65,7 +65,7 @@ watch([() => model.value.visitOn, () => model.value.devices.join() || 'none'], a
   <div class="two">
     <FormField v-slot="{ id }" field="visitOn" label="检查日期" required hint="只列出当日证件有效、不在假、培训未超期、没有申报回避的执法人员。">
       <el-date-picker :id="id" v-model="model.visitOn" type="date" value-format="YYYY-MM-DD" :clearable="false" />
-      <p v-if="model.visitOn < today()" class="past" role="alert">检查日期不能早于今天。</p>
+      <p v-if="model.visitOn < today()" class="past fault small-text" role="alert">检查日期不能早于今天。</p>
     </FormField>
     <FormField v-slot="{ id }" field="devices" label="所需装备" hint="选了装备的，每人至少会操作其中一种，两人合起来全部会操作。">
       <el-select :id="id" v-model="model.devices" multiple filterable placeholder="不需要专门的装备">
@@ -105,6 +105,5 @@ watch([() => model.value.visitOn, () => model.value.devices.join() || 'none'], a
 
 <style scoped>
 .two { display: grid; grid-template-columns: repeat(auto-fit, minmax(240px, 1fr)); column-gap: var(--gap-4); }
-.past { color: var(--overdue-text); font-size: 13px; }
 .right { float: right; margin-left: var(--gap-4); }
 </style>

@@ -30,7 +30,7 @@ async function rateVisit(rating: keyof typeof words.VisitRating) {
       <article>
         <h1>{{ data.agency }}的检查</h1>
         <p class="ok">已经审批{{ data.approval ? `，${data.approval}` : '' }}</p>
-        <dl>
+        <dl class="term-list">
           <dt>检查对象</dt><dd>{{ plainText(data.target) }}</dd>
           <dt>检查日期</dt><dd>{{ dayText(data.on) }}</dd>
           <dt>检查事项</dt><dd>{{ data.matter }}</dd>
@@ -43,7 +43,7 @@ async function rateVisit(rating: keyof typeof words.VisitRating) {
           <p v-if="data.rating">您的评价：{{ words.VisitRating[data.rating].word }}</p>
           <template v-else>
             <textarea v-model="remark" rows="2" maxlength="500" aria-label="说明" placeholder="可以写明情况，也可以不写" />
-            <p class="ways"><button v-for="[key, { word }] in ratings" :key="key" type="button" @click="rateVisit(key)">{{ word }}</button></p>
+            <p class="ways in-row"><button v-for="[key, { word }] in ratings" :key="key" type="button" @click="rateVisit(key)">{{ word }}</button></p>
           </template>
           <p v-if="fault" role="alert" class="fault">{{ fault }}</p>
         </section>
@@ -57,12 +57,10 @@ article { max-width: 560px; font-size: 17px; } h1 { font-size: 24px; } h2 { marg
 .ok {
   margin: var(--gap-3) 0; padding: var(--gap-3); border-radius: var(--radius); background: var(--accent-soft); color: var(--in-time-text); font-weight: 600;
 }
-dl { display: grid; grid-template-columns: 90px minmax(0, 1fr); gap: var(--gap-3); }
 dd p { margin: 0 0 var(--gap-2); }
-textarea { width: 100%; padding: 10px; border: 1px solid #82908a; border-radius: var(--radius); font: inherit; } .ways { display: flex; gap: var(--gap-2); }
+textarea { width: 100%; padding: 10px; border: 1px solid #82908a; border-radius: var(--radius); font: inherit; }
 button {
   flex: 1; min-height: 50px; border: 2px solid var(--accent); border-radius: var(--radius); background: var(--surface); color: var(--accent); font-size: 17px;
   cursor: pointer;
 }
-.fault { color: var(--overdue-text); }
 </style>

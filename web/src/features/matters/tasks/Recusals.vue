@@ -18,7 +18,7 @@ function openEnd(row: Recusal) { chosenRecusal.value = row; isEndOpen.value = tr
   <ListPage ref="list" name="recusals" path="/api/recusals" search-for="企业、人员、利害关系" :by-division="false"
     :shows="['target', 'state', 'personName', 'reason', 'declaredAt', 'endedAt']" :empty="{ title: '没有回避申报', detail: '本人、近亲属在企业任职或有经济往来的，请在派发前申报。' }">
     <template #actions="{ reload }"><RequestButton path="/api/recusals" word="申报回避" verb="申报" @done="reload" /></template>
-    <template #above><p class="hint note">与企业有利害关系的，申报后派发任务时不再列出您（生态环境行政处罚办法第六条）。</p></template>
+    <template #above><p class="hint note inset">与企业有利害关系的，申报后派发任务时不再列出您（生态环境行政处罚办法第六条）。</p></template>
     <template #row-actions="{ row }">
       <button v-if="row.mine && !row.endedAt" type="button" class="as-link" @click="openEnd(row)">解除</button>
       <span v-else class="hint">无</span>
@@ -27,7 +27,3 @@ function openEnd(row: Recusal) { chosenRecusal.value = row; isEndOpen.value = tr
   <RequestForm v-if="chosenRecusal" v-model:open="isEndOpen" :path="`/api/recusals/${chosenRecusal.id}/end`" title="解除回避" verb="解除"
     :extra-body="{ version: chosenRecusal.version }" @done="list?.reload()" />
 </template>
-
-<style scoped>
-.note { padding: var(--gap-2) var(--gap-4); }
-</style>

@@ -12,7 +12,7 @@ useLive(['permits', 'cross-hits'], () => void reload())
 
 <template>
   <section v-if="data?.length" class="doubts" aria-label="数据疑点">
-    <p v-for="one in data" :key="one.path + one.text" :title="plainText(one.text)">
+    <p v-for="one in data" :key="one.path + one.text" class="one-line" :title="plainText(one.text)">
       <b>疑点</b> <RouterLink :to="one.path">{{ plainText(one.title) }}</RouterLink> <span class="hint">{{ plainText(one.text) }}</span>
     </p>
   </section>
@@ -20,5 +20,4 @@ useLive(['permits', 'cross-hits'], () => void reload())
 
 <style scoped>
 .doubts { margin-bottom: var(--gap-2); padding: var(--gap-2) var(--gap-3); border-left: 3px solid var(--near); background: var(--surface); }
-p { overflow: hidden; white-space: nowrap; text-overflow: ellipsis; }
 </style>

@@ -58,7 +58,7 @@ const chips = computed(() => {
       <small :class="noteOf(stage).tone">{{ noteOf(stage).text }}</small>
     </button>
   </div>
-  <div v-if="shownStage" class="chips no-print">
+  <div v-if="shownStage" class="chips no-print in-row inset">
     <button v-for="chip in chips" :key="chip.word" type="button" :aria-pressed="chip.state === state && chip.result === (result ?? '')"
       @click="emit('show', chip.state, chip.result)">{{ chip.word }} {{ chip.count }}</button>
     <span v-if="shownStage.key === 'toReview'" class="hint">发现问题的须逐件核验</span>
@@ -79,7 +79,6 @@ const chips = computed(() => {
 .stages small { display: block; color: var(--ink-3); font-size: 12px; font-weight: 400; }
 .stages .bad { color: var(--overdue-text); }
 .stages .near { color: var(--near-text); }
-.chips { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); padding: var(--gap-2) var(--gap-4); }
 .chips button { padding: 2px 12px; border: 1px solid var(--el-border-color); border-radius: 14px; background: none; color: var(--ink-2); cursor: pointer; }
 .chips button[aria-pressed=true] { border-color: var(--accent); background: var(--accent-soft); color: var(--accent); font-weight: 600; }
 </style>

@@ -60,7 +60,7 @@ async function assignTask(person: Person, day: string) {
 </script>
 
 <template>
-  <div class="head">
+  <div class="head in-row-wide gap-below">
     <PageTitle />
     <el-button-group>
       <el-button @click="updateQuery({ on: dateText(toMillis(weekDate) - 7 * DAY) })">上一周</el-button>
@@ -88,7 +88,7 @@ async function assignTask(person: Person, day: string) {
           </div>
           <RouterLink v-if="data.allWaiting > data.waiting.length" to="/tasks?state=triaged">查看全部</RouterLink>
         </aside>
-        <div class="card grid">
+        <div class="card rolls">
           <table>
             <thead><tr>
               <th>执法人员</th>
@@ -126,9 +126,9 @@ async function assignTask(person: Person, day: string) {
 </template>
 
 <style scoped>
-.head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-3); } .head h1 { flex: 1; } .county { width: 150px; }
+.head h1 { flex: 1; } .county { width: 150px; }
 .week { display: grid; grid-template-columns: 220px minmax(0, 1fr); gap: var(--gap-4); align-items: start; }
-aside { max-height: 76vh; overflow: auto; } .grid { overflow-x: auto; }
+aside { max-height: 76vh; overflow: auto; }
 table { width: 100%; min-width: 780px; table-layout: fixed; font-size: var(--text-table); }
 th, td { padding: 6px; border: 1px solid var(--line); text-align: left; vertical-align: top; font-weight: 400; } thead th:first-child { width: 132px; }
 .now { color: var(--accent); font-weight: 600; } .off { background: var(--page); } .takes { background: var(--accent-soft); }

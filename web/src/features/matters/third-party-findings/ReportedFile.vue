@@ -21,11 +21,7 @@ useLive(['third-party-findings', 'clues'], () => void reload())
       ['发现的问题', it.content], ['生态环境局的答复', fate?.reply]]">
     <template #default="{ thing }">
       <FileLinks :ids="thing.fileIds" />
-      <p v-if="fate?.clueId" class="clue"><RouterLink :to="`/clues/${fate.clueId}`">打开线索</RouterLink></p>
+      <p v-if="fate?.clueId" class="gap-above"><RouterLink :to="`/clues/${fate.clueId}`">打开线索</RouterLink></p>
     </template>
   </WorkflowPage>
 </template>
-
-<style scoped>
-.clue { margin-top: var(--gap-3); }
-</style>

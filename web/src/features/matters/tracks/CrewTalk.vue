@@ -45,8 +45,8 @@ async function watchStream() {
 </script>
 
 <template>
-  <div class="talk">
-    <p class="row">
+  <div class="talk in-column-close">
+    <p class="row in-row">
       <b>现场视频</b>
       <template v-if="outing.stream">
         <StateTag v-bind="words.StreamState[outing.stream.state]" /><span class="hint">{{ streamText(outing.stream) }}</span>
@@ -55,10 +55,10 @@ async function watchStream() {
       <span v-else class="hint">没有视频</span>
       <el-button v-if="outing.setsStream" size="small" @click="isStreamOpen = true">{{ outing.stream ? '更换或撤下' : '登记地址' }}</el-button>
     </p>
-    <p v-if="outing.open && outing.side === 'headquarters'" class="row">
+    <p v-if="outing.open && outing.side === 'headquarters'" class="row in-row">
       <b>电话</b><el-button v-for="one in outing.crew" :key="one.personId" size="small" @click="dial(one.personId)">呼叫{{ plainText(one.name) }}</el-button>
     </p>
-    <p v-if="issuedLink" class="row" role="status">
+    <p v-if="issuedLink" class="row in-row" role="status">
       <a :href="issuedLink.href" :target="issuedLink.href.startsWith('http') ? '_blank' : undefined" rel="noopener noreferrer">{{ issuedLink.word }}</a>
       <span class="hint">已记入办理记录</span>
     </p>
@@ -80,8 +80,7 @@ async function watchStream() {
 </template>
 
 <style scoped>
-.talk { display: flex; flex-direction: column; gap: var(--gap-2); }
-.row { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); } .row .el-button { margin: 0; }
+.row .el-button { margin: 0; }
 ol { display: flex; flex-direction: column; gap: 6px; max-height: 260px; margin: 0; padding: 0; overflow-y: auto; list-style: none; }
 li { align-self: flex-start; max-width: 88%; padding: 4px 10px; background: var(--page); border-radius: var(--radius); overflow-wrap: anywhere; }
 li.headquarters { align-self: flex-end; background: var(--accent-soft); }

@@ -36,7 +36,7 @@ async function showTrack() {
     <template #default="{ data: { outing } }">
       <p v-if="!outing" class="hint">轨迹、视频和消息只对承办人、当地负责派发的人员和局领导开放；值班人员当班时可以联络。</p>
       <template v-else>
-        <p v-if="outing.points" class="ask">
+        <p v-if="outing.points" class="in-row">
           <el-button size="small" :loading="track.loading.value" @click="showTrack">{{ track.data.value ? '更新轨迹' : '查看轨迹' }}</el-button>
           <span class="hint">{{ track.problem.value?.title ?? `${outing.points} 个位置，保存 ${outing.trackDays} 天；每次查看都记入审计。` }}</span>
         </p>
@@ -53,7 +53,6 @@ async function showTrack() {
 </template>
 
 <style scoped>
-.ask { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
 .map { height: 440px; margin-top: var(--gap-2); }
 .talk { margin-top: var(--gap-3); }
 </style>

@@ -19,7 +19,7 @@ function summariseTrack({ name, metres, track: { gaps, doubted } }: PersonTrack)
 </script>
 
 <template>
-  <table class="stay ruled">
+  <table class="ruled gap-around">
     <thead><tr><th scope="col">依据</th><th scope="col">到达</th><th scope="col">离开</th><th scope="col">停留</th></tr></thead>
     <tbody>
       <tr>
@@ -48,6 +48,5 @@ function summariseTrack({ name, metres, track: { gaps, doubted } }: PersonTrack)
 </template>
 
 <style scoped>
-.stay { margin: var(--gap-2) 0; }
 th { color: var(--ink-2); }
 </style>

@@ -106,7 +106,7 @@ const save = async () => {
       </FormField>
       <FormField field="levels" label="级别和条件" required hint="从低到高逐级上升、逐级解除。持续时间按数据的时段计算：连续两个小时值都满足就是120分钟。">
         <section v-for="(level, at) in model.rule.levels" :key="at" class="level">
-          <div class="line">
+          <div class="in-row">
             <b>第 {{ at + 1 }} 级</b>
             <el-input v-model="level.name" class="short" maxlength="10" :aria-label="`第${at + 1}级名称`" />
             <el-select v-model="level.colour" class="short" :aria-label="`第${at + 1}级颜色`">
@@ -124,7 +124,7 @@ const save = async () => {
         <div><el-button v-if="model.rule.levels.length < 3" @click="addLevel">加一级</el-button></div>
       </FormField>
       <FormField v-slot="{ id: field }" field="repeat" label="重复报警">
-        <div class="line">
+        <div class="in-row">
           <el-switch :id="field" v-model="isRepeating" />
           <template v-if="model.rule.repeat">
             <span>没有解除的，每</span>
@@ -137,7 +137,7 @@ const save = async () => {
         </div>
       </FormField>
       <FormField v-slot="{ id: field }" field="schedule" label="监视时段">
-        <div class="line">
+        <div class="in-row">
           <el-switch :id="field" v-model="isScheduled" />
           <template v-if="model.rule.schedule">
             <el-select v-model="model.rule.schedule.weekdays" multiple collapse-tags placeholder="每个星期几" class="week" aria-label="星期">
@@ -158,14 +158,14 @@ const save = async () => {
         <el-input :id="field" v-model="model.reason" type="textarea" :rows="2" maxlength="500" placeholder="例如：按2026年值班制度第5条" />
       </FormField>
       <section class="try">
-        <div class="line">
+        <div class="in-row">
           <span>用</span>
           <el-date-picker v-model="trialFrom" value-format="YYYY-MM-DD" :disabled-date="isOutOfRange" placeholder="最近7天" class="from" aria-label="试算起始日" />
           <span>起的数据</span>
           <el-button :loading="isTrialRunning" @click="runTrial">试算</el-button>
           <span class="hint">条件用到的{{ periods[trialPeriod] }}，最早可以从{{ earliestDate }}试起；不保存结果，也不通知任何人</span>
         </div>
-        <div v-if="isTrialRunning" class="line" role="status">
+        <div v-if="isTrialRunning" class="in-row" role="status">
           <el-progress v-if="progress?.total" :percentage="Math.floor(100 * progress.done / progress.total)" class="progress" />
           <span v-else class="hint">正在等待前面的试算</span>
         </div>
@@ -181,7 +181,6 @@ const save = async () => {
 .page :deep(.form-page) { max-width: none; }
 h1 { margin-bottom: var(--gap-3); }
 .grid { display: grid; grid-template-columns: 160px 1fr 1.4fr; gap: var(--gap-2); margin-bottom: var(--gap-2); }
-.line { display: flex; flex-wrap: wrap; align-items: center; gap: 6px; }
 .level {
   display: flex; flex-direction: column; gap: var(--gap-2); padding: var(--gap-3);
   margin-bottom: var(--gap-2); border: 1px solid var(--line); border-radius: var(--radius);
@@ -194,5 +193,4 @@ h1 { margin-bottom: var(--gap-3); }
 .try { padding-top: var(--gap-3); border-top: 1px dashed var(--line); }
 .from { width: 150px; }
 .progress { width: 320px; }
-.fault { color: var(--overdue-text); }
 </style>

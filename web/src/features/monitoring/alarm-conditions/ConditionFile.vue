@@ -27,10 +27,10 @@ const view = ref<'standings' | 'steps' | 'changes'>('standings')
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <div class="file">
-        <header class="card head">
+      <div class="in-column">
+        <header class="card head page-head">
           <div>
-            <h1>{{ plainText(data.condition.name) }} <StateTag v-bind="enabledWords[isEnabled ? 'on' : 'off']!" /></h1>
+            <h1 class="in-row">{{ plainText(data.condition.name) }} <StateTag v-bind="enabledWords[isEnabled ? 'on' : 'off']!" /></h1>
             <p class="hint">
               编号 {{ data.condition.number }} · {{ data.condition.scopeSay }} · 监视 {{ data.condition.watched }} 个排放口，<b>{{ data.condition.raised }} 个正在报警</b>
             </p>
@@ -86,9 +86,6 @@ const view = ref<'standings' | 'steps' | 'changes'>('standings')
 </template>
 
 <style scoped>
-.file { display: flex; flex-direction: column; gap: var(--gap-4); }
-.head { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: flex-start; gap: var(--gap-3); }
-h1 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
 h2 { margin-bottom: var(--gap-2); }
 .levels { margin: 0 0 var(--gap-2); padding-left: 1.4em; line-height: 1.8; }
 .list { display: flex; min-height: 480px; }

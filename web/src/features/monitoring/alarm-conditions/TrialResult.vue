@@ -10,7 +10,7 @@ defineProps<{ trial: Trial }>()
 </script>
 
 <template>
-  <div class="trial">
+  <div class="in-column-close gap-above">
     <p>
       <DateTimeText :value="trial.from" form="full" /> 至 <DateTimeText :value="trial.until" form="full" />：范围内 {{ trial.outlets }} 个排放口，{{ trial.withData }}
       个有这些数据；<b>{{ trial.raised }} 个会触发，共 {{ trial.times }} 次</b>（含升级和重复）。
@@ -24,7 +24,3 @@ defineProps<{ trial: Trial }>()
     </el-table>
   </div>
 </template>
-
-<style scoped>
-.trial { display: flex; flex-direction: column; gap: var(--gap-2); margin-top: var(--gap-2); }
-</style>

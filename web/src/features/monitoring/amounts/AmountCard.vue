@@ -28,7 +28,7 @@ const showDay = (day: string) => { if (!byMonth.value && props.row.outletId) cho
 </script>
 
 <template>
-  <div class="amount-card">
+  <div class="in-column">
     <ul class="working">
       <li v-if="isUnknown(row)">本年还没有可以计入的数据，累计和预计都无法核算。</li>
       <li v-else>
@@ -71,8 +71,6 @@ const showDay = (day: string) => { if (!byMonth.value && props.row.outletId) cho
 </template>
 
 <style scoped>
-.amount-card { display: flex; flex-direction: column; gap: var(--gap-3); }
 .working { margin: 0; padding-left: 18px; font-variant-numeric: tabular-nums; }
 .tools { display: flex; align-items: center; gap: var(--gap-3); }
-.grow { flex: 1; }
 </style>

@@ -17,7 +17,7 @@ const dialog = ref<InstanceType<typeof FlowBasisDialog>>()
 </script>
 
 <template>
-  <div class="basis">
+  <div class="in-row-wide">
     <p v-if="lines.length === 0" class="hint">流量基准：未登记，暂不计算排气量。</p>
     <p v-for="line in lines" :key="line.id" class="hint">
       流量基准：{{ line.fromOn > EARLIEST ? `自 ${line.fromOn} 起为` : ''
@@ -29,7 +29,3 @@ const dialog = ref<InstanceType<typeof FlowBasisDialog>>()
     <FlowBasisDialog ref="dialog" />
   </div>
 </template>
-
-<style scoped>
-.basis { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-3); }
-</style>

@@ -28,7 +28,7 @@ const readQuarter = ({ quarter }: FormValues) => ({ quarter: Number(quarter) })
         :overrides="{ quarter: { choices: quarters } }" :more="readQuarter" next="按季度末施行的规则计算；同一季度尚未审定的名单会被新的测算替换。" @done="runs.reload()" />
     </template>
     <template #above>
-      <p v-if="runs.data.value?.length" class="hint note">
+      <p v-if="runs.data.value?.length" class="hint note inset">
         最近测算：{{ runs.data.value[0]!.year }}年第{{ runs.data.value[0]!.quarter }}季度，
         已联网的重点排污单位 {{ runs.data.value[0]!.units }} 家，黄牌 {{ runs.data.value[0]!.yellow }}
         家，红牌 {{ runs.data.value[0]!.red }}
@@ -37,7 +37,3 @@ const readQuarter = ({ quarter }: FormValues) => ({ quarter: Number(quarter) })
     </template>
   </ListPage>
 </template>
-
-<style scoped>
-.note { padding: var(--gap-2) var(--gap-4); }
-</style>

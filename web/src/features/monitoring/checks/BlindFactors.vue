@@ -7,12 +7,12 @@ import ListPage from '@/ui/ListPage.vue'
     :shows="['enterpriseName', 'outletName', 'factorName', 'sight', 'smallestFall', 'advice', 'at']" :looks="{ advice: { minWidth: 280 } }"
     :empty="{ title: '这里没有因子', detail: '有自动监测数据的排放口每月自动测试一次，导入历史数据后也会测试。' }">
     <template #above>
-      <p class="hint note">系统把每个排放口最近三个月的数据人为调低再核查一遍，看降多少才会成为线索。看不出的因子，没有线索不等于没有问题。请勿向企业透露。</p>
+      <p class="hint note inset">系统把每个排放口最近三个月的数据人为调低再核查一遍，看降多少才会成为线索。看不出的因子，没有线索不等于没有问题。请勿向企业透露。</p>
     </template>
     <template #drawer="{ row }">
       <div class="card-in">
         <p>{{ row.advice }}</p>
-        <p class="links">
+        <p class="in-row-wide gap-around">
           <RouterLink :to="`/readings?outlet=${row.outletId}`">查看监测数据</RouterLink>
           <RouterLink :to="`/sources/${row.enterpriseId}`">打开企业档案</RouterLink>
         </p>
@@ -20,8 +20,3 @@ import ListPage from '@/ui/ListPage.vue'
     </template>
   </ListPage>
 </template>
-
-<style scoped>
-.note { padding: var(--gap-2) var(--gap-4); }
-.links { display: flex; gap: var(--gap-4); margin: var(--gap-3) 0; }
-</style>

@@ -8,14 +8,14 @@ import { media, severities } from './check'
 <template>
   <ListPage name="checks" path="/api/checks" row-key="code" search-for="代码、名称、含义" :by-division="false" :initial="{ medium: '' }"
     :row-title="row => `${row.name}（${row.code}）`" :empty="{ title: '没有符合条件的核查' }">
-    <template #above><p class="hint note">平台对数据、标记、报文和判定所做的全部核查，由程序和规则文件直接生成。发现异常只是线索，须由人核实，本身不是违法结论。</p></template>
+    <template #above><p class="hint note inset">平台对数据、标记、报文和判定所做的全部核查，由程序和规则文件直接生成。发现异常只是线索，须由人核实，本身不是违法结论。</p></template>
     <template #filters="{ filter }">
       <el-select v-model="filter.medium" clearable placeholder="全部介质" aria-label="介质">
         <el-option v-for="(word, key) in media" :key="key" :value="key" :label="word" />
       </el-select>
     </template>
     <template #drawer="{ row }">
-      <div class="check-card">
+      <div class="check-card in-column-close">
         <p class="tags">
           <StateTag v-bind="severities[row.severity]" /> <span class="hint">{{ row.groupWord }} · {{ row.medium ? media[row.medium] : '废气、废水' }}</span>
         </p>
@@ -34,8 +34,6 @@ import { media, severities } from './check'
 </template>
 
 <style scoped>
-.note { padding: var(--gap-2) var(--gap-4); }
-.check-card { display: flex; flex-direction: column; gap: var(--gap-2); }
 .check-card p { overflow-wrap: anywhere; }
 .check-card h3 { margin: var(--gap-2) 0 0; color: var(--ink-2); }
 </style>

@@ -13,7 +13,7 @@ const session = useSession()
     :looks="{ score: { text: row => short(row.score) } }" :row-path="row => `/findings/${row.id}`" :row-title="row => row.name"
     :row-class="row => (row.setAsideAt || row.goneAt ? 'faded' : '')" :empty="{ title: '没有异常发现', detail: '小时数据每夜核查，分钟数据和联网情况每小时核查；补传或者改动的数据会重新核查。' }">
     <template #above>
-      <p class="hint note">发现是线索，不是违法结论。同一排放口、同一原因的发现在<RouterLink to="/morning">今日核实</RouterLink>中归为一件，不必逐条处理。</p>
+      <p class="hint note inset">发现是线索，不是违法结论。同一排放口、同一原因的发现在<RouterLink to="/morning">今日核实</RouterLink>中归为一件，不必逐条处理。</p>
     </template>
     <template #bulk="{ rows, reload }">
       <SetAsideMany act="set-aside" word="搁置" :rows="rows.filter(row => !row.setAsideAt)" @done="reload" />
@@ -21,7 +21,3 @@ const session = useSession()
     </template>
   </ListPage>
 </template>
-
-<style scoped>
-.note { padding: var(--gap-2) var(--gap-4); }
-</style>

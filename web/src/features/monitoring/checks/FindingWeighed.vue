@@ -42,7 +42,7 @@ async function replay() {
     </div>
     <div class="causes">
       <h3>可能的正常原因</h3>
-      <ul><li v-for="cause in finding.innocent" :key="cause">{{ cause }}</li></ul>
+      <ul class="bulleted"><li v-for="cause in finding.innocent" :key="cause">{{ cause }}</li></ul>
     </div>
   </div>
   <el-alert v-if="replayResult" :type="replayResult.same ? 'success' : 'warning'" :title="plainText(replayResult.sentence)" :closable="false" show-icon
@@ -56,7 +56,6 @@ async function replay() {
 h3 { margin: 0 0 var(--gap-1); font-size: 13px; font-weight: normal; color: var(--ink-2); }
 p { margin: 0 0 var(--gap-1); }
 b { font-size: 18px; }
-ul { margin: 0; padding-left: 18px; }
 meter { width: 100%; }
 .replayed { margin-bottom: var(--gap-3); }
 </style>

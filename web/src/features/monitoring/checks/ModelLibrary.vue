@@ -33,7 +33,7 @@ const showModel = (model?: string) => router.replace({ query: { model } })
     <p class="hint">每个模型看什么、怎样看、还可能是什么原因。命中只是线索，须由人核实；每天的数据按当天适用的版本核查，同样的数据得出同样的结果。曲线为示意。</p>
     <LoadState :load="load">
       <section v-for="family in families" :key="family.name">
-        <h2>{{ family.name }}</h2>
+        <h2 class="subheading">{{ family.name }}</h2>
         <div class="models">
           <button v-for="model in family.models" :key="model.code" type="button" class="card" @click="showModel(model.code)">
             <span class="name"><b>{{ model.name }}</b><StateTag v-bind="severities[model.severity]" /></span>
@@ -46,7 +46,7 @@ const showModel = (model?: string) => router.replace({ query: { model } })
     </LoadState>
     <el-drawer :model-value="Boolean(openedModel)" :title="openedModel && `${openedModel.name}（${openedModel.code}）`" size="560px"
       @update:model-value="showModel()">
-      <div v-if="openedModel" class="model">
+      <div v-if="openedModel" class="model in-column-close">
         <p class="tags">
           <StateTag v-bind="severities[openedModel.severity]" />
           <span class="hint">{{ openedModel.medium ? media[openedModel.medium] : '废气、废水' }} · 权重 {{ short(openedModel.weight) }}</span>
@@ -74,13 +74,11 @@ const showModel = (model?: string) => router.replace({ query: { model } })
 
 <style scoped>
 h1 { margin: 0 0 var(--gap-2); }
-h2 { margin: var(--gap-4) 0 var(--gap-2); }
 .models { display: grid; grid-template-columns: repeat(auto-fill, minmax(220px, 1fr)); gap: var(--gap-3); }
 button.card { display: flex; flex-direction: column; gap: var(--gap-2); font: inherit; font-size: 13px; color: inherit; text-align: left; cursor: pointer; }
 button.card:hover { border-color: var(--accent); }
 .name { display: flex; justify-content: space-between; align-items: start; gap: var(--gap-2); width: 100%; font-size: 14px; }
 .foot { margin-top: auto; }
-.model { display: flex; flex-direction: column; gap: var(--gap-2); }
 .model p, .model ul { margin: 0; overflow-wrap: anywhere; }
 .tags { display: flex; align-items: center; gap: var(--gap-2); }
 .model ul { padding-left: 20px; }

@@ -34,12 +34,12 @@ const mayAnswer = () => session.may('answerOrders')
       unit: { text: row => unitText(row.unit) },
     }"
     :empty="{ title: '没有苗头提醒', detail: '小时值连续上升将要达到限值、日均值预计接近限值时，系统提醒企业并在这里留存。' }">
-    <template #above><p class="hint note">超标之前的提醒：不是违法，也不要求反馈。每个排放口、因子、苗头每天最多提醒一次。</p></template>
+    <template #above><p class="hint note inset">超标之前的提醒：不是违法，也不要求反馈。每个排放口、因子、苗头每天最多提醒一次。</p></template>
     <template #filters="{ filter }"><DayRange v-model:from="filter.from" v-model:to="filter.to" class="days" /></template>
     <template #drawer="{ row, reload }">
       <div class="card-in">
         <p class="say">{{ plainText(row.enterpriseName) }} {{ plainText(row.outletName) }} {{ row.factorName }}{{ plainText(row.say) }}</p>
-        <dl>
+        <dl class="term-list gap-around">
           <dt>当时数值</dt>
           <dd>{{ short(row.value) }} {{ unitText(row.unit) }}</dd>
           <dt>预计</dt>
@@ -59,7 +59,7 @@ const mayAnswer = () => session.may('answerOrders')
           <dt>之后</dt>
           <dd>{{ row.exceeded ? '当日仍然发生超标，已下发督办' : '当日没有超标督办' }}</dd>
         </dl>
-        <p class="links"><RouterLink :to="`/readings?outlet=${row.outletId}`">查看监测数据</RouterLink></p>
+        <p class="gap-around"><RouterLink :to="`/readings?outlet=${row.outletId}`">查看监测数据</RouterLink></p>
         <el-button v-if="mayAnswer() && !row.seenAt" type="primary" @click="markSeen(row, reload)">知道了</el-button>
       </div>
     </template>
@@ -67,9 +67,6 @@ const mayAnswer = () => session.may('answerOrders')
 </template>
 
 <style scoped>
-.note { padding: var(--gap-2) var(--gap-4); }
 :deep(.days) { max-width: 230px; }
 .say { font-size: 15px; overflow-wrap: anywhere; }
-dl { display: grid; grid-template-columns: 84px 1fr; gap: 8px 12px; margin: var(--gap-3) 0; }
-.links { margin: var(--gap-3) 0; }
 </style>

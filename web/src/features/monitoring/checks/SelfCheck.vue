@@ -38,7 +38,7 @@ async function runChecks() {
 
 <template>
   <section class="page">
-    <header class="head">
+    <header class="head in-row-wide gap-below">
       <PageTitle />
       <el-select v-model="outlet" filterable remote :remote-method="searchOutlets" placeholder="排放口" aria-label="排放口" class="choose">
         <el-option v-for="choice in choices" :key="choice.outletId + choice.monitorId" :value="choice.outletId"
@@ -51,7 +51,7 @@ async function runChecks() {
     <p class="hint">反馈督办、提交标记之前，用平台同样的核查先检查一遍自己的数据。结果只显示给您，不保存，也不通知任何人。每项核查的含义见<RouterLink to="/checks">核查目录</RouterLink>。</p>
     <EmptyState v-if="problem" kind="error" :title="problem.title" :detail="problem.detail" :code="problem.code" />
     <template v-else-if="answer">
-      <p class="sentence">
+      <p class="sentence gap-around">
         <b>{{ plainText(answer.enterpriseName) }} {{ plainText(answer.outletName) }}</b>，{{ answer.from }} 至 {{ answer.to }}：{{ answer.sentence }}
       </p>
       <table v-if="answer.lines.length" class="ruled">
@@ -85,9 +85,7 @@ async function runChecks() {
 
 <style scoped>
 .page { padding: var(--gap-3) 0; }
-.head { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-3); align-items: center; margin-bottom: var(--gap-3); }
 .choose { width: 340px; } .head :deep(.range) { flex: none; width: 280px; }
-.sentence { margin: var(--gap-3) 0; }
 table { background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
 th { white-space: nowrap; }
 .when { white-space: nowrap; } .right { text-align: right; font-variant-numeric: tabular-nums; }

@@ -43,10 +43,10 @@ const endFields = computed(() =>
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <div class="draft-file">
-        <header class="card head">
+      <div class="in-column">
+        <header class="card head page-head">
           <div>
-            <h1>{{ data.draft.title }} <StateTag v-bind="draftStates[data.draft.state]" /></h1>
+            <h1 class="in-row">{{ data.draft.title }} <StateTag v-bind="draftStates[data.draft.state]" /></h1>
             <p class="hint">
               {{ data.draft.kindWord }} · {{ ruleHeader.issuer }} · {{ data.draft.document }} · 自 {{ data.draft.inForceFrom }} 施行
               <template v-if="ruleHeader.in_force_until">，至 {{ ruleHeader.in_force_until }}</template><template v-if="ruleHeader.corrects"> · 更正已有的一版</template>
@@ -83,8 +83,5 @@ const endFields = computed(() =>
 </template>
 
 <style scoped>
-.draft-file { display: flex; flex-direction: column; gap: var(--gap-4); }
-.head { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: flex-start; gap: var(--gap-3); }
-h1 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
 h2 { margin-bottom: var(--gap-2); }
 </style>

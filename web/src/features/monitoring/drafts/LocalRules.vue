@@ -48,7 +48,7 @@ const ofKind = <T extends { kind: string }>(rows: readonly T[], law: string) => 
             <el-button v-if="mayImport" @click="$router.push(`/rules/import?kind=${kind.key}`)">导入{{ kind.name }}</el-button>
           </div>
           <p v-if="!ofKind(data.rules, kind.law).length" class="hint">{{ kind.without }}</p>
-          <ul>
+          <ul class="unmarked">
             <li v-for="draft in ofKind(data.drafts, kind.law)" :key="draft.id">
               <StateTag word="待第二人核对" tone="near" /> <RouterLink :to="`/rule-drafts/${draft.id}`">{{ plainText(draft.title) }}</RouterLink>
               <span class="hint">{{ plainText(draft.document) }} · {{ draft.draftedByName }}提交</span>
@@ -60,7 +60,7 @@ const ofKind = <T extends { kind: string }>(rows: readonly T[], law: string) => 
           </ul>
           <details v-if="kind.law === 'limits'">
             <summary>现在可以选用 {{ data.standards.length }} 项，其中 {{ data.standards.filter(one => one.changed).length }} 项要注意修改单或者新版本</summary>
-            <ul>
+            <ul class="unmarked">
               <li v-for="one in data.standards" :key="one.standardNo">
                 <RouterLink :to="{ path: '/rules', query: { q: one.standardNo } }">{{ plainText(one.standardNo) }} {{ plainText(one.title) }}</RouterLink>
                 <template v-if="one.changed">
@@ -83,7 +83,6 @@ const ofKind = <T extends { kind: string }>(rows: readonly T[], law: string) => 
 .local { display: flex; flex-direction: column; gap: var(--gap-3); max-width: 1180px; }
 .head { display: flex; justify-content: space-between; align-items: center; gap: var(--gap-3); }
 .waits { margin-top: var(--gap-2); font-weight: 600; }
-ul { margin: 0; padding: 0; list-style: none; }
 li { display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-1) var(--gap-2); padding: var(--gap-1) 0; }
 summary { margin-top: var(--gap-2); }
 </style>

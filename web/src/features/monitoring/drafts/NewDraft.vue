@@ -24,7 +24,7 @@ async function save() { draftId = (await call('POST', '/api/rule-drafts', { text
 
 <template>
   <div class="card page">
-    <h1>起草规则</h1>
+    <h1 class="gap-below">起草规则</h1>
     <FormPage v-model="model" name="rule-draft" verb="保存草案" next="草案保存后可以在历史数据上试算；由另一名法制人员施行之前，不影响任何判定。" :save="save"
       @saved="router.replace(`/rule-drafts/${draftId}`)" @cancel="router.back()">
       <FormField v-slot="{ id }" field="base" label="以现行规则为底稿">
@@ -45,6 +45,5 @@ async function save() { draftId = (await call('POST', '/api/rule-drafts', { text
 
 <style scoped>
 .page { max-width: 980px; }
-h1 { margin-bottom: var(--gap-3); }
 .text :deep(textarea) { font-family: ui-monospace, monospace; font-size: 12px; line-height: 1.5; }
 </style>

@@ -28,7 +28,7 @@ const looks = {
 
 <template>
   <section class="card">
-    <h2>试算</h2>
+    <h2 class="gap-below">试算</h2>
     <p v-if="!trials.length" class="hint">尚未试算。试算按草案和现行规则各判一遍历史数据，只列出不同的结果。</p>
     <el-table v-else :data="trials" size="small" highlight-current-row @row-click="(row: Trial) => { if (row.doneAt) chosenId = row.id }">
       <TableColumn v-slot="{ row }" :of="trials" label="数据时段" width="210">{{ row.from }} 至 {{ row.to }}</TableColumn>
@@ -52,6 +52,5 @@ const looks = {
 </template>
 
 <style scoped>
-h2 { margin-bottom: var(--gap-2); }
 .differences { display: flex; min-height: 520px; }
 </style>

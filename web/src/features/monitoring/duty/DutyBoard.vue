@@ -79,7 +79,7 @@ function onDone() {
 <template>
   <div class="duty">
     <section class="card board">
-      <header class="line">
+      <header class="line in-row-wide gap-below">
         <PageTitle><StateTag v-if="alarms.data.value" :word="`未处置 ${alarms.data.value.total} 条`" :tone="alarms.data.value.total ? 'bad' : 'good'" /></PageTitle>
         <el-button v-if="chosenIds.length" type="primary" @click="openForm(alarms.data.value!.items.filter(one => chosenIds.includes(one.id)))">
           处置所选 {{ chosenIds.length }} 条
@@ -90,7 +90,7 @@ function onDone() {
       <LoadState :load="alarms">
         <template #default="{ data }">
           <EmptyState v-if="data.items.length === 0" kind="empty" title="没有未处置的警情" detail="超标、断线、数据缺失和督办逾期一出现就显示在这里，并可用声音提醒。" />
-          <ol v-else class="alarms">
+          <ol v-else class="alarms unmarked">
             <li v-for="alarm in sortBySeverity(data.items)" :key="alarm.id" :class="`level-${alarm.colour}`">
               <input v-if="session.may('standDuty')" v-model="chosenIds" type="checkbox" :value="alarm.id"
                 :aria-label="`选择 ${alarm.enterpriseName} ${alarm.title}`">
@@ -130,9 +130,7 @@ function onDone() {
 
 <style scoped>
 .duty { display: grid; grid-template-columns: minmax(0, 1fr) 340px; align-items: start; gap: var(--gap-4); }
-.line { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-4); margin-bottom: var(--gap-3); }
 .line h1 { display: flex; align-items: center; gap: var(--gap-2); margin-right: auto; }
-.alarms { list-style: none; margin: 0; padding: 0; }
 .alarms li {
   position: relative; display: grid; grid-template-columns: auto minmax(0, 1fr); align-items: center; border-bottom: 1px solid var(--line);
   border-left: 4px solid var(--line); padding-right: 76px;

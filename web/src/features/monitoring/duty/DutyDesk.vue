@@ -11,14 +11,14 @@ const emit = defineEmits<{ changed: [] }>()
 </script>
 
 <template>
-  <aside class="card desk">
+  <aside class="card in-column">
     <h2>当前值班</h2>
     <LoadState :load="load" :rows="3">
       <template #default="{ data }">
         <p v-if="data.shifts.length === 0" class="hint">现在没有排班。<RouterLink to="/duty/roster">去排班 ›</RouterLink></p>
         <dl v-for="shift in data.shifts" :key="shift.id">
           <dt>{{ plainText(shift.organisationName) }} · {{ shift.name }}</dt>
-          <dd><b>{{ plainText(peopleOf(shift)) }}</b><span class="hint">至 {{ shortText(shift.toAt) }}</span></dd>
+          <dd class="in-row to-ends gap-below"><b>{{ plainText(peopleOf(shift)) }}</b><span class="hint">至 {{ shortText(shift.toAt) }}</span></dd>
         </dl>
         <template v-if="data.next.length">
           <h3>下一班</h3>
@@ -26,11 +26,11 @@ const emit = defineEmits<{ changed: [] }>()
             {{ plainText(shift.organisationName) }} {{ shift.name }}：{{ plainText(peopleOf(shift)) }}（{{ shortText(shift.fromAt) }} 起）
           </p>
         </template>
-        <section v-if="data.waiting" class="waiting">
+        <section v-if="data.waiting" class="waiting box-caution">
           <h3>等您接班</h3>
           <p>{{ plainText(data.waiting.givenBy) }}（{{ data.waiting.shiftName }}）：{{ plainText(data.waiting.note) }}</p>
           <p class="hint">处置警情 {{ data.waiting.handled }} 条，移交 {{ data.waiting.openItems.length }} 项</p>
-          <ul>
+          <ul class="bulleted gap-around">
             <li v-for="(item, at) in data.waiting.openItems.slice(0, 8)" :key="at">
               <RouterLink :to="item.path">{{ item.kind }}：{{ plainText(item.title) }}</RouterLink>
             </li>
@@ -38,7 +38,7 @@ const emit = defineEmits<{ changed: [] }>()
           <RequestButton :path="`/api/duty/handovers/${data.waiting.id}/take`" word="签收接班" verb="签名接班" success="已接班"
             :extra-body="{ version: data.waiting.version }" @done="emit('changed')" />
         </section>
-        <p class="acts">
+        <p class="acts in-row-wide">
           <RequestButton v-if="data.mine" path="/api/duty/handovers" word="交班" verb="签名交班" secondary next="未处置的警情和逾期督办自动列入移交事项。"
             success="已交班，等待接班人签收" :extra-body="{ shiftId: data.mine.id }" @done="emit('changed')" />
           <RouterLink to="/duty/roster">值班表 ›</RouterLink>
@@ -50,10 +50,5 @@ const emit = defineEmits<{ changed: [] }>()
 </template>
 
 <style scoped>
-.desk { display: flex; flex-direction: column; gap: var(--gap-3); }
 dt { font-size: 13px; }
-dd { display: flex; flex-wrap: wrap; justify-content: space-between; gap: var(--gap-2); margin: 0 0 var(--gap-2); }
-.waiting { padding: var(--gap-3); border: 1px solid #ecd9a0; border-radius: var(--radius); background: #fdf6e3; }
-.waiting ul { margin: var(--gap-2) 0; padding-left: 1.2em; }
-.acts { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
 </style>

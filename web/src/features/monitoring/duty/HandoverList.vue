@@ -11,9 +11,9 @@ import { fullText, plainText } from '@/ui/format'
     :empty="{ title: '暂无交接班记录', detail: '值班人员在“值守”页交班，下一班签收后，双方签名的记录留在这里。', from: '/duty' }">
     <template #filters="{ filter }"><DayRange v-model:from="filter.from" v-model:to="filter.to" /></template>
     <template #drawer="{ row }">
-      <div class="handover">
+      <div class="handover in-column">
         <p>{{ plainText(row.note) }}</p>
-        <dl class="facts">
+        <dl class="facts term-list">
           <dt>值班时段</dt>
           <dd>{{ fullText(row.fromAt) }} 至 {{ fullText(row.toAt) }}</dd>
           <dt>处置警情</dt>
@@ -40,9 +40,7 @@ import { fullText, plainText } from '@/ui/format'
 </template>
 
 <style scoped>
-.handover { display: flex; flex-direction: column; gap: var(--gap-3); }
 .handover > * { margin: 0; }
-.facts { display: grid; grid-template-columns: 5em 1fr; gap: 4px var(--gap-2); }
 .facts dd { margin: 0; }
 ul { list-style: none; padding: 0; }
 li { display: flex; gap: var(--gap-2); padding: 5px 0; border-bottom: 1px solid var(--line); }

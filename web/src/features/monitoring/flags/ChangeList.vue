@@ -21,10 +21,6 @@ const progressText = computed(() => {
 <template>
   <ListPage name="verdict-changes" path="/api/verdict-changes" search-for="企业、排放口、变化" :row-path="row => `/verdict-changes/${row.id}`"
     :empty="{ title: '没有判定变更', detail: '数据标记重读以后，或者登记了设备自定标记的含义以后，结果不同的判定按排放口和日期列在这里。' }">
-    <template #above><p v-if="progressText" class="hint note" role="status">{{ progressText }}</p></template>
+    <template #above><p v-if="progressText" class="hint note inset" role="status">{{ progressText }}</p></template>
   </ListPage>
 </template>
-
-<style scoped>
-.note { padding: var(--gap-2) var(--gap-4); }
-</style>

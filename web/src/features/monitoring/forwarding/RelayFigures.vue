@@ -24,7 +24,7 @@ const series = computed(() => ([['sent', '每5分钟发出'], ['waiting', '待�
       <dd v-if="figures.oldestAt" class="hint">最早的收于 {{ shortText(figures.oldestAt) }}</dd>
     </div>
     <div><dt>已发出（条）</dt><dd class="big">{{ numberText(figures.sent) }}</dd></div>
-    <div><dt>已放弃（条）</dt><dd class="big" :class="{ lost: figures.givenUp }">{{ numberText(figures.givenUp) }}</dd></div>
+    <div><dt>已放弃（条）</dt><dd class="big" :class="{ fault: figures.givenUp }">{{ numberText(figures.givenUp) }}</dd></div>
     <div><dt>监控点（个）</dt><dd class="big">{{ numberText(figures.monitors) }}</dd></div>
   </dl>
   <SeriesChart v-if="figures.curve.length > 1" :series="series" :height="200" />
@@ -35,5 +35,4 @@ const series = computed(() => ([['sent', '每5分钟发出'], ['waiting', '待�
 .figures { display: flex; flex-wrap: wrap; gap: var(--gap-3) 48px; margin: var(--gap-4) 0; }
 dt { margin-bottom: var(--gap-1); }
 .big { font-size: var(--text-figure); font-variant-numeric: tabular-nums; line-height: 1.1; }
-.lost { color: var(--overdue-text); }
 </style>

@@ -34,7 +34,7 @@ const summariseMns = (mns: readonly string[]) => (mns.length > 3 ? `${mns.slice(
             <RelayFigures :figures="data.figures" :running="thing.state === 'running'" />
             <p v-if="data.resending" role="status">正在补发 {{ stretchText(data.resending.from, data.resending.until) }} 的报文。</p>
             <template v-if="data.held.length">
-              <h3>单独排队的监控点</h3>
+              <h3 class="subheading">单独排队的监控点</h3>
               <p class="hint">它们的报文尚未得到应答，或者正在补发，不影响其他监控点。长期不减少的，多是平台没有登记这个 MN。</p>
               <el-table :data="data.held" size="small">
                 <TableColumn v-slot="{ row }" :of="data.held" label="MN" width="240">{{ row.mn }}</TableColumn>
@@ -42,7 +42,7 @@ const summariseMns = (mns: readonly string[]) => (mns.length > 3 ? `${mns.slice(
                 <TableColumn v-slot="{ row }" :of="data.held" label="待发（条）" width="100" align="right">{{ row.packets }}</TableColumn>
               </el-table>
             </template>
-            <h3>最近的故障</h3>
+            <h3 class="subheading">最近的故障</h3>
             <el-table :data="data.faults" size="small" empty-text="没有故障">
               <TableColumn v-slot="{ row }" :of="data.faults" label="最近一次" width="130">{{ shortText(row.at) }}</TableColumn>
               <TableColumn v-slot="{ row }" :of="data.faults" label="情况">{{ plainText(row.words) }}</TableColumn>
@@ -55,7 +55,3 @@ const summariseMns = (mns: readonly string[]) => (mns.length > 3 ? `${mns.slice(
     <RelayForm v-model:open="isFormOpen" :file="editedRelay" />
   </div>
 </template>
-
-<style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); }
-</style>

@@ -20,7 +20,7 @@ const isFormOpen = ref(false)
 </script>
 
 <template>
-  <div class="relays">
+  <div class="in-column">
     <header>
       <PageTitle />
       <el-button v-if="session.may('manageMonitors') && load.data.value?.networks.length" type="primary" @click="isFormOpen = true">新增上级平台</el-button>
@@ -45,7 +45,6 @@ const isFormOpen = ref(false)
 </template>
 
 <style scoped>
-.relays { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap-3); }
 header { display: flex; align-items: center; justify-content: space-between; }
 h2 { display: flex; align-items: center; gap: var(--gap-3); }
 </style>

@@ -12,7 +12,7 @@ const formatValue = (value: number | null | undefined) => (value === null || val
 
 <template>
   <article class="furnace">
-    <header>
+    <header class="in-row">
       <h2>{{ plainText(furnace.name) }} <span class="hint">{{ furnace.kind }} · {{ plainText(furnace.outletName) }}</span></h2>
       <StateTag :word="furnace.condition" :tone="furnace.condition === '正常运行' ? 'good' : 'blue'" />
       <span class="grow" />
@@ -58,7 +58,7 @@ const formatValue = (value: number | null | undefined) => (value === null || val
     </div>
     <SlotStrip :slots="furnace.slots" :temperatures="furnace.temperatures" :threshold="furnace.threshold" />
     <div class="bottom">
-      <ul class="accounts" aria-label="豁免时长">
+      <ul class="accounts in-column-close unmarked" aria-label="豁免时长">
         <li v-for="one in furnace.accounts" :key="one.code">
           <span>{{ one.name }}（{{ one.period === 'quarter' ? '本季度' : '本年' }}）</span>
           <span class="bar" :title="`已用 ${hoursText(one.usedMinutes)}`">
@@ -68,7 +68,7 @@ const formatValue = (value: number | null | undefined) => (value === null || val
           <StateTag v-if="one.level" :word="one.beyondMinutes ? `超出 ${hoursText(one.beyondMinutes)}` : `已过 ${one.level}%`" :tone="levelTone(one.level)" />
         </li>
       </ul>
-      <ul class="marks" aria-label="当天的标记">
+      <ul class="marks in-column-close unmarked" aria-label="当天的标记">
         <li v-if="!furnace.marks.length" class="hint">当天没有标记，按正常运行判定。</li>
         <li v-for="mark in furnace.marks" :key="mark.id">
           <RouterLink :to="`/marks/${mark.id}`">{{ mark.name }}</RouterLink> {{ shortText(mark.fromAt) }} 至 {{ shortText(mark.toAt) }}
@@ -84,7 +84,6 @@ const formatValue = (value: number | null | undefined) => (value === null || val
   padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line);
   border-radius: var(--radius); display: flex; flex-direction: column; gap: var(--gap-3);
 }
-header { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center; } .grow { flex: 1; }
 .top { display: grid; grid-template-columns: 250px minmax(0, 1fr); gap: var(--gap-4); }
 .heat { display: flex; flex-direction: column; gap: 2px; }
 .heat > b { font-size: 34px; line-height: 1.2; font-variant-numeric: tabular-nums; color: var(--in-time-text); }
@@ -94,7 +93,6 @@ th, td { text-align: right; white-space: nowrap; }
 th:first-child, td:first-child { text-align: left; }
 .over { color: var(--overdue-text); font-weight: 600; }
 .bottom { display: grid; grid-template-columns: minmax(0, 1.2fr) minmax(0, 1fr); gap: var(--gap-4); }
-ul { list-style: none; margin: 0; padding: 0; display: flex; flex-direction: column; gap: 6px; }
 .accounts li { display: grid; grid-template-columns: 200px minmax(60px, 1fr) 130px auto; gap: var(--gap-2); align-items: center; }
 .figure { font-variant-numeric: tabular-nums; text-align: right; }
 .bar { display: block; height: 10px; border-radius: 5px; background: #e6ebe8; overflow: hidden; }

@@ -14,14 +14,14 @@ const load = useLoad(() => get(`/api/incineration/plants/${props.enterpriseId}/g
   <section class="guidance">
     <LoadState :load="load">
       <template #default="{ data }">
-        <h2>
+        <h2 class="gap-below">
           云端帮扶
           <span class="hint">{{ data.lines.length }} 次，核查数据 {{ data.dataCount }} 条</span>
           <RequestButton v-if="data.mayAdd" :path="`/api/incineration/plants/${enterpriseId}/guidance`" word="记一次帮扶" size="small"
             :initial="() => ({ day: today(), dataCount: 0 })" @done="load.reload()" />
         </h2>
         <p v-if="!data.lines.length" class="hint">暂无帮扶记录。远程查看数据、指出问题、给出意见后，在这里记一次。</p>
-        <ul>
+        <ul class="in-column unmarked">
           <li v-for="line in data.lines" :key="line.id">
             <b>{{ line.day }} {{ plainText(line.topic) }}</b>
             {{ ' ' }}<span class="hint">{{ plainText(line.personName) }} · {{ line.post }}，核查 {{ line.dataCount }} 条</span>
@@ -35,6 +35,5 @@ const load = useLoad(() => get(`/api/incineration/plants/${props.enterpriseId}/g
 
 <style scoped>
 .guidance { margin-top: var(--gap-4); padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
-h2 { margin: 0 0 var(--gap-2); }
-ul { list-style: none; margin: 0; padding: 0; display: flex; flex-direction: column; gap: var(--gap-3); } li p { margin: 2px 0 0; }
+li p { margin: 2px 0 0; }
 </style>

@@ -35,7 +35,7 @@ const probes = ['i33311', 'i33312', 'i33313', 'i33314', 'i33321', 'i33322', 'i33
   <section class="page">
     <LoadState :load="load">
       <template #default="{ data }">
-        <header class="head">
+        <header class="head in-row-wide gap-below">
           <h1>{{ plainText(data.enterpriseName) }}</h1>
           <span class="hint">{{ data.divisionName }} · {{ shortText(data.at) }}</span>
           <StateTag v-if="data.exceedanceDaysLimit" :word="`本月超标 ${data.exceedanceDays} 天，${data.exceedanceDaysLimit} 天以上限制生产或者停产整治`"
@@ -44,11 +44,11 @@ const probes = ['i33311', 'i33312', 'i33313', 'i33314', 'i33321', 'i33322', 'i33
           <span class="day"><el-date-picker v-model="day" type="date" value-format="YYYY-MM-DD" :clearable="false" aria-label="日期" /></span>
           <RouterLink :to="`/sources/${data.enterpriseId}`">企业档案</RouterLink>
         </header>
-        <p class="hint tree">
+        <p class="hint gap-below">
           装（自动监测）{{ data.furnaces.length }} 台炉；联（联网）炉温在线 {{ data.furnaces.filter(one => one.celsius !== null).length }}
           台；树（公开显示）<a :href="publicUrl" target="_blank">公开页</a>，嵌入代码：<code>{{ embedCode }}</code>
         </p>
-        <div class="furnaces">
+        <div class="in-column">
           <div v-for="furnace in data.furnaces" :key="furnace.outletId">
             <FurnaceCard :furnace="furnace" :may-mark="session.may('markData')" />
             <p v-if="session.may('editSources')" class="settings">
@@ -76,9 +76,7 @@ const probes = ['i33311', 'i33312', 'i33313', 'i33314', 'i33321', 'i33322', 'i33
 
 <style scoped>
 .page { padding: var(--gap-3) 0; }
-.head { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-3); align-items: center; margin-bottom: var(--gap-2); }
-.grow { flex: 1; }
 .day { width: 140px; } .day :deep(.el-date-editor) { width: 100%; }
-.tree { margin: 0 0 var(--gap-3); } code { font-size: 12px; overflow-wrap: anywhere; }
-.furnaces { display: flex; flex-direction: column; gap: var(--gap-3); } .settings { margin: 4px 0 0; }
+code { font-size: 12px; overflow-wrap: anywhere; }
+.settings { margin: 4px 0 0; }
 </style>

@@ -16,7 +16,7 @@ const formatValue = (value: number | null | undefined) => (value === null || val
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <section class="display">
+      <section class="in-column">
         <h1>{{ plainText(data.name) }} <span class="hint">{{ data.division }}</span></h1>
         <p v-if="!data.furnaces.length" class="card">这家焚烧厂目前没有公开的焚烧炉。</p>
         <article v-for="furnace in data.furnaces" :key="furnace.name" class="card">
@@ -26,7 +26,7 @@ const formatValue = (value: number | null | undefined) => (value === null || val
               <b>{{ furnace.celsius === null ? '暂缺' : `${numberText(furnace.celsius, 0)}℃` }}</b> <span class="hint">规定不低于
                 {{ furnace.threshold }}℃{{ furnace.celsiusAt ? `，${shortText(furnace.celsiusAt)}` : '' }}</span></span>
           </h2>
-          <div class="frame">
+          <div class="rolls">
             <table class="ruled">
               <thead>
                 <tr>
@@ -58,12 +58,10 @@ const formatValue = (value: number | null | undefined) => (value === null || val
 </template>
 
 <style scoped>
-.display { display: flex; flex-direction: column; gap: var(--gap-3); }
 h2 { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: baseline; margin: 0 0 var(--gap-2); }
 .heat { margin-left: auto; font-weight: normal; }
 .heat b { font-size: 24px; color: var(--in-time-text); font-variant-numeric: tabular-nums; }
 .heat.cold b { color: var(--overdue-text); }
-.frame { overflow-x: auto; }
 th, td { text-align: right; white-space: nowrap; }
 th:first-child, td:first-child { text-align: left; }
 </style>

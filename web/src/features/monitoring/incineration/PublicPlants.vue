@@ -14,7 +14,7 @@ const load = useLoad(() => get('/api/public/incineration'))
   <LoadState :load="load">
     <template #default="{ data }">
       <p v-if="data.length === 0" class="card empty">目前没有公开的焚烧厂。焚烧厂联网后在这里公开。</p>
-      <ul v-else>
+      <ul v-else class="in-column unmarked gap-above">
         <li v-for="one in data" :key="one.id" class="card">
           <RouterLink :to="`/incineration/${one.id}`"><b>{{ plainText(one.name) }}</b></RouterLink> <span class="hint">{{ one.division }}</span>
         </li>
@@ -24,5 +24,5 @@ const load = useLoad(() => get('/api/public/incineration'))
 </template>
 
 <style scoped>
-ul { list-style: none; margin: var(--gap-4) 0 0; padding: 0; display: flex; flex-direction: column; gap: var(--gap-3); } .empty { padding: var(--gap-6); }
+.empty { padding: var(--gap-6); }
 </style>

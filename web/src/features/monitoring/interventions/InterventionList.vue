@@ -14,10 +14,10 @@ const tabs: StateTab[] = [{ key: 'high', word: '高风险' }, { key: 'medium', w
 <template>
   <ListPage name="interventions" path="/api/interventions" :states="tabs" search-for="内容、人员、企业、理由" :initial="{ from: '', to: '' }"
     :row-title="row => row.kindWord" :empty="{ title: '这段时间没有数据改动记录', detail: '人工审核、标记、重新上传、隔离区释放、规则和档案变更、反控命令都会在这里留痕，不能修改。' }">
-    <template #above><p class="hint note">对数据的每一次干预，按风险从高到低。留痕由审核决定、标记经过、数据修订和审计记录直接生成，没有修改入口；不选日期时显示最近30天。</p></template>
+    <template #above><p class="hint note inset">对数据的每一次干预，按风险从高到低。留痕由审核决定、标记经过、数据修订和审计记录直接生成，没有修改入口；不选日期时显示最近30天。</p></template>
     <template #filters="{ filter }"><DayRange v-model:from="filter.from" v-model:to="filter.to" class="days" /></template>
     <template #drawer="{ row, close }">
-      <dl>
+      <dl class="term-list">
         <dt>干预</dt>
         <dd>{{ plainText(row.what) }}</dd>
         <dt>风险</dt>
@@ -39,7 +39,7 @@ const tabs: StateTab[] = [{ key: 'high', word: '高风险' }, { key: 'medium', w
         <dt>理由</dt>
         <dd>{{ row.reason ? plainText(row.reason) : '没有理由' }}</dd>
       </dl>
-      <p class="links">
+      <p class="in-row-wide gap-around">
         <RouterLink v-if="row.path" :to="row.path" @click="close()">打开有关页面</RouterLink>
         <RouterLink :to="`/evidence?q=${row.objectId}`" @click="close()">存证条目</RouterLink>
       </p>
@@ -49,8 +49,5 @@ const tabs: StateTab[] = [{ key: 'high', word: '高风险' }, { key: 'medium', w
 </template>
 
 <style scoped>
-.note { padding: var(--gap-2) var(--gap-4); }
 :deep(.days) { max-width: 230px; }
-dl { display: grid; grid-template-columns: 72px 1fr; gap: 8px 12px; }
-.links { display: flex; gap: var(--gap-4); margin: var(--gap-4) 0; }
 </style>

@@ -40,14 +40,14 @@ async function openCheck(row: Row, from: 'lines' | 'measured') {
           row.checkedOn ? `${row.checkedOn} 核对时已公开 ${row.published} 项` : '公开情况尚未核对'
         }}{{ row.checkedOn && row.unchecked ? `，此后的 ${row.unchecked} 项待核对` : '' }}。
       </p>
-      <p class="acts">
+      <p class="acts gap-around">
         <template v-if="session.may('checkOrders')">
           <el-button size="small" @click="openCheck(row, 'lines')">{{ row.checkedOn ? '补充或者更正公开的结果' : '录入公开的结果' }}</el-button>
           <el-button v-if="row.results" size="small" @click="openCheck(row, 'measured')">按监测结果填入后核对</el-button>
         </template>
         <el-button size="small" @click="$router.push(`/sources/${row.id}?part=entries`)">企业档案</el-button>
       </p>
-      <ul>
+      <ul class="unmarked">
         <li v-for="(one, at) in row.differences" :key="at">
           <StateTag v-bind="words.MonitoringGap[one.kind]" /> {{ plainText(`${one.outlet} ${one.factor}，${one.when}`) }}
           <p v-if="one.kind !== 'unmeasured'" class="hint">监测：{{ one.measured || '没有结果' }}；公开：{{ plainText(one.published) || '没有公开' }}</p>
@@ -64,6 +64,5 @@ async function openCheck(row: Row, from: 'lines' | 'measured') {
 </template>
 
 <style scoped>
-.acts { margin: var(--gap-3) 0; }
-ul { margin: 0; padding: 0; list-style: none; } li { padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
+li { padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
 </style>

@@ -33,7 +33,7 @@ function resultText(row: RowOf<'/api/manual-results'>) {
     }"
     :empty="{ title: '暂无手工监测结果', detail: '执法样品的结果登记后列在这里；监测站或者检测机构的结果表可以导入。' }">
     <template #above>
-      <p class="hint note">按排放口在采样当天的限值判定，报告所列的限值只用来核对。点开一行可以看判定的依据。</p>
+      <p class="hint note inset">按排放口在采样当天的限值判定，报告所列的限值只用来核对。点开一行可以看判定的依据。</p>
     </template>
     <template #filters="{ filter }">
       <DayRange v-model:from="filter.from" v-model:to="filter.to" />
@@ -53,6 +53,5 @@ function resultText(row: RowOf<'/api/manual-results'>) {
 </template>
 
 <style scoped>
-.note { padding: var(--gap-2) var(--gap-4); }
 .short { width: 130px; }
 </style>

@@ -114,7 +114,7 @@ const exportRows = () => perform(() => download('/api/readings/latest/export', {
 
 <template>
   <section class="latest">
-    <header class="head">
+    <header class="head in-row-wide">
       <PageTitle />
       <div class="switch" role="group" aria-label="介质">
         <button type="button" :aria-pressed="medium === ''" @click="updateQuery({ medium: 'all' })">全部</button>
@@ -140,7 +140,7 @@ const exportRows = () => perform(() => download('/api/readings/latest/export', {
         </EmptyState>
         <template v-else>
           <section class="card city">
-            <div class="chips" role="group" aria-label="状态">
+            <div class="chips in-row gap-below" role="group" aria-label="状态">
               <button type="button" :aria-pressed="!state" @click="updateQuery({ state: '' })">全部 <b>{{ data.items.length }}</b></button>
               <button v-for="[key, { word }] in states" :key="key" type="button" :aria-pressed="state === key"
                 @click="updateQuery({ state: state === key ? '' : key })">
@@ -175,9 +175,7 @@ const exportRows = () => perform(() => download('/api/readings/latest/export', {
 
 <style scoped>
 .latest { display: flex; flex: none; flex-direction: column; gap: var(--gap-3); min-height: 0; height: calc(100vh - 122px); min-width: 0; }
-.head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-3); }
 .head h1 { margin-right: 4px; }
-.grow { flex: 1; }
 .switch { display: flex; border: 1px solid #cfd7d3; border-radius: var(--radius); background: var(--surface); overflow: hidden; }
 .switch button { padding: 0 12px; border: 0; border-left: 1px solid #cfd7d3; background: none; line-height: 28px; cursor: pointer; }
 .switch button:first-child { border-left: 0; }
@@ -188,7 +186,6 @@ const exportRows = () => perform(() => download('/api/readings/latest/export', {
 .stamp { color: var(--ink-2); font-size: 13px; white-space: nowrap; }
 .stamp i { display: inline-block; width: 8px; height: 8px; margin-right: 2px; border-radius: 50%; background: var(--in-time); }
 .city { padding: 10px 14px; }
-.chips { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); margin-bottom: var(--gap-2); }
 .chips button {
   display: flex; align-items: center; gap: 6px; padding: 0 11px; border: 1px solid var(--line); border-radius: 12px; background: none; line-height: 22px;
   font-size: 13px; cursor: pointer;

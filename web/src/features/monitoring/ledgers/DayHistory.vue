@@ -14,17 +14,17 @@ const load = useLoad(() => get('/api/ledgers/history', { outletId: props.outlet,
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <h3>物料衡算</h3>
+      <h3 class="muted gap-above">物料衡算</h3>
       <p v-if="data.balances.length === 0" class="hint">尚未衡算；当日排放量统计后自动进行。</p>
-      <ul v-else>
+      <ul v-else class="bulleted">
         <li v-for="one in data.balances" :key="one.id" :class="{ earlier: one.supersededAt }">
           <StateTag v-bind="stateOf(one.state)" />
           {{ plainText(one.say) }}。<span class="hint">{{ fullText(one.countedAt) }} 衡算{{ one.supersededAt ? '，已重新衡算' : '' }}</span>
         </li>
       </ul>
-      <h3>填报与更正</h3>
+      <h3 class="muted gap-above">填报与更正</h3>
       <p v-if="data.lines.length === 0" class="hint">当日没有台账，按进水口监测衡算。</p>
-      <ul v-else>
+      <ul v-else class="bulleted">
         <li v-for="one in data.lines" :key="one.id" :class="{ earlier: one.supersededAt }">
           {{ one.said }}<br>
           <span class="hint">
@@ -38,8 +38,6 @@ const load = useLoad(() => get('/api/ledgers/history', { outletId: props.outlet,
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-2) 0 0; color: var(--ink-2); }
-ul { margin: 0; padding-left: 18px; }
 li { margin: var(--gap-1, 4px) 0; overflow-wrap: anywhere; }
 .earlier { opacity: 0.65; }
 </style>

@@ -36,7 +36,7 @@ function openForm(editedRow?: LedgerRow) {
       <el-button type="primary" @click="openForm()">填报台账</el-button>
     </template>
     <template #drawer="{ row: one, close }">
-      <div class="card">
+      <div class="card in-column-close">
         <p class="hint">{{ plainText(one.enterpriseName) }}</p>
         <DayHistory :key="one.id" :outlet="one.outletId" :day="one.day" />
         <OutletInlet v-if="one.medium === 'water'" :key="one.outletId" :outlet="one.outletId" @done="list?.reload()" />
@@ -46,7 +46,3 @@ function openForm(editedRow?: LedgerRow) {
   </ListPage>
   <LedgerForm v-model:open="isFormOpen" :row="row" @done="list?.reload()" />
 </template>
-
-<style scoped>
-.card { display: flex; flex-direction: column; gap: var(--gap-2); }
-</style>

@@ -20,7 +20,7 @@ async function onDone() { await load.reload(); emit('done') }
 </script>
 
 <template>
-  <h3>进水口监测</h3>
+  <h3 class="muted gap-above">进水口监测</h3>
   <p v-if="lines.length === 0" class="hint">没有登记进水口，按台账填报的进水衡算。</p>
   <p v-for="line in lines" :key="line.id" class="hint">
     自 {{ line.fromOn }}
@@ -33,7 +33,3 @@ async function onDone() { await load.reload(); emit('done') }
       :overrides="fitLoggers" :order="['mn']" :extra-body="{ outletId: outlet }" @done="onDone" />
   </p>
 </template>
-
-<style scoped>
-h3 { margin: var(--gap-2) 0 0; color: var(--ink-2); }
-</style>

@@ -134,7 +134,7 @@ async function onDone() {
 
 <template>
   <section class="page">
-    <header class="head">
+    <header class="head in-row-wide gap-below">
       <PageTitle />
       <el-select v-model="outlet" filterable remote :remote-method="searchOutlets" placeholder="企业、排放口或 MN" aria-label="排放口" class="choose">
         <el-option v-for="one in choices" :key="one.outletId" :value="one.outletId" :label="`${one.enterprise} · ${one.outlet}`" />
@@ -183,7 +183,6 @@ async function onDone() {
 
 <style scoped>
 .page { padding: var(--gap-3) 0; }
-.head { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-3); align-items: center; margin-bottom: var(--gap-2); }
 h2 { margin: 0 0 4px; font-size: 14px; }
 .choose { width: 360px; } .day { width: 140px; } .day :deep(.el-date-editor) { width: 100%; }
 .quiet { color: var(--ink-2); margin: 0 0 var(--gap-2); font-weight: normal; } .tip { float: right; font-size: 12px; }

@@ -74,7 +74,7 @@ async function save() {
 
 <template>
   <aside class="mark-form" aria-label="标记">
-    <h2>{{ changing ? `修改标记“${changing.name}”` : '新标记' }}</h2>
+    <h2 class="gap-below">{{ changing ? `修改标记“${changing.name}”` : '新标记' }}</h2>
     <FormPage v-model="model" name="" :verb="changing ? '保存修改' : '提交标记'" :next="desk.late ? '已过标记时限：提交后由生态环境部门审核，采纳前不影响判定。' : '按时且与数据相符的标记即时生效，所涉小时重新判定。'"
       :check="check" :save="save" @saved="emit('done')" @cancel="close">
       <FormField v-slot="{ id }" field="kind" label="种类" required>
@@ -84,7 +84,7 @@ async function save() {
           </el-option-group>
         </el-select>
       </FormField>
-      <p v-if="ruleText" class="hint rule">{{ ruleText }}。</p>
+      <p v-if="ruleText" class="hint gap-below">{{ ruleText }}。</p>
       <FormField v-slot="{ id }" field="from" label="开始" required>
         <el-date-picker :id="id" v-model="model.from" type="datetime" format="YYYY-MM-DD HH:mm" value-format="YYYY-MM-DD HH:mm:ss" placeholder="开始" />
       </FormField>
@@ -108,7 +108,5 @@ async function save() {
 
 <style scoped>
 .mark-form { padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
-h2 { margin: 0 0 var(--gap-2); }
-.rule { margin: 0 0 var(--gap-2); }
 .mark-form :deep(.el-date-editor), .mark-form :deep(.el-select) { width: 100%; }
 </style>

@@ -39,9 +39,9 @@ function describeNoise({ background, calibratedBefore, calibratedAfter, windSpee
 <template>
   <LoadState :load="load" :rows="2">
     <template #default="{ data }">
-      <ul v-if="data.length" class="measurements" aria-label="监测结果和判定">
+      <ul v-if="data.length" class="measurements unmarked" aria-label="监测结果和判定">
         <li v-for="row in data" :key="row.id">
-          <p class="head">
+          <p class="head in-row">
             <b>{{ plainText(row.factorName) }} {{ row.valueText }} {{ row.valueText === '未检出' ? '' : unitText(row.unit) }}</b>
             <StateTag v-bind="words.MeasurementOutcome[row.verdict.outcome]" />
             <span v-if="row.verdict.multiple">超标 {{ row.verdict.multiple }} 倍</span>
@@ -72,9 +72,7 @@ function describeNoise({ background, calibratedBefore, calibratedAfter, windSpee
 </template>
 
 <style scoped>
-.measurements { margin: 0; padding: 0; list-style: none; }
 .measurements li { display: flex; flex-direction: column; gap: 2px; padding: var(--gap-2) 0; overflow-wrap: anywhere; }
 .measurements li + li { border-top: 1px solid var(--line); }
-.head { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center; }
 .differs { color: var(--near-text); }
 </style>

@@ -81,7 +81,7 @@ function describeLimit(row: Row) {
         </div>
         <p class="hint">{{ describeLimit(row) }}</p>
       </div>
-      <p class="links">
+      <p class="in-row-wide">
         <button type="button" class="as-link" @click="rows = [...rows, { factor: '', value: '' }]">添加项目</button>
         <button v-if="!showsMore" type="button" class="as-link" @click="showsMore = true">填写折算浓度、报告所列限值或者分析方法</button>
       </p>
@@ -95,5 +95,4 @@ function describeLimit(row: Row) {
 .more { grid-template-columns: repeat(4, minmax(0, 1fr)); }
 .more .el-input-number { width: 100%; }
 .hint { font-size: 12px; }
-.links { display: flex; flex-wrap: wrap; gap: var(--gap-4); }
 </style>

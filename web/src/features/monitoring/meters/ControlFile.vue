@@ -62,9 +62,9 @@ async function confirmReceipt() {
   <LoadState :load="load">
     <template #default="{ data }">
       <div class="control">
-        <header class="card head">
+        <header class="card head page-head">
           <div>
-            <h1>{{ data.order.number }} <StateTag v-bind="phases[data.order.phase]" /></h1>
+            <h1 class="in-row">{{ data.order.number }} <StateTag v-bind="phases[data.order.phase]" /></h1>
             <p>
               {{ words.ControlKind[data.order.kind].word }}{{ data.order.level ? `（${words.ControlLevel[data.order.level].word}预警）` : '' }} ·
               {{ measureText(data.order) }} ·
@@ -84,7 +84,7 @@ async function confirmReceipt() {
           </div>
         </header>
         <section class="card">
-          <h2>企业执行情况</h2>
+          <h2 class="gap-below">企业执行情况</h2>
           <el-table :data="data.targets" size="small" highlight-current-row empty-text="没有企业" @row-click="row => { chosenId = row.enterpriseId }">
             <TableColumn v-slot="{ row }" :of="data.targets" label="企业" min-width="240">
               <button type="button" class="as-link" @click="chosenId = row.enterpriseId">{{ plainText(row.enterpriseName) }}</button>
@@ -103,7 +103,7 @@ async function confirmReceipt() {
           </el-table>
         </section>
         <section v-if="target" class="card">
-          <h2>{{ plainText(target.enterpriseName) }}：生产用电与指令</h2>
+          <h2 class="gap-below">{{ plainText(target.enterpriseName) }}：生产用电与指令</h2>
           <p class="hint">{{ target.baselineSay ?? '此前正常生产日不足，暂无基准' }}</p>
           <SeriesChart v-if="curve.data.value?.points.some(point => point.kw !== null && point.kw !== undefined)" :series="line" :limits="limits" :bands="bands"
             :height="300" :label="`${target.enterpriseName}生产设施功率与停限产时段`" />
@@ -117,9 +117,6 @@ async function confirmReceipt() {
 
 <style scoped>
 .control { display: flex; flex-direction: column; gap: var(--gap-4); max-width: 1180px; }
-.head { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: flex-start; gap: var(--gap-3); }
-h1 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
-h2 { margin-bottom: var(--gap-2); }
 .day { display: inline-flex; align-items: center; gap: 4px; margin-right: var(--gap-3); }
 .says { list-style: none; margin: var(--gap-2) 0 0; padding: 0; line-height: 2; }
 </style>

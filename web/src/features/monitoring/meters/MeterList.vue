@@ -28,8 +28,8 @@ function openForm(row?: MeterRow) { [editedMeter.value, open.value] = [row, true
     :empty="{ title: '暂无用电监控点', detail: '先登记企业的用电数采仪，再把每台生产、治理设施的设施编码登记成监控点，并设置联动关系。' }">
     <template #actions><el-button v-if="session.may('editSources')" type="primary" @click="openForm()">登记监控点</el-button></template>
     <template #above>
-      <p v-for="one in ongoingViolations.data.value?.items" :key="one.id" class="going-on" role="status">
-        <b>现在有 {{ ongoingViolations.data.value?.total }} 处治污设施未同步运行。</b>
+      <p v-for="one in ongoingViolations.data.value?.items" :key="one.id" class="going-on inset" role="status">
+        <b class="fault">现在有 {{ ongoingViolations.data.value?.total }} 处治污设施未同步运行。</b>
         最近的是{{ plainText(one.enterpriseName) }}，已持续 {{ one.minutes }} 分钟。
         <RouterLink to="/meters/violations?state=goingOn">查看全部</RouterLink>
       </p>
@@ -44,7 +44,3 @@ function openForm(row?: MeterRow) { [editedMeter.value, open.value] = [row, true
     :initial="editedMeter ?? { kind: 'production', ratedKw: 100, ctRatio: 1 }" :overrides="editedMeter && { enterpriseId: null, kind: null }"
     :extra-body="editedMeter && keepUnasked(editedMeter)" @done="list?.reload()" />
 </template>
-
-<style scoped>
-.going-on { padding: var(--gap-2) var(--gap-4); } .going-on b { color: var(--overdue-text); }
-</style>

@@ -72,7 +72,7 @@ async function sendCommand() {
 <template>
   <section class="desk">
     <h2>下发命令</h2>
-    <p v-if="!connected" class="quiet">该数采仪当前没有连接，命令无法送达；上线后即可发送。</p>
+    <p v-if="!connected" class="quiet muted gap-below">该数采仪当前没有连接，命令无法送达；上线后即可发送。</p>
     <div class="row">
       <el-select v-model="chosenCommand" filterable placeholder="选择命令" aria-label="选择命令" class="choose">
         <el-option-group v-for="[group, all] in groups" :key="group" :label="group">
@@ -91,7 +91,7 @@ async function sendCommand() {
       </template>
       <el-button type="primary" :disabled="!form || !connected" :loading="isSending" @click="sendCommand">发送</el-button>
     </div>
-    <p v-if="chosenCommand === 1014" class="quiet">只在必须指定密钥时使用：填 16 位字母或数字，加密下发，数采仪确认后自动登记。平时请用上方的“更换密钥”。</p>
+    <p v-if="chosenCommand === 1014" class="quiet muted gap-below">只在必须指定密钥时使用：填 16 位字母或数字，加密下发，数采仪确认后自动登记。平时请用上方的“更换密钥”。</p>
     <ConversationView v-if="conversationLoad.data.value" :row="conversationLoad.data.value" />
   </section>
 </template>
@@ -105,5 +105,4 @@ h2 { margin: 0 0 var(--gap-2); }
 .field em { color: var(--overdue); font-style: normal; }
 .pair { display: flex; gap: 4px; }
 .small { width: 100px; }
-.quiet { color: var(--ink-2); margin: 0 0 var(--gap-2); }
 </style>

@@ -16,7 +16,7 @@ defineProps<{ row: ConversationRow }>()
       </span>
     </header>
     <p v-if="row.outcome" class="outcome">{{ row.outcome }}</p>
-    <ol>
+    <ol class="in-column-close unmarked">
       <li v-for="(step, index) in row.steps" :key="index" :class="{ down: step.down }">
         <span class="who">{{ step.down ? '平台 →' : '← 数采仪' }}</span>
         <span class="at">{{ fullText(step.at).slice(11) }}</span>
@@ -29,7 +29,6 @@ defineProps<{ row: ConversationRow }>()
 <style scoped>
 .talk { margin-top: var(--gap-3); padding-top: var(--gap-3); border-top: 1px solid var(--line); }
 .outcome { margin: var(--gap-2) 0; font-weight: 600; }
-ol { list-style: none; margin: 0; padding: 0; display: grid; gap: 6px; }
 li { display: grid; grid-template-columns: 84px 72px 1fr; gap: 8px; align-items: start; }
 .who { color: var(--accent); } .down .who { color: var(--ink-2); }
 .at { color: var(--ink-3); font-variant-numeric: tabular-nums; }

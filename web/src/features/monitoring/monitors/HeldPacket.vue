@@ -15,12 +15,12 @@ const load = useLoad(() => get(`/api/quarantine/${props.id}`))
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <dl>
+      <dl class="term-list gap-below">
         <dt>原因</dt><dd>{{ data.row.detail }}</dd>
         <dt>办法</dt><dd>{{ data.row.cure }}</dd>
         <dt>到达</dt><dd>{{ fullText(data.row.receivedAt) }}，来自 {{ data.row.peer }}</dd>
       </dl>
-      <p v-if="data.row.state !== 'released'" class="acts">
+      <p v-if="data.row.state !== 'released'" class="acts gap-below">
         <el-button type="primary" @click="$emit('release')">重放</el-button>
         <el-button v-if="data.suffix" @click="$emit('allow', data.suffix)">放行后缀 {{ data.suffix }} 并重放</el-button>
         <el-button @click="$emit('dismiss')">忽略</el-button>
@@ -29,8 +29,3 @@ const load = useLoad(() => get(`/api/quarantine/${props.id}`))
     </template>
   </LoadState>
 </template>
-
-<style scoped>
-dl { display: grid; grid-template-columns: 56px 1fr; gap: 8px 12px; margin: 0 0 var(--gap-3); }
-.acts { margin: 0 0 var(--gap-3); }
-</style>

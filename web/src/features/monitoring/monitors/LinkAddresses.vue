@@ -30,9 +30,9 @@ async function reviewAddress(address: string, withdraw: boolean) {
 </script>
 
 <template>
-  <section>
-    <h2>来源地址</h2>
-    <p v-if="peers.length === 0" class="quiet">尚未收到报文。</p>
+  <section class="gap-below">
+    <h2 class="gap-below">来源地址</h2>
+    <p v-if="peers.length === 0" class="quiet muted">尚未收到报文。</p>
     <el-table v-else :data="peers" size="small">
       <TableColumn v-slot="{ row }" :of="peers" label="地址" width="180">{{ row.address }}</TableColumn>
       <TableColumn v-slot="{ row }" :of="peers" label="状态" width="120">
@@ -55,9 +55,3 @@ async function reviewAddress(address: string, withdraw: boolean) {
     </el-table>
   </section>
 </template>
-
-<style scoped>
-section { margin-bottom: var(--gap-4); }
-h2 { margin: 0 0 var(--gap-2); }
-.quiet { color: var(--ink-2); }
-</style>

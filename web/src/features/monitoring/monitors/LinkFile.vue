@@ -68,7 +68,7 @@ const issues = computed(() => [
       </dl>
       <section>
         <h2>问题与发现</h2>
-        <p v-if="issues.length === 0" class="quiet">{{ data.link.warnings.length ? '除上方的提示外，' : '' }}没有发现问题。</p>
+        <p v-if="issues.length === 0" class="quiet muted">{{ data.link.warnings.length ? '除上方的提示外，' : '' }}没有发现问题。</p>
         <el-table v-else :data="issues" size="small">
           <TableColumn v-slot="{ row }" :of="issues" label="级别" width="90">
             <StateTag v-bind="row.refused ? { word: '未应答', tone: 'bad' } : { word: '已兼容处理', tone: 'near' }" />
@@ -92,7 +92,6 @@ const issues = computed(() => [
 
 <style scoped>
 .head { display: flex; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-3); }
-.grow { flex: 1; }
 .warning { margin: 0 0 var(--gap-2); color: var(--overdue); font-weight: 600; }
 .facts {
   display: grid; grid-template-columns: 90px 1fr 90px 1fr; gap: 8px 12px; margin: 0 0 var(--gap-4);
@@ -104,5 +103,4 @@ const issues = computed(() => [
 section { margin-bottom: var(--gap-4); }
 h2 { margin: 0 0 var(--gap-2); }
 .failed { margin: 4px 0 0; color: var(--overdue-text); }
-.quiet { color: var(--ink-2); }
 </style>

@@ -29,7 +29,7 @@ async function setSharing(shared: boolean) {
 </script>
 
 <template>
-  <div v-if="row" class="key">
+  <div v-if="row" class="in-row">
     <StateTag v-bind="words.LoggerKeyState[row.state]" />
     <span v-if="row.since">{{ dateText(row.since) }} 启用{{ row.dueAt ? `，${dateText(row.dueAt)} 到期` : '' }}</span>
     <span v-if="row.note">{{ row.note }}</span>
@@ -39,12 +39,7 @@ async function setSharing(shared: boolean) {
       <el-button size="small" @click="requestKey('change')">更换密钥</el-button>
       <el-button v-if="row.wantedBy" size="small" @click="requestKey('cancel')">取消更换</el-button>
     </span>
-    <span v-if="refusal" class="refusal" role="alert">{{ refusal }}</span>
+    <span v-if="refusal" class="fault" role="alert">{{ refusal }}</span>
   </div>
   <span v-else-if="load.data.value">没有登记密钥，明文传输</span>
 </template>
-
-<style scoped>
-.key { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
-.refusal { color: var(--overdue-text); }
-</style>

@@ -18,10 +18,6 @@ import { minuteText, spanText, toMillis } from '@/ui/format'
     <template #actions="{ reload }">
       <RequestButton path="/api/outages" word="登记平台中断" permission="manageMonitors" next="对所有企业生效，涉及的日子几分钟内重新统计。" @done="reload" />
     </template>
-    <template #above><p class="hint note">查明之前一律算作平台原因：这段时间不计为企业断线，不因此预警或者督办。因此缺失的小时不计入传输有效率的应传数，补传的照常计入。</p></template>
+    <template #above><p class="hint note inset">查明之前一律算作平台原因：这段时间不计为企业断线，不因此预警或者督办。因此缺失的小时不计入传输有效率的应传数，补传的照常计入。</p></template>
   </ListPage>
 </template>
-
-<style scoped>
-.note { padding: var(--gap-2) var(--gap-4); }
-</style>

@@ -71,7 +71,7 @@ async function allowSuffix(suffix: string, reload: () => Promise<void>) {
         </el-table>
         <p v-if="unknownLoggers.data.value.some(one => one.dropped)" class="hint">未登记的设备每小时各保留 100 条报文，多出的只计数。登记后新报文全部入库。</p>
       </section>
-      <p v-for="one in droppedPackets.data.value" :key="one.peer" class="lost">
+      <p v-for="one in droppedPackets.data.value" :key="one.peer" class="fault gap-below">
         来自 {{ one.peer }} 的报文有 {{ numberText(one.packets) }} 条未保留（最近 {{ shortText(one.lastAt) }}）：认不出 MN，或该地址一天内出现的新 MN 太多。
       </p>
     </template>
@@ -92,5 +92,4 @@ h2 { margin: 0 0 var(--gap-2); }
 .sample { display: block; padding: var(--gap-2); overflow-wrap: anywhere; font-size: 12px; }
 .reason { width: 140px; }
 .dropped { display: block; color: var(--overdue-text); }
-.lost { margin: 0 0 var(--gap-2); color: var(--overdue-text); }
 </style>

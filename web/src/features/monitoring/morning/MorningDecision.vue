@@ -32,7 +32,7 @@ function onDone(response: unknown) {
     :verb="decisionWords[decision]" :next="followsOf(list)[decision]" :initial="initialValues" :overrides="singleMatter ? undefined : { text: null }"
     :extra-body="{ keys: matters.map(one => one.key) }" @done="onDone">
     <ul tabindex="0" aria-label="所选事项">
-      <li v-for="one in matters" :key="one.key">
+      <li v-for="one in matters" :key="one.key" class="gap-below">
         <b>{{ plainText(one.enterpriseName) }}</b> {{ plainText(decision === 'ask' && !singleMatter ? one.draft ?? '' : `${one.outletName} ${one.subject}`) }}
       </li>
     </ul>
@@ -40,5 +40,5 @@ function onDone(response: unknown) {
 </template>
 
 <style scoped>
-ul { max-height: 45vh; margin: 0 0 var(--gap-3); padding: 0; overflow-y: auto; list-style: none; } li { margin-bottom: var(--gap-2); }
+ul { max-height: 45vh; margin: 0 0 var(--gap-3); padding: 0; overflow-y: auto; list-style: none; }
 </style>

@@ -86,7 +86,7 @@ async function save() {
   <LoadState :load="load">
     <template #default="{ data }">
       <div class="answer-form">
-        <section class="card about">
+        <section class="card in-column-close">
           <h2>{{ data.title }} <span class="hint">{{ data.number }}</span></h2>
           <p>{{ plainText(data.summary) }}</p>
           <p>反馈期限：<DeadlineTag :due="data.dueAt" /></p>
@@ -135,7 +135,6 @@ async function save() {
 
 <style scoped>
 .answer-form { display: flex; flex-direction: column; gap: var(--gap-4); max-width: 860px; }
-.about { display: flex; flex-direction: column; gap: var(--gap-2); }
 .mark { display: grid; grid-template-columns: 220px minmax(0, 1fr) auto; gap: var(--gap-2); align-items: center; margin-bottom: var(--gap-3); }
 .mark :deep(.el-date-editor) { width: 100%; }
 .mark .el-input { grid-column: 1 / 3; grid-row: 2; }

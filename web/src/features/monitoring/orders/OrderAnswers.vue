@@ -16,14 +16,14 @@ const outcomes: Record<string, StateWord> = {
 <template>
   <p v-if="!answers.length" class="hint">企业尚未反馈{{ waiting ? `，期限 ${shortText(dueAt)}` : '' }}。</p>
   <article v-for="answer in answers" :key="answer.id" class="answer">
-    <p class="line">
+    <p class="in-row">
       <b>{{ answer.causeName }}</b> <StateTag v-if="answer.late" word="逾期反馈" tone="near" /> <StateTag v-if="answer.outcome"
         v-bind="outcomes[answer.outcome]!" />
       <StateTag v-else word="待核查" tone="blue" />
       <span class="hint"><DateTimeText :value="answer.at" /> · {{ answer.personName }}</span>
     </p>
-    <p class="text">{{ plainText(answer.text) }}</p>
-    <p class="text"><span class="hint">措施：</span>{{ plainText(answer.measures) }}</p>
+    <p class="text written">{{ plainText(answer.text) }}</p>
+    <p class="text written"><span class="hint">措施：</span>{{ plainText(answer.measures) }}</p>
     <ul v-if="answer.marks.length" aria-label="标记">
       <li v-for="(mark, at) in answer.marks" :key="at">
         <StateTag :word="mark.name" /> <DateTimeText :value="mark.from" /> 至
@@ -46,8 +46,6 @@ const outcomes: Record<string, StateWord> = {
   padding-bottom: var(--gap-3); margin-bottom: var(--gap-3); border-bottom: 1px solid var(--line);
   display: flex; flex-direction: column; gap: var(--gap-2);
 }
-.line { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center; }
-.text { white-space: pre-wrap; overflow-wrap: anywhere; }
 ul { list-style: none; margin: 0; padding: 0; display: flex; flex-direction: column; gap: 4px; }
 .opinion { padding: var(--gap-2) var(--gap-3); border-left: 3px solid var(--accent); background: var(--accent-soft); }
 </style>

@@ -28,7 +28,7 @@ function openOrder() {
   <LoadState :load="load">
     <template #default="{ data }">
       <div class="order-card">
-        <p class="tags">
+        <p class="in-row">
           <StateTag v-bind="orderStates[data.state]" /> <StateTag v-bind="colours[data.colour]!" /> <span class="hint">
             {{ data.className }} · {{ data.triggerName }}
           </span>
@@ -47,5 +47,4 @@ function openOrder() {
 
 <style scoped>
 .order-card { display: flex; flex-direction: column; gap: var(--gap-3); align-items: flex-start; }
-.tags { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center; }
 </style>

@@ -39,8 +39,8 @@ const exportTable = () => perform(() => download('/api/orders/statistics/export'
 </script>
 
 <template>
-  <div class="statistics">
-    <header class="card head">
+  <div class="in-column">
+    <header class="card head in-row-wide">
       <PageTitle />
       <DayRange v-model:from="from" v-model:to="to" />
       <el-radio-group v-model="groupBy" aria-label="分组">
@@ -68,7 +68,7 @@ const exportTable = () => perform(() => download('/api/orders/statistics/export'
               </tr>
             </tbody>
           </table>
-          <p class="hint note">
+          <p class="hint note gap-above">
             数据截至 <DateTimeText :value="data.asOf" />，按下发日期统计；撤销的督办单不计。{{ rates.map(one => `${one.word} = ${one.why}`).join('；') }}。事前预警不需反馈。点数字看清单。
           </p>
         </template>
@@ -78,10 +78,7 @@ const exportTable = () => perform(() => download('/api/orders/statistics/export'
 </template>
 
 <style scoped>
-.statistics { display: flex; flex-direction: column; gap: var(--gap-4); }
-.head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
 .save { margin-left: auto; }
 thead th { word-break: keep-all; }
 .figure { text-align: right; } .sum > * { font-weight: 700; border-top: 2px solid var(--line); }
-.note { margin-top: var(--gap-3); }
 </style>

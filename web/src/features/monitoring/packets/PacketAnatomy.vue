@@ -16,8 +16,8 @@ const lengthWord = computed(() => props.report.lengthSaid === props.report.lengt
 </script>
 
 <template>
-  <article class="anatomy">
-    <p class="verdict">
+  <article class="anatomy gap-below">
+    <p class="in-row-wide gap-below">
       <StateTag v-bind="
           report.refusal ? { word: '拒收', tone: 'bad' } : report.findings.length ? { word: '可收，有发现', tone: 'near' } : { word: '合格', tone: 'good' }
         " />
@@ -28,7 +28,7 @@ const lengthWord = computed(() => props.report.lengthSaid === props.report.lengt
       <span :class="{ wrong: report.lengthSaid !== report.lengthCounted }">长度 {{ lengthWord }}</span>
       <span v-if="report.wasEncrypted">已解密</span>
     </p>
-    <p v-if="report.mended?.length" class="mended">{{ report.mended.join('；') }}。以下按整理后的报文检查。</p>
+    <p v-if="report.mended?.length" class="muted gap-below">{{ report.mended.join('；') }}。以下按整理后的报文检查。</p>
     <code v-if="text" class="raw">{{ plainText(text) }}</code>
     <ul v-if="report.findings.length" class="findings">
       <li v-for="finding in report.findings" :key="`${finding.code}-${finding.offset}`">
@@ -53,13 +53,10 @@ const lengthWord = computed(() => props.report.lengthSaid === props.report.lengt
 </template>
 
 <style scoped>
-.anatomy { margin-bottom: var(--gap-4); }
-.verdict { display: flex; flex-wrap: wrap; gap: 4px 16px; align-items: center; margin: 0 0 var(--gap-2); }
 .raw {
   display: block; padding: var(--gap-2); margin-bottom: var(--gap-2); background: var(--page);
   border-radius: var(--radius); overflow-wrap: anywhere; font-size: 12px;
 }
-.mended { margin: 0 0 var(--gap-2); color: var(--ink-2); }
 .findings { list-style: none; padding: 0; margin: 0 0 var(--gap-2); display: grid; gap: 4px; }
 .wrong { color: var(--overdue); }
 .cure { color: var(--ink-3); }

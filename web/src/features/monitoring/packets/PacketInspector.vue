@@ -45,13 +45,13 @@ void searchLoggers('')
     </header>
     <template v-if="inputMode === 'paste'">
       <el-input v-model="text" type="textarea" :rows="5" placeholder="粘贴一条或多条 HJ 212 报文，从 ## 开始；只有数据段也可以" aria-label="报文" />
-      <p class="acts">
+      <p class="acts gap-around">
         <el-button type="primary" :loading="busy" :disabled="!text.trim()" @click="inspect">检查</el-button>
         <el-button @click="text = sample">填入示例</el-button>
       </p>
-      <p v-if="inspection?.monitorName" class="quiet">属于已登记的数采仪：{{ inspection.monitorName }}</p>
+      <p v-if="inspection?.monitorName" class="quiet muted">属于已登记的数采仪：{{ inspection.monitorName }}</p>
       <PacketAnatomy v-for="(report, index) in inspection?.reports ?? []" :key="index" :report="report" />
-      <p v-if="!inspection" class="quiet">逐字段说明含义、单位与问题：长度、校验、字段、后缀、时间、数值范围，每个问题给出代码和处理办法。三个版本（2005、2017、2025）自动识别。</p>
+      <p v-if="!inspection" class="quiet muted">逐字段说明含义、单位与问题：长度、校验、字段、后缀、时间、数值范围，每个问题给出代码和处理办法。三个版本（2005、2017、2025）自动识别。</p>
     </template>
     <template v-else>
       <el-select v-model="monitor" filterable remote :remote-method="searchLoggers" placeholder="选择数采仪：企业、排放口或 MN" aria-label="数采仪" class="choose">
@@ -59,7 +59,7 @@ void searchLoggers('')
           :label="`${choice.enterprise} ${choice.outlet}`" />
       </el-select>
       <PacketTable v-if="monitor" :key="monitor" :monitor="monitor" />
-      <p v-else class="quiet">选择一台数采仪，查看它上报的每一条报文。</p>
+      <p v-else class="quiet muted">选择一台数采仪，查看它上报的每一条报文。</p>
     </template>
   </section>
 </template>
@@ -67,7 +67,5 @@ void searchLoggers('')
 <style scoped>
 .page { padding: var(--gap-3) 0; }
 .head { display: flex; gap: var(--gap-4); align-items: center; margin-bottom: var(--gap-3); }
-.acts { margin: var(--gap-2) 0; }
-.quiet { color: var(--ink-2); }
 .choose { width: 420px; margin-bottom: var(--gap-3); }
 </style>

@@ -54,7 +54,7 @@ const kinds = [
     </el-select>
     <LoadState :load="load">
       <template #default="{ data }">
-        <details v-if="damagedPackets.length" class="damaged">
+        <details v-if="damagedPackets.length" class="gap-below">
           <summary class="broken">另有 {{ damagedPackets.length }} 条报文已经收到，但原文在磁盘上损坏，不在下表中</summary>
           <p v-for="one in damagedPackets" :key="one.id">{{ one.qn ? fullText(one.qn) : '无报文时间' }} {{ one.commandName }}（编号 {{ one.id }}）</p>
         </details>
@@ -92,7 +92,6 @@ const kinds = [
 <style scoped>
 .kind { width: 200px; margin-bottom: var(--gap-2); }
 .line { display: block; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; font-size: 12px; }
-.damaged { margin-bottom: var(--gap-2); }
 .more { margin-top: var(--gap-2); }
 .quiet { color: var(--ink-2); overflow-wrap: anywhere; }
 .broken { color: var(--overdue); font-weight: 600; overflow-wrap: anywhere; }

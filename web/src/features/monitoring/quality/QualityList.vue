@@ -40,7 +40,7 @@ async function reloadAll() { await Promise.all([list.value?.reload(), controlLoa
     :row-title="row => `${row.outletName} ${row.factorName}${row.kindWord}`" :initial="{ kind: '' }"
     :shows="['enterpriseName', 'outletName', 'factorName', 'kindWord', 'madeOn', 'result', 'nextDue', 'say', 'state', 'worker']"
     :empty="{ title: '暂无质控记录', detail: '登记校准、校验（废水为标样核查、比对）的结果；不合格或者逾期未做的，自动形成失控时段。' }">
-    <template #above><p class="hint note">废气按HJ 75、废水按HJ 355和HJ 356：不合格自该时刻（废水自上次合格）起、逾期未做自到期起，至下次合格为失控时段，数据无效，排放量按失控替代。企业登记的须经审核采纳。</p></template>
+    <template #above><p class="hint note inset">废气按HJ 75、废水按HJ 355和HJ 356：不合格自该时刻（废水自上次合格）起、逾期未做自到期起，至下次合格为失控时段，数据无效，排放量按失控替代。企业登记的须经审核采纳。</p></template>
     <template #filters="{ filter }">
       <el-select v-model="filter.kind" clearable placeholder="全部类型" aria-label="类型">
         <el-option value="calibration" label="校准、标样核查" />
@@ -51,7 +51,7 @@ async function reloadAll() { await Promise.all([list.value?.reload(), controlLoa
       <el-button v-if="session.may('manageMonitors') || session.may('markData')" type="primary" @click="isFormOpen = true">登记记录</el-button>
     </template>
     <template #drawer="{ row }">
-      <div class="card">
+      <div class="card in-column-close">
         <p class="tags">
           <StateTag v-bind="results[row.result]" /> <StateTag v-bind="states[row.state]" /> <span class="hint">
             {{ fullText(row.madeOn) }}，{{ row.worker }}；{{ row.madeBy }}登记{{ loadControl(row) }}
@@ -69,7 +69,7 @@ async function reloadAll() { await Promise.all([list.value?.reload(), controlLoa
           <li v-if="row.reviewedBy">{{ row.reviewedBy }}审核：{{ row.reviewReason }}</li>
         </ul>
         <ActionButtons :acts="actionButtons(row.next, { accept: { primary: true } })" @act="key => openReview(row, key === 'accept')" />
-        <h3>该排放口的失控时段</h3>
+        <h3 class="muted gap-above">该排放口的失控时段</h3>
         <LoadState :load="controlLoad">
           <template #default="{ data }">
             <p v-if="!data || data.periods.length === 0" class="hint">按有效的质控记录，没有失控时段。</p>
@@ -91,9 +91,6 @@ async function reloadAll() { await Promise.all([list.value?.reload(), controlLoa
 </template>
 
 <style scoped>
-.note { padding: var(--gap-2) var(--gap-4); }
-.card { display: flex; flex-direction: column; gap: var(--gap-2); }
 .card p, .card ul { margin: 0; }
 .card ul { padding-left: 18px; }
-.card h3 { margin: var(--gap-2) 0 0; color: var(--ink-2); }
 </style>

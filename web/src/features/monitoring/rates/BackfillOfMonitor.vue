@@ -13,12 +13,12 @@ const kinds: Record<string, string> = { hour: '小时', minute: '分钟', day: '
 </script>
 
 <template>
-  <section>
-    <h2>自动补数</h2>
+  <section class="gap-below">
+    <h2 class="gap-below">自动补数</h2>
     <LoadState :load="load" :rows="2">
       <template #default="{ data }">
         <p v-if="!data.items.length" class="hint">没有向它要过数据：没有缺数，或者它没有连接。</p>
-        <ul v-else>
+        <ul v-else class="bulleted">
           <li v-for="one in data.items" :key="one.id">
             {{ shortText(one.askedAt) }} 要 {{ shortText(one.from) }} 至 {{ shortText(one.to) }} 的{{ kinds[one.kind] }}数据 {{ one.periods }} 组，补到 {{ one.got }}
             组<span class="hint">（第{{ one.turn }}次；{{ one.outcome }}）</span>
@@ -28,9 +28,3 @@ const kinds: Record<string, string> = { hour: '小时', minute: '分钟', day: '
     </LoadState>
   </section>
 </template>
-
-<style scoped>
-section { margin-bottom: var(--gap-4); }
-h2 { margin: 0 0 var(--gap-2); }
-ul { margin: 0; padding-left: 18px; }
-</style>

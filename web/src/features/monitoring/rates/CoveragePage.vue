@@ -25,7 +25,7 @@ const isBelow = (share: number | null | undefined, target: number) => share !== 
 
 <template>
   <section class="coverage">
-    <header class="head">
+    <header class="head in-row-wide gap-below">
       <PageTitle />
       <el-radio-group v-model="level" aria-label="统计层级" class="no-print">
         <el-radio-button value="city">市</el-radio-button>
@@ -93,7 +93,6 @@ const isBelow = (share: number | null | undefined, target: number) => share !== 
 </template>
 
 <style scoped>
-.head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-3); }
 .figures {
   display: grid; grid-template-columns: repeat(4, minmax(0, 1fr)); gap: var(--gap-3);
   padding: var(--gap-3) var(--gap-4); background: var(--surface); border: 1px solid var(--line);

@@ -51,7 +51,7 @@ function openHour(day: string, hour: number) {
 
 <template>
   <section class="gap-calendar">
-    <header class="head">
+    <header class="head in-row-wide gap-below">
       <h1>缺数日历</h1>
       <span v-if="load.data.value">
         <RouterLink :to="`/sources/${load.data.value.enterpriseId}`">{{ plainText(load.data.value.enterpriseName) }}</RouterLink> ·
@@ -114,9 +114,7 @@ function openHour(day: string, hour: number) {
 </template>
 
 <style scoped>
-.head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-3); margin-bottom: var(--gap-3); }
 .head :deep(.el-date-editor) { flex: none; width: 130px; }
-.grow { flex: 1; }
 .legend { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-4); margin: 0 0 var(--gap-3); padding: 0; list-style: none; color: var(--ink-2); }
 .legend li { display: flex; align-items: center; gap: 6px; }
 .legend b { color: var(--ink); font-variant-numeric: tabular-nums; }

@@ -24,9 +24,9 @@ async function openPacket(id: string) {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <div class="gap-hour">
+      <div class="in-column">
         <p><b>{{ shortText(data.from) }}</b> 起一小时</p>
-        <p v-if="data.cause" class="cause" role="status">缺失原因：{{ data.cause }}</p>
+        <p v-if="data.cause" class="box-refused fault" role="status">缺失原因：{{ data.cause }}</p>
         <table class="ruled">
           <thead><tr><th>因子</th><th>状态</th><th class="number">数值</th><th>到达时间</th></tr></thead>
           <tbody>
@@ -49,7 +49,7 @@ async function openPacket(id: string) {
         <LoadState :load="counts" :rows="2">
           <template #default="{ data: lines }">
             <p v-if="!lines.length" class="hint">当日尚未日结。</p>
-            <ul v-else>
+            <ul v-else class="bulleted">
               <li v-for="line in lines" :key="line.countedAt">
                 {{ fullText(line.countedAt) }} {{ line.why }}：应传 {{ line.due }}，实传 {{ line.received }}，有效
                 {{ line.valid }}<span class="hint">{{ line.supersededAt ? `（${shortText(line.supersededAt)} 被后一次统计代替）` : '（现行）' }}</span>
@@ -61,9 +61,3 @@ async function openPacket(id: string) {
     </template>
   </LoadState>
 </template>
-
-<style scoped>
-.gap-hour { display: flex; flex-direction: column; gap: var(--gap-3); }
-.cause { padding: var(--gap-2) var(--gap-3); background: #fbeeec; border: 1px solid #e3b7b1; border-radius: var(--radius); color: var(--overdue-text); }
-ul { margin: 0; padding-left: 18px; }
-</style>

@@ -33,7 +33,7 @@ const lines = computed<ChartSeries[]>(() => {
 </script>
 
 <template>
-  <div class="rate-card">
+  <div class="in-column">
     <ul class="working">
       <li>
         应传 {{ numberText(row.due) }} 组（已剔除停运和标样核查 {{ numberText(row.takenOut - row.excused) }} 组），实传
@@ -75,7 +75,6 @@ const lines = computed<ChartSeries[]>(() => {
 </template>
 
 <style scoped>
-.rate-card { display: flex; flex-direction: column; gap: var(--gap-3); }
 .working, .gaps { margin: 0; padding-left: 18px; display: flex; flex-direction: column; gap: 4px; }
 .working { font-variant-numeric: tabular-nums; }
 </style>

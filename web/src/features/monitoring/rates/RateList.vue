@@ -65,13 +65,13 @@ const summary = computed(() => load.data.value)
           <b>{{ percentThen(summary.total.productThen, summary.total) }}</b>
           <span class="hint">{{ summary.inTimeHour ? `次日${summary.inTimeHour}时前` : `${summary.windowDays}日内` }}到达的数据</span>
         </div>
-        <p class="hint">
+        <p class="hint whole-row">
           {{ summary.from }} 至 {{ summary.to }}；{{ summary.lastDay ? `已日结至 ${summary.lastDay}` : '尚未日结' }}。地区的率按各排放口的合计数算出。{{
             summary.inTimeHour ? `补全计入数据产生后${summary.windowDays}日内的补传和更正` : '补全计入所有补传和更正' }}{{
             summary.since ? `；本系统从 ${summary.since} 起接收数据，更早的数据不分即时和补传` : ''
           }}。依据：{{ summary.rule }}，{{ summary.clause }}（{{ trustWord[summary.trust] ?? '未载入' }}）。
         </p>
-        <p v-if="summary.total.excused" class="hint">
+        <p v-if="summary.total.excused" class="hint whole-row">
           已剔除<RouterLink to="/outages">平台中断</RouterLink>期间缺失的 {{ numberText(summary.total.excused) }} 组。{{ summary.outageRuling }}。这是本系统的处理，上级平台的结果可能不同。
         </p>
       </section>
@@ -91,6 +91,5 @@ const summary = computed(() => load.data.value)
 .figures small { color: var(--ink-2); }
 .figures b { font-size: var(--text-figure); font-weight: 600; font-variant-numeric: tabular-nums; line-height: 1.2; }
 .figures .bad { color: var(--overdue-text); }
-.figures p { grid-column: 1 / -1; }
 @media (max-width: 900px) { .figures { grid-template-columns: repeat(2, minmax(0, 1fr)); } }
 </style>

@@ -201,7 +201,6 @@ const copyUrl = () => copyText(location.href, '已复制此视图的网址')
 .charts { display: flex; flex: none; flex-direction: column; gap: 10px; min-width: 0; height: calc(100vh - 122px); min-height: 520px; }
 .head, .chips { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
 h1 { margin-right: 2px; } h2 { font-size: 14px; }
-.grow { flex: 1; }
 .switch { display: flex; border: 1px solid #cfd7d3; border-radius: var(--radius); background: var(--surface); overflow: hidden; }
 .switch button { padding: 0 10px; border: 0; border-left: 1px solid #cfd7d3; background: none; line-height: 28px; cursor: pointer; white-space: nowrap; }
 .switch button:first-child { border-left: 0; }

@@ -11,9 +11,9 @@ const formatValue = (value: number | null | undefined) => (value === null || val
 </script>
 
 <template>
-  <div class="means">
-    <p v-if="points.length === 0" class="quiet">这段时间没有更短周期的数据，算不出计算值。</p>
-    <p v-else class="quiet">
+  <div class="gap-above">
+    <p v-if="points.length === 0" class="quiet muted gap-below">这段时间没有更短周期的数据，算不出计算值。</p>
+    <p v-else class="quiet muted gap-below">
       计算值 {{ points.length }}
       个，其中{{ points.filter(point => point.valid).length }}个有效；与上报值不一致{{ points.filter(point => point.differs).length }}个，没有上报值{{
         points.filter(point => point.sent === null).length
@@ -52,13 +52,11 @@ const formatValue = (value: number | null | undefined) => (value === null || val
         </tr>
       </tbody>
     </table>
-    <p v-if="notablePoints.length > shownPoints.length" class="quiet">另有 {{ notablePoints.length - shownPoints.length }} 个，缩短时段可以看全。</p>
+    <p v-if="notablePoints.length > shownPoints.length" class="quiet muted gap-below">另有 {{ notablePoints.length - shownPoints.length }} 个，缩短时段可以看全。</p>
   </div>
 </template>
 
 <style scoped>
-.means { margin-top: var(--gap-2); }
-.quiet { color: var(--ink-2); margin: 0 0 var(--gap-2); }
 table { font-size: 13px; font-variant-numeric: tabular-nums; }
 th, td { padding: 3px 12px 3px 0; text-align: left; border-bottom: 1px solid var(--line); white-space: nowrap; }
 th { color: var(--ink-2); font-weight: normal; }

@@ -45,7 +45,7 @@ async function cancelWaivers(rows: Row[]) {
       <el-tag v-if="filter.enterpriseId" closable @close="filter.enterpriseId = ''">只看一家企业</el-tag>
     </template>
     <template #above>
-      <p class="said">这些数据即使超标也不会下发督办。补齐以后，已经收到的小时值自动补判；过了督办时效的只记录判定，不再下发督办单。</p>
+      <p class="said muted inset">这些数据即使超标也不会下发督办。补齐以后，已经收到的小时值自动补判；过了督办时效的只记录判定，不再下发督办单。</p>
       <StandardForm v-model:open="isStandardOpen" :rows="chosenRows" @done="reload" />
       <RequestForm v-model:open="isWaiverOpen" path="/api/unjudged/waive" :title="`${chosenRows.length} 个排放口的这些数据不需判定`" verb="确认不需判定"
         next="数据照常保存，不再提醒；排放口上传别的污染物时会重新列出。可以随时恢复。" success="已记为不需判定" :extra-body="{ ids: idsOf(chosenRows) }" @done="reload" />
@@ -70,7 +70,3 @@ async function cancelWaivers(rows: Row[]) {
     </template>
   </ListPage>
 </template>
-
-<style scoped>
-.said { margin: 0; padding: 6px var(--gap-4); color: var(--ink-2); }
-</style>

@@ -9,12 +9,12 @@ const { data: check } = useLoad(() => get('/api/rules/checked'))
 <template>
   <details v-if="check" class="checked">
     <summary><b>随程序发布的法规核对到 {{ check.upTo }}</b>，不含此后的修改；已知缺少 {{ check.missing.length }} 项</summary>
-    <p>{{ check.day }} 核对。{{ check.scope }}</p>
+    <p class="gap-above">{{ check.day }} 核对。{{ check.scope }}</p>
     <ul><li v-for="one in check.missing" :key="one">{{ one }}</li></ul>
   </details>
 </template>
 
 <style scoped>
 .checked { font-size: 13px; background: #fdf6e3; }
-p { margin-top: var(--gap-2); } ul { margin: 4px 0 0; padding-left: 20px; }
+ul { margin: 4px 0 0; padding-left: 20px; }
 </style>

@@ -36,10 +36,10 @@ const confirming = ref<InstanceType<typeof ConfirmRules>>()
         </header>
         <section v-for="{ rule, text, changed, checked } in data" :key="rule.digest" class="card">
           <h2><RouterLink :to="`/rules/${rule.digest}`">{{ rule.title }}</RouterLink> <StateTag v-bind="ruleStates[rule.state]" /></h2>
-          <p v-if="isSetting(rule)" class="hint source">这是本系统的设置，没有原文可以核对。请阅读，本单位同意照此办理的就确认。</p>
-          <p v-else class="hint source">请对照原文：{{ rule.issuer }} · {{ rule.document }} · {{ rule.clause }}</p>
-          <p v-if="checked && !isSetting(rule)" class="hint source">{{ checked }}</p>
-          <p v-if="rule.kind === 'limits' && rule.state === 'waiting'" class="hint source">
+          <p v-if="isSetting(rule)" class="hint source gap-below">这是本系统的设置，没有原文可以核对。请阅读，本单位同意照此办理的就确认。</p>
+          <p v-else class="hint source gap-below">请对照原文：{{ rule.issuer }} · {{ rule.document }} · {{ rule.clause }}</p>
+          <p v-if="checked && !isSetting(rule)" class="hint source gap-below">{{ checked }}</p>
+          <p v-if="rule.kind === 'limits' && rule.state === 'waiting'" class="hint source gap-below">
             请同时核对有无修改单或新版本。限值已有变化时，先在<RouterLink to="/local-rules">本地规则</RouterLink>导入，再确认。
           </p>
           <el-alert v-if="changed" type="warning" :title="changed" :closable="false" />
@@ -54,5 +54,4 @@ const confirming = ref<InstanceType<typeof ConfirmRules>>()
 <style scoped>
 .needed { display: flex; flex-direction: column; gap: var(--gap-4); max-width: 1180px; }
 .head { display: flex; justify-content: space-between; align-items: flex-start; gap: var(--gap-3); }
-.source { margin-bottom: var(--gap-2); }
 </style>

@@ -37,7 +37,7 @@ const explainVerdict = (row: Row, factor: string) => openWhy(() => get('/api/ver
 
 <template>
   <div class="outlet-verdicts">
-    <header class="head">
+    <header class="head in-row-wide gap-below">
       <h1>逐时判定</h1>
       <el-radio-group v-model="period" aria-label="均值">
         <el-radio-button value="hour">小时</el-radio-button>
@@ -71,7 +71,6 @@ const explainVerdict = (row: Row, factor: string) => openWhy(() => get('/api/ver
 </template>
 
 <style scoped>
-.head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-3); }
 .head :deep(.el-date-editor) { flex: none; width: 260px; }
 .scroll { overflow: auto; max-height: 74vh; }
 th, td { white-space: nowrap; }

@@ -31,14 +31,14 @@ async function rejudge() {
 <template>
   <el-drawer v-model="open" :title="`重新判定 ${day}`" size="min(1000px, 96vw)" append-to-body>
     <p class="hint">{{ outletName }}。只计算、不写入：默认用数据当日施行的规则，结果应与存储的判定逐字节一致。</p>
-    <div class="ask">
+    <div class="in-row-wide gap-around">
       <el-date-picker v-model="rulesDay" type="date" value-format="YYYY-MM-DD" placeholder="改用某日施行的规则" aria-label="改用某日施行的规则" />
       <el-button type="primary" :loading="busy" @click="rejudge">计算</el-button>
       <el-checkbox v-model="onlyDiffering" label="只看与存储不同的" />
     </div>
     <p v-if="problem" class="fault" role="alert">{{ problem.title }}（<CodeLink :code="problem.code" />）</p>
     <template v-else-if="answer">
-      <p class="sum" :class="{ good: answer.same }" role="status">{{ answer.sentence }}</p>
+      <p class="sum box-caution gap-below" :class="{ good: answer.same }" role="status">{{ answer.sentence }}</p>
       <el-table :data="lines" size="small" max-height="62vh" empty-text="没有不同的结果">
         <TableColumn v-slot="{ row }" :of="lines" label="时段" width="130">
           <DateTimeText :value="row.startAt" :form="row.period === 'day' ? 'date' : 'short'" />
@@ -55,9 +55,6 @@ async function rejudge() {
 </template>
 
 <style scoped>
-.ask { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); margin: var(--gap-3) 0; }
-.sum { padding: var(--gap-3); border-left: 3px solid var(--near); background: #fdf6e3; margin-bottom: var(--gap-3); }
 .sum.good { border-left-color: var(--in-time); background: #eef7f1; }
-.fault { color: var(--overdue-text); }
 .code { margin-top: var(--gap-3); word-break: break-all; }
 </style>

@@ -55,7 +55,7 @@ function onSaved() {
 <template>
   <FormDrawer v-slot="{ close }" v-model="open" :title="`人工审核 ${day}`" :width="860">
     <EmptyState v-if="problem" kind="error" :title="problem.title" :detail="problem.detail" />
-    <div v-else-if="sheet" class="review">
+    <div v-else-if="sheet" class="in-column">
       <p class="hint">{{ plainText(sheet.enterpriseName) }} · {{ plainText(sheet.outletName) }} · {{ sheet.factorName }}。审核决定优先于标记和数据标志；重新判定后原判定保留备查。</p>
       <div class="frame">
         <table class="ruled">
@@ -98,13 +98,13 @@ function onSaved() {
       </FormPage>
       <section v-if="sheet.decisions.length">
         <h3>以前的决定</h3>
-        <ul class="before">
+        <ul class="before unmarked gap-above">
           <li v-for="one in sheet.decisions" :key="one.id">
             <p>
               <b>{{ one.clock }}时 认定{{ one.valid ? '有效' : '无效' }}</b> · {{ plainText(one.personName) }}（{{ plainText(one.post) }}）·
               <DateTimeText :value="one.at" form="full" />
             </p>
-            <p class="reason">{{ plainText(one.reason) }}</p>
+            <p class="written muted">{{ plainText(one.reason) }}</p>
             <p v-if="one.files.length">
               <a v-for="file in one.files" :key="file.id" :href="`/api/files/${file.id}`" target="_blank">{{ plainText(file.name) }}</a>
             </p>
@@ -116,15 +116,12 @@ function onSaved() {
 </template>
 
 <style scoped>
-.review { display: flex; flex-direction: column; gap: var(--gap-3); }
 .frame { overflow: auto; max-height: 40vh; border: 1px solid var(--line); border-radius: var(--radius); }
 th, td { white-space: nowrap; }
 thead th { position: sticky; top: 0; background: var(--page); z-index: 1; }
 .right { text-align: right; font-variant-numeric: tabular-nums; }
 .why { white-space: normal; min-width: 160px; }
 .doubt { background: #fdf6e3; }
-.before { list-style: none; margin: var(--gap-2) 0 0; padding: 0; }
 .before li { padding: var(--gap-2) 0; border-bottom: 1px solid var(--line); }
 .before a { margin-right: var(--gap-3); }
-.reason { white-space: pre-wrap; overflow-wrap: anywhere; color: var(--ink-2); }
 </style>

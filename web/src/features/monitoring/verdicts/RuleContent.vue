@@ -19,7 +19,7 @@ const causes = computed(() => {
 </script>
 
 <template>
-  <h2>规则内容 <button type="button" class="as-link" @click="showsRaw = !showsRaw">{{ showsRaw ? '查看表格' : '查看规则文件原文' }}</button></h2>
+  <h2 class="gap-below">规则内容 <button type="button" class="as-link" @click="showsRaw = !showsRaw">{{ showsRaw ? '查看表格' : '查看规则文件原文' }}</button></h2>
   <pre v-if="showsRaw" tabindex="0" aria-label="规则文件内容">{{ text }}</pre>
   <template v-else-if="causes.length">
     <p class="hint">这份文件写的是下列案由。条款、档次和各个版本在案由库里看。</p>
@@ -29,7 +29,7 @@ const causes = computed(() => {
 </template>
 
 <style scoped>
-h2 { margin-bottom: var(--gap-2); } h2 .as-link { margin-left: var(--gap-2); font-size: 13px; font-weight: 400; }
+h2 .as-link { margin-left: var(--gap-2); font-size: 13px; font-weight: 400; }
 pre {
   max-height: 60vh; overflow: auto; margin: 0; padding: var(--gap-3); background: var(--page);
   border: 1px solid var(--line); font-size: 12px; line-height: 1.55; white-space: pre-wrap;

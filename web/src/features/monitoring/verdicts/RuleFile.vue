@@ -29,7 +29,7 @@ const keepIfChinese = (text?: string | null) => (text && /[一-龥]/.test(text) 
   <LoadState :load="load">
     <template #default="{ data }">
       <div class="rule-file">
-        <header class="card head">
+        <header class="card head page-head">
           <div>
             <h1>{{ data.rule.title }} <StateTag v-bind="ruleStates[data.rule.state]" /> <StateTag v-bind="words.Provenance[data.rule.provenance]" /></h1>
             <p class="hint">{{ data.rule.kindWord }} · {{ data.rule.document }} · {{ data.rule.clause }}</p>
@@ -70,7 +70,6 @@ const keepIfChinese = (text?: string | null) => (text && /[一-龥]/.test(text) 
 
 <style scoped>
 .rule-file { display: flex; flex-direction: column; gap: var(--gap-4); max-width: 1180px; }
-.head { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: flex-start; gap: var(--gap-3); }
 h1 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
 .code { word-break: break-all; }
 </style>

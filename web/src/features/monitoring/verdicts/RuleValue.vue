@@ -20,7 +20,7 @@ const columns = computed(() => [...new Set(rows.value?.flatMap(row => [...row].f
 <template>
   <template v-if="typeof value === 'string'">{{ plainText(value) }}</template>
   <template v-else-if="isStacked"><div v-for="(one, at) in list" :key="at" class="stacked"><RuleValue :value="one" /></div></template>
-  <div v-else-if="rows" class="wide" tabindex="0" role="group" aria-label="表格，可左右滚动">
+  <div v-else-if="rows" class="wide rolls" tabindex="0" role="group" aria-label="表格，可左右滚动">
     <table>
       <thead><tr><th v-for="name in columns" :key="name" scope="col">{{ name }}</th></tr></thead>
       <tbody>
@@ -37,7 +37,6 @@ const columns = computed(() => [...new Set(rows.value?.flatMap(row => [...row].f
 </template>
 
 <style scoped>
-.wide { overflow-x: auto; }
 .stacked + .stacked { margin-top: var(--gap-3); padding-top: var(--gap-3); border-top: 1px solid var(--line); }
 table { width: 100%; font-size: 13px; }
 th { background: #f0f4f2; color: var(--ink-2); text-align: left; white-space: nowrap; }

@@ -16,7 +16,7 @@ const load = useLoad(() => get(`/api/verdicts/${props.id}`))
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <div class="verdict-card">
+      <div class="in-column">
         <p>
           <RouterLink :to="`/sources/${data.enterpriseId}`">{{ plainText(data.enterpriseName) }}</RouterLink> · {{ plainText(data.outletName) }}
           <StateTag v-bind="outcomeOf(data)" />
@@ -28,7 +28,3 @@ const load = useLoad(() => get(`/api/verdicts/${props.id}`))
     </template>
   </LoadState>
 </template>
-
-<style scoped>
-.verdict-card { display: flex; flex-direction: column; gap: var(--gap-3); }
-</style>

@@ -40,7 +40,7 @@ const day = computed(() => (load.data.value ? dateText(load.data.value.startAt) 
       <div class="verdict-file">
         <header class="card head">
           <div>
-            <h1>
+            <h1 class="in-row">
               {{ titleText(data) }}
               <StateTag v-bind="outcomeOf(data)" /> <StateTag v-if="data.colour" v-bind="colours[data.colour]!" />
               <StateTag v-if="data.trust !== 'text'" v-bind="trusts[data.trust]" />
@@ -89,7 +89,6 @@ const day = computed(() => (load.data.value ? dateText(load.data.value.startAt) 
 <style scoped>
 .verdict-file { display: flex; flex-direction: column; gap: var(--gap-4); max-width: 1180px; }
 .head { display: flex; flex-wrap: wrap; justify-content: space-between; gap: var(--gap-3); }
-h1 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
 .acts { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: flex-start; }
 .acts .el-button + .el-button { margin-left: 0; }
 .gone { border-left: 3px solid var(--near); }

@@ -59,7 +59,7 @@ async function resetPassword() {
 </script>
 
 <template>
-  <div class="account">
+  <div class="account in-column">
     <p class="line">账号 <b>{{ account.userName }}</b>{{ account.disabled ? '已停用' : account.left ? '已离岗，岗位已自动失效' : account.locked ? '已锁定（连续失败，到时自动解锁）' : '正常' }}
       <RequestButton v-if="account.locked" :path="`/api/accounts/${account.id}/unlock`" word="解除锁定" size="small" @done="emit('changed')" />
     </p>
@@ -85,7 +85,7 @@ async function resetPassword() {
         @done="emit('changed')" />
     </p>
     <h3>岗位</h3>
-    <ul>
+    <ul class="unmarked">
       <li v-for="one in account.posts" :key="one.id">
         <b>{{ plainText(one.title) }}</b>（{{ roleWords[one.role] }}）<span class="hint">
           {{ plainText(one.organisation) }} · {{ one.divisionName }} · 自 {{ one.since }}<template v-if="one.until">，至 {{ one.until }}</template>
@@ -109,8 +109,6 @@ async function resetPassword() {
 </template>
 
 <style scoped>
-.account { display: flex; flex-direction: column; gap: var(--gap-3); }
-ul { margin: 0; padding: 0; list-style: none; }
 li { padding: 6px 0; border-bottom: 1px solid var(--line); }
 li .as-link { float: right; }
 .line { display: flex; align-items: center; gap: var(--gap-2); }

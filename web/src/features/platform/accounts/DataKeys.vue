@@ -87,6 +87,5 @@ h1 { display: flex; align-items: center; gap: var(--gap-2); }
 .figure { margin-right: var(--gap-1); font-size: var(--text-figure); }
 .part { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-1) var(--gap-3); padding: 3px 0; }
 .part > span { width: 180px; } .part .el-progress { flex: 1 1 120px; }
-.fault { color: var(--overdue-text); }
 ul { margin: 0; padding: 0; list-style: none; } li { padding: 5px 0; border-bottom: 1px solid var(--line); } li b { margin-right: var(--gap-2); }
 </style>

@@ -32,8 +32,8 @@ const linkAccount = (account: string) => perform(async () => {
     <FormField v-if="!person" v-slot="{ id }" field="personId" label="人员" required hint="名录里没有的，先到“人员名录”新增，或者导入人员名单。">
       <NamePicker :id="id" v-model="model.person" :find="findPeople" :label="personLabel" />
     </FormField>
-    <p v-if="load.data.value?.userName" class="known">此人已有账号 {{ load.data.value.userName }}，不用再开通。</p>
-    <p v-for="one in load.data.value?.userName ? [] : load.data.value?.namesakes" :key="one.id" class="known">
+    <p v-if="load.data.value?.userName" class="caution">此人已有账号 {{ load.data.value.userName }}，不用再开通。</p>
+    <p v-for="one in load.data.value?.userName ? [] : load.data.value?.namesakes" :key="one.id" class="caution">
       已有同名账号 {{ one.userName }}，尚未关联档案。<el-button size="small" @click="linkAccount(one.id)">是此人的，关联它</el-button>
     </p>
     <FormField field="roles" label="岗位" required hint="在本人所在的单位任职，可以多选；三种管理员不能兼任其他岗位。">
@@ -48,6 +48,5 @@ const linkAccount = (account: string) => perform(async () => {
 </template>
 
 <style scoped>
-.known { color: var(--near-text); }
 .el-checkbox-group { display: grid; grid-template-columns: repeat(auto-fill, minmax(160px, 1fr)); }
 </style>

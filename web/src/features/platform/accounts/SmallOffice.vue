@@ -42,7 +42,7 @@ async function setSmallOffice(small: boolean) {
     <template #default="{ data }">
       <div class="small-office">
         <h1>{{ data.waiting.length ? `${data.waiting.length} 个岗位等您批准` : data.small ? '本局允许管理员兼任' : '本局三员分立，管理员不兼任' }}</h1>
-        <section v-for="one in data.waiting" :key="one.id" class="card line">
+        <section v-for="one in data.waiting" :key="one.id" class="card line in-row">
           <div>
             <h2>{{ plainText(one.name) }}（{{ plainText(one.userName) }}）担任{{ roleWords[one.role] }}</h2>
             <p>{{ plainText(one.why) }}</p>
@@ -53,13 +53,13 @@ async function setSmallOffice(small: boolean) {
         </section>
         <section v-if="data.small" class="card">
           <h2>现任管理员 <RouterLink to="/small-office/acts">查看管理员的操作 ›</RouterLink></h2>
-          <div v-for="one in data.administrators" :key="one.accountId" class="line">
+          <div v-for="one in data.administrators" :key="one.accountId" class="line in-row">
             <div><b>{{ plainText(one.name) }}</b>（{{ plainText(one.userName) }}）<span class="hint">{{ one.posts.map(plainText).join('、') }}</span></div>
             <RequestButton :path="`/api/small-office/administrators/${one.accountId}/restore`" word="重设口令和动态码" size="small"
               next="用于忘记口令或者丢了手机。原口令、动态码和全部会话作废，随后打印新的口令条。" @done="onRestored" />
           </div>
         </section>
-        <section class="card line">
+        <section class="card line in-row">
           <div>
             <h2>人手不够时的安排</h2>
             <p>允许兼任后，一人可以同时做系统、安全、审计管理员，也可以办案；每个兼任的岗位都须经局领导批准。局领导本人不能做管理员。</p>
@@ -75,5 +75,5 @@ async function setSmallOffice(small: boolean) {
 <style scoped>
 .small-office { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap-3); max-width: 960px; }
 h2 { margin-bottom: var(--gap-1); } h2 a { float: right; font-size: 13px; font-weight: 400; }
-.line { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); } .line > div { flex: 1 1 260px; }
+.line > div { flex: 1 1 260px; }
 </style>

@@ -16,7 +16,7 @@ const barStyle = (calls: number) => ({ height: calls ? `max(2px, ${100 * calls /
 </script>
 
 <template>
-  <section class="use">
+  <section class="use gap-above">
     <h3>近30天的调用</h3>
     <LoadState :load="load">
       <template #default="{ data }">
@@ -40,7 +40,6 @@ const barStyle = (calls: number) => ({ height: calls ? `max(2px, ${100 * calls /
 </template>
 
 <style scoped>
-.use { margin-top: var(--gap-4); }
 .figure { font-size: var(--text-figure); }
 .served { background: var(--series-1); } .refused { background: var(--overdue); }
 .legend { display: flex; align-items: center; gap: var(--gap-2); margin-bottom: var(--gap-1); }

@@ -51,7 +51,7 @@ function narrowFilter(criteria: Record<string, string>, close: () => void) {
       <el-input v-model="filter.kind" clearable placeholder="操作代号" aria-label="操作代号" class="long" />
     </template>
     <template #drawer="{ row, close }">
-      <dl>
+      <dl class="term-list">
         <dt>序号</dt><dd>{{ row.position }}</dd>
         <dt>时间</dt><dd>{{ fullText(row.at) }}</dd>
         <dt>人员与岗位</dt><dd>{{ plainText(row.person) }} · {{ plainText(row.post) || '无' }}</dd>
@@ -61,7 +61,7 @@ function narrowFilter(criteria: Record<string, string>, close: () => void) {
         <dt>结果</dt><dd>{{ row.result === 'refused' ? '拒绝' : '成功' }}</dd>
         <dt>理由</dt><dd>{{ plainText(row.reason ?? '') || '无' }}</dd>
       </dl>
-      <p class="same">
+      <p class="gap-above">
         <el-button @click="narrowFilter({ objectId: row.objectId }, close)">这个对象的全部记录</el-button>
         <el-button @click="narrowFilter({ person: row.person }, close)">这个人的记录</el-button>
         <el-button @click="narrowFilter({ kind: row.kind }, close)">同一种操作</el-button>
@@ -71,7 +71,5 @@ function narrowFilter(criteria: Record<string, string>, close: () => void) {
 </template>
 
 <style scoped>
-dl { display: grid; grid-template-columns: 100px 1fr; gap: 8px 12px; }
 .short { width: 110px; } .long { width: 240px; }
-.same { margin-top: var(--gap-4); }
 </style>

@@ -86,7 +86,7 @@ async function submit(returnPath: string) {
       <EmptyState v-if="!data.thing || !(data.corrects || data.withdraws)" kind="empty" :title="data.withdrawn ? '该事项已经撤回' : '该事项不能在此更正'"
         :detail="data.advice.join('') || '它不由您的岗位登记，或者不在您的管辖范围内。'" />
       <div v-else class="correct">
-        <header>
+        <header class="in-row to-ends whole-row">
           <div>
             <h1>{{ purposeLabel }}{{ changedLabels || data.thing.kind }}</h1>
             <p class="hint"><RouterLink :to="data.thing.path">{{ plainText(data.thing.title) }}</RouterLink> · {{ data.thing.state }}</p>
@@ -142,7 +142,7 @@ async function submit(returnPath: string) {
         <section class="part who">
           <h2><i>4</i>批准人</h2>
           <div class="body">
-            <ol v-if="approvers.length">
+            <ol v-if="approvers.length" class="unmarked">
               <li class="done"><b>{{ session.name }}</b> 申请<small>申请人不能自己批准</small></li>
               <li><b>{{ approvers.slice(0, 3).join('、') }}</b> {{ approvers.length > 3 ? '等人' : '' }}{{ approvers.length > 1 ? '中的一人' : '' }}批准
                 <small>{{ preview?.approvalWhy }}</small></li>
@@ -165,7 +165,6 @@ async function submit(returnPath: string) {
 
 <style scoped>
 .correct { display: grid; grid-template-columns: minmax(0, 1fr) 390px; grid-template-rows: auto auto 1fr; gap: var(--gap-3); min-height: calc(100vh - 124px); }
-header { grid-column: 1 / -1; display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: var(--gap-2); }
 .part { display: flex; flex-direction: column; min-width: 0; background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
 h2 { display: flex; align-items: center; gap: var(--gap-2); padding: 10px var(--gap-4); }
 h2 i { width: 22px; border-radius: 50%; background: var(--accent); color: #fff; font: normal 600 12px/22px var(--font); text-align: center; }
@@ -176,10 +175,9 @@ small { font-size: 12px; font-weight: 400; color: var(--ink-3); }
 .chips button { cursor: pointer; }
 .grouped { padding-top: 0; } .grouped b, .grouped .hint { width: 100%; font-size: 13px; }
 .chips button:hover, .chips [aria-pressed='true'] { border-color: var(--accent); background: var(--accent-soft); color: var(--accent); }
-.attach { align-self: flex-end; } .fault { color: var(--overdue-text); } .follows[aria-busy='true'] ul { opacity: 0.6; }
+.attach { align-self: flex-end; } .follows[aria-busy='true'] ul { opacity: 0.6; }
 .unseen { position: absolute; width: 1px; height: 1px; overflow: hidden; }
 .who small { display: block; }
-ol { list-style: none; margin: 0; padding: 0; }
 li { position: relative; padding: 0 0 var(--gap-3) 28px; }
 li::before { content: ''; position: absolute; left: 2px; top: 3px; width: 14px; height: 14px; border: 1px dashed var(--ink-3); border-radius: 50%; }
 li.done::before { border: 1px solid var(--accent); background: var(--accent); }

@@ -22,8 +22,8 @@ const id = String(useRoute().params.id)
         <RouterLink :to="thing.path">打开{{ thing.row.kind }}：{{ plainText(thing.row.title) }} ›</RouterLink>
         <FileLinks v-if="thing.fileIds.length" :ids="thing.fileIds" />
       </p>
-      <template v-if="thing.changes.length"><h3>更正事项</h3><ChangeTable :rows="thing.changes" /></template>
-      <h3>关联影响</h3>
+      <template v-if="thing.changes.length"><h3 class="subheading">更正事项</h3><ChangeTable :rows="thing.changes" /></template>
+      <h3 class="subheading">关联影响</h3>
       <ConsequenceList :items="thing.consequences" :withdraws="thing.purpose === 'withdraw'" />
     </template>
   </WorkflowPage>
@@ -31,5 +31,4 @@ const id = String(useRoute().params.id)
 
 <style scoped>
 .ways { display: flex; flex-wrap: wrap; gap: var(--gap-4); margin-top: var(--gap-3); }
-h3 { margin: var(--gap-4) 0 var(--gap-2); }
 </style>

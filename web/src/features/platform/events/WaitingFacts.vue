@@ -25,18 +25,13 @@ async function retry(fact: Fact, reload: () => Promise<void>) {
     <template #filters="{ filter }"><DayRange v-model:from="filter.from" v-model:to="filter.to" /></template>
     <template #row-actions="{ row, reload }"><el-button size="small" @click="retry(row, reload)">立即重试</el-button></template>
     <template #drawer="{ row }">
-      <dl>
+      <dl class="term-list">
         <dt>发生时间</dt><dd>{{ fullText(row.since) }}</dd>
         <dt>已试</dt><dd>{{ row.attempts }} 次</dd>
         <dt>下次处理</dt><dd>{{ row.nextAt ? fullText(row.nextAt) : '即将处理' }}</dd>
-        <dt>失败原因</dt><dd class="fault">{{ plainText(row.fault ?? '') || '无' }}</dd>
+        <dt>失败原因</dt><dd class="written">{{ plainText(row.fault ?? '') || '无' }}</dd>
         <dt>事项代号</dt><dd>{{ row.fact }}<p class="hint">联系技术支持时请一并提供。</p></dd>
       </dl>
     </template>
   </ListPage>
 </template>
-
-<style scoped>
-dl { display: grid; grid-template-columns: 100px 1fr; gap: 8px 12px; }
-.fault { white-space: pre-line; }
-</style>

@@ -14,7 +14,7 @@ const listPeople = (laterSteps: readonly { who: string }[]) => plainText([...new
 </script>
 
 <template>
-  <ul v-if="items.length" class="items" aria-label="材料">
+  <ul v-if="items.length" class="items unmarked gap-below" aria-label="材料">
     <li v-for="item in items" :key="item.file">
       <p>
         <StateTag v-bind="itemStates[item.state]" /> <b>{{ plainText(item.name) }}</b> {{ item.kind }}
@@ -33,7 +33,6 @@ const listPeople = (laterSteps: readonly { who: string }[]) => plainText([...new
 </template>
 
 <style scoped>
-.items { padding: 0; margin: 0 0 var(--gap-3); list-style: none; }
 li { padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
 p { margin: 2px 0; overflow-wrap: anywhere; }
 b + span, .hand { color: var(--ink-2); font-size: var(--text-table); }

@@ -20,8 +20,8 @@ const fileText = (name: string) => plainText(name.replace(/^content\/\d+-/, '').
 
 <template>
   <section class="result" aria-live="polite">
-    <p class="verdict"><StateTag v-bind="{ word: verdict.word, tone: verdict.tone }" /> {{ verdict.meaning }}</p>
-    <dl>
+    <p class="gap-below"><StateTag v-bind="{ word: verdict.word, tone: verdict.tone }" /> {{ verdict.meaning }}</p>
+    <dl class="term-list gap-below">
       <template v-if="report.repacked"><dt>重新打包</dt><dd>这个包被解开后重新打包过，不是原始文件；核对的是其中的内容</dd></template>
       <template v-if="report.leftovers.length"><dt>未核对</dt><dd>{{ report.leftovers.join('、') }}（重新打包时操作系统加入，不属于证据）</dd></template>
       <template v-if="report.object"><dt>对象</dt><dd>{{ plainText(report.description?.title ?? objectText(report.object)) }}</dd></template>
@@ -74,8 +74,6 @@ const fileText = (name: string) => plainText(name.replace(/^content\/\d+-/, '').
   margin-top: var(--gap-3); padding: var(--gap-4); background: var(--surface); border: 1px solid var(--line);
   border-radius: var(--radius); overflow-x: auto;
 }
-.verdict { margin: 0 0 var(--gap-3); }
-dl { display: grid; grid-template-columns: 72px 1fr; gap: 6px 12px; margin: 0 0 var(--gap-3); }
 th { white-space: nowrap; }
 ul { margin: 0 0 var(--gap-3); padding-left: 18px; }
 summary { padding: var(--gap-2) 0; color: var(--accent); }

@@ -57,7 +57,7 @@ async function saveBundle(row: Entry) {
     <template #actions><el-button type="primary" @click="router.push('/evidence/verify')">核验证据包</el-button></template>
     <template #above><LogStatus ref="status" /><HouseCheck v-if="session.may('readAudit')" /></template>
     <template #drawer="{ row, close }">
-      <dl>
+      <dl class="term-list">
         <dt>对象</dt><dd>{{ objectWord(row.objectType) }} <span class="code">{{ row.objectId }}</span></dd>
         <dt>类型</dt><dd>{{ typeWords[row.type] ?? '其他' }}</dd>
         <dt>时间</dt><dd>{{ fullText(row.at) }}</dd>
@@ -68,7 +68,7 @@ async function saveBundle(row: Entry) {
         <dt>摘要方式</dt><dd>{{ row.salted ? '加盐：记录内容不能从摘要反推' : '不加盐：与文件本身的 SHA-256 相同' }}</dd>
         <dt>大小</dt><dd>{{ numberText(row.size) }} {{ row.type.endsWith('.batch') ? '行' : '字节' }}</dd>
       </dl>
-      <div class="act">
+      <div class="act in-row gap-around">
         <el-button @click="router.push(`/evidence?q=${row.objectId}`); close()">查看该对象的全部条目</el-button>
         <el-button type="primary" :loading="busy" :disabled="row.index === null" @click="saveBundle(row)">下载证据包</el-button>
       </div>
@@ -80,6 +80,4 @@ async function saveBundle(row: Entry) {
 <style scoped>
 .kind { width: 150px; }
 :deep(.days) { max-width: 230px; }
-dl { display: grid; grid-template-columns: 84px 1fr; gap: 8px 12px; }
-.act { display: flex; gap: var(--gap-2); margin: var(--gap-4) 0; }
 </style>

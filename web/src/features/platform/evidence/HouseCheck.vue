@@ -39,7 +39,7 @@ const subjectText = (subject: string) => `${objectWord(subject.split('/')[0]!)} 
       <span v-else>把存放的文件、数据库里的记录和日志逐一与签名核对，查出被改动的位置。</span>
     </div>
     <template v-if="result?.faults.length">
-      <p>请不要改动或者删除任何数据，留存当前检查点，再从备份中取回原件比对。{{ result.faultCount > result.faults.length ? `下面列出前 ${result.faults.length} 处。` : '' }}</p>
+      <p class="gap-around">请不要改动或者删除任何数据，留存当前检查点，再从备份中取回原件比对。{{ result.faultCount > result.faults.length ? `下面列出前 ${result.faults.length} 处。` : '' }}</p>
       <ul tabindex="0" aria-label="不符之处">
         <li v-for="(fault, i) in result.faults" :key="i">
           <b>{{ fault.what }}</b>：{{ fault.place }}<template v-if="fault.subject">（{{ subjectText(fault.subject) }}）</template>
@@ -54,6 +54,5 @@ const subjectText = (subject: string) => `${objectWord(subject.split('/')[0]!)} 
 <style scoped>
 .check { padding: 0 var(--gap-4) var(--gap-3); }
 .line { display: flex; gap: var(--gap-3); align-items: center; color: var(--ink-2); }
-p { margin: var(--gap-2) 0; }
 ul { max-height: 200px; padding-left: 18px; margin: 0; overflow: auto; overflow-wrap: anywhere; }
 </style>

@@ -29,7 +29,7 @@ async function check() {
 
 <template>
   <div class="verify">
-    <header class="head"><h1>核验证据包</h1></header>
+    <header class="head gap-below"><h1>核验证据包</h1></header>
     <p class="hint">核对证据包里的文件、存证条目、包含证明和签名。核对在本浏览器内完成，文件不会上传。</p>
     <label class="drop" :class="{ over }" @dragover.prevent="over = true" @dragleave="over = false"
       @drop.prevent="over = false; selectFile($event.dataTransfer?.files[0])"><input type="file" accept=".zip" aria-label="选择证据包"
@@ -41,14 +41,12 @@ async function check() {
       <p class="hint">{{ fileName }}</p>
       <BundleResult :report="report" />
     </template>
-    <p class="hint offline">没有网络时，解压证据包，打开其中的“核验.html”也能核验；“目录.html”列出每项材料，可以打印。</p>
+    <p class="hint gap-above">没有网络时，解压证据包，打开其中的“核验.html”也能核验；“目录.html”列出每项材料，可以打印。</p>
   </div>
 </template>
 
 <style scoped>
 .verify { max-width: 960px; }
-.offline { margin-top: var(--gap-3); }
-.head { margin-bottom: var(--gap-2); }
 .drop {
   position: relative; display: block; padding: 32px 16px; margin: var(--gap-3) 0; text-align: center;
   background: var(--surface); border: 1px dashed var(--accent); border-radius: var(--radius); cursor: pointer;

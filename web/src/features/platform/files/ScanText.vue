@@ -22,7 +22,7 @@ const load = useLoad(() => get(`/api/files/${id}/text`))
           <RecogniseFile :id="id" :name="data.name" @stored="load.reload()" />
           <span class="hint">{{ plainText(data.readBy) }}于 {{ minuteText(data.readAt) }} 读取</span>
         </p>
-        <p class="caveat">{{ data.isRecognised ? '以下文字由机器识别，未经核对，仅供查找，请以原件为准。' : '以下文字取自文件本身，仅供查找，请以原件为准。' }}</p>
+        <p class="box-caution caution gap-below">{{ data.isRecognised ? '以下文字由机器识别，未经核对，仅供查找，请以原件为准。' : '以下文字取自文件本身，仅供查找，请以原件为准。' }}</p>
         <p v-for="(line, at) in data.text.split('\n')" :key="at">{{ plainText(line) }}</p>
       </article>
     </template>
@@ -32,5 +32,4 @@ const load = useLoad(() => get(`/api/files/${id}/text`))
 <style scoped>
 article { overflow-wrap: anywhere; }
 .links { display: flex; flex-wrap: wrap; gap: var(--gap-4); margin: var(--gap-2) 0; }
-.caveat { margin-bottom: var(--gap-3); padding: var(--gap-2) var(--gap-3); background: #fdf6e3; color: var(--near-text); }
 </style>

@@ -10,7 +10,7 @@ const formatSeconds = (seconds: number) => seconds < 600 ? `${seconds} 秒` : sp
 </script>
 
 <template>
-  <ul v-if="drills.length">
+  <ul v-if="drills.length" class="unmarked">
     <li v-for="drill in drills" :key="drill.id">
       <span>{{ minuteText(drill.at) }}</span>
       <StateTag :word="drill.fault ? '失败' : '通过'" :tone="drill.fault ? 'bad' : 'good'" />
@@ -28,7 +28,6 @@ const formatSeconds = (seconds: number) => seconds < 600 ? `${seconds} 秒` : sp
 </template>
 
 <style scoped>
-ul { margin: 0; padding: 0; list-style: none; }
 li, .none { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-1) var(--gap-3); margin-top: var(--gap-2); }
 .goal { width: 240px; height: 12px; border-right: 2px solid var(--ink-2); background: var(--line); }
 i { display: block; min-width: 2px; height: 100%; background: var(--in-time); } i.slow { background: var(--near); }

@@ -39,7 +39,7 @@ const menu = useMenuChoices()
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <div class="backups">
+      <div class="in-column">
         <section v-if="data.restoredFrom" class="card">
           <header>
             <h2>只读副本</h2>
@@ -59,15 +59,15 @@ const menu = useMenuChoices()
           </header>
           <BackupProgress v-if="data.doing && data.progress" :doing="data.doing" :progress="data.progress" />
           <p><b class="figure">{{ data.health.figure }}</b> {{ data.health.detail }}</p>
-          <p v-if="data.health.advice" class="advice" :class="data.health.state" role="status">{{ data.health.advice }}</p>
-          <p class="ways">
+          <p v-if="data.health.advice" class="advice box-caution gap-above" :class="data.health.state" role="status">{{ data.health.advice }}</p>
+          <p class="ways in-row gap-above">
             <StateTag v-if="data.everyMinutes" :word="`每 ${spanText(data.everyMinutes * 60_000)}自动备份`" tone="good" />
             <StateTag v-else word="没有自动备份" tone="near" />
             <StateTag :word="data.encrypted ? '已加密' : '未加密'" :tone="data.encrypted ? 'good' : 'near'" />
             <StateTag :word="data.secondFolder ? '另存第二处' : '只存一处'" :tone="data.secondFolder ? 'good' : 'near'" />
             <StateTag v-if="data.archive" :word="`数据库日志：${data.archive.figure}`" :tone="words.HealthLevel[data.archive.state].tone" />
           </p>
-          <p v-if="data.archive?.advice" class="advice" :class="data.archive.state">{{ data.archive.advice }}</p>
+          <p v-if="data.archive?.advice" class="advice box-caution gap-above" :class="data.archive.state">{{ data.archive.advice }}</p>
           <div class="days" role="img" :aria-label="`近${DAYS}天的备份`">
             <i v-for="{ day, look } in days" :key="day" :class="look.tone" :title="`${day} ${look.word}`" />
           </div>
@@ -82,7 +82,7 @@ const menu = useMenuChoices()
             </el-button>
           </header>
           <p class="hint">把最新的备份恢复到一个空的位置，全面核验后删除，不影响正在运行的系统。目标用时：每 GB 2 分钟，另加 2 分钟。</p>
-          <p v-if="data.drilling?.advice" class="advice" :class="data.drilling.state">{{ data.drilling.advice }}</p>
+          <p v-if="data.drilling?.advice" class="advice box-caution gap-above" :class="data.drilling.state">{{ data.drilling.advice }}</p>
           <BackupDrills :drills="data.drills" />
         </section>
         <section class="card">
@@ -126,16 +126,12 @@ const menu = useMenuChoices()
 </template>
 
 <style scoped>
-.backups { display: flex; flex-direction: column; gap: var(--gap-4); min-width: 0; }
 header, .ends { display: flex; justify-content: space-between; align-items: center; gap: var(--gap-3); }
 h1, h2 { display: flex; align-items: center; gap: var(--gap-2); } h2 { margin-bottom: var(--gap-2); }
 .figure { margin-right: var(--gap-2); font-size: 22px; }
-.advice { margin-top: var(--gap-2); padding: var(--gap-2) var(--gap-3); border-left: 3px solid var(--near); background: #fdf6e3; }
 .advice.faulty { border-color: var(--overdue); background: #fbeeec; }
-.ways { display: flex; flex-wrap: wrap; gap: var(--gap-2); margin-top: var(--gap-2); }
 .days { display: flex; gap: 3px; margin: var(--gap-3) 0 var(--gap-1); }
 i { flex: 1; height: 24px; border-radius: 2px; background: var(--line); }
 i.good { background: var(--in-time); } i.blue { background: var(--alarm-blue); } i.bad { background: var(--overdue); }
-.fault { color: var(--overdue-text); }
 pre { margin: var(--gap-2) 0; padding: var(--gap-2) var(--gap-3); background: var(--page); white-space: pre-wrap; overflow-wrap: anywhere; }
 </style>

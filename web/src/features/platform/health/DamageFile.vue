@@ -20,10 +20,10 @@ const effects = {
     ]">
     <template #texts="{ thing }">
       <div v-if="thing.state !== 'readable'" class="advice">
-        <h3>影响</h3>
+        <h3 class="gap-around">影响</h3>
         <p>{{ effects[thing.kind] }}</p>
-        <h3>处理办法</h3>
-        <ol>
+        <h3 class="gap-around">处理办法</h3>
+        <ol class="bulleted">
           <li>请机房或者供货方检查服务器的磁盘；有故障的尽快更换。</li>
           <li>把备份目录另存一份，免得损坏之前的恢复点到期被清理。</li>
           <li>办案要用这些数据的，把损坏之前的备份恢复到另一台机器上查看。不要恢复到本机，否则此后的数据都会丢失。</li>
@@ -33,8 +33,3 @@ const effects = {
     </template>
   </WorkflowPage>
 </template>
-
-<style scoped>
-.advice h3 { margin: var(--gap-3) 0 var(--gap-2); }
-.advice ol { margin: 0; padding-left: 20px; }
-</style>

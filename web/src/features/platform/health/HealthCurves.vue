@@ -52,7 +52,7 @@ const range = computed(() => load.data.value && [toMillis(load.data.value.from),
 
 <template>
   <section class="card">
-    <header>
+    <header class="in-row to-ends gap-below">
       <h2>运行曲线</h2>
       <el-radio-group v-model="hours" size="small" aria-label="时间范围">
         <el-radio-button v-for="span in spans" :key="span.value" :value="span.value">{{ span.label }}</el-radio-button>
@@ -76,7 +76,6 @@ const range = computed(() => load.data.value && [toMillis(load.data.value.from),
 </template>
 
 <style scoped>
-header { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: center; gap: var(--gap-2); margin-bottom: var(--gap-3); }
 .legend { display: flex; flex-wrap: wrap; gap: 2px var(--gap-3); margin: 0 0 var(--gap-3); padding: 0; list-style: none; color: var(--ink-2); }
 .legend i { display: inline-block; width: 18px; height: 3px; margin-right: 6px; vertical-align: middle; }
 .charts { display: grid; grid-template-columns: repeat(auto-fill, minmax(280px, 1fr)); gap: var(--gap-3); }

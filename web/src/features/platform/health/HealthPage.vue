@@ -35,17 +35,17 @@ async function forgetProgram(id: string, name: string) {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <div class="health">
+      <div class="in-column">
         <section class="card">
           <PageTitle><StateTag v-bind="words.HealthLevel[data.state]" /> <span class="hint">{{ fullText(data.at) }}，每半分钟更新</span></PageTitle>
-          <ul v-if="unhealthyParts.length" class="todo">
+          <ul v-if="unhealthyParts.length" class="unmarked gap-below">
             <li v-for="(part, at) in unhealthyParts" :key="at" :class="part.state">
               <b>{{ part.name }}：{{ part.figure }}</b> <span v-if="part.machine" class="code">{{ part.machine }}</span>
               {{ part.advice }} <RouterLink v-if="part.path" :to="part.path">去处理 ›</RouterLink>
             </li>
           </ul>
           <div class="tiles"><HealthTile v-for="part in data.parts" :key="part.name" :part="part" /></div>
-          <p v-if="!data.alarmsHeard" class="hint unheard">
+          <p v-if="!data.alarmsHeard" class="hint gap-above">
             系统告警现在只出现在待办里。要在下班后也能收到，请在<RouterLink to="/messages/mine">消息订阅</RouterLink>里选上“系统告警”。
           </p>
         </section>
@@ -53,7 +53,7 @@ async function forgetProgram(id: string, name: string) {
         <section v-if="data.standbys.length" class="card">
           <h2>数据库备库</h2>
           <div class="tiles">
-            <p v-for="(standby, at) in data.standbys" :key="at" class="standby">
+            <p v-for="(standby, at) in data.standbys" :key="at" class="in-row">
               <b class="code">{{ standby.name }}</b> <StateTag v-bind="words.StandbyState[standby.state]" />
               <span v-if="standby.lagBytes === 0" class="hint">没有落后</span>
               <span v-else-if="standby.lagBytes !== null" class="hint">
@@ -82,12 +82,8 @@ async function forgetProgram(id: string, name: string) {
 </template>
 
 <style scoped>
-.health { display: flex; flex-direction: column; gap: var(--gap-4); }
 h1, h2 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); margin-bottom: var(--gap-3); } h1 .hint, h2 .hint { font-weight: 400; }
-.todo { margin: 0 0 var(--gap-3); padding: 0; list-style: none; }
 li { margin-bottom: var(--gap-1); padding: var(--gap-2) var(--gap-3); border-left: 3px solid var(--near); background: #fdf6e3; }
 li.faulty { border-color: var(--overdue); background: #fbeeec; } li b { margin-right: var(--gap-2); }
 .tiles { display: grid; grid-template-columns: repeat(auto-fit, minmax(190px, 1fr)); gap: var(--gap-3); }
-.unheard { margin-top: var(--gap-3); }
-.standby { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
 </style>

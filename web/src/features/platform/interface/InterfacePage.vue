@@ -30,7 +30,7 @@ watch(groupCalls, () => { page.value = 1 })
 <template>
   <PageTitle />
   <div class="card">
-    <header>
+    <header class="in-row-wide gap-below">
       <el-input v-model="searchText" clearable placeholder="按用途或地址查找，例如：登记 企业" aria-label="查找接口" />
       <el-checkbox v-model="forKeys">只看接口密钥可以调用的</el-checkbox>
       <el-checkbox v-model="withPages">也看页面专用的</el-checkbox>
@@ -69,7 +69,6 @@ watch(groupCalls, () => { page.value = 1 })
 
 <style scoped>
 h1 { margin-bottom: var(--gap-3); }
-header { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-4); align-items: center; margin-bottom: var(--gap-2); }
 header .el-input { width: min(340px, 100%); } header a { margin-left: auto; }
 .hint a { text-decoration: underline; }
 .panes { display: grid; grid-template-columns: 190px minmax(0, 1fr); gap: var(--gap-4); align-items: start; margin-top: var(--gap-3); }

@@ -42,8 +42,8 @@ const menu = useMenuChoices()
 <template>
   <LoadState :load="channels">
     <template #default="{ data }">
-      <div class="channels">
-        <header class="card head">
+      <div class="in-column">
+        <header class="card head page-head">
           <div>
             <PageTitle />
             <p class="hint">站内待办之外的提醒从这里发出。外发消息只说类别、级别、编号和“请登录平台”，不带企业名称、数值和案情。</p>
@@ -105,8 +105,6 @@ const menu = useMenuChoices()
 </template>
 
 <style scoped>
-.channels { display: flex; flex-direction: column; gap: var(--gap-4); }
-.head { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: flex-start; gap: var(--gap-3); }
 .rows th { white-space: nowrap; }
 .rows .figure { text-align: right; } .missing { max-width: 320px; margin: 2px 0 0; color: var(--overdue-text); font-size: 13px; }
 .target { max-width: 260px; overflow-wrap: anywhere; font-size: 13px; } .acts { white-space: nowrap; }

@@ -12,7 +12,7 @@ const weCom = useLoad(() => get('/api/session/wecom'))
 </script>
 
 <template>
-  <div class="mine">
+  <div class="mine in-column">
     <header class="card"><PageTitle /><p class="hint">按当前岗位订阅：岗位管辖范围内的事项才会提醒。新的待办、签批和办理结果每 10 分钟合并提醒一次。消息不含案情，内容请登录平台查看。</p></header>
     <section v-if="weCom.data.value && (session.plants.length || weCom.data.value.account)" class="card wecom" aria-label="企业微信账号">
       <div>
@@ -27,6 +27,5 @@ const weCom = useLoad(() => get('/api/session/wecom'))
 </template>
 
 <style scoped>
-.mine { display: flex; flex-direction: column; gap: var(--gap-4); }
 .wecom { display: flex; justify-content: space-between; align-items: center; gap: var(--gap-4); }
 </style>

@@ -23,7 +23,7 @@ async function resend(row: MessageRow, reload: () => Promise<void>) {
       </el-button>
     </template>
     <template #drawer="{ row }">
-      <dl>
+      <dl class="term-list">
         <dt>内容</dt><dd>{{ plainText(row.text) }}</dd>
         <dt>通道</dt><dd>{{ plainText(row.channelName) }} · {{ row.channelKind }}</dd>
         <dt>收件人</dt><dd>{{ plainText(row.contact) }} {{ row.address }}</dd>
@@ -36,7 +36,3 @@ async function resend(row: MessageRow, reload: () => Promise<void>) {
     </template>
   </ListPage>
 </template>
-
-<style scoped>
-dl { display: grid; grid-template-columns: 100px 1fr; gap: 8px 12px; }
-</style>

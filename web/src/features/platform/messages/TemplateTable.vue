@@ -15,7 +15,7 @@ const menu = useMenuChoices()
 </script>
 
 <template>
-  <h2>消息模板</h2>
+  <h2 class="gap-below">消息模板</h2>
   <LoadState :load="load" :rows="2">
     <template #default="{ data }">
       <table class="rows ruled">
@@ -38,6 +38,5 @@ const menu = useMenuChoices()
 </template>
 
 <style scoped>
-h2 { margin-bottom: var(--gap-3); }
 .rows th { white-space: nowrap; }
 </style>

@@ -38,7 +38,7 @@ async function remove() {
       <section class="own card">
         <PageTitle />
         <p class="hint">您本人登录后审批、签名时，它会印在您的意见旁。别人不能替您设置；更换后，已经制作的文书不变。</p>
-        <p v-if="data.picture && data.savedAt" class="kept">
+        <p v-if="data.picture && data.savedAt" class="kept in-row-wide">
           <img :src="`data:image/png;base64,${data.picture}`" alt="现在的签名">
           <span class="hint">{{ minuteText(data.savedAt) }} 保存</span>
           <el-button :disabled="!!heldBack(uploads)" @click="remove">删除签名</el-button>
@@ -56,6 +56,5 @@ async function remove() {
 
 <style scoped>
 .own { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap-3); max-width: 640px; padding: var(--gap-4); }
-.kept { display: flex; flex-wrap: wrap; gap: var(--gap-4); align-items: center; }
 img { max-width: 240px; max-height: 80px; }
 </style>

@@ -40,14 +40,14 @@ function facts(seal: Seal) {
   <WorkflowPage :path="path" topic="official-seals" :title="seal => seal.name" :subtitle="seal => seal.agencyName" :facts="facts" :looks="looks"
     :state="seal => words.OfficialSealState[seal.state]" :own-forms="['change']" @act="(_, file) => { editedSeal = file; isFormOpen = true }">
     <template #default="{ thing, reload }">
-      <p v-for="warning in condition?.warnings" :key="warning" class="warning" role="alert">{{ plainText(warning) }}</p>
-      <p v-if="condition?.certificate?.trial || condition?.pdfCertificate?.trial" class="warning">现在用的是试用（自签名）证书，只供演练。正式办案前请换成电子认证机构颁发的证书。</p>
-      <p v-if="condition?.issued?.selfMade === false" class="hint origin">制章人的签名已通过验证。本系统不查询制章人的资格和印章是否已被注销，请凭印章编码向制章单位核对。</p>
-      <p v-else-if="condition" class="warning">这是自制印章，不是制章单位制发的。正式办案前请向省、市电子印章系统申领，再由局领导点“修改”导入。</p>
-      <p v-if="condition?.issued && (!thing.name.includes(thing.agencyName) || /财务|合同|发票/.test(thing.name))" class="warning" role="alert">
+      <p v-for="warning in condition?.warnings" :key="warning" class="box-caution gap-above" role="alert">{{ plainText(warning) }}</p>
+      <p v-if="condition?.certificate?.trial || condition?.pdfCertificate?.trial" class="box-caution gap-above">现在用的是试用（自签名）证书，只供演练。正式办案前请换成电子认证机构颁发的证书。</p>
+      <p v-if="condition?.issued?.selfMade === false" class="hint origin gap-above">制章人的签名已通过验证。本系统不查询制章人的资格和印章是否已被注销，请凭印章编码向制章单位核对。</p>
+      <p v-else-if="condition" class="box-caution gap-above">这是自制印章，不是制章单位制发的。正式办案前请向省、市电子印章系统申领，再由局领导点“修改”导入。</p>
+      <p v-if="condition?.issued && (!thing.name.includes(thing.agencyName) || /财务|合同|发票/.test(thing.name))" class="box-caution gap-above" role="alert">
         这枚印章叫“{{ thing.name }}”，可能不是{{ thing.agencyName }}的公章。执法文书须加盖本机关的印章，请核对下面的图样；导入错了的，请点“修改”。
       </p>
-      <div v-if="condition?.picture" class="look">
+      <div v-if="condition?.picture" class="in-row-wide gap-above">
         <img :src="`data:image/png;base64,${condition.picture}`" alt="印章图样">
         <template v-if="thing.triedAt">
           <span>{{ shortText(thing.triedAt) }} 试盖成功</span>
@@ -61,8 +61,5 @@ function facts(seal: Seal) {
 </template>
 
 <style scoped>
-.warning { margin-top: var(--gap-3); padding: var(--gap-2) var(--gap-3); border: 1px solid #ecd9a0; border-radius: var(--radius); background: #fdf6e3; }
-.origin { margin-top: var(--gap-3); }
-.look { display: flex; flex-wrap: wrap; gap: var(--gap-4); align-items: center; margin-top: var(--gap-4); }
 img { width: 160px; }
 </style>

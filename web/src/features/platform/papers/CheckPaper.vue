@@ -90,7 +90,7 @@ onMounted(check)
   <section v-else-if="paper" ref="result" class="card" :class="isWithdrawn ? 'wrong' : 'right'" role="status">
     <h2>{{ heading }}</h2>
     <p v-if="sealCheck">{{ sealCheck.message }}<strong v-if="isWithdrawn" class="bad">请不要再使用这个文件，并向制作机关询问。</strong></p>
-    <dl>
+    <dl class="term-list gap-around">
       <dt>文书</dt>
       <dd>{{ paper.title }}</dd>
       <dt>文号</dt>
@@ -144,6 +144,5 @@ button { height: 40px; padding: 0 20px; border: 0; border-radius: var(--radius);
 button:disabled { opacity: .5; }
 .right { border-left: 3px solid var(--in-time); } .wrong { border-left: 3px solid var(--overdue); }
 .good { color: var(--in-time-text); } .bad { color: var(--overdue-text); }
-dl { display: grid; grid-template-columns: 8em 1fr; gap: 8px 12px; margin: var(--gap-3) 0; }
 @media (max-width: 560px) { dl { grid-template-columns: minmax(0, 1fr); gap: 2px; } dd { margin-bottom: 8px; } }
 </style>

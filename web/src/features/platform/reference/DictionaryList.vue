@@ -12,7 +12,7 @@ const { data: lists } = useLoad(() => get('/api/dictionaries'))
   <ListPage name="dictionaries" path="/api/dictionaries/entries" row-key="key" :by-division="false" search-for="名称、代码、说明">
     <template #above="{ filter }">
       <div class="lists">
-        <div v-for="(look, keeper) in words.CodeKeeper" :key="keeper" class="row">
+        <div v-for="(look, keeper) in words.CodeKeeper" :key="keeper" class="row in-row">
           <StateTag v-bind="look" />
           <button v-for="one in lists?.filter(each => each.keeper === keeper)" :key="one.key" type="button" :aria-pressed="filter.dictionary === one.key"
             @click="filter.dictionary = filter.dictionary === one.key ? undefined : one.key">
@@ -32,7 +32,7 @@ const { data: lists } = useLoad(() => get('/api/dictionaries'))
 
 <style scoped>
 .lists { display: flex; flex-direction: column; gap: var(--gap-2); padding: 0 var(--gap-4) var(--gap-3); }
-.row { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); } .row .state-tag { width: 80px; text-align: center; }
+.row .state-tag { width: 80px; text-align: center; }
 button { padding: 3px 10px; border: 1px solid var(--line); border-radius: var(--radius); background: var(--surface); color: var(--ink); cursor: pointer; }
 button[aria-pressed=true] { border-color: var(--accent); background: var(--accent-soft); color: var(--accent); }
 small { color: var(--ink-2); }

@@ -40,7 +40,3 @@ async function upload(file: File) {
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
   </FormField>
 </template>
-
-<style scoped>
-.fault { color: var(--overdue-text); }
-</style>

@@ -94,5 +94,4 @@ async function save() {
 <style scoped>
 .levels .el-input-number { width: 72px; margin-right: var(--gap-2); }
 img { display: block; border: 1px solid var(--line); }
-.fault { color: var(--overdue-text); }
 </style>

@@ -24,7 +24,7 @@ const start = useLoad(() => get('/api/settings/start'))
 </script>
 
 <template>
-  <div class="settings">
+  <div class="in-column">
     <div class="card">
       <PageTitle />
       <p class="hint">保存后立即生效，不用重启；每次修改都记入审计记录。</p>
@@ -62,7 +62,6 @@ const start = useLoad(() => get('/api/settings/start'))
 </template>
 
 <style scoped>
-.settings { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap-4); }
 summary h2 { display: inline; }
 .el-table { margin-top: var(--gap-2); }
 </style>

@@ -17,7 +17,7 @@ async function add(file: File) {
 </script>
 
 <template>
-  <div class="files">
+  <div class="files in-row">
     <FileChoice :id="id" accept="" @chosen="add" />
     <el-tag v-for="file in files" :key="file.content" closable @close="files = files.filter(each => each !== file)">{{ file.name }}</el-tag>
   </div>
@@ -25,7 +25,5 @@ async function add(file: File) {
 </template>
 
 <style scoped>
-.files { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
 .files :deep(.hint) { display: none; }
-.fault { color: var(--overdue-text); }
 </style>

@@ -32,14 +32,14 @@ const downloadRequest = (key: Key) => perform(() => download(`/api/signing-keys/
 
 <template>
   <section class="keys" aria-label="签名密钥">
-    <div class="line">
+    <div class="in-row-wide to-ends">
       <p class="hint">每枚电子印章用两把密钥签名，证书证明密钥属于本机关。<RouterLink to="/manual/signing-keys">怎样取得证书</RouterLink></p>
       <el-button type="primary" @click="dialog?.show('request')">添加密钥</el-button>
     </div>
     <LoadState :load="load">
       <template #default="{ data }">
         <p v-if="!data.length" class="key hint">暂无签名密钥。想先试一试的，点“添加密钥”，选“试用（自签名）”。</p>
-        <article v-for="key in data" :key="key.id" class="key line">
+        <article v-for="key in data" :key="key.id" class="key in-row-wide to-ends">
           <div class="facts">
             <p>
               <strong>{{ key.name }}</strong>
@@ -70,9 +70,7 @@ const downloadRequest = (key: Key) => perform(() => download(`/api/signing-keys/
 </template>
 
 <style scoped>
-.line { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: var(--gap-3); }
 .key { margin-top: var(--gap-3); padding-top: var(--gap-3); border-top: 1px solid var(--line); }
 .facts { flex: 1 1 320px; min-width: 0; overflow-wrap: anywhere; }
 strong { margin-right: var(--gap-2); }
-.fault { color: var(--overdue-text); }
 </style>

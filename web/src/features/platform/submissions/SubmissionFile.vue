@@ -17,24 +17,20 @@ const session = useSession()
     :facts="it => [['企业', session.plantOf(it.enterpriseId)], ['填报人', it.filledBy], ['填报时间', shortText(it.filledAt)],
                    ['签署人', it.signedBy], [it.state === 'sentBack' ? '退回时间' : '签署时间', it.decidedAt && shortText(it.decidedAt)]]">
     <template #default="{ thing }">
-      <h3>填报内容</h3>
+      <h3 class="subheading">填报内容</h3>
       <p v-if="thing.content.length === 0">除标题所述外没有其他内容。</p>
-      <dl>
+      <dl class="term-list">
         <template v-for="(line, at) in thing.content" :key="at">
           <dt>{{ line.label }}</dt>
-          <dd v-if="line.files.length"><FileLinks :ids="line.files" /></dd>
-          <dd v-else>{{ plainText(line.value) }}</dd>
+          <dd v-if="line.files.length" class="written"><FileLinks :ids="line.files" /></dd>
+          <dd v-else class="written">{{ plainText(line.value) }}</dd>
         </template>
       </dl>
-      <p v-if="thing.state === 'waiting'" class="hint next">签署后以企业名义提交，与直接填报的效力相同。报送时间按签署的时间计算，请尽快签署；标记过了期限才签署的，须经生态环境部门审核。内容不对的请退回填报人。</p>
+      <p v-if="thing.state === 'waiting'" class="hint gap-above">签署后以企业名义提交，与直接填报的效力相同。报送时间按签署的时间计算，请尽快签署；标记过了期限才签署的，须经生态环境部门审核。内容不对的请退回填报人。</p>
     </template>
   </WorkflowPage>
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); }
-dl { display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: var(--gap-2) var(--gap-4); }
-dd { white-space: pre-wrap; }
-.next { margin-top: var(--gap-3); }
 @media (max-width: 700px) { dl { grid-template-columns: minmax(0, 1fr); gap: 2px; } dd { margin-bottom: var(--gap-2); } }
 </style>

@@ -44,7 +44,7 @@ async function disableSupplier({ id, name, lastAt }: Supplier) {
         @done="showKey" />
     </header>
     <p class="hint">排污许可、市场监管、供电等平台用自己的密钥，把档案条目发送到 <code>/api/supply/entries</code>；内容带有它的来源，只限所选的种类和区划。</p>
-    <p v-if="newSupplier" class="key" role="alert">密钥只显示这一次：<code>{{ newSupplier.key }}</code> <el-button size="small"
+    <p v-if="newSupplier" class="box-caution" role="alert">密钥只显示这一次：<code>{{ newSupplier.key }}</code> <el-button size="small"
       @click="copy(newSupplier.key)">复制</el-button></p>
     <LoadState :load="load">
       <template #default="{ data }">
@@ -64,5 +64,4 @@ async function disableSupplier({ id, name, lastAt }: Supplier) {
 header { display: flex; justify-content: space-between; align-items: center; }
 section { display: flex; flex-wrap: wrap; gap: 4px var(--gap-3); align-items: center; padding: var(--gap-3) 0; border-bottom: 1px solid var(--line); }
 span { color: var(--ink-2); } code { overflow-wrap: anywhere; }
-.key { padding: var(--gap-3); background: #fdf6e3; }
 </style>

@@ -51,11 +51,11 @@ onMounted(check)
       <button type="submit" :disabled="busy || !searchText.trim()">{{ busy ? '正在核验…' : '核验' }}</button>
     </div>
   </form>
-  <p v-if="problem" class="card" role="alert">
+  <p v-if="problem" class="card gap-below" role="alert">
     {{ problem.status === 404 ? '日志中没有与此相符的公开文本或条目。请核对摘要是否完整；若文本来自他处，它可能被改动过。' : problem.message }}
   </p>
-  <p v-else-if="awaitsCheckpoint" class="card" role="status">已公开，正在等待下一个检查点，通常不超过一分钟，请稍后再核验。</p>
-  <section v-else-if="outcome" class="card" :class="hasPassed ? 'right' : 'wrong'" role="status">
+  <p v-else-if="awaitsCheckpoint" class="card gap-below" role="status">已公开，正在等待下一个检查点，通常不超过一分钟，请稍后再核验。</p>
+  <section v-else-if="outcome" class="card gap-below" :class="hasPassed ? 'right' : 'wrong'" role="status">
     <h2>{{ hasPassed ? '核验通过：条目在日志中，未被改动' : '核验未通过' }}</h2>
     <ol>
       <li v-for="step in outcome.steps" :key="step.title"><b>{{ step.title }}：{{ step.right ? '相符' : '不符' }}</b><span>{{ step.detail }}</span></li>
@@ -78,5 +78,4 @@ button:disabled { opacity: .5; }
 .wrong h2 { color: var(--overdue-text); }
 ol { padding-left: 1.4em; }
 li span { display: block; color: var(--ink-2); overflow-wrap: anywhere; }
-.card { margin-bottom: var(--gap-4); }
 </style>

@@ -26,7 +26,7 @@ async function resend(delivery: string) {
 </script>
 
 <template>
-  <section class="deliveries">
+  <section class="gap-above">
     <h3>推送记录</h3>
     <LoadState :load="load">
       <template #default="{ data }">
@@ -60,7 +60,6 @@ async function resend(delivery: string) {
 </template>
 
 <style scoped>
-.deliveries { margin-top: var(--gap-4); }
 .shares { display: flex; height: 8px; margin: var(--gap-2) 0; overflow: hidden; background: var(--line); border-radius: var(--radius); }
 .waiting { background: var(--alarm-blue); } .delivered { background: var(--in-time); } .failed { background: var(--overdue); }
 .el-table { margin: var(--gap-2) 0; }

@@ -102,7 +102,7 @@ async function setSwitches(switches: { records?: boolean, pictureIgnored?: boole
     </RequestForm>
     <ActionDialog v-model="trust" v-model:open="isTrustOpen" title="信任摄像机自带的证书" verb="信任" :save="saveTrust" next="以后如果换了证书，要重新信任。" @done="emit('done')">
       <p>系统核实不了下面的证书。信任以后，摄像机的密码会发给出示它的设备，请先同运维单位核对指纹。</p>
-      <p v-for="each in trust.certificates" :key="each.host" class="certificate">
+      <p v-for="each in trust.certificates" :key="each.host" class="gap-around">
         <strong>{{ each.host }}</strong> 的 SHA-256 指纹：<br><code>{{ each.fingerprint.replace(/.{8}/g, '$& ') }}</code>
       </p>
     </ActionDialog>
@@ -114,6 +114,5 @@ async function setSwitches(switches: { records?: boolean, pictureIgnored?: boole
 <style scoped>
 .camera-acts { display: flex; flex-wrap: wrap; gap: var(--gap-2); }
 .camera-acts > .el-button { margin: 0; }
-.certificate { margin: var(--gap-3) 0; }
 .hosts { max-height: 120px; overflow-y: auto; }
 </style>

@@ -31,7 +31,7 @@ async function takePicture() {
 </script>
 
 <template>
-  <div class="camera-view">
+  <div class="in-column">
     <p>
       <StateTag v-bind="words.CameraCondition[row.condition]" />
       <RouterLink :to="`/sources/${row.enterpriseId}?part=entries`" class="firm">{{ plainText(row.enterpriseName) }}</RouterLink>
@@ -57,7 +57,6 @@ async function takePicture() {
 </template>
 
 <style scoped>
-.camera-view { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap-3); }
 .firm { margin: 0 var(--gap-2); }
 img { width: 100%; border-radius: var(--radius); }
 </style>

@@ -14,7 +14,7 @@ const openClipId = ref('')
 </script>
 
 <template>
-  <ul v-if="load.data.value?.total" aria-label="留存录像">
+  <ul v-if="load.data.value?.total" class="unmarked gap-below" aria-label="留存录像">
     <li v-for="clip in load.data.value.items" :key="clip.id">
       <button type="button" class="as-link" :aria-expanded="openClipId === clip.id" @click="openClipId = openClipId === clip.id ? '' : clip.id">
         {{ clip.fileId ? '录像' : '未留存' }} {{ shortText(clip.fromAt) }} {{ plainText(clip.camera) }}
@@ -29,6 +29,5 @@ const openClipId = ref('')
 </template>
 
 <style scoped>
-ul { margin: 0 0 var(--gap-2); padding: 0; list-style: none; }
 li { padding: 4px 0; } button { margin-right: var(--gap-2); }
 </style>

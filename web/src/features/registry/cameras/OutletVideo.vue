@@ -21,7 +21,7 @@ const openCamera = shallowRef<RowOf<'/api/cameras'>>()
 </script>
 
 <template>
-  <p v-if="cameras.length" class="cameras no-print">
+  <p v-if="cameras.length" class="cameras no-print in-row gap-around">
     <el-button v-for="camera in cameras" :key="camera.id" size="small" @click="openCamera = camera">看画面：{{ plainText(camera.name) }}</el-button>
   </p>
   <ClipLines v-if="period" :key="period.since + period.until" :of="period" />
@@ -31,6 +31,5 @@ const openCamera = shallowRef<RowOf<'/api/cameras'>>()
 </template>
 
 <style scoped>
-.cameras { display: flex; flex-wrap: wrap; gap: var(--gap-2); margin: var(--gap-2) 0; }
 .cameras .el-button { margin: 0; }
 </style>

@@ -16,7 +16,7 @@ const cappedGroups = computed(() => {
 </script>
 
 <template>
-  <ul v-if="deductions.length" class="deductions">
+  <ul v-if="deductions.length" class="unmarked">
     <li v-for="(one, at) in deductions" :key="at" :class="{ struck: one.struckFor }">
       <el-checkbox v-if="chosen" :model-value="chosen.includes(at)" :disabled="Boolean(one.struckFor)" :aria-label="`撤销 ${one.name} ${one.what}`"
         @change="chosen = chosen.includes(at) ? chosen.filter(other => other !== at) : [...chosen, at]" />
@@ -32,7 +32,6 @@ const cappedGroups = computed(() => {
 </template>
 
 <style scoped>
-.deductions { margin: 0; padding: 0; list-style: none; }
 li { display: flex; flex-wrap: wrap; gap: 2px var(--gap-2); align-items: baseline; padding: 5px 0; border-bottom: 1px solid var(--line); }
 li:last-child { border: 0; }
 b { min-width: 58px; color: var(--overdue-text); }

@@ -27,13 +27,9 @@ function describeForm({ objection, deductions }: EntityOf<typeof path>, act: str
       <p v-else-if="thing.state === 'reviewed'" class="hint">等执法负责人或者法制审核人员公布。</p>
       <p v-else-if="thing.state !== 'published'" class="hint">等局领导、执法负责人或者监管科室复核；作出初评的人不能复核。</p>
       <p v-if="thing.fileIds.length">企业提交的材料：<FileLinks :ids="thing.fileIds" /></p>
-      <h3>扣分情形</h3>
+      <h3 class="subheading">扣分情形</h3>
       <DeductionTable :deductions="thing.deductions" />
       <p class="hint">满分 100 分；同一项目扣分有上限，一票否决的直接评为环保不良企业。<RouterLink :to="`/sources/${thing.enterpriseId}`">企业档案</RouterLink></p>
     </template>
   </WorkflowPage>
 </template>
-
-<style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); }
-</style>

@@ -19,12 +19,8 @@ const addFirmsToNotify = (answer: unknown) => firmsToNotify.value.push(...(answe
         :initial="() => ({ year: lastYear() })" @done="answer => { addFirmsToNotify(answer); reload() }" />
     </template>
     <template #above>
-      <p v-if="firmsToNotify.length" class="note"
+      <p v-if="firmsToNotify.length" class="note inset"
         role="status">这 {{ firmsToNotify.length }} 家没有账号，请书面告知初评结果和异议期限，再在下表勾选，登记书面告知：{{ firmsToNotify.map(plainText).join('、') }}</p>
     </template>
   </ListPage>
 </template>
-
-<style scoped>
-.note { padding: var(--gap-2) var(--gap-4); }
-</style>

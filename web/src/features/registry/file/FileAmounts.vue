@@ -42,8 +42,8 @@ const rows = computed(() => (load.data.value?.items ?? []).filter(row => row.per
           </div>
           <p class="hint"><i class="now" /> {{ past ? dayName(day) : '今天' }}按时间应到的位置</p>
           <template v-for="row in rows" :key="row.name">
-            <p v-if="row.share > 1" class="bad">{{ row.name }}已超过许可量。</p>
-            <p v-else-if="row.usedUp" class="near"><b>{{ row.name }}约 {{ dayName(row.usedUp) }}用完许可量</b>，按近 30 天的速度</p>
+            <p v-if="row.share > 1" class="bad fault">{{ row.name }}已超过许可量。</p>
+            <p v-else-if="row.usedUp" class="near caution"><b>{{ row.name }}约 {{ dayName(row.usedUp) }}用完许可量</b>，按近 30 天的速度</p>
           </template>
         </template>
       </template>
@@ -61,5 +61,4 @@ h2 small { margin-left: var(--gap-2); color: var(--ink-2); font-size: 13px; font
 .bar b { position: absolute; top: -3px; bottom: -3px; border-left: 2px solid var(--ink); }
 .figure { text-align: right; } small { color: var(--ink-2); }
 .now { display: inline-block; height: 11px; border-left: 2px solid var(--ink); vertical-align: -1px; }
-.near { color: var(--near-text); } .bad { color: var(--overdue-text); }
 </style>

@@ -30,7 +30,7 @@ const revealPhone = (line: Line) => async (why: string) => (line.key === props.s
 
 <template>
   <section class="card" aria-label="联系人">
-    <h2>联系人</h2>
+    <h2 class="gap-below">联系人</h2>
     <p v-if="!lines.length" class="hint">尚未登记联系人。</p>
     <dl>
       <template v-for="(line, at) in lines" :key="at">
@@ -44,7 +44,6 @@ const revealPhone = (line: Line) => async (why: string) => (line.key === props.s
 </template>
 
 <style scoped>
-h2 { margin-bottom: var(--gap-3); }
 dl { display: grid; grid-template-columns: 92px minmax(0, 1fr) auto; gap: 9px var(--gap-2); }
 .phone { white-space: nowrap; }
 </style>

@@ -59,7 +59,7 @@ function onSaved() { editTarget.value = undefined; emit('changed') }
         <p v-if="kinds.every(kind => !entriesOf(kind).length)" class="hint">尚未登记：{{ kinds.map(kind => kind.name).join('、') }}。</p>
         <template v-for="kind in kinds" :key="kind.code">
           <div v-if="entriesOf(kind).length" class="wide">
-            <h3>{{ kind.name }}</h3>
+            <h3 class="subheading">{{ kind.name }}</h3>
             <table class="plain">
               <thead>
                 <tr>
@@ -112,7 +112,6 @@ function onSaved() { editTarget.value = undefined; emit('changed') }
 section { margin-bottom: var(--gap-3); }
 header { display: flex; justify-content: space-between; align-items: center; margin-bottom: var(--gap-2); }
 header .el-select { width: 150px; }
-h3 { margin: var(--gap-3) 0 4px; }
 .wide { position: relative; overflow-x: auto; }
 table { width: 100%; font-size: 13px; }
 th { padding: 5px 8px; background: var(--page); color: var(--ink-2); font-weight: 400; text-align: left; white-space: nowrap; }

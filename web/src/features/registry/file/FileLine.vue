@@ -33,7 +33,7 @@ const looks: Record<string, string> = { 督办: 'order', 线索: 'visit', 任务
 <template>
   <aside class="card" aria-label="办理记录">
     <h2>办理记录</h2>
-    <div class="chips" role="group" aria-label="记录种类">
+    <div class="chips in-row gap-around" role="group" aria-label="记录种类">
       <button type="button" :aria-pressed="!groupFilter" @click="groupFilter = ''">全部 {{ shownLines.length }}</button>
       <button v-for="group in visibleGroups" :key="group" type="button" :aria-pressed="groupFilter === group"
         @click="groupFilter = groupFilter === group ? '' : group">
@@ -43,7 +43,7 @@ const looks: Record<string, string> = { 督办: 'order', 线索: 'visit', 任务
     <p v-if="!lines.length" class="hint">暂无记录。</p>
     <template v-for="[day, some] in days" :key="day">
       <h3>{{ dayWord(day) }}</h3>
-      <ol>
+      <ol class="unmarked">
         <li v-for="line in some" :key="`${line.kind}${line.id}`" :class="[looks[line.kind], line.tone === 'bad' ? 'bad' : '']">
           <time>{{ minuteText(line.at).slice(11) }}</time>
           <div>
@@ -61,11 +61,9 @@ const looks: Record<string, string> = { 督办: 'order', 线索: 'visit', 任务
 </template>
 
 <style scoped>
-.chips { display: flex; flex-wrap: wrap; gap: 6px; margin: var(--gap-2) 0; }
 .chips button { padding: 0 9px; border: 1px solid var(--line); border-radius: 11px; background: none; font-size: 12px; line-height: 20px; cursor: pointer; }
 .chips button[aria-pressed=true] { border-color: var(--accent); background: var(--accent-soft); color: var(--accent); font-weight: 600; }
 h3 { margin: var(--gap-3) 0 4px; font-size: 13px; }
-ol { margin: 0; padding: 0; list-style: none; }
 li { position: relative; display: flex; gap: 28px; padding-bottom: var(--gap-3); }
 li::before { content: ''; position: absolute; left: 49px; top: 7px; width: 9px; height: 9px; border-radius: 50%; background: var(--paused); }
 li:not(:last-child)::after { content: ''; position: absolute; left: 53px; top: 18px; bottom: -6px; border-left: 1px solid var(--line); }

@@ -18,11 +18,11 @@ const titleOf = (title: string) => title.replace(props.name, '').trim() || title
         <DeadlineTag v-if="matter.dueAt" :due="matter.dueAt" />
         <span v-else class="hint">{{ shortText(matter.since) }} 起</span>
         <span class="kind">{{ matter.kind }}</span>
-        <span class="what">
+        <span class="one-line">
           <RouterLink :to="matter.path">{{ plainText(matter.matter ?? titleOf(matter.title)) }}</RouterLink>
           {{ plainText(titleOf(matter.matter ? matter.title : matter.about)) }}
         </span>
-        <span class="step">{{ past ? '' : '待' }}{{ plainText(matter.step) }}</span>
+        <span class="step muted">{{ past ? '' : '待' }}{{ plainText(matter.step) }}</span>
       </li>
     </ul>
   </section>
@@ -36,8 +36,6 @@ li {
   padding: var(--gap-2) var(--gap-4);
   border-top: 1px solid var(--line);
 }
-.what { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .kind { white-space: nowrap; }
-.step { color: var(--ink-2); }
 @media (max-width: 700px) { li { grid-template-columns: auto 1fr; } }
 </style>

@@ -72,7 +72,7 @@ const at = computed(() => load.data.value?.map(one => one.at).filter(Boolean).so
         </div>
         <ul v-if="data.length > 1">
           <li v-for="one in data.slice(1)" :key="one.outlet.id">
-            <b>{{ plainText(one.outlet.name) }}</b> <span class="code">{{ one.outlet.code }}</span> <StateTag v-bind="stateOf(one)" />
+            <b class="one-line">{{ plainText(one.outlet.name) }}</b> <span class="code">{{ one.outlet.code }}</span> <StateTag v-bind="stateOf(one)" />
             <span v-if="one.factors[0]" class="value">{{ one.factors[0].series.name }}
               <b>{{ one.factors[0].last === null ? '无数据' : shortNumber(one.factors[0].last) }}</b><small>{{ limitText(one.factors[0]) }}</small></span>
           </li>
@@ -98,7 +98,6 @@ small { color: var(--ink-2); }
 .over { color: var(--overdue); }
 ul { display: grid; grid-template-columns: 1fr 1fr; margin: 0; padding: 0; border-top: 1px solid var(--line); list-style: none; }
 li { display: flex; align-items: center; gap: var(--gap-2); padding: var(--gap-2) var(--gap-4); border-bottom: 1px solid var(--line); min-width: 0; }
-li > b { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .value { margin-left: auto; white-space: nowrap; }
 @media (max-width: 1100px) { .first { grid-template-columns: 1fr 1fr; } ul { grid-template-columns: minmax(0, 1fr); } }
 @media (max-width: 600px) { .first { grid-template-columns: minmax(0, 1fr); } }

@@ -16,7 +16,7 @@ watch(() => props.on, () => void load.reload())
 
 <template>
   <section class="card" aria-label="信用和风险">
-    <h2>信用和风险</h2>
+    <h2 class="gap-below">信用和风险</h2>
     <LoadState :load="load" :rows="3">
       <template #default="{ data }">
         <p>
@@ -29,7 +29,7 @@ watch(() => props.on, () => void load.reload())
         <DeductionTable :deductions="data.deductions" />
         <template v-if="data.risk">
           <p class="risk"><StateTag v-bind="words.RiskLevel[data.risk.level]" /> {{ data.risk.points }} 分</p>
-          <ul class="parts">
+          <ul class="parts unmarked gap-above">
             <li v-for="part in data.risk.parts" :key="part.name"><b>{{ part.points }}</b> {{ part.name }} <small>{{ plainText(part.why) }}</small></li>
           </ul>
         </template>
@@ -39,9 +39,7 @@ watch(() => props.on, () => void load.reload())
 </template>
 
 <style scoped>
-h2 { margin-bottom: var(--gap-3); }
 .risk { margin-top: var(--gap-3); padding-top: var(--gap-3); border-top: 1px solid var(--line); }
-.parts { margin: var(--gap-2) 0 0; padding: 0; list-style: none; }
 .parts b { display: inline-block; min-width: 26px; text-align: right; margin-right: var(--gap-2); }
 small { color: var(--ink-2); }
 </style>

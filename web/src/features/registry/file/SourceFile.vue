@@ -141,7 +141,7 @@ function onSaved() {
   <LoadState :load="load" :rows="12">
     <template v-if="pastDay" #way><el-button @click="pickDay(null)">回到现在</el-button></template>
     <template #default="{ data }">
-      <article class="file">
+      <article class="in-column">
         <header class="card head" :class="{ past: pastDay }">
           <div class="top">
             <div>
@@ -161,20 +161,20 @@ function onSaved() {
                 <span v-else-if="permitEnd">排污许可有效至 {{ permitEnd }}</span>
                 <span v-if="renewalDue" class="ended">应在 {{ renewalDue }} 前申请延续</span>
               </p>
-              <p v-if="data.sisters.length" class="sisters">
+              <p v-if="data.sisters.length" class="in-row-wide muted">
                 同一单位的其他厂区：
                 <RouterLink v-for="one in data.sisters" :key="one.id" :to="`/sources/${one.id}`" :title="`${one.divisionName} ${one.permitNo ?? ''}`">
                   {{ plainText(one.name) }}
                 </RouterLink>
               </p>
-              <p v-if="mayKeep && data.lacks.length" class="then no-print">
+              <p v-if="mayKeep && data.lacks.length" class="no-print caution">
                 制作文书还缺：{{ data.lacks.join('、') }}
                 <button type="button" class="as-link" @click="openForm = { form: 'enterprise' }">补全</button>
               </p>
             </div>
-            <div v-if="pastDay" class="acts"><b class="then">这是 {{ dayWord }} 24:00 的档案，之后的变化不显示</b><el-button @click="pickDay(null)">回到现在</el-button>
+            <div v-if="pastDay" class="acts in-row"><b class="caution">这是 {{ dayWord }} 24:00 的档案，之后的变化不显示</b><el-button @click="pickDay(null)">回到现在</el-button>
               <el-button :loading="isExporting" @click="exportFile('pdf')">导出当天档案</el-button></div>
-            <div v-else class="acts no-print">
+            <div v-else class="acts no-print in-row">
               <el-button v-if="ownMatter" type="primary" @click="router.push(ownMatter.path)">{{ ownMatter.kind }}：{{ ownMatter.step }}</el-button>
               <el-button v-if="!readOnly && session.may('registerClues')"
                 @click="router.push({ path: '/clues/new', query: { enterprise: id } })">登记线索</el-button>
@@ -214,7 +214,7 @@ function onSaved() {
             </span>
             <YearStrip :from="stripFrom" :weeks="weeks.data.value ?? []" :events="history.data.value ?? []" :day="day" @pick="pickDay" />
           </div>
-          <nav aria-label="本页各部分">
+          <nav class="in-row-wide gap-above" aria-label="本页各部分">
             <button v-for="one in parts" :key="one.key" type="button" :aria-current="part === one.key" @click="updateQuery({ part: one.key })">
               {{ one.word }}<small v-if="one.count">{{ one.count }}</small>
             </button>
@@ -226,7 +226,7 @@ function onSaved() {
         <SourceDoubts v-if="!readOnly && session.may('readClues')" :enterprise-id="id" />
         <UnjudgedNote v-if="data.monitors.length && !pastDay" :enterprise-id="id" />
         <div v-if="part === ''" class="two">
-          <div class="main">
+          <div class="main in-column">
             <FileOutlets v-if="hasOutlets && session.may('readReadings')" :outlets="data.outlets" :day="pastDay || undefined" />
             <FileOpen :name="data.name" :matters="openMatters.data.value ?? []" :past="pastDay ? dayWord : undefined" />
             <div class="pair">
@@ -270,17 +270,13 @@ function onSaved() {
 </template>
 
 <style scoped>
-.file { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
 .head { padding-bottom: 0; }
 .past { border-color: #e3d3a6; background: #fdf8ec; }
 .top { display: flex; justify-content: space-between; gap: var(--gap-3); flex-wrap: wrap; }
 h1 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); overflow-wrap: anywhere; }
 .sub { display: flex; flex-wrap: wrap; color: var(--ink-2); }
 .sub span + span::before { content: '•'; margin: 0 var(--gap-2); }
-.sisters { display: flex; flex-wrap: wrap; gap: 0 var(--gap-3); color: var(--ink-2); }
-.acts { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
 .acts :deep(.el-button + .el-button) { margin-left: 0; }
-.then { color: var(--near-text); }
 .time { display: flex; align-items: flex-end; gap: var(--gap-4); margin-top: var(--gap-3); padding-top: var(--gap-3); border-top: 1px solid var(--line); }
 .time .year { flex: 1; }
 .switch { display: flex; flex: none; align-items: center; margin-bottom: 18px; }
@@ -290,12 +286,10 @@ h1 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); ove
 }
 .switch button[aria-pressed=true] { background: var(--accent); color: #fff; font-weight: 600; }
 .switch :deep(.el-date-editor) { width: 128px; }
-nav { display: flex; flex-wrap: wrap; gap: var(--gap-4); margin-top: var(--gap-2); }
 nav button { padding: 6px 2px; border: 0; border-bottom: 2px solid transparent; background: none; cursor: pointer; color: var(--ink-2); }
 nav [aria-current=true] { border-color: var(--accent); color: var(--accent); font-weight: 600; }
 nav small { margin-left: 4px; color: var(--ink-3); }
 .two { display: grid; grid-template-columns: minmax(0, 1fr) 372px; gap: var(--gap-3); align-items: start; }
-.main { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
 .pair { display: grid; grid-template-columns: 1fr 1fr; gap: var(--gap-3); }
 .pair > :only-child { grid-column: 1 / -1; }
 h2 { margin-bottom: var(--gap-3); }

@@ -84,7 +84,7 @@ const check = () => ({ shape: model.value.shape && !fault.value ? undefined : ['
         @update:model-value="pickShapes">
         <el-option v-for="(one, at) in fileShapes" :key="at" :value="at" :label="plainText(one.name)" />
       </el-select>
-      <p v-if="fault" class="fault" role="alert">{{ plainText(fault) }}</p>
+      <p v-if="fault" class="fault small-text" role="alert">{{ plainText(fault) }}</p>
       <template v-else><p v-for="(one, at) in chosenShapes" :key="at" class="hint">{{ plainText(`${one.name}：${one.words}`) }}</p></template>
     </FormField>
     <FormField v-if="model.shape && !drawnRing" v-slot="{ id }" field="datum" label="文件的坐标系" required>
@@ -97,5 +97,4 @@ const check = () => ({ shape: model.value.shape && !fault.value ? undefined : ['
 
 <style scoped>
 .border-map { width: 100%; height: 340px; }
-.fault { color: var(--overdue-text); font-size: 13px; }
 </style>

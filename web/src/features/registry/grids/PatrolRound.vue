@@ -32,20 +32,20 @@ const isEndOpen = ref(false)
       <section class="card">
         <h1>{{ plainText(gridName) }} <StateTag v-bind="patrol.minutes ? { word: '已结束', tone: 'good' } : { word: '巡查中', tone: 'accent' }" /></h1>
         <p>{{ plainText(patrol.by) }}，{{ fullText(patrol.at) }} 开始，{{ patrol.minutes ? `用时 ${patrol.minutes} 分钟` : `已 ${minutesElapsed} 分钟` }}</p>
-        <div v-if="session.may('registerClues')" class="acts">
+        <div v-if="session.may('registerClues')" class="acts in-row gap-above">
           <el-button type="primary" size="large" @click="isReportOpen = true">上报问题</el-button>
           <el-button v-if="!patrol.minutes && mine" size="large" @click="isEndOpen = true">结束巡查</el-button>
         </div>
         <template v-if="patrol.minutes">
-          <h2>巡查情况</h2>
-          <p class="seen">{{ plainText(patrol.seen) }}</p>
+          <h2 class="subheading">巡查情况</h2>
+          <p class="written">{{ plainText(patrol.seen) }}</p>
           <a v-for="(file, at) in patrol.files" :key="file" :href="`/api/files/${file}`" target="_blank">照片 {{ at + 1 }}</a>
         </template>
-        <h2>发现的问题</h2>
+        <h2 class="subheading">发现的问题</h2>
         <LoadState :load="found" :rows="2">
           <template #default="{ data: items }">
             <p v-if="!items.length" class="hint">这次巡查尚未上报问题。</p>
-            <ul>
+            <ul class="unmarked">
               <li v-for="clue in items" :key="clue.id">
                 <RouterLink :to="`/clues/${clue.id}`">{{ plainText(clue.content) }}</RouterLink> <StateTag v-bind="words.ClueState[clue.state]" />
                 <p class="hint">{{ plainText(clue.place) }} · {{ clue.number }}</p>
@@ -61,11 +61,7 @@ const isEndOpen = ref(false)
 </template>
 
 <style scoped>
-h2 { margin: var(--gap-4) 0 var(--gap-2); }
-.acts { display: flex; flex-wrap: wrap; gap: var(--gap-2); margin-top: var(--gap-3); }
 .acts .el-button { flex: 1; max-width: 240px; margin: 0; }
-.seen { white-space: pre-wrap; overflow-wrap: anywhere; }
 a { margin-right: var(--gap-2); }
-ul { margin: 0; padding: 0; list-style: none; }
 li { padding: var(--gap-2) 0; border-bottom: 1px solid var(--line); overflow-wrap: anywhere; }
 </style>

@@ -35,7 +35,7 @@ const footerHint = computed(() => {
       </div>
     </div>
     <div class="then">
-      <p v-for="effect in batch.effects" :key="effect.text"><b class="effect">{{ effect.rows }} 行{{ effect.text }}</b></p>
+      <p v-for="effect in batch.effects" :key="effect.text"><b class="fault">{{ effect.rows }} 行{{ effect.text }}</b></p>
       <p v-if="counts.changed"><b>{{ counts.changed }} 行会更改已登记的内容</b>，原值列在下表</p>
       <p v-if="counts.refused && !batch.whole" class="hint">
         退回的 {{ counts.refused }} 行不影响其他行，<button type="button" class="as-link" @click="emit('download')">下载后改正 ›</button>
@@ -68,7 +68,7 @@ header { display: flex; align-items: baseline; gap: var(--gap-2); }
 .parts button:disabled { color: var(--ink-3); cursor: default; }
 .parts b { display: block; font-size: 22px; line-height: 1.3; font-variant-numeric: tabular-nums; } .parts span { color: var(--ink-2); font-size: 12px; }
 .parts i { display: inline-block; width: 10px; height: 10px; margin-right: 3px; border-radius: 2px; vertical-align: -1px; }
-.then { display: flex; flex: 1; flex-direction: column; gap: 2px; font-size: 13px; } .effect { color: var(--overdue-text); }
+.then { display: flex; flex: 1; flex-direction: column; gap: 2px; font-size: 13px; }
 footer { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); margin-top: auto; padding-top: var(--gap-2); }
 footer .hint { flex: 1 1 120px; font-size: 12px; }
 </style>

@@ -56,8 +56,8 @@ const step = computed(() => props.batch.taken && !props.batch.good && !counts.va
 </script>
 
 <template>
-  <section class="check" aria-label="检查结果">
-    <header>
+  <section class="check in-column" aria-label="检查结果">
+    <header class="in-row to-ends">
       <div>
         <h2 aria-live="polite"><span :class="headline.look">{{ headline.lead }}</span>{{ headline.rest }}</h2>
         <p class="hint">
@@ -99,8 +99,6 @@ const step = computed(() => props.batch.taken && !props.batch.good && !counts.va
 </template>
 
 <style scoped>
-.check { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
-header { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: var(--gap-2); }
 h2 { font-size: 22px; } .open { color: var(--near-text); } .good { color: var(--in-time-text); } .bad { color: var(--overdue-text); }
 ol { display: flex; margin: 0; padding: 0; color: var(--ink-2); font-size: 13px; list-style: none; }
 li { display: flex; align-items: center; white-space: nowrap; }

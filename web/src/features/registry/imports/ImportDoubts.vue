@@ -33,7 +33,7 @@ const stateText = (doubt: Doubt) => doubt.waiting ? '待您确认' : doubt.remem
             {{ describePlace(doubt) }} · <button type="button" class="as-link" @click="emit('rows', doubt)">{{ doubt.rows }} 行</button>
           </p>
         </div>
-        <p class="why">
+        <p class="why muted small-text">
           {{ plainText(doubt.why) }}<b v-if="countOver(doubt) !== undefined">{{ countOver(doubt) ? `按正常算，其中 ${countOver(doubt)} 个值超标。` : '按正常算也没有小时值超标。' }}</b>
         </p>
         <el-select v-if="doubt.options.length > MOST_BUTTONS" :model-value="doubt.chosen ?? undefined" filterable placeholder="请选择" :disabled="busy"
@@ -66,7 +66,7 @@ li { display: grid; grid-template-columns: 56px minmax(110px, 200px) minmax(120p
   padding: 8px 14px 8px 11px; border-bottom: 1px solid var(--line); border-left: 3px solid var(--in-time); }
 .state { color: var(--in-time-text); font-size: 13px; }
 .open { border-left-color: var(--near); background: #fffaf0; } .open .state { color: var(--near-text); }
-.word, .why { overflow-wrap: anywhere; } .why { color: var(--ink-2); font-size: 13px; }
+.word, .why { overflow-wrap: anywhere; }
 li .el-select { width: 240px; }
 .options { display: flex; flex-wrap: wrap; }
 .options button { margin-left: -1px; padding: 3px 12px; border: 1px solid var(--el-border-color); background: var(--surface); color: var(--ink);

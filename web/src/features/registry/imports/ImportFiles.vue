@@ -90,14 +90,14 @@ const answerCount = computed(() => Object.values(answers.value).filter(Boolean).
     <header>
       <h2>
         {{ view.files }} 个文件，{{ sum.good || !view.taken ? `可以导入 ${numberText(sum.good, 0)} 行` : `已导入 ${numberText(view.taken, 0)} 行` }}<template
-          v-if="countOver(sum)">：<span class="over">{{ countOver(sum) }} 项超标</span></template><template
-          v-if="view.filesWaiting">，<span class="open">{{ view.filesWaiting }} 个文件要您看</span></template>
+          v-if="countOver(sum)">：<span class="over fault">{{ countOver(sum) }} 项超标</span></template><template
+          v-if="view.filesWaiting">，<span class="open caution">{{ view.filesWaiting }} 个文件要您看</span></template>
       </h2>
       <p class="hint">
         {{ plainText(view.name) }} · {{ view.taken ? `已写入 ${view.taken} 行` : '尚未写入' }} ·
         <button type="button" class="as-link" @click="emit('leave')">换别的文件</button>
       </p>
-      <p v-if="unsentNames.length" class="over"
+      <p v-if="unsentNames.length" class="over fault"
         role="alert">没有传上去：{{ unsentNames.slice(0, 10).map(plainText).join('、') }}，共 {{ unsentNames.length }} 个。请另作一批再传。</p>
     </header>
     <div class="beside">
@@ -108,7 +108,7 @@ const answerCount = computed(() => Object.values(answers.value).filter(Boolean).
             <tr v-for="{ number, name, kept, waits, check: one } in view.shown" :key="number" :class="{ waits }">
               <td>{{ plainText(name) }}</td>
               <td>{{ one.good || '' }}</td><td>{{ one.known || '' }}</td><td>{{ one.waiting || '' }}</td><td>{{ one.refused || '' }}</td>
-              <td class="over">{{ countOver(one) || '' }}</td>
+              <td class="over fault">{{ countOver(one) || '' }}</td>
               <td>{{ plainText(one.problem ?? (one.waiting ? '等右边的问题' : one.remarks[0] ?? '')) }}</td>
               <td>
                 <button v-if="kept" type="button" class="as-link" @click="openFile(number)">看原表</button>
@@ -155,7 +155,7 @@ const answerCount = computed(() => Object.values(answers.value).filter(Boolean).
 
 <style scoped>
 .files, aside, .asks, .take, .asks label { display: flex; flex-direction: column; gap: var(--gap-2); min-width: 0; }
-.files h2 { font-size: 22px; } .over { color: var(--overdue-text); } .open { color: var(--near-text); }
+.files h2 { font-size: 22px; }
 .beside { display: flex; flex-wrap: wrap; align-items: flex-start; gap: var(--gap-3); } aside { flex: 1 1 300px; }
 .list { flex: 100 1 560px; min-width: 0; max-height: calc(100vh - 200px); padding: 0; overflow: auto; } .list p { padding: var(--gap-2) 14px; }
 td:first-child { min-width: 160px; overflow-wrap: anywhere; }

@@ -119,7 +119,6 @@ function choose(at: number, column: string) {
 .head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-1) var(--gap-3); padding: 10px 14px 4px; }
 .head .el-button + .el-button { margin-left: 0; }
 .option { display: inline-block; max-width: 420px; overflow: hidden; text-overflow: ellipsis; vertical-align: bottom; }
-.grow { flex: 1; }
 .bad { color: var(--overdue-text); font-weight: 600; }
 .likely { margin: var(--gap-1) 14px; padding: var(--gap-1) var(--gap-3); border-left: 3px solid var(--near); background: #fffaf0; list-style: none; }
 .likely li { padding: 2px 0; }

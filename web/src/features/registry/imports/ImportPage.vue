@@ -247,7 +247,7 @@ useLive('imports', () => void refreshProgress())
       {{ minuteText(unfinished.at) }} 上传的“{{ plainText(unfinished.fileName) }}”还有 {{ unfinished.rows }} 行没有导入。
       <button type="button" class="as-link" @click="resume(unfinished.id)">接着核对</button>
     </p>
-    <p v-if="problem" class="refused" role="alert">
+    <p v-if="problem" class="box-refused fault" role="alert">
       <b>{{ problem.title }}</b><template v-if="problem.detail">；{{ problem.detail }}</template> <CodeLink :code="problem.code" />
     </p>
     <ImportFiles v-if="multiBatch && kind && !batch && !columns" :id="multiBatch.id" :kind="kind" :files="multiBatch.files" :again="multiBatch.again"
@@ -293,7 +293,6 @@ useLive('imports', () => void refreshProgress())
 .steps { display: flex; flex-direction: column; gap: var(--gap-3); margin: 0; padding-left: 1.4em; }
 .steps li b { margin-right: var(--gap-3); }
 .steps li > * { vertical-align: middle; margin-right: var(--gap-2); }
-.refused { padding: var(--gap-3); border-left: 3px solid var(--overdue); background: #fbeeec; color: var(--overdue-text); }
 .steps li:only-child { margin-left: -1.4em; list-style: none; }
 .steps.card { padding-left: calc(1.4em + var(--gap-4)); }
 .entries { width: 190px; }

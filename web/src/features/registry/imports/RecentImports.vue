@@ -28,20 +28,20 @@ function onUndone() {
 
 <template>
   <section aria-label="导入记录">
-    <header>
+    <header class="in-row-wide">
       <h2>导入记录</h2>
       <el-checkbox v-model="showsAll">包括更早的和同事导入的</el-checkbox>
       <el-input v-if="showsAll" v-model="searchText" class="words" size="small" clearable placeholder="文件名或者种类" aria-label="查找导入记录" />
     </header>
     <p v-if="showsAll && searchLoad.problem.value" class="hint" role="alert">{{ searchLoad.problem.value.title }}</p>
     <p v-else-if="!rows.length && !searchLoad.loading.value" class="hint">{{ showsAll ? '没有找到导入记录。' : '您尚未导入过。' }}</p>
-    <ul class="past">
+    <ul class="past unmarked gap-above">
       <li v-for="one in rows" :key="one.id">
         <span>{{ fullText(one.takenAt) }}</span> <b>{{ one.kindName }}</b>
         <span>{{ plainText(one.fileName) }}，{{ showsAll ? plainText(one.by ?? '') : '' }}导入 {{ one.taken }} 行</span>
         <span v-if="one.undoneAt" class="hint">{{ plainText(one.undoneBy ?? '') }}已于 {{ fullText(one.undoneAt) }} 撤销</span>
-        <span v-else-if="one.undoUnfinished" class="unfinished">撤销未完成，其余的行仍在使用</span>
-        <span v-else-if="one.importUnfinished" class="unfinished">导入未完成，已导入的行正在使用</span>
+        <span v-else-if="one.undoUnfinished" class="caution">撤销未完成，其余的行仍在使用</span>
+        <span v-else-if="one.importUnfinished" class="caution">导入未完成，已导入的行正在使用</span>
         <span v-else-if="!one.canBeUndone" class="hint">没有可以撤销的内容</span>
         <JudgingProgress v-if="one.judging" :id="one.id" :known="one.judging" />
         <UndoImport v-if="one.canBeUndone" :id="one.id" :kind="one.kind" :again="Boolean(one.undoneAt)" @done="onUndone" />
@@ -55,9 +55,6 @@ function onUndone() {
 </template>
 
 <style scoped>
-header { display: flex; flex-wrap: wrap; gap: var(--gap-4); align-items: center; }
-.unfinished { color: var(--near-text); }
 .words { width: 200px; }
-.past { margin: var(--gap-2) 0 0; padding: 0; list-style: none; }
 .past li { display: flex; flex-wrap: wrap; gap: var(--gap-3); align-items: center; padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
 </style>

@@ -18,7 +18,7 @@ const rowLimit = ref(200)
   <div class="fates">
     <p v-if="!fates.length && !undone.left">这次导入没有可以撤销的内容：没有改动任何记录，或者已经撤销。</p>
     <details v-for="fate in fates" :key="fate.word" :open="fate.stays || fate.rows.count <= 5">
-      <summary><b :class="{ stays: fate.stays }">{{ fate.word }} {{ fate.rows.count }} {{ unit }}</b> <span class="hint">{{ fate.about }}</span></summary>
+      <summary><b :class="{ caution: fate.stays }">{{ fate.word }} {{ fate.rows.count }} {{ unit }}</b> <span class="hint">{{ fate.about }}</span></summary>
       <ul>
         <li v-for="(row, at) in fate.rows.named.slice(0, rowLimit)" :key="at">
           <span v-if="row.place" class="place">{{ plainText(row.place) }}</span>
@@ -39,7 +39,6 @@ const rowLimit = ref(200)
 
 <style scoped>
 .fates { display: grid; gap: var(--gap-3); }
-.stays { color: var(--near-text); }
 ul { max-height: 32vh; overflow-y: auto; margin: var(--gap-2) 0 0; padding: 0; list-style: none; }
 li { padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
 .place { margin-right: var(--gap-3); }

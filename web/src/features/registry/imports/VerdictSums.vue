@@ -41,13 +41,13 @@ const percentOf = (value: number) => `${Math.max(0, value) / axisMax.value * 100
       </div>
       <div class="hours" aria-hidden="true"><span v-for="at in 6" :key="at">{{ (at - 1) * 4 }}时</span></div>
     </figure>
-    <p v-if="sentences?.length" class="said">{{ plainText(sentences[0]!) }}</p>
+    <p v-if="sentences?.length" class="said muted">{{ plainText(sentences[0]!) }}</p>
     <details v-if="sentences && sentences.length > 1">
       <summary>其余的超标</summary>
-      <p v-for="one in sentences.slice(1)" :key="one" class="said">{{ plainText(one) }}</p>
+      <p v-for="one in sentences.slice(1)" :key="one" class="said muted">{{ plainText(one) }}</p>
     </details>
-    <p v-for="one in remarks.slice(0, 10)" :key="one" class="remark">{{ plainText(one) }}</p>
-    <p v-if="remarks.length > 10" class="remark">还有 {{ remarks.length - 10 }} 条同类的提示。</p>
+    <p v-for="one in remarks.slice(0, 10)" :key="one" class="caution">{{ plainText(one) }}</p>
+    <p v-if="remarks.length > 10" class="caution">还有 {{ remarks.length - 10 }} 条同类的提示。</p>
   </section>
 </template>
 
@@ -66,5 +66,5 @@ figure { padding-top: 6px; border-top: 1px solid var(--line); } figcaption { fon
 .limit { position: absolute; right: 0; left: 0; border-bottom: 1px dashed var(--overdue); color: var(--overdue-text); font-size: 12px; text-align: right;
   pointer-events: none; }
 .hours { display: flex; color: var(--ink-2); font-size: 12px; } .hours span { flex: 1; }
-.said { color: var(--ink-2); } summary { color: var(--accent); } .remark { color: var(--near-text); }
+summary { color: var(--accent); }
 </style>

@@ -49,5 +49,5 @@ async function saveFolder(watched: boolean, judges: boolean) {
 
 <style scoped>
 .waiting { max-height: 300px; padding: var(--gap-2) var(--gap-3); overflow: auto; border-left: 3px solid var(--near); background: #fffaf0; }
-.fault { color: var(--overdue-text); } code { overflow-wrap: anywhere; }
+code { overflow-wrap: anywhere; }
 </style>

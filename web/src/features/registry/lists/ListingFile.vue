@@ -19,8 +19,8 @@ const grounds = useLoad(() => get(`/api/listings/${id}/grounds`))
       ['截止日期', listing.until], ['移出理由', listing.removedFor]]" :looks="{ admit: { primary: true } }">
     <template #default="{ thing }">
       <template v-if="grounds.data.value?.length">
-        <h3>不能列入的情形</h3>
-        <ul>
+        <h3 class="subheading">不能列入的情形</h3>
+        <ul class="unmarked gap-below">
           <li v-for="ground in grounds.data.value" :key="ground.name">
             <span>{{ groundText(ground) }}</span>
             <b :class="{ bad: ground.deeds.length }">{{ ground.deeds.length ? `${ground.deeds.length} 次` : '没有' }}</b>
@@ -34,8 +34,6 @@ const grounds = useLoad(() => get(`/api/listings/${id}/grounds`))
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); }
-ul { margin: 0 0 var(--gap-3); padding: 0; list-style: none; }
 li { display: flex; flex-wrap: wrap; gap: 2px var(--gap-3); padding: 5px 0; border-bottom: 1px solid var(--line); }
 .bad { color: var(--overdue-text); }
 </style>

@@ -29,13 +29,9 @@ useLive('listings', () => { if (session.may('readCases')) void positive.reload()
       <ListingForm v-model:open="isFormOpen" @done="reload" />
     </template>
     <template v-if="positive.data.value" #above>
-      <p class="figures">
+      <p class="figures inset">
         正面清单 <b>{{ positive.data.value.firms }}</b> 家；今年对它们非现场检查 <b>{{ positive.data.value.offSite }}</b> 次，答疑和帮扶 <b>{{ positive.data.value.services }}</b> 次
       </p>
     </template>
   </ListPage>
 </template>
-
-<style scoped>
-.figures { padding: var(--gap-2) var(--gap-4); }
-</style>

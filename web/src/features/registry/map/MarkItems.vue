@@ -8,7 +8,7 @@ defineProps<{ items: readonly MarkItem[] }>()
 </script>
 
 <template>
-  <ul>
+  <ul class="unmarked">
     <li v-for="item in items" :key="item.path">
       <RouterLink :to="item.path">{{ plainText(item.title) }}</RouterLink>
       <span class="hint">{{ item.kind }}</span> <StateTag :word="item.word" :tone="item.tone" />
@@ -17,7 +17,6 @@ defineProps<{ items: readonly MarkItem[] }>()
 </template>
 
 <style scoped>
-ul { list-style: none; margin: 0; padding: 0; }
 li { display: flex; flex-wrap: wrap; gap: 4px var(--gap-2); padding: var(--gap-2) 0; border-bottom: 1px solid var(--line); }
 a { flex-basis: 100%; overflow-wrap: anywhere; }
 </style>

@@ -29,7 +29,7 @@ function openMerge(one: SourceRef, other: SourceRef) { [from.value, into.value, 
           <h2>{{ pair.why }}</h2>
           <p v-for="(one, at) in pair.sources" :key="one.id">
             <RouterLink :to="`/sources/${one.id}`">{{ plainText(one.name) }}</RouterLink>
-            <span>{{ one.creditCode ?? '无代码' }} · {{ one.divisionName }} · 排放口 {{ one.outlets }} 个</span>
+            <span class="muted">{{ one.creditCode ?? '无代码' }} · {{ one.divisionName }} · 排放口 {{ one.outlets }} 个</span>
             <el-button v-if="at > 0" size="small" @click="openMerge(one, pair.sources[0]!)">并入“{{ pair.sources[0]!.name }}”</el-button>
           </p>
         </section>
@@ -42,5 +42,5 @@ function openMerge(one: SourceRef, other: SourceRef) { [from.value, into.value, 
 <style scoped>
 section { padding: var(--gap-3) 0; border-bottom: 1px solid var(--line); }
 section p { display: flex; flex-wrap: wrap; gap: 4px var(--gap-3); align-items: center; padding: 3px 0; }
-h2 { font-size: 14px; color: var(--ink-2); } span { color: var(--ink-2); }
+h2 { font-size: 14px; color: var(--ink-2); }
 </style>

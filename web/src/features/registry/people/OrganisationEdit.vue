@@ -54,7 +54,7 @@ async function save() {
 </script>
 
 <template>
-  <dl v-if="!editable && organisation">
+  <dl v-if="!editable && organisation" class="term-list">
     <dt>机构名称</dt>
     <dd>{{ plainText(organisation.name) }}</dd>
     <dt>类别</dt>
@@ -97,7 +97,3 @@ async function save() {
     <el-checkbox v-if="organisation && !forPapers" v-model="model.closed">已撤销</el-checkbox>
   </FormPage>
 </template>
-
-<style scoped>
-dl { display: grid; grid-template-columns: max-content 1fr; gap: 6px var(--gap-4); }
-</style>

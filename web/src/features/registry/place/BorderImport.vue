@@ -82,7 +82,7 @@ async function save() {
 </script>
 
 <template>
-  <section class="card import">
+  <section class="card import in-column-close">
     <h2>{{ from === 'file' ? '导入边界文件' : '从天地图载入边界' }}</h2>
     <template v-if="from === 'file'">
       <p class="hint">可以是 GeoJSON、TopoJSON、KML、KMZ，或者压成 zip 的 Shapefile（带上 .dbf 和 .prj）。一般向本级自然资源部门要 2000 国家大地坐标系的。</p>
@@ -103,7 +103,7 @@ async function save() {
         </el-radio-group>
       </div>
       <p v-else class="hint">坐标系：{{ preview.data.value.system }}。</p>
-      <p v-for="note in preview.data.value.notes" :key="note" class="note">{{ note }}</p>
+      <p v-for="note in preview.data.value.notes" :key="note" class="note caution">{{ note }}</p>
       <div class="both">
         <el-table :data="shapes" max-height="420" row-key="at">
           <TableColumn v-slot="{ row }" :of="shapes" label="图形" min-width="120">{{ plainText(row.name) }}</TableColumn>
@@ -123,20 +123,17 @@ async function save() {
     <p class="acts">
       <el-button v-if="preview.data.value" type="primary" :disabled="!canSave" :loading="saving" @click="save">保存 {{ count }} 个区域的边界</el-button>
       <el-button @click="emit('close')">取消</el-button>
-      <span v-if="preview.data.value?.asksDatum" class="note">请先选择这份边界是从哪里得到的。</span>
+      <span v-if="preview.data.value?.asksDatum" class="note caution">请先选择这份边界是从哪里得到的。</span>
     </p>
     <ZoneForm v-if="zoneShape" open :home="setting.division ?? ''" :name="zoneShape.name" @saved="onZoneAdded" @update:open="zoneShape = undefined" />
   </section>
 </template>
 
 <style scoped>
-.import { display: flex; flex-direction: column; gap: var(--gap-2); }
 .datum { padding: var(--gap-2) var(--gap-3); border-radius: var(--radius); background: var(--accent-soft); }
 .datum .el-radio-group { display: flex; }
 .both { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap-4); align-items: start; }
 .map { height: 420px; }
-.fault { color: var(--overdue-text); }
-.note { color: var(--near-text); }
 .acts .note { margin-left: var(--gap-3); }
 @media (max-width: 1000px) { .both { grid-template-columns: minmax(0, 1fr); } }
 </style>

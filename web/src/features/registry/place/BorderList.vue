@@ -46,7 +46,7 @@ async function removeZone(one: Part) {
       <el-button v-if="importedParts.length > 1" @click="removeBorders(importedParts)">删除全部导入的边界</el-button>
     </header>
     <p class="hint">边界用来画地图、按坐标得出所在县区，不作为管辖的法定依据。没有边界也能办案，地图按点位显示。再次导入就替换原来的边界。</p>
-    <p v-if="setting.sourcesMisplaced" class="misplaced" role="status">
+    <p v-if="setting.sourcesMisplaced" class="caution gap-above" role="status">
       {{ setting.sourcesMisplaced }} 家污染源只登记到市，或者坐标在别的县区。边界无误的，请监控中心在开通向导里点“核对区划”。
     </p>
     <div class="both">
@@ -77,7 +77,6 @@ async function removeZone(one: Part) {
 <style scoped>
 header { display: flex; flex-wrap: wrap; align-items: center; margin-bottom: var(--gap-2); }
 h2 { flex: 1; }
-.misplaced { margin-top: var(--gap-2); color: var(--near-text); }
 .both { display: grid; grid-template-columns: minmax(0, 6fr) minmax(0, 5fr); gap: var(--gap-4); align-items: start; margin-top: var(--gap-3); }
 .map { height: 480px; }
 .origin { display: block; font-size: 12px; }

@@ -33,18 +33,18 @@ async function save() {
 <template>
   <section class="card home">
     <template v-if="setting.division && !changing">
-      <p class="line">
+      <p class="line in-row-wide">
         <b>{{ setting.name }}</b><span class="hint">{{ setting.division }}{{ setting.chosen ? '' : ' · 按已登记的生态环境局得出' }}</span>
         <el-button link type="primary" @click="changing = true">更改</el-button>
       </p>
       <p v-if="setting.bureau" class="hint">登录页、页首和公开网站显示“{{ setting.bureau }}”。</p>
       <p v-else class="hint">尚未登记本级的生态环境局；登记后，登录页、页首和公开网站显示它的名称。</p>
-      <p v-if="setting.sourcesOutside" class="outside">有 {{ setting.sourcesOutside }} 家污染源登记在这个区划之外。它们仍在列表里；如果是区划选错了，请点“更改”。</p>
+      <p v-if="setting.sourcesOutside" class="outside caution">有 {{ setting.sourcesOutside }} 家污染源登记在这个区划之外。它们仍在列表里；如果是区划选错了，请点“更改”。</p>
     </template>
     <form v-else @submit.prevent="save">
       <label for="home-division"><b>本单位管辖的行政区划</b></label>
       <p class="hint">省、市、县区都可以。选定后，各处只列出本地的县区。选错了可以再改，已录入的数据不受影响。</p>
-      <p class="line">
+      <p class="line in-row-wide">
         <el-select id="home-division" v-model="division" filterable remote :remote-method="search" default-first-option placeholder="输入名称，如：银川"
           :no-data-text="offers.problem.value?.title ?? '没有这个名称的省、市、县区'" class="search" @change="setting.division || save()">
           <el-option v-for="one in offers.data.value" :key="one.code" :value="one.code" :label="one.name" />
@@ -58,9 +58,7 @@ async function save() {
 
 <style scoped>
 .home, form { display: flex; flex-direction: column; gap: var(--gap-2); }
-.line { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
 .line b { font-size: 18px; }
 .line .el-button + .el-button { margin-left: 0; }
 .search { width: 360px; max-width: 100%; }
-.outside { color: var(--near-text); }
 </style>

@@ -7,7 +7,7 @@ defineProps<{ source: Source, firm: boolean }>()
 </script>
 
 <template>
-  <dl>
+  <dl class="term-list">
     <template v-if="source.formerNames.length">
       <dt>曾用名</dt>
       <dd>{{ source.formerNames.map(plainText).join('、') }}</dd>
@@ -50,7 +50,3 @@ defineProps<{ source: Source, firm: boolean }>()
     <dd>{{ plainText(source.note) || '无' }}</dd>
   </dl>
 </template>
-
-<style scoped>
-dl { display: grid; grid-template-columns: max-content 1fr; gap: 6px var(--gap-4); }
-</style>

@@ -57,8 +57,8 @@ async function replayPackets(id: string) {
       <p v-if="enrolment"><router-link :to="`/logger-enrolments/${encodeURIComponent(enrolment)}`">下一步：回到入网申请，同意并下发 MN ›</router-link></p>
       <template v-else-if="replayResult">
         <p>{{ replayResult.released ? `隔离区中它的 ${replayResult.released} 条报文已重放入库。` : '隔离区中没有它的报文可以入库。' }}</p>
-        <p v-for="held in replayResult.stillHeld" :key="held.reason" class="held">仍有 {{ held.packets }} 条留在隔离区：{{ held.text }}。{{ held.cure }}。</p>
-        <p v-if="replayResult.dropped" class="held">登记之前另有 {{ replayResult.dropped }} 条超出保留数量，没有留下；缺少的小时、分钟数据由自动补数向数采仪要回。</p>
+        <p v-for="held in replayResult.stillHeld" :key="held.reason" class="fault">仍有 {{ held.packets }} 条留在隔离区：{{ held.text }}。{{ held.cure }}。</p>
+        <p v-if="replayResult.dropped" class="fault">登记之前另有 {{ replayResult.dropped }} 条超出保留数量，没有留下；缺少的小时、分钟数据由自动补数向数采仪要回。</p>
       </template>
       <p class="ways">
         <router-link :to="`/links/${registeredId}`">查看链路</router-link>
@@ -102,6 +102,5 @@ h2 { margin: 0 0 var(--gap-2); }
 .owner label { grid-column: 1 / -1; font-weight: 600; font-size: 13px; }
 .done { padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
 .done p { margin: 0 0 var(--gap-2); }
-.held { color: var(--overdue-text); }
 .ways { display: flex; gap: var(--gap-4); }
 </style>

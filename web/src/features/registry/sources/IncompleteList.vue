@@ -44,11 +44,7 @@ async function fillFromRecords(rows: Row[], reload: () => Promise<void>) {
         @click="fillFromRecords(rows, reload)">按笔录补全 {{ fillableRows(rows).length }} 家</el-button>
     </template>
     <template #above>
-      <p class="said">告知书和决定书要写明这些内容。点一行逐家补全；或者下载补全表，填好空格后导入，没有填的格子不改变档案。</p>
+      <p class="said muted inset">告知书和决定书要写明这些内容。点一行逐家补全；或者下载补全表，填好空格后导入，没有填的格子不改变档案。</p>
     </template>
   </ListPage>
 </template>
-
-<style scoped>
-.said { margin: 0; padding: 6px var(--gap-4); color: var(--ink-2); }
-</style>

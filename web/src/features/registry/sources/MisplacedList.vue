@@ -19,7 +19,7 @@ async function settle(rows: Row[], keep: boolean, reload: () => Promise<void>) {
   <ListPage name="misplaced-sources" path="/api/sources/misplaced" search-for="名称片段" :selectable="session.may('keepSources')"
     :row-path="row => `/sources/${row.id}`" :empty="{ title: '没有待核对的企业', detail: '载入或者更换边界以后，坐标落在别的县区的企业列在这里。' }">
     <template #above>
-      <p class="said">勾选企业后办理。改区划的，排放口和设备随着改；已有的线索和案件仍由原来的单位办理。</p>
+      <p class="said muted inset">勾选企业后办理。改区划的，排放口和设备随着改；已有的线索和案件仍由原来的单位办理。</p>
     </template>
     <template #bulk="{ rows, reload }">
       <el-button type="primary" size="small" @click="settle(rows, false, reload)">改到坐标所在的区划</el-button>
@@ -27,7 +27,3 @@ async function settle(rows: Row[], keep: boolean, reload: () => Promise<void>) {
     </template>
   </ListPage>
 </template>
-
-<style scoped>
-.said { margin: 0; padding: 6px var(--gap-4); color: var(--ink-2); }
-</style>

@@ -47,7 +47,7 @@ function endStep() {
 </script>
 
 <template>
-  <div class="permit no-print">
+  <div class="no-print gap-above">
     <ReadPaper v-model="proposals" word="识别排污许可证" verb="下一步：核对并导入" hint="从许可证副本读取排放口和许可排放浓度限值" multiple :propose="proposeValues"
       :finish="beginImports">
       <template #below>
@@ -65,6 +65,5 @@ function endStep() {
 </template>
 
 <style scoped>
-.permit { margin-top: var(--gap-2); }
 .add { display: flex; flex-wrap: wrap; gap: var(--gap-4); padding: var(--gap-2) var(--gap-3); }
 </style>

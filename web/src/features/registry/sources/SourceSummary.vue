@@ -14,12 +14,12 @@ const load = useLoad(() => get(`/api/sources/${props.id}`, { on: props.on }))
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <p class="states">
+      <p class="in-row gap-below">
         <StateTag :word="data.condition" :tone="data.conditionTone" /> <el-tag v-for="tag in data.tags" :key="tag" type="info" effect="plain">
           {{ plainText(tag) }}
         </el-tag>
       </p>
-      <dl>
+      <dl class="term-list">
         <dt>种类</dt><dd>{{ data.kindName }}</dd>
         <template v-if="data.creditCode"><dt>统一社会信用代码</dt><dd class="code">{{ data.creditCode }}</dd></template>
         <dt>区划</dt><dd>{{ data.divisionName }}</dd>
@@ -27,8 +27,8 @@ const load = useLoad(() => get(`/api/sources/${props.id}`, { on: props.on }))
         <dt>地址</dt><dd>{{ plainText(data.address) || '未登记' }}</dd>
         <template v-if="data.legalRepresentative"><dt>法定代表人</dt><dd>{{ plainText(data.legalRepresentative) }}</dd></template>
       </dl>
-      <h3>排放口</h3>
-      <ul v-if="data.outlets.length">
+      <h3 class="subheading">排放口</h3>
+      <ul v-if="data.outlets.length" class="bulleted">
         <li v-for="outlet in data.outlets" :key="outlet.id">
           <span class="code">{{ outlet.code }}</span> {{ plainText(outlet.name) }} · {{ mediumWord[outlet.medium] }}
           <template v-if="outlet.factors.length"> · 因子 {{ outlet.factors.length }} 项</template>
@@ -36,8 +36,8 @@ const load = useLoad(() => get(`/api/sources/${props.id}`, { on: props.on }))
         </li>
       </ul>
       <p v-else class="hint">尚未登记排放口。</p>
-      <h3>监测设备</h3>
-      <ul v-if="data.monitors.length">
+      <h3 class="subheading">监测设备</h3>
+      <ul v-if="data.monitors.length" class="bulleted">
         <li v-for="monitor in data.monitors" :key="monitor.id">
           <span class="code">{{ monitor.mn }}</span> {{ plainText(monitor.name) }} · {{ monitorStates[monitor.state]?.word }}
         </li>
@@ -48,9 +48,5 @@ const load = useLoad(() => get(`/api/sources/${props.id}`, { on: props.on }))
 </template>
 
 <style scoped>
-dl { display: grid; grid-template-columns: max-content 1fr; gap: 6px var(--gap-4); }
-.states { display: flex; flex-wrap: wrap; gap: var(--gap-2); margin-bottom: var(--gap-3); }
-h3 { margin: var(--gap-4) 0 var(--gap-2); }
-ul { margin: 0; padding-left: 1.2em; }
 li { padding: 2px 0; overflow-wrap: anywhere; }
 </style>

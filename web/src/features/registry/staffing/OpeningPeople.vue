@@ -133,7 +133,7 @@ function assignPost(who: Part['candidates'][number], post: string) {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <div class="opening-people">
+      <div class="in-column">
         <header class="top">
           <h1><template v-if="validCount">导入这 {{ validCount }} 人后，</template><span :class="verdict.tone">{{ plainText(verdict.text) }}</span></h1>
           <span v-if="rows.length && data.fileName" class="hint">{{ plainText(data.fileName) }} · 尚未写入</span>
@@ -142,8 +142,8 @@ function assignPost(who: Part['candidates'][number], post: string) {
           <el-button :type="rows.length ? 'default' : 'primary'" :disabled="busy" @click="input?.click()">{{ rows.length ? '换一份' : '上传人员名单' }}</el-button>
           <el-button @click="perform(() => download(`/api/imports/${peopleKind}/template`))">下载空表</el-button>
         </header>
-        <p v-if="problem" class="refused" role="alert"><b>{{ problem.title }}</b> <CodeLink :code="problem.code" /></p>
-        <p v-if="failed" class="refused" role="alert">
+        <p v-if="problem" class="box-refused fault" role="alert"><b>{{ problem.title }}</b> <CodeLink :code="problem.code" /></p>
+        <p v-if="failed" class="box-refused fault" role="alert">
           <b>刚才的修改尚未保存：{{ failed.title }}</b> <button type="button" class="as-link" @click="sheet.save()">再试一次</button>
         </p>
         <div v-if="headings && (!headings.fits || !busy)" class="card">
@@ -234,17 +234,14 @@ function assignPost(who: Part['candidates'][number], post: string) {
 </template>
 
 <style scoped>
-.opening-people { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
 .top { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); position: relative; }
 .top h1 { flex: 1; } .top .el-button + .el-button { margin-left: 0; }
 .good { color: var(--in-time-text); } .near { color: var(--near-text); } .bad { color: var(--overdue-text); }
-.refused { padding: var(--gap-3); border-left: 3px solid var(--overdue); background: #fbeeec; color: var(--overdue-text); }
 .pair { display: grid; grid-template-columns: minmax(0, 1fr) 264px; gap: var(--gap-3); align-items: start; }
 .pair.alone { grid-template-columns: minmax(0, 1fr); }
 .flat { padding: 0; }
 .head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); min-height: 44px; padding: 6px var(--gap-4); }
 h2 { font-size: var(--text); }
-.grow { flex: 1; }
 .frame { overflow-x: auto; }
 .foot { padding: var(--gap-2) var(--gap-4); border-top: 1px solid var(--line); font-size: var(--text-table); }
 small { display: block; color: var(--ink-3); font-size: 12px; font-weight: 400; }

@@ -40,7 +40,7 @@ const lists: Record<string, string> = { 单位: `${id}-units`, 岗位: `${id}-po
 </script>
 
 <template>
-  <header>
+  <header class="in-row-wide inset">
     <h2>名单</h2>
     <span class="hint">{{ sortedRows.length }} 行{{ toCheck ? `，要核对的有 ${toCheck} 行` : '' }}；点单元格可以直接改，改了就保存</span>
     <span class="grow" />
@@ -93,9 +93,7 @@ const lists: Record<string, string> = { 单位: `${id}-units`, 岗位: `${id}-po
 </template>
 
 <style scoped>
-header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); padding: var(--gap-2) var(--gap-4); }
 h2 { font-size: var(--text); }
-.grow { flex: 1; }
 .frame { overflow-x: auto; position: relative; }
 table { width: 100%; font-size: var(--text-table); }
 th, td { padding: 6px; text-align: left; }

@@ -28,14 +28,14 @@ const sharedModels = computed(() => {
       ['资质有效期至', body.qualifiedUntil && `${body.qualifiedUntil}${body.qualifiedUntil < today() ? '，已过期' : ''}`],
       ['授权签字人和技术人员', body.staff], ['禁入事由', body.barredFor], ['禁入至', body.barredUntil]]">
     <template #default="{ thing }">
-      <p v-if="thing.phone" class="phone">
+      <p v-if="thing.phone" class="gap-above">
         电话 <PhoneNumber :phone="thing.phone" :show="async reason => (await call('POST', `/api/third-parties/${id}/contact`, { reason })).phone" />
       </p>
       <p v-if="isOfficial" class="ways">
         <RouterLink :to="`/third-party-findings?bodyId=${id}`">该机构上报的问题</RouterLink>
         <RouterLink :to="`/manual-results?q=${encodeURIComponent(thing.name)}`">该机构出具的监测结果</RouterLink>
       </p>
-      <h3 v-if="isOfficial">服务的企业</h3>
+      <h3 v-if="isOfficial" class="subheading">服务的企业</h3>
       <LoadState v-if="isOfficial" :load="customers" :rows="3">
         <template #default="{ data }">
           <p v-if="!data.length" class="hint">企业档案中尚未选用这家机构。</p>
@@ -52,7 +52,7 @@ const sharedModels = computed(() => {
                 <td>{{ firm.service }}</td>
                 <td>
                   <details v-if="firm.deeds.length">
-                    <summary class="deed">{{ firm.deeds.length }} 次</summary>
+                    <summary class="fault">{{ firm.deeds.length }} 次</summary>
                     <RouterLink v-for="deed in firm.deeds" :key="deed.path" :to="deed.path">{{ dayText(deed.on) }} {{ plainText(deed.what) }}</RouterLink>
                   </details>
                   <span v-else class="hint">无</span>
@@ -74,9 +74,6 @@ const sharedModels = computed(() => {
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); }
-.phone { margin-top: var(--gap-3); }
 details a { display: block; }
 .shared, .ways { display: flex; flex-wrap: wrap; gap: 2px var(--gap-4); margin: var(--gap-3) 0; } .shared .hint { width: 100%; }
-.deed { color: var(--overdue-text); }
 </style>

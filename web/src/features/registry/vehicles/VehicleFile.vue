@@ -18,7 +18,7 @@ const facts = { plateKind: '号牌种类', kind: '类型', fuel: '燃料', stage
   <el-descriptions :column="2" border>
     <el-descriptions-item v-for="(label, key) in facts" :key="key" :label="label">{{ plainText(vehicle[key] ?? '') || '未登记' }}</el-descriptions-item>
   </el-descriptions>
-  <p class="acts">
+  <p class="acts in-row gap-around">
     <RequestButton path="/api/vehicles" word="更正或登记检验" permission="editSources" size="small" :initial="() => ({ ...vehicle, plate: vehicle.id, checkedOn: '' })"
       @done="emit('changed')" />
     <RequestButton :path="`/api/vehicles/${encodeURIComponent(vehicle.id)}/remove`" word="删除" permission="editSources" size="small" @done="emit('changed')" />
@@ -34,7 +34,3 @@ const facts = { plateKind: '号牌种类', kind: '类型', fuel: '燃料', stage
     </template>
   </LoadState>
 </template>
-
-<style scoped>
-.acts { display: flex; gap: var(--gap-2); margin: var(--gap-4) 0; }
-</style>

@@ -31,7 +31,7 @@ const columns: Column<RowOf<'/api/vehicles'>>[] = [
     <template #filters="{ filter }">
       <el-checkbox :model-value="filter.every === 'true'" label="包括检验合格的" @change="on => { filter.every = on ? 'true' : '' }" />
     </template>
-    <template #above><p class="hint note">按号牌的开头查找全部车辆；不查找时先列最近检验不合格的。</p></template>
+    <template #above><p class="hint note inset">按号牌的开头查找全部车辆；不查找时先列最近检验不合格的。</p></template>
     <template #actions>
       <el-button v-if="session.may('editSources')" @click="router.push('/sources/import?kind=vehicles')">导入</el-button>
       <RequestButton path="/api/vehicles" word="登记" title="登记移动源" permission="editSources" />
@@ -42,7 +42,3 @@ const columns: Column<RowOf<'/api/vehicles'>>[] = [
     <template #drawer="{ row, close }"><VehicleFile :vehicle="row" @changed="close" /></template>
   </ListPage>
 </template>
-
-<style scoped>
-.note { padding: var(--gap-2) var(--gap-4); }
-</style>

@@ -67,14 +67,14 @@ const shownUnit = computed(() => flattenUnits(load.data.value ?? []).find(unit =
                 :filter="`${row.own ? 'organisationId' : 'agency'}=${row.unit.id}`" />
             </TableColumn>
           </el-table>
-          <p class="hint">上级的数字含下属机构。空编是编制减在编，只算登记了编制并且人人建档的机构。点机构名称查看职责和文书名义，或者登记编制。</p>
+          <p class="hint gap-around">上级的数字含下属机构。空编是编制减在编，只算登记了编制并且人人建档的机构。点机构名称查看职责和文书名义，或者登记编制。</p>
         </section>
       </template>
     </LoadState>
     <el-drawer :model-value="shownUnit !== undefined" :title="plainText(shownUnit?.name ?? '')" size="min(520px, 100vw)" append-to-body
       @close="openedId = undefined">
       <template v-if="shownUnit">
-        <dl>
+        <dl class="term-list gap-below">
           <dt>本级编制</dt><dd>{{ shownUnit.own.quota === null ? '未登记' : `${shownUnit.own.quota} 名` }}</dd>
           <template v-for="duty in shownUnit.duties" :key="duty.title">
             <dt>{{ duty.title }}</dt><dd>在岗 <FigureLink :figure="duty" @click="openedId = undefined" /> 人</dd>
@@ -84,7 +84,7 @@ const shownUnit = computed(() => flattenUnits(load.data.value ?? []).find(unit =
             <dt>自己的名义</dt><dd>依法可以用“{{ plainText(shownUnit.name) }}”的名义实施{{ shownUnit.ownPowers.join('、') }}。处罚案件在立案时选择名义。</dd>
           </template>
         </dl>
-        <p v-if="shownUnit.combined" class="hint">局队站合一：一个单位承担三项职责。执法大队和监测站不是执法主体，不能在文书上署名。</p>
+        <p v-if="shownUnit.combined" class="hint gap-around">局队站合一：一个单位承担三项职责。执法大队和监测站不是执法主体，不能在文书上署名。</p>
         <KeeperButton :path="`/api/establishments/${shownUnit.id}`" word="登记编制" look="primary" :extra-body="{ version: shownUnit.version }"
           :initial="{ quota: shownUnit.own.quota, combined: shownUnit.combined }" :overrides="() => ({ combined: shownUnit?.mayCombine ? {} : null })"
           @done="load.reload" />
@@ -97,6 +97,4 @@ const shownUnit = computed(() => flattenUnits(load.data.value ?? []).find(unit =
 .agencies { display: grid; grid-template-columns: minmax(0, 1fr); align-content: start; gap: var(--gap-3); }
 .tag { margin-left: var(--gap-2); }
 .gap { color: var(--overdue-text); font-weight: 600; }
-p { margin: var(--gap-2) 0; }
-dl { display: grid; grid-template-columns: max-content 1fr; gap: var(--gap-2) var(--gap-4); margin: 0 0 var(--gap-4); }
 </style>

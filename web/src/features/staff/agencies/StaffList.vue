@@ -21,7 +21,7 @@ const units = useLoad(() => getAll('/api/organisations'))
     :looks="{ presence: { text: row => (row.seconded ? `${words.CareerNoteKind[row.seconded].word} ${row.secondedDays} 天` : '在岗') } }"
     :empty="{ title: '暂无人员', detail: '安全管理员登记人员后，在每个人的档案里填写编制、学历和借调。' }">
     <template #above>
-      <p class="hint rule">
+      <p class="hint inset">
         持证：在岗、执法证有效、岗位培训没有超期，各处都按这个数。“培训未登记”的，请打开本人，登记最近一次岗位培训的取得日期。
         培训过期或者没有登记的人，有两种情况不能派出：首次领证已满5年；本单位过半持证人员（不算本人）已经登记。
       </p>
@@ -38,7 +38,3 @@ const units = useLoad(() => getAll('/api/organisations'))
     <template v-if="session.may('keepStaffFiles')" #actions><el-button @click="$router.push('/staff-files/import')">导入档案</el-button></template>
   </ListPage>
 </template>
-
-<style scoped>
-.rule { padding: var(--gap-2) var(--gap-4); }
-</style>

@@ -13,7 +13,7 @@ const heightStyle = (value: number | null) => ({ height: `${(value ?? 0) / maxVa
 
 <template>
   <figure>
-    <figcaption>
+    <figcaption class="in-row-wide small-text">
       <h2>编制与实有（人）</h2>
       <span><i class="quota" />编制</span><span v-for="[key, word] in series" :key="key"><i :class="key" />{{ word }}</span>
     </figcaption>
@@ -32,7 +32,6 @@ const heightStyle = (value: number | null) => ({ height: `${(value ?? 0) / maxVa
 </template>
 
 <style scoped>
-figcaption { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-4); font-size: 13px; }
 h2 { margin: 0 auto 0 0; }
 figcaption i { display: inline-block; width: 10px; height: 10px; margin-right: var(--gap-1); }
 ul { display: grid; grid-template-columns: repeat(auto-fit, minmax(104px, 1fr)); row-gap: var(--gap-3); margin: var(--gap-2) 0 0; padding: 0; }

@@ -24,15 +24,15 @@ function openGoalForm(_: string, file: EntityDetails<RowOf<'/api/mentorings'>>) 
   <WorkflowPage ref="page" v-slot="{ thing }" :path="`/api/mentorings/${id}`" topic="mentorings" :title="pair => `${pair.mentor} 带 ${pair.learner}`"
     :state="pair => words.MentoringState[pair.state]" :due="pair => pair.dueAt" :own-forms="['reach']" @act="openGoalForm"
     :facts="pair => [['师傅', pair.mentor], ['徒弟', pair.learner], ['结对', dateText(pair.begunAt)], ['带教至', dateText(pair.dueAt)]]">
-    <h3>带教目标</h3>
-    <ol>
+    <h3 class="subheading">带教目标</h3>
+    <ol class="in-column-close unmarked">
       <li v-for="goal in thing.goals" :key="goal.text" :class="{ reached: goal.reachedOn }">
         <StateTag v-bind="goal.reachedOn ? { word: '已达成', tone: 'good' } : { word: '未达成' }" /> {{ plainText(goal.text) }}
         <div v-if="goal.reachedOn" class="hint">{{ dayText(goal.reachedOn) }} {{ plainText(goal.shown ?? '') }}</div>
       </li>
     </ol>
     <template v-for="(text, label) in { 带教总结: thing.summary, 考核意见: thing.review }" :key="label">
-      <template v-if="text"><h3>{{ label }}</h3><p>{{ plainText(text) }}</p></template>
+      <template v-if="text"><h3 class="subheading">{{ label }}</h3><p class="written">{{ plainText(text) }}</p></template>
     </template>
   </WorkflowPage>
   <RequestForm v-model:open="isGoalFormOpen" :path="`/api/mentorings/${id}/reach`" title="确认目标达成" verb="确认" :extra-body="{ version: goalState.version }"
@@ -40,9 +40,6 @@ function openGoalForm(_: string, file: EntityDetails<RowOf<'/api/mentorings'>>) 
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); }
-p { white-space: pre-wrap; overflow-wrap: anywhere; }
-ol { display: grid; gap: var(--gap-2); margin: 0; padding: 0; list-style: none; }
 li { padding: var(--gap-2) var(--gap-3); border-left: 3px solid var(--line); background: var(--page); overflow-wrap: anywhere; }
 .reached { border-color: var(--in-time); }
 </style>

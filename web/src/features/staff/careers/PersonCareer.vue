@@ -55,14 +55,14 @@ async function removeNote(note: Note) {
           <dt>{{ label }}</dt><dd :class="{ hint: !text }">{{ plainText(String(text || '未登记')) }}</dd>
         </div>
       </dl>
-      <div class="buttons">
+      <div class="buttons in-row">
         <KeeperButton :path="path" word="编制和学历" :extra-body="{ version: file?.version ?? 0 }" @done="load.reload" :initial="file ? { ...file } : undefined" />
         <KeeperButton v-for="[kind, label, lasts] in kinds" :key="kind" :path="`${path}/notes`" :word="`登记${words.CareerNoteKind[kind].word}`"
           :extra-body="{ kind }"
           :overrides="() => ({ kind: null, title: { label }, ...(lasts ? { firstDay: { label: '开始日期' } } : { lastDay: null }) })" @done="load.reload" />
       </div>
       <p v-if="!data.notes.length" class="hint">暂无履历、借调和荣誉的记录。</p>
-      <ul>
+      <ul class="unmarked gap-around">
         <li v-for="note in data.notes" :key="note.id">
           <StateTag v-bind="words.CareerNoteKind[note.kind]" />
           <span class="what">{{ plainText(note.title) }} <span class="hint">{{ plainText(note.detail) }}</span></span>
@@ -92,9 +92,7 @@ dl { display: grid; grid-template-columns: repeat(auto-fit, minmax(96px, 1fr)); 
 dl div { padding: var(--gap-2) var(--gap-3); border-radius: var(--radius); background: var(--page); }
 dt { font-size: 13px; }
 dd:not(.hint) { font-weight: 600; }
-.buttons { display: flex; flex-wrap: wrap; gap: var(--gap-2); }
 .buttons :deep(.el-button) { margin: 0; }
-ul { margin: var(--gap-2) 0; padding: 0; list-style: none; }
 li { display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-2); padding: 6px 0; border-bottom: 1px solid var(--line); }
 .what { flex: 1 1 160px; overflow-wrap: anywhere; }
 </style>

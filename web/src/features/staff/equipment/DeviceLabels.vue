@@ -25,7 +25,7 @@ const print = () => window.print()
   <LoadState :load="load">
     <template #default="{ data }">
       <div>
-        <section class="card no-print ask">
+        <section class="card no-print in-row-wide gap-below">
           <h1>装备标签 {{ data.total }} 枚</h1>
           <p class="hint">A4 不干胶纸，每张 {{ onSheet }} 枚（63.5 × 38.1 毫米），按实际大小打印。重新检定后不用换标签。</p>
           <el-pagination v-if="data.total > size" v-model:current-page="page" :page-size="size" :total="data.total" layout="prev, pager, next" size="small" />
@@ -39,6 +39,5 @@ const print = () => window.print()
 </template>
 
 <style scoped>
-.ask { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-3); }
 .hint { flex: 1; }
 </style>

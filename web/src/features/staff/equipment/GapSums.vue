@@ -47,7 +47,7 @@ const exportLines = () => perform(() => downloadList('/api/equipment-gaps/lines'
   <LoadState :load="load">
     <template #default="{ data: { all, organisations, kinds } }">
       <EmptyState v-if="!organisations.length" kind="empty" title="这个地区暂无机构" detail="登记机构和人员以后，这里按装备标准算出每个单位的缺口和经费。" />
-      <div v-else class="sums">
+      <div v-else class="in-column">
         <section class="card">
           <header>
             <PageTitle />
@@ -56,7 +56,7 @@ const exportLines = () => perform(() => downloadList('/api/equipment-gaps/lines'
           </header>
           <div class="figures">
             <RouterLink v-for="{ label, state, text } in figures" :key="label"
-              :to="linesRoute(state)"><span>{{ label }}</span><b>{{ text(all) }}</b></RouterLink>
+              :to="linesRoute(state)"><span class="muted small-text">{{ label }}</span><b>{{ text(all) }}</b></RouterLink>
           </div>
         </section>
         <div class="charts">
@@ -90,11 +90,9 @@ const exportLines = () => perform(() => downloadList('/api/equipment-gaps/lines'
 </template>
 
 <style scoped>
-.sums { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
 header, .charts, .figures { display: flex; flex-wrap: wrap; gap: var(--gap-3); }
 header { align-items: center; }
 header p { flex: 1 1 240px; }
 .figures a { display: grid; flex: 1 1 auto; margin-top: var(--gap-2); padding-left: var(--gap-3); border-left: 2px solid var(--line); color: var(--ink); }
-.figures span { color: var(--ink-2); font-size: 13px; }
 .figures b { font-size: 26px; font-variant-numeric: tabular-nums; }
 </style>

@@ -79,14 +79,14 @@ function resetLines(remainingLines: Line[]) {
       </form>
       <p class="said" role="status">{{ statusText }}</p>
       <EmptyState v-if="!lines.length" kind="empty" title="一件一件扫过去" detail="扫到的装备列在这里，再一次全部借出或者全部归还。" />
-      <ul v-else>
+      <ul v-else class="unmarked">
         <li v-for="line in lines" :key="line.device.id">
           <div>
             <RouterLink :to="`/equipment/${line.device.id}`">{{ line.device.number }}</RouterLink> <b>{{ shortKind(line.device.kindName) }}</b>
             <p class="hint">
               {{ plainText(line.device.modelName) }}，{{ line.device.organisationName }}，{{ plainText(line.device.location) || '未填存放位置' }}
             </p>
-            <p v-if="line.refused" class="refused">{{ line.refused }}</p>
+            <p v-if="line.refused" class="fault">{{ line.refused }}</p>
           </div>
           <StateTag v-if="line.done" :word="line.done" tone="good" />
           <template v-else>
@@ -122,11 +122,9 @@ function resetLines(remainingLines: Line[]) {
 section { flex: 1 1 420px; min-width: 0; }
 h1 { margin-bottom: var(--gap-3); }
 .said { min-height: 21px; margin: var(--gap-2) 0; font-weight: 600; overflow-wrap: anywhere; }
-ul { margin: 0; padding: 0; list-style: none; }
 li { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
 li > div { flex: 1 1 220px; }
 li b { margin-left: var(--gap-2); }
-.refused { color: var(--overdue-text); }
 aside { display: flex; flex: 0 1 300px; flex-direction: column; gap: var(--gap-2); }
 aside .el-button { margin: var(--gap-2) 0 0; }
 aside :deep(.el-date-editor) { width: 100%; }

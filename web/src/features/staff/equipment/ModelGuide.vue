@@ -24,7 +24,7 @@ const splitPairs = (text: string) => text.split('\n').map(line => plainText(line
     <GuideFiles :files="guide.manuals" :at="at" />
     <p v-if="!guide.manuals.length" class="hint">尚未上传。</p>
     <h3>故障排除</h3>
-    <p v-for="([sign, cure], index) in splitPairs(guide.troubleshooting)" :key="index" class="fault"><b v-if="sign">{{ sign }}</b>{{ cure }}</p>
+    <p v-for="([sign, cure], index) in splitPairs(guide.troubleshooting)" :key="index" class="cure"><b v-if="sign">{{ sign }}</b>{{ cure }}</p>
     <p v-if="!guide.troubleshooting" class="hint">尚未录入。</p>
   </div>
 </template>
@@ -32,8 +32,8 @@ const splitPairs = (text: string) => text.split('\n').map(line => plainText(line
 <style scoped>
 .guide { overflow-wrap: anywhere; }
 h3 { margin: var(--gap-4) 0 4px; color: var(--accent); font-size: 1em; }
-.pair, .fault { margin: 0; padding: 6px 0; border-bottom: 1px solid var(--line); }
+.pair, .cure { margin: 0; padding: 6px 0; border-bottom: 1px solid var(--line); }
 .pair { display: flex; gap: var(--gap-3); }
 .pair span { flex: none; width: 6em; color: var(--ink-2); }
-.fault b { display: block; }
+.cure b { display: block; }
 </style>

@@ -19,7 +19,7 @@ const session = useSession()
     :facts="exam => [['时间', stretchText(exam.opensAt, exam.closesAt)], ['答题时间', `${exam.minutes}分钟，最迟到截止时间`],
       ['试卷', partsText(exam.parts)], ['合格线', `${exam.passScore}分，满分${exam.fullScore}分`], ['对象', exam.sessionId ? '培训班到场的学员' : '本辖区所有人员'],
       ['合格后取得', `${words.QualificationKind[exam.award.kind].word}（${words.Tier[exam.award.tier].word}），${validityText(exam.award)}有效`]]">
-    <p class="ways">
+    <p class="ways in-row-wide gap-around">
       <RouterLink :to="`/courses/${thing.courseId}`">课程资料</RouterLink>
       <RouterLink v-if="thing.sessionId" :to="`/training-sessions/${thing.sessionId}`">培训班</RouterLink>
       <RouterLink v-if="thing.makeUpId" :to="`/exams/${thing.makeUpId}`">补考</RouterLink>
@@ -28,7 +28,3 @@ const session = useSession()
     <ExamResults v-if="session.may('runTraining')" :exam="thing" />
   </WorkflowPage>
 </template>
-
-<style scoped>
-.ways { display: flex; gap: var(--gap-4); margin: var(--gap-4) 0; }
-</style>

@@ -15,12 +15,12 @@ const maxCount = computed(() => Math.max(1, ...data.value?.tenths.map(tenth => t
 
 <template>
   <template v-if="data">
-    <h3>成绩 <RouterLink v-if="data.own" :to="`/courses/${exam.courseId}/analysis`">试题分析</RouterLink></h3>
+    <h3 class="subheading">成绩 <RouterLink v-if="data.own" :to="`/courses/${exam.courseId}/analysis`">试题分析</RouterLink></h3>
     <div class="figures">
       <p v-for="figure in data.figures" :key="figure.title"><b><FigureLink :figure="figure" /></b>{{ figure.title }}</p>
       <p v-if="data.mean !== null"><b>{{ numberText(data.mean, 1) }}</b>平均分</p>
     </div>
-    <figure v-if="data.mean !== null">
+    <figure v-if="data.mean !== null" class="in-column-close gap-above">
       <div class="tenths">
         <p v-for="tenth in data.tenths" :key="tenth.path">
           <FigureLink v-if="tenth.value" :figure="tenth" /><i :style="{ height: `${(tenth.value ?? 0) / maxCount * 120}px` }" /><small>{{ tenth.title }}</small>
@@ -33,11 +33,9 @@ const maxCount = computed(() => Math.max(1, ...data.value?.tenths.map(tenth => t
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-6) 0 var(--gap-2); }
 h3 a { margin-left: var(--gap-3); font-size: var(--text); font-weight: 400; }
 .figures { display: flex; flex-wrap: wrap; gap: var(--gap-2) 40px; color: var(--ink-2); }
 b { display: block; color: var(--ink); font-size: var(--text-figure); }
-figure { display: grid; gap: var(--gap-2); margin: var(--gap-4) 0 0; }
 .tenths { position: relative; display: grid; grid-template-columns: repeat(10, minmax(0, 1fr)); align-items: end; text-align: center; }
 i { display: block; margin: 0 4px; background: var(--series-1); }
 small { display: block; overflow: hidden; border-top: 1px solid var(--ink-3); color: var(--ink-2); font-size: 12px; white-space: nowrap; }

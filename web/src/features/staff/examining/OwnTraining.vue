@@ -20,7 +20,7 @@ useLive('training-sessions', () => void load.reload())
     <PageTitle />
     <Certificates />
     <section class="card">
-      <h2>要参加的考试</h2>
+      <h2 class="gap-below">要参加的考试</h2>
       <p v-if="!data.exams.length" class="hint">现在没有要参加的考试。</p>
       <p v-for="exam in data.exams" :key="exam.id" class="line">
         <RouterLink :to="`/exams/${exam.id}`">{{ plainText(exam.title) }}</RouterLink>
@@ -28,7 +28,7 @@ useLive('training-sessions', () => void load.reload())
       </p>
     </section>
     <section class="card">
-      <h2>我的培训班</h2>
+      <h2 class="gap-below">我的培训班</h2>
       <p v-for="one in data.sessions" :key="one.id" class="line">
         <RouterLink :to="`/training-sessions/${one.id}`">{{ plainText(one.title) }}</RouterLink>
         <span>{{ stretchText(one.startsAt, one.endsAt) }}，{{ plainText(one.place) }} <StateTag v-bind="words.TrainingSessionState[one.state]" /></span>
@@ -36,7 +36,7 @@ useLive('training-sessions', () => void load.reload())
       <p class="hint">{{ data.sessions.length ? '' : '尚未报名。' }}<RouterLink to="/training-sessions?state=enrolling">正在报名的培训班</RouterLink></p>
     </section>
     <section class="card">
-      <h2>成绩和证书</h2>
+      <h2 class="gap-below">成绩和证书</h2>
       <p v-if="!data.results.length" class="hint">尚未参加过考试。</p>
       <p v-for="result in data.results" :key="result.id" class="line">
         <RouterLink :to="`/sittings/${result.id}/paper`">{{ plainText(result.examTitle) }}</RouterLink>
@@ -47,7 +47,6 @@ useLive('training-sessions', () => void load.reload())
 </template>
 
 <style scoped>
-h2 { margin: 0 0 var(--gap-2); }
 section { margin-top: var(--gap-3); }
 .line { display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 2fr); align-items: baseline; gap: var(--gap-4); margin: var(--gap-2) 0; }
 </style>

@@ -28,10 +28,10 @@ useEventListener(document, 'visibilitychange', reloadIfWriting)
     <LoadState v-else v-slot="{ data }" :load="load">
       <div class="card">
         <RouterLink :to="`/exams/${data.sitting.examId}`" class="no-print">返回考试</RouterLink>
-        <h1>{{ plainText(data.sitting.examTitle) }}：{{ plainText(data.sitting.name) }}的答卷</h1>
-        <p><SittingResult :sitting="data.sitting" /></p>
-        <p v-if="data.sitting.state === 'marking'">已经交卷。案例分析题阅卷后，成绩在“证件与培训”里。</p>
-        <p v-if="!data.questions[0]?.key" class="hint">这门课程的考试（包括您要参加的补考）结束后，这里显示答案和各题得分。</p>
+        <h1 class="gap-around">{{ plainText(data.sitting.examTitle) }}：{{ plainText(data.sitting.name) }}的答卷</h1>
+        <p class="gap-around"><SittingResult :sitting="data.sitting" /></p>
+        <p v-if="data.sitting.state === 'marking'" class="gap-around">已经交卷。案例分析题阅卷后，成绩在“证件与培训”里。</p>
+        <p v-if="!data.questions[0]?.key" class="hint gap-around">这门课程的考试（包括您要参加的补考）结束后，这里显示答案和各题得分。</p>
         <AnsweredQuestion v-for="(question, place) in data.questions" :key="place" :question="question" :place="place" />
       </div>
     </LoadState>
@@ -40,6 +40,4 @@ useEventListener(document, 'visibilitychange', reloadIfWriting)
 
 <style scoped>
 main { max-width: 1120px; margin: auto; padding: var(--gap-4); }
-h1 { margin: var(--gap-2) 0; }
-p { margin: var(--gap-2) 0; }
 </style>

@@ -15,17 +15,12 @@ useLive('exams', () => void reload())
 
 <template>
   <template v-if="exams && (exams.length || session.state !== 'cancelled')">
-    <h3>结业考试</h3>
-    <p v-for="exam in exams" :key="exam.id">
+    <h3 class="subheading">结业考试</h3>
+    <p v-for="exam in exams" :key="exam.id" class="in-row gap-below">
       <RouterLink :to="`/exams/${exam.id}`">{{ plainText(exam.title) }}</RouterLink> <StateTag v-bind="words.ExamState[exam.state]" />
       <span class="hint">{{ stretchText(exam.opensAt, exam.closesAt) }}</span>
     </p>
-    <p v-if="!exams.length" class="hint">尚未发布。</p>
+    <p v-if="!exams.length" class="hint in-row gap-below">尚未发布。</p>
     <div v-if="own" v-show="!exams.some(exam => exam.state === 'open')"><ExamForm :session="session" /></div>
   </template>
 </template>
-
-<style scoped>
-h3 { margin: var(--gap-6) 0 var(--gap-2); }
-p { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); margin: 0 0 var(--gap-2); }
-</style>

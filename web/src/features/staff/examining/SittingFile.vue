@@ -43,7 +43,7 @@ const save = () =>
       :state="one => words.SittingState[one.state]" :beside="['handIn']"
       :facts="one => [['单位', one.unit], ['得分', one.score === null ? null : `${one.score}分，满分${one.fullScore}分`], ['开始答题', shortText(one.begunAt)],
         ['交卷', one.handedAt && shortText(one.handedAt)]]" @act="openMarking">
-      <p class="ways">
+      <p class="ways in-row-wide gap-around">
         <RouterLink :to="`/exams/${thing.examId}`">考试</RouterLink>
         <RouterLink v-if="thing.state === 'marking' || paper" :to="`/sittings?examId=${thing.examId}&state=marking`">待阅卷的答卷</RouterLink>
         <el-button v-if="thing.state !== 'writing' && !paper && !isWithheld" link type="primary" @click="loadPaper">查看作答</el-button>
@@ -63,7 +63,3 @@ const save = () =>
     </ActionDialog>
   </div>
 </template>
-
-<style scoped>
-.ways { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-4); margin: var(--gap-4) 0; }
-</style>

@@ -32,7 +32,7 @@ const facts = (one: Expert) => [
     <WorkflowPage ref="page" :path="`/api/experts/${id}`" topic="experts" :title="one => one.name" :subtitle="one => one.unit" :facts="facts"
       :state="one => words.ExpertState[one.state]" @act="(_, file) => { editedFile = file; isEditOpen = true }">
       <template v-if="asked">
-        <h3>咨询记录 <RouterLink v-if="asked.total" :to="`/expert-invitations?expertId=${id}`">全部 {{ asked.total }} 次</RouterLink></h3>
+        <h3 class="subheading">咨询记录 <RouterLink v-if="asked.total" :to="`/expert-invitations?expertId=${id}`">全部 {{ asked.total }} 次</RouterLink></h3>
         <p v-if="!asked.total" class="hint">尚未受到邀请。承办人在案件或任务的页面上邀请专家。</p>
         <p v-for="one in asked.items" :key="one.id" class="line">
           <span>{{ dateText(one.invitedAt) }}</span><RouterLink :to="`/expert-invitations/${one.id}`">{{ plainText(one.matter) }}</RouterLink>
@@ -40,7 +40,7 @@ const facts = (one: Expert) => [
         </p>
       </template>
       <template v-if="sessions">
-        <h3>授课记录</h3>
+        <h3 class="subheading">授课记录</h3>
         <p v-if="!sessions.length" class="hint">尚未授过课。</p>
         <p v-for="one in sessions" :key="one.id" class="line">
           <span>{{ dateText(one.startsAt) }}</span><RouterLink :to="`/training-sessions/${one.id}`">{{ plainText(one.title) }}</RouterLink>
@@ -53,7 +53,6 @@ const facts = (one: Expert) => [
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-6) 0 var(--gap-2); }
 h3 a { margin-left: var(--gap-2); font-size: 13px; font-weight: 400; }
 .line { display: grid; grid-template-columns: 6.5em minmax(0, 1fr) auto; align-items: baseline; gap: var(--gap-3); margin: var(--gap-2) 0; }
 </style>

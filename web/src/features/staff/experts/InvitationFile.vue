@@ -17,23 +17,17 @@ const inArea = (division: string) => division.startsWith((session.post?.division
     :looks="{ accept: { primary: true }, opine: { primary: true } }"
     :facts="one => [['专家', `${one.expertName}（${one.expertUnit}）`], ['答复方式', one.outside ? '外聘专家，由邀请人代为录入' : '本人登录答复'],
       ['邀请人', one.inviterName], ['希望答复', dateText(one.dueAt)]]">
-    <p v-if="inArea(thing.division)" class="ways">
+    <p v-if="inArea(thing.division)" class="ways in-row-wide gap-above">
       <RouterLink :to="thing.matterPath">打开{{ thing.matterPath.startsWith('/cases') ? '案件' : '任务' }}</RouterLink>
       <RouterLink :to="`/expert-invitations?expertId=${thing.expertId}`">这位专家的咨询记录</RouterLink>
     </p>
-    <h3>咨询的问题</h3>
-    <p class="text">{{ thing.question }}</p>
+    <h3 class="subheading">咨询的问题</h3>
+    <p class="text written">{{ thing.question }}</p>
     <GuideFiles :files="thing.material" :at="`/api/expert-invitations/${id}`" />
     <template v-if="thing.opinion">
-      <h3>专家意见</h3>
-      <p class="text">{{ thing.opinion }}</p>
+      <h3 class="subheading">专家意见</h3>
+      <p class="text written">{{ thing.opinion }}</p>
       <GuideFiles :files="thing.enclosures" :at="`/api/expert-invitations/${id}`" />
     </template>
   </WorkflowPage>
 </template>
-
-<style scoped>
-h3 { margin: var(--gap-6) 0 var(--gap-2); }
-.ways { display: flex; gap: var(--gap-4); margin-top: var(--gap-4); }
-.text { white-space: pre-wrap; overflow-wrap: anywhere; }
-</style>

@@ -32,7 +32,7 @@ async function openInvite() {
 <template>
   <div v-if="data" class="advice">
     <article v-for="one in data.invitations" :key="one.id">
-      <p class="line">
+      <p class="in-row">
         <RouterLink :to="`/expert-invitations/${one.id}`">{{ plainText(one.expertName) }}</RouterLink><span class="hint">{{ plainText(one.expertUnit) }}</span>
         <StateTag v-bind="words.InvitationState[one.state]" /><span v-if="one.givenAt" class="hint">{{ dayText(one.givenAt) }}</span>
       </p>
@@ -40,7 +40,7 @@ async function openInvite() {
       <blockquote v-if="one.opinion">{{ one.opinion }}</blockquote>
       <GuideFiles :files="one.enclosures" :at="`/api/expert-invitations/${one.id}`" />
     </article>
-    <p class="line">
+    <p class="in-row">
       <span v-if="!data.invitations.length" class="hint">尚未邀请专家。</span>
       <el-button v-if="data.mayInvite" size="small" class="no-print" @click="perform(openInvite)">邀请专家</el-button>
     </p>
@@ -51,6 +51,5 @@ async function openInvite() {
 
 <style scoped>
 article { margin-bottom: var(--gap-3); overflow-wrap: anywhere; }
-.line { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
 blockquote { margin: var(--gap-2) 0; padding-left: var(--gap-3); border-left: 3px solid var(--accent); white-space: pre-wrap; }
 </style>

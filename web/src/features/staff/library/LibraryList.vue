@@ -48,7 +48,7 @@ async function remove(item: Item, close: () => void) {
         @done="reload" />
     </template>
     <template #drawer="{ row, close }">
-      <p class="about">
+      <p class="in-row">
         <StateTag v-bind="words.LibraryShelf[row.shelf]" /><StateTag v-for="name in row.about" :key="name" :word="name" />
         <span class="hint">{{ plainText(row.byName) }} {{ dateText(row.at) }}</span>
       </p>
@@ -62,6 +62,5 @@ async function remove(item: Item, close: () => void) {
 </template>
 
 <style scoped>
-.about { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
 .text { margin: var(--gap-3) 0; font-size: 15px; line-height: 1.7; }
 </style>

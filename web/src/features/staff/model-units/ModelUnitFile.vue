@@ -38,10 +38,10 @@ const onScored = () => Promise.all([reload(), page.value?.reload()])
       ['自评', `${review.ownPoints} 分`], ['评审', review.points === null ? '未评审' : `${review.points} 分（${review.reviewerName}）`],
       ['认定分数线', `${review.passPoints} 分`], ['申报日期', dateText(review.appliedAt)], ['认定日期', review.acceptedOn], ['撤销日期', review.withdrawnOn],
     ]" @act="(_, file) => openScoring(file.version)">
-    <h3>建设情况</h3>
-    <p class="statement">{{ plainText(thing.statement) }}</p>
+    <h3 class="subheading">建设情况</h3>
+    <p class="written">{{ plainText(thing.statement) }}</p>
     <template v-if="sheet">
-      <h3>评分表 <RouterLink :to="`/rules/${sheet.digest}`">{{ sheet.source }}</RouterLink></h3>
+      <h3 class="subheading">评分表 <RouterLink class="beside-heading" :to="`/rules/${sheet.digest}`">{{ sheet.source }}</RouterLink></h3>
       <el-table :data="lines" size="small">
         <TableColumn v-slot="{ row }" :of="lines" label="项目" min-width="260">
           <b>{{ row.item.group }} · {{ row.item.name }}</b>{{ row.item.key ? '（关键项）' : '' }} <span class="hint">{{ row.item.how }}</span>
@@ -55,7 +55,7 @@ const onScored = () => Promise.all([reload(), page.value?.reload()])
         <TableColumn v-slot="{ row }" :of="lines" label="分值" width="56" align="right">{{ row.item.worth }}</TableColumn>
         <TableColumn v-slot="{ row }" :of="lines" label="自评" width="56" align="right">{{ row.own }}</TableColumn>
         <TableColumn v-slot="{ row }" :of="lines" label="评审" width="56" align="right">
-          <b :class="{ less: row.points !== null && row.points < row.item.worth }">{{ row.points ?? '未评' }}</b>
+          <b :class="{ caution: row.points !== null && row.points < row.item.worth }">{{ row.points ?? '未评' }}</b>
         </TableColumn>
       </el-table>
     </template>
@@ -65,9 +65,3 @@ const onScored = () => Promise.all([reload(), page.value?.reload()])
     <MarkFields v-model="marks" :lines="lines" :pass-points="sheet.passPoints" note-word="扣分或者高于建议分的理由" />
   </ActionDialog>
 </template>
-
-<style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); } h3 a { margin-left: var(--gap-2); font-size: 13px; font-weight: 400; }
-.statement { white-space: pre-line; overflow-wrap: anywhere; }
-.less { color: var(--near-text); }
-</style>

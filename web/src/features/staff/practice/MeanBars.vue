@@ -12,7 +12,7 @@ defineProps<{ title: string, means: readonly Schemas['SumScoresMean'][], none: s
     <h2>{{ title }}</h2>
     <div class="bars">
       <p v-for="{ name, score, runs } in means" :key="runs.path">
-        <span class="name" :title="name">{{ plainText(name) }}</span>
+        <span class="name one-line small-text" :title="name">{{ plainText(name) }}</span>
         <span class="track"><i :style="{ width: `${score}%` }" /></span>
         <b class="number">{{ score }}</b><span class="number hint"><FigureLink :figure="runs" /> 次</span>
       </p>
@@ -26,7 +26,6 @@ section { flex: 1 1 300px; min-width: 0; }
 h2 { margin-bottom: var(--gap-1); font-size: 14px; }
 .bars { max-height: 150px; overflow-y: auto; }
 p { display: grid; grid-template-columns: minmax(0, 1.2fr) minmax(0, 1fr) 2.4em 3.2em; align-items: center; gap: var(--gap-2); padding: 2px 0; }
-.name { overflow: hidden; font-size: 13px; text-overflow: ellipsis; white-space: nowrap; }
 .track { background: var(--line); }
 .track i { display: block; height: 12px; background: var(--series-1); }
 </style>

@@ -90,7 +90,7 @@ useIntervalFn(() => {
       <aside ref="asked" class="card">
         <template v-if="spot">
           <h2>{{ spot.place + 1 }}. {{ plainText(spot.name) }} <StateTag v-bind="words.HotSpotKind[spot.kind]" /></h2>
-          <p class="question">{{ plainText(spot.question) }}</p>
+          <p class="gap-around">{{ plainText(spot.question) }}</p>
           <button v-for="(option, at) in spot.options" :key="at" type="button" class="option" :disabled="isOver" :aria-pressed="spot.given === at"
             :class="{ right: spot.key?.solution === at, wrong: spot.key && spot.given === at && spot.key.solution !== at }" @click="answer(spot.place, at)">
             {{ plainText(option) }}<b v-if="spot.key?.solution === at">正确答案</b><b v-else-if="spot.given === at">{{ isOver ? '您的选择' : '已选' }}</b>
@@ -102,7 +102,7 @@ useIntervalFn(() => {
       </aside>
     </div>
     <ol class="card">
-      <li v-for="one in data.spots" :key="one.place">
+      <li v-for="one in data.spots" :key="one.place" class="in-row to-ends">
         <button type="button" class="as-link" @click="chosenPlace = one.place">{{ one.place + 1 }}. {{ plainText(one.name) }}</button>
         <StateTag :word="statusWord(one)" :tone="({ open: 'blue', answered: 'plain', right: 'good', wrong: 'bad' } as const)[lookOf(one)]" />
       </li>
@@ -120,7 +120,6 @@ header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) 
 .play { display: flex; flex-wrap: wrap; align-items: flex-start; gap: var(--gap-3); margin: var(--gap-3) 0 var(--gap-1); }
 .play > :first-child { flex: 20 1 600px; }
 aside { flex: 1 1 270px; min-width: 0; overflow-wrap: anywhere; }
-.question { margin: var(--gap-2) 0; }
 .option { display: block; width: 100%; margin-top: var(--gap-2); padding: var(--gap-2) var(--gap-3); text-align: left; color: var(--ink); font: inherit; }
 .option { border: 1px solid var(--el-border-color); border-radius: var(--radius); background: var(--surface); }
 .option:enabled { cursor: pointer; }
@@ -130,6 +129,5 @@ aside { flex: 1 1 270px; min-width: 0; overflow-wrap: anywhere; }
 .option.wrong { border-color: var(--overdue); background: #fbeeec; }
 .why { margin-top: var(--gap-3); padding-left: var(--gap-3); border-left: 3px solid var(--accent); color: var(--ink-2); white-space: pre-wrap; }
 ol { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(330px, 100%), 1fr)); gap: var(--gap-2) var(--gap-6); margin: 0; list-style: none; }
-li { display: flex; align-items: center; justify-content: space-between; gap: var(--gap-2); }
 li button { text-align: left; }
 </style>

@@ -56,7 +56,7 @@ async function removePicture(picture: string) {
       :state="one => words.SceneState[one.state]" :beside="['placeSpots']" :looks="{ publish: { primary: true } }"
       :facts="one => [['限时', `${one.minutes} 分钟`], ['情景', one.brief]]" :initial="({ title, brief, minutes }) => ({ title, brief, minutes })">
       <LoadState v-slot="{ data }" :load="load">
-        <p class="how" role="status">
+        <p class="muted gap-around" role="status">
           {{ thing.state !== 'draft' ? '已经发布；要修改，请先撤回为草稿。'
             : movingIndex === undefined ? '在照片上点一下，就在那里添加一个热点。' : `请在照片上点出第${movingIndex + 1}个热点的新位置。` }}
         </p>
@@ -84,7 +84,6 @@ async function removePicture(picture: string) {
 </template>
 
 <style scoped>
-.how { margin: var(--gap-3) 0 var(--gap-2); color: var(--ink-2); }
 .line { display: flex; align-items: baseline; gap: var(--gap-3); padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
 .line > * { flex: none; }
 .line > :nth-child(2) { flex: 1; min-width: 0; overflow-wrap: anywhere; }

@@ -31,7 +31,7 @@ function trainingStatus(rows: readonly RowOf<'/api/qualifications'>[]) {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <div class="head">
+      <div class="head in-row to-ends gap-below">
         <span>岗位培训 <StateTag v-bind="trainingStatus(data).tag" /> <span class="hint">{{ trainingStatus(data).says }}</span></span>
         <EnterQualification v-if="mayEdit" :person="person" @done="load.reload" />
       </div>
@@ -55,7 +55,3 @@ function trainingStatus(rows: readonly RowOf<'/api/qualifications'>[]) {
     </template>
   </LoadState>
 </template>
-
-<style scoped>
-.head { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: var(--gap-2); margin-bottom: var(--gap-2); }
-</style>

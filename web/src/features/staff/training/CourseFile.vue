@@ -17,8 +17,8 @@ const addressOf = (file: { id: string }) => `/api/courses/${id}/material/${file.
     :initial="course => ({ ...course, fileIds: course.material })"
     :facts="course => [['类别', words.QualificationKind[course.kind].word], ['等级', words.Tier[course.tier].word],
       ['装备种类', course.deviceKind && devices[course.deviceKind]], ['学时', course.hours], ['资格有效期', validityText(course)]]">
-    <p v-if="thing.about" class="about">{{ plainText(thing.about) }}</p>
-    <p class="ways">
+    <p v-if="thing.about" class="written gap-above">{{ plainText(thing.about) }}</p>
+    <p class="ways in-row-wide gap-around">
       <OrderButton v-if="orderableCourses[id]" :course-id="id" />
       <template v-if="ownCourses[id]">
         <RouterLink :to="`/exam-questions?courseId=${id}`">题库</RouterLink>
@@ -27,7 +27,7 @@ const addressOf = (file: { id: string }) => `/api/courses/${id}/material/${file.
     </p>
     <h3>资料和视频</h3>
     <p v-if="!thing.material.length" class="hint">这门课程尚未上传资料。</p>
-    <ul>
+    <ul class="in-column-close unmarked gap-above">
       <li v-for="file in thing.material" :key="file.id">
         <a :href="addressOf(file)" target="_blank" rel="noopener">{{ plainText(file.name) }}</a> <span class="hint">{{ sizeText(file.size) }}</span>
         <video v-if="file.type.startsWith('video/')" :src="addressOf(file)" controls playsinline preload="metadata" :aria-label="file.name" />
@@ -37,8 +37,5 @@ const addressOf = (file: { id: string }) => `/api/courses/${id}/material/${file.
 </template>
 
 <style scoped>
-.about { margin-top: var(--gap-4); white-space: pre-wrap; }
-.ways { display: flex; align-items: center; gap: var(--gap-4); margin: var(--gap-4) 0; }
-ul { display: grid; gap: var(--gap-2); margin: var(--gap-2) 0 0; padding: 0; list-style: none; }
 video { display: block; width: 100%; max-width: 720px; margin-top: var(--gap-1); }
 </style>

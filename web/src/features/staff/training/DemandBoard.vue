@@ -40,7 +40,7 @@ function openPlan(course: Schemas['GatherDemandWanted']) { [plannedOrders.value,
           <i v-for="order in course.orders" :key="order.id" :class="{ out: leftOut[order.id] }"
             :style="{ width: `${order.people / maxPeople * 100}%`, background: colour(order.unit) }" />
         </div>
-        <ul>
+        <ul class="unmarked">
           <li v-for="order in course.orders" :key="order.id">
             <el-checkbox :model-value="!leftOut[order.id]" @update:model-value="on => { leftOut[order.id] = !on }">
               <i class="dot" :style="{ background: colour(order.unit) }" />{{ plainText(order.unit) }}
@@ -63,7 +63,6 @@ h2 { flex: 1; }
 b { font-size: var(--text-figure); }
 .bar { display: flex; gap: 2px; height: 18px; margin: var(--gap-2) 0; }
 .out { opacity: .2; }
-ul { margin: 0; padding: 0; list-style: none; }
 .el-checkbox { min-width: 150px; margin: 0; }
 .dot { display: inline-block; width: 10px; height: 10px; margin-right: var(--gap-2); }
 </style>

@@ -46,7 +46,7 @@ function describeForm(_: unknown, act: string): Partial<FormOptions & { title: s
       :looks="{ enrol: { primary: true }, rate: { primary: true } }"
       :facts="one => [['时间', stretchText(one.startsAt, one.endsAt)], ['地点', one.place], ['讲师', one.trainerName],
         ['方式', words.TrainingManner[one.manner].word], ['报名', `${one.enrolled}人，名额${one.seats}人`]]" :form="describeForm">
-      <p class="ways">
+      <p class="ways in-row-wide gap-above">
         <RouterLink :to="`/courses/${thing.courseId}`">课程资料</RouterLink>
         <RouterLink v-for="order in roll.data.value?.orders" :key="order.id" :to="`/training-orders/${order.id}`">
           {{ plainText(order.unit) }}点单 {{ order.people }} 人
@@ -79,7 +79,6 @@ function describeForm(_: unknown, act: string): Partial<FormOptions & { title: s
 
 <style scoped>
 h3 { margin: var(--gap-6) 0 var(--gap-2); }
-.ways { display: flex; flex-wrap: wrap; gap: var(--gap-1) var(--gap-4); margin-top: var(--gap-4); }
 .mark { display: grid; grid-template-columns: 7em minmax(0, 320px) 3em; align-items: center; gap: var(--gap-3); margin: var(--gap-1) 0; }
 .track { background: var(--line); }
 .track i { display: block; height: 12px; background: var(--series-1); }

@@ -84,7 +84,7 @@ const apply = () => emit('apply', target => ({
     <el-select v-model="question.byHeading" clearable placeholder="不区分" aria-label="按标题区分">
       <el-option v-for="one in dimensions" :key="one.key" :value="one.key" :label="one.title" />
     </el-select>
-    <p v-if="place && !question.byHeading" class="warning" role="status">所选单元格的标题是地区。如不区分，各格都将填入全辖区的数字。</p>
+    <p v-if="place && !question.byHeading" class="caution small-text" role="status">所选单元格的标题是地区。如不区分，各格都将填入全辖区的数字。</p>
     <template v-if="dataset.dayWord">
       <h3>时段 <span class="hint">按{{ dataset.dayWord }}</span></h3>
       <el-select v-model="span" aria-label="时段">
@@ -105,11 +105,10 @@ const apply = () => emit('apply', target => ({
       <el-option v-for="one in unusedDimensions" :key="one.key" :value="one.key" :label="one.title" />
     </el-select>
   </template>
-  <p v-if="isUnfinished" class="warning" role="status">请选择条件的取值，或去掉该条件。如没有所需的类别，请将该格设为“每期手填”。</p>
+  <p v-if="isUnfinished" class="caution small-text" role="status">请选择条件的取值，或去掉该条件。如没有所需的类别，请将该格设为“每期手填”。</p>
   <el-button type="primary" :disabled="!measure || isUnfinished" @click="apply">应用到所选 {{ targets.length }} 格</el-button>
 </template>
 
 <style scoped>
 h3 { font-size: 13px; } h3 .hint { font-weight: 400; }
-.warning { color: var(--near-text); font-size: 13px; }
 </style>

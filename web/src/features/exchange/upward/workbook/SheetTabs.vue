@@ -8,7 +8,7 @@ const index = defineModel<number>({ required: true })
 </script>
 
 <template>
-  <div class="bar">
+  <div class="bar in-row-wide gap-around">
     <el-radio-group v-if="sheets.length > 1" v-model="index" size="small" aria-label="工作表">
       <el-radio-button v-for="(sheet, at) in sheets" :key="at" :value="at">{{ plainText(sheet.name) }}</el-radio-button>
     </el-radio-group>
@@ -17,7 +17,6 @@ const index = defineModel<number>({ required: true })
 </template>
 
 <style scoped>
-.bar { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); margin: var(--gap-2) 0; }
 i { display: inline-block; width: 12px; height: 12px; margin-right: 4px; border: 1px solid var(--paused); vertical-align: -1px; }
 .counted { background: var(--accent-soft); } .asked { background: #fdf3d7; } .typed { background: #e6effa; }
 </style>

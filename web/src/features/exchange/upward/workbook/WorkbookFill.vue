@@ -92,7 +92,7 @@ async function saveFile() {
         <el-button v-if="mayType && data.mine" @click="emit('setUp')">设置取数</el-button>
         <el-button type="primary" :loading="isDownloading" @click="saveFile">下载填好的表格</el-button>
       </header>
-      <p class="state">
+      <p class="in-row-wide gap-above">
         <span v-if="open.length">
           还有 <b>{{ open.length }}</b> 项需要填写{{ data.sheets.length > 1 && openSheets.length ? `（${openSheets.join('、')}）` : '' }}。没有发生的请填0，所填内容只用于本期。
         </span>
@@ -104,7 +104,7 @@ async function saveFile() {
       <ul v-if="data.notes.length" class="hint">
         <li v-for="note in data.notes" :key="note">{{ plainText(note) }}</li>
       </ul>
-      <p v-if="mayType" class="state">
+      <p v-if="mayType" class="in-row-wide gap-above">
         <label v-for="entry in entries.filter(one => one.row === 0)" :key="entry.label">
           {{ plainText(entry.label) }} <input class="head" v-bind="inputOf(entry)">
         </label>
@@ -134,7 +134,6 @@ async function saveFile() {
 
 <style scoped src="./head.css"></style>
 <style scoped>
-.state { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); margin-top: var(--gap-2); }
 ul { margin: 0; padding-left: var(--gap-4); }
 input { width: 100%; height: 26px; border: 0; background: transparent; font: inherit; text-align: inherit; }
 input.head { width: 160px; padding: 0 var(--gap-2); border: 1px solid var(--paused); border-radius: var(--radius); }

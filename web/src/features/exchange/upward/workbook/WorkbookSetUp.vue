@@ -82,7 +82,7 @@ async function save(rules: Rules) {
               v-text="textOf(cell)" />
           </template>
         </SheetTable>
-        <aside aria-label="所选单元格的取数">
+        <aside class="in-column-close" aria-label="所选单元格的取数">
           <RulePanel v-if="selection" :key="`${form.rules.version} ${nameArea(selection)}`" :form="form" :datasets="datasets" :sheet="sheet" :area="selection"
             @change="save" />
           <template v-else>
@@ -99,7 +99,6 @@ async function save(rules: Rules) {
 <style scoped>
 .rhythm { width: 130px; }
 .desk { display: grid; grid-template-columns: minmax(0, 1fr) 320px; align-items: start; gap: var(--gap-4); }
-aside { display: flex; flex-direction: column; gap: var(--gap-2); }
 aside :deep(.el-button) { margin-left: 0; }
 .desk span.hint { font-size: 12px; }
 @media (max-width: 900px) { .desk { grid-template-columns: minmax(0, 1fr); } }

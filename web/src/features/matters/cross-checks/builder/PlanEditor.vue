@@ -83,11 +83,11 @@ async function save(paused: boolean) {
 </script>
 
 <template>
-  <div class="head">
+  <div class="head in-row to-ends gap-below">
     <div>
       <h1>
         {{ plainText(plan.title) || '新建比对' }}<template v-if="shown && plan.steps.length">：试算<span class="bad">命中 {{ partiesOf('hit') }} 家</span>
-          <template v-if="partiesOf('unjudged')">，<span class="near">{{ partiesOf('unjudged') }} 家无法判断</span></template>
+          <template v-if="partiesOf('unjudged')">，<span class="near caution">{{ partiesOf('unjudged') }} 家无法判断</span></template>
         </template>
       </h1>
       <p class="hint">
@@ -107,7 +107,7 @@ async function save(paused: boolean) {
     <section class="card rule" aria-label="比对规则">
       <header>
         <h2>比对规则</h2><span class="hint">点击词块即可修改</span>
-        <span class="hint file">导入其他单位的规则文件 <FileChoice :id="`plan-file-${code}`" accept=".json" @chosen="takeFile" /></span>
+        <span class="hint file at-end">导入其他单位的规则文件 <FileChoice :id="`plan-file-${code}`" accept=".json" @chosen="takeFile" /></span>
       </header>
       <p v-for="lack in lacks" :key="lack" class="fault">{{ plainText(lack) }} <RouterLink to="/cross-checks/import">导入表格 ›</RouterLink></p>
       <div class="part">
@@ -168,7 +168,7 @@ async function save(paused: boolean) {
     <section class="card trial" aria-label="试算结果" :aria-busy="isBusy">
       <header>
         <h2>试算结果</h2><span class="hint" role="status">{{ isBusy ? '正在试算…' : '随规则即时更新' }}</span>
-        <span v-if="change" class="hint file">命中较修改前{{ change > 0 ? '多' : '少' }} {{ Math.abs(change) }} 家</span>
+        <span v-if="change" class="hint file at-end">命中较修改前{{ change > 0 ? '多' : '少' }} {{ Math.abs(change) }} 家</span>
       </header>
       <p v-if="fault && plan.table" class="fault" role="alert">{{ plainText(fault) }}</p>
       <TrialResult v-else-if="shown" :tried="shown" @open="opened = { wanted: $event, own: plan }" />
@@ -179,12 +179,11 @@ async function save(paused: boolean) {
 </template>
 
 <style scoped>
-.head { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: var(--gap-2); margin-bottom: var(--gap-3); }
-.head h1, .head p, h2, h3 { margin: 0; } .bad { color: var(--overdue-text); } .near { color: var(--near-text); }
+.head h1, .head p, h2, h3 { margin: 0; } .bad { color: var(--overdue-text); }
 .buttons, header, .words { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); } .buttons .el-button { margin: 0; }
 .panes { display: grid; grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); gap: var(--gap-3); height: calc(100vh - 190px); min-height: 460px; }
 .rule, .trial { margin: 0; padding: 0; overflow-y: auto; } .trial { display: flex; flex-direction: column; }
-header { min-height: 34px; padding: var(--gap-1) var(--gap-3); } .file { margin-left: auto; }
+header { min-height: 34px; padding: var(--gap-1) var(--gap-3); }
 .file :deep(.choice .hint) { display: none; } .trial header { border-bottom: 1px solid var(--line); }
 .part { display: flex; gap: var(--gap-2); padding: 10px var(--gap-3); border-top: 1px solid var(--line); }
 .part > div { flex: 1; min-width: 0; } .words { gap: var(--gap-1); }
