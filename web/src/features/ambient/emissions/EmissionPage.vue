@@ -37,12 +37,9 @@ const lines = computed(() => {
     <header>
       <PageTitle />
       <template v-if="load.data.value">
-        <el-select v-model="pairing" aria-label="污染物">
-          <el-option v-for="one in load.data.value.pairings" :key="one.key" :value="one.key" :label="one.name" />
-        </el-select>
-        <el-select v-model="industry" aria-label="行业" placeholder="全部行业" clearable>
-          <el-option v-for="one in load.data.value.industries.filter(each => each.key)" :key="one.key" :value="one.key" :label="one.name" />
-        </el-select>
+        <el-select v-model="pairing" aria-label="污染物" :options="load.data.value.pairings" :props="{ value: 'key', label: 'name' }" />
+        <el-select v-model="industry" aria-label="行业" placeholder="全部行业" clearable
+          :options="load.data.value.industries.filter(each => each.key)" :props="{ value: 'key', label: 'name' }" />
       </template>
       <YearPicker v-model="year" />
       <el-button class="no-print" @click="perform(() => download('/api/emissions/export', query), '已导出')">导出</el-button>

@@ -2,6 +2,7 @@
 import { words } from '@/api/words'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
+import { optionsOf } from '@/ui/tone'
 import { leadWords } from './forecast'
 import GradeChip from './GradeChip.vue'
 
@@ -16,9 +17,7 @@ const looks = Object.fromEntries(leads.map((key, at) => [key, { label: `${leadWo
       <el-select v-model="filter.kind" clearable placeholder="要素" aria-label="要素">
         <el-option value="air" label="空气" /><el-option value="water" label="地表水" />
       </el-select>
-      <el-select v-model="filter.scale" clearable placeholder="层级" aria-label="层级">
-        <el-option v-for="({ word }, key) in words.ForecastScale" :key="key" :value="key" :label="word" />
-      </el-select>
+      <el-select v-model="filter.scale" clearable placeholder="层级" aria-label="层级" :options="optionsOf(words.ForecastScale)" />
       <el-select v-model="filter.reforecast" clearable placeholder="方式" aria-label="方式">
         <el-option value="false" label="当天发布" /><el-option value="true" label="回算" />
       </el-select>

@@ -82,9 +82,8 @@ async function setClass({ siteId, version }: Targets['water'][number], level?: n
               <td class="words">{{ row.county }}</td>
               <td class="words">
                 <el-select v-if="mayChange(row)" :model-value="row.level.target ?? undefined" size="small" clearable placeholder="未设" class="class"
-                  :aria-label="`${row.name}的目标类别`" @change="(level?: number) => setClass(row, level)">
-                  <el-option v-for="one in data.grades.slice(0, -1)" :key="one.level" :value="one.level" :label="one.name" />
-                </el-select>
+                  :aria-label="`${row.name}的目标类别`" @change="(level?: number) => setClass(row, level)"
+                  :options="data.grades.slice(0, -1)" :props="{ value: 'level', label: 'name' }" />
                 <template v-else>{{ data.grades[(row.level.target ?? 0) - 1]?.name ?? '未设' }}</template>
               </td>
               <td class="words"><GradeChip :grade="data.grades[(row.level.soFar ?? 0) - 1]" none="月数不足" /></td>

@@ -8,6 +8,7 @@ import type { Place } from '@/ui/map/reach'
 import RegionMap from '@/ui/RegionMap.vue'
 import { useLoad, type Load } from '@/ui/useLoad'
 import { numberText, plainText, stretchText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 
 /** Preview of an instrument's file: the track, the data left out, and the use of each column. */
 const props = defineProps<{ load: Load<Schemas['PreviewSurveyView'] | undefined> }>()
@@ -34,9 +35,7 @@ const ends = computed((): MapPoint[] => [track.value?.line[0], track.value?.line
       <div v-for="one in view.columns" :key="one.at" class="column" :class="{ unread: one.use === 'unread' }">
         <b>{{ plainText(one.unit ? `${one.name}（${one.unit}）` : one.name) }}</b>
         <el-select :model-value="one.use" size="small" :aria-label="`“${plainText(one.name)}”读作`"
-          @update:model-value="(use: Schemas['TrackUse']) => emit('choose', one.at, use)">
-          <el-option v-for="({ word }, key) in words.TrackUse" :key="key" :value="key" :label="word" />
-        </el-select>
+          @update:model-value="(use: Schemas['TrackUse']) => emit('choose', one.at, use)" :options="optionsOf(words.TrackUse)" />
         <span class="hint">{{ plainText(one.samples.join('、')) || '空着' }}</span>
       </div>
     </div>

@@ -46,9 +46,8 @@ async function onDecided() {
       <p v-if="matter.hours && (data.blocked || !session.may('reviewData'))" class="hint">{{ data.blocked ?? '请有数据审核权限的同事核实。' }}</p>
       <div v-else-if="matter.hours" class="tools no-print">
         <DayRange v-model:from="selection.from" v-model:to="selection.to" />
-        <el-select v-if="data.factors.length > 1" v-model="selection.codes" multiple collapse-tags clearable placeholder="全部可疑因子" aria-label="要核实的因子">
-          <el-option v-for="one in data.factors" :key="one.code" :value="one.code" :label="one.name" />
-        </el-select>
+        <el-select v-if="data.factors.length > 1" v-model="selection.codes" multiple collapse-tags clearable placeholder="全部可疑因子" aria-label="要核实的因子"
+          :options="data.factors" :props="{ value: 'code', label: 'name' }" />
         <el-button type="primary" @click="decideForm = { open: true, valid: true }">确认有效</el-button>
         <el-button @click="decideForm = { open: true, valid: false }">判为无效</el-button>
       </div>

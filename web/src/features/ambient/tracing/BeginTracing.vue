@@ -51,9 +51,7 @@ async function save() {
         </el-select>
       </FormField>
       <FormField v-slot="{ id }" field="factor" label="因子" required>
-        <el-select :id="id" v-model="model.factor" placeholder="请选择" no-data-text="请先选择站点">
-          <el-option v-for="one in site?.factors" :key="one.code" :value="one.code" :label="one.name" />
-        </el-select>
+        <el-select :id="id" v-model="model.factor" placeholder="请选择" no-data-text="请先选择站点" :options="site?.factors" :props="{ value: 'code', label: 'name' }" />
       </FormField>
     </div>
     <div v-if="factor && curve.data.value?.length">

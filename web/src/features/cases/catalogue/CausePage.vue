@@ -13,6 +13,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { historyOf } from '@/ui/history'
 import HistoryList from '@/ui/HistoryList.vue'
 import { plainText, shortText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import AssignmentList from './AssignmentList.vue'
 import BasisForm from './BasisForm.vue'
 import { fill, inOrder, newBasis, newTier, tierName, type Place, type Use, type Whole } from './cause'
@@ -170,9 +171,7 @@ async function onActionDone(key: string) {
             <section v-if="editing" class="card names">
               <FormField v-slot="{ id }" field="name" label="案由名称" required><el-input :id="id" v-model="entry.name" maxlength="60" /></FormField>
               <FormField v-slot="{ id }" field="element" label="类别">
-                <el-select :id="id" v-model="entry.element">
-                  <el-option v-for="(word, key) in data.choices.elements" :key="key" :value="key" :label="word" />
-                </el-select>
+                <el-select :id="id" v-model="entry.element" :options="optionsOf(data.choices.elements)" />
               </FormField>
               <FormField v-slot="{ id }" field="hint" label="与相近案由的区别"><el-input :id="id" v-model="entry.hint" maxlength="100" /></FormField>
             </section>

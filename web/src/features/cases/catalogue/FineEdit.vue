@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { Fine } from './cause'
+import { optionsOf } from '@/ui/tone'
 
 /** The range of a fine and its basis of calculation. */
 defineProps<{ label: string }>()
@@ -18,9 +19,7 @@ const showsBounds = computed(() => isBoundsOpen.value || bounds.some(([key]) => 
 </script>
 
 <template>
-  <el-select v-model="fine.basis" size="small" :aria-label="`${label}的计算方式`">
-    <el-option v-for="(word, key) in bases" :key="key" :value="key" :label="word" />
-  </el-select>
+  <el-select v-model="fine.basis" size="small" :aria-label="`${label}的计算方式`" :options="optionsOf(bases)" />
   <el-input v-if="needsBaseName" v-model="fine.of" size="small" maxlength="60" :placeholder="unit === '元' ? '单位，如：台' : '基数，如：违法所得'"
     :aria-label="`${label}的基数`" />
   <span class="pair">

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { plainText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import { barOf, conditionOf, furtherText, kindsOf, newFine, newFurther, newPersons, shortRange, within, type Basis, type Further } from './cause'
 import ConditionEdit from './ConditionEdit.vue'
 import FineEdit from './FineEdit.vue'
@@ -44,9 +45,7 @@ function setFurtherOrder(one: Further | undefined, order: Schemas['Ordered'] | u
 
 <template>
   <div v-if="editing" class="edit">
-    <el-select v-if="row === 'parties'" v-model="tier.parties" size="small" multiple placeholder="不区分" aria-label="当事人">
-      <el-option v-for="(form, key) in words.PartyForm" :key="key" :value="key" :label="form.word" />
-    </el-select>
+    <el-select v-if="row === 'parties'" v-model="tier.parties" size="small" multiple placeholder="不区分" aria-label="当事人" :options="optionsOf(words.PartyForm)" />
     <ConditionEdit v-else-if="row === 'when'" :model-value="tier" label="本档" />
     <el-input v-else-if="row === 'duty' || row === 'penalty'" v-model="citation" type="textarea" autosize resize="none" size="small" maxlength="300"
       :placeholder="at ? '同第一档的不填' : '法规名称和条、款、项'" :aria-label="row === 'duty' ? '违反的条款' : '处罚依据'" />
@@ -73,9 +72,8 @@ function setFurtherOrder(one: Further | undefined, order: Schemas['Ordered'] | u
       <OrderChoice :order="one?.order" :label="kinds?.join('或者') ?? ''" @choose="order => setFurtherOrder(one, order)" />
       <template v-if="one && (showsDetails || furtherText(one))">
         <ConditionEdit :model-value="one" :label="kindsOf(one)" />
-        <el-select v-model="one.by" size="small" clearable :value-on-clear="null" placeholder="由本局决定" :aria-label="`${kindsOf(one)}决定机关`">
-          <el-option v-for="(by, key) in words.ImposedBy" :key="key" :value="key" :label="by.word" />
-        </el-select>
+        <el-select v-model="one.by" size="small" clearable :value-on-clear="null" placeholder="由本局决定" :aria-label="`${kindsOf(one)}决定机关`"
+          :options="optionsOf(words.ImposedBy)" />
         <el-checkbox v-if="one.by || one.instead" v-model="one.instead" size="small">与本局同一条件的责令择一</el-checkbox>
         <el-input v-model="one.article" size="small" maxlength="300" placeholder="条款，与本档相同的不填" :aria-label="`${kindsOf(one)}的条款`" />
       </template>

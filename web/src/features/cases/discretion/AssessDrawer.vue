@@ -13,6 +13,7 @@ import { showSuccess } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import { yuan, type CaseFileView } from '../ordinary/case'
 import { rangeText } from '../ordinary/range'
 import { titled, violationOf } from '../ordinary/violations'
@@ -154,9 +155,8 @@ async function save() {
             <p v-else-if="other?.ceiling" class="fault">从旧兼从轻：罚款不得超过{{ other.other?.penaltyLaw }}的最高额 {{ yuan(other.ceiling) }}。</p>
             <FormField v-if="tables.length" v-slot="{ id: field }" field="tableId" label="裁量表"
               :hint="model.tableId || firstTable(tables) ? undefined : tables[0]?.ofTier ? '这一档有几张表，请选择与本案相符的' : '案卷没有写明是水还是大气，请选择相应的裁量表'">
-              <el-select :id="field" v-model="model.tableId" clearable placeholder="不用裁量表" class="whole" @change="changeTable">
-                <el-option v-for="one in tables" :key="one.id" :value="one.id" :label="one.title" />
-              </el-select>
+              <el-select :id="field" v-model="model.tableId" clearable placeholder="不用裁量表" class="whole" @change="changeTable"
+                :options="tables" :props="{ value: 'id', label: 'title' }" />
             </FormField>
             <div v-if="table?.exampleOnly" class="note">
               {{ table.nationalFactors ? '因素和档次取自国家参考；折算成数额的公式是示例，' : '示例表：数值' }}不属于任何省份，仅供参考。文书只写情节、法定幅度和裁量理由，不写表名和算式。
@@ -181,9 +181,7 @@ async function save() {
             <FormField v-slot="{ id: field }" field="adjustment" label="从重、从轻、减轻"
               :hint="aid.grounds.map(one => `已适用：${one.name}（${words.LeniencyKind[one.kind].word}）`).join('；') || undefined">
               <span class="adjust">
-                <el-select :id="field" v-model="model.adjustment">
-                  <el-option v-for="(word, kind) in adjustments" :key="kind" :value="kind" :label="word" />
-                </el-select>
+                <el-select :id="field" v-model="model.adjustment" :options="optionsOf(adjustments)" />
                 <template v-if="table && model.adjustment !== 'none'">
                   <el-input-number v-model="model.percent" :min="0" :max="100" :controls="false" aria-label="调整幅度" />
                   <span v-if="aid.cut && model.adjustment === 'lighter'">%（占计算数额，{{ aid.cut.least }}% 至 {{ aid.cut.most }}%）</span>

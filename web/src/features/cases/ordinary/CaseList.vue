@@ -54,9 +54,8 @@ const rareStages = stages.filter(one => rareStates.includes(one.key))
     :empty="{ title: '暂无在办案件', detail: '现场检查查实的线索，由执法人员在线索页提请立案，批准后列在这里。', from: '/clues' }">
     <template #filters="{ filter, state }">
       <el-checkbox :model-value="!filter.underway" label="含待立案和已结案的" @change="all => { filter.underway = all ? '' : 'true' }" />
-      <el-select v-model="filter.stage" clearable placeholder="其他阶段" aria-label="其他阶段" @change="filter.underway = ''">
-        <el-option v-for="one in rareStages" :key="one.key" :value="one.key" :label="one.word" />
-      </el-select>
+      <el-select v-model="filter.stage" clearable placeholder="其他阶段" aria-label="其他阶段" @change="filter.underway = ''"
+        :options="rareStages" :props="{ value: 'key', label: 'word' }" />
       <el-select :model-value="filter.label ? filter.label.split(',') : []" multiple collapse-tags clearable filterable placeholder="标签" aria-label="标签"
         @update:model-value="(names: string[]) => { filter.label = names.join(',') }">
         <el-option v-for="name in labels.data.value" :key="name" :value="name" :label="name" />

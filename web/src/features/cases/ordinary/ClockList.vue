@@ -4,6 +4,7 @@ import { get } from '@/api/client'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { useLoad } from '@/ui/useLoad'
+import { optionsOf } from '@/ui/tone'
 import { whyOf } from './case'
 import ClockDays from './ClockDays.vue'
 import WhatIf from './WhatIf.vue'
@@ -20,12 +21,9 @@ const sides = { agency: '本机关', party: '当事人', outside: '其他机关'
     :shows="['title', 'name', 'due', 'whose', 'start', 'onExpiry']" :looks="{ due: { minWidth: 270 } }"
     :empty="{ title: '没有正在计算的期限', detail: '立案、送达、查封等步骤办理后，期限在这里开始计算。' }">
     <template #filters="{ filter }">
-      <el-select v-model="filter.side" clearable placeholder="期限主体" aria-label="期限主体">
-        <el-option v-for="(word, key) in sides" :key="key" :value="key" :label="word" />
-      </el-select>
-      <el-select v-model="filter.key" clearable filterable placeholder="期限事项" aria-label="期限事项">
-        <el-option v-for="one in limits.data.value" :key="one.key" :value="one.key" :label="one.name" />
-      </el-select>
+      <el-select v-model="filter.side" clearable placeholder="期限主体" aria-label="期限主体" :options="optionsOf(sides)" />
+      <el-select v-model="filter.key" clearable filterable placeholder="期限事项" aria-label="期限事项"
+        :options="limits.data.value" :props="{ value: 'key', label: 'name' }" />
       <el-checkbox :model-value="filter.mine === 'true'" @update:model-value="(on: unknown) => { filter.mine = on ? 'true' : '' }">我经办的</el-checkbox>
     </template>
     <template #actions><el-button @click="isWhatIfOpen = true">期限试算</el-button><WhatIf v-model:open="isWhatIfOpen" /></template>

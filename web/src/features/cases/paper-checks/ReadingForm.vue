@@ -4,6 +4,7 @@ import { call } from '@/api/client'
 import { words } from '@/api/words'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
+import { optionsOf } from '@/ui/tone'
 import type { Check, Reading } from './check'
 
 /** Edits the fields that were read from the paper. Saving checks the paper again. */
@@ -35,14 +36,10 @@ async function save() {
     <p class="hint">读错、漏读的请改正；文中没有写而案卷里有的日期也可以补上。</p>
     <div class="fields">
       <FormField v-slot="{ id }" field="kind" label="文书种类">
-        <el-select :id="id" v-model="draft.kind">
-          <el-option v-for="({ word }, key) in words.CheckedKind" :key="key" :value="key" :label="word" />
-        </el-select>
+        <el-select :id="id" v-model="draft.kind" :options="optionsOf(words.CheckedKind)" />
       </FormField>
       <FormField v-slot="{ id }" field="form" label="当事人类别">
-        <el-select :id="id" v-model="draft.form" clearable placeholder="没有读到">
-          <el-option v-for="({ word }, key) in words.PartyForm" :key="key" :value="key" :label="word" />
-        </el-select>
+        <el-select :id="id" v-model="draft.form" clearable placeholder="没有读到" :options="optionsOf(words.PartyForm)" />
       </FormField>
       <FormField v-for="[field, label] in nameFields" :key="field" v-slot="{ id }" :field="field" :label="label">
         <el-input :id="id" v-model="draft[field]" placeholder="没有读到" />
@@ -88,9 +85,7 @@ async function save() {
           <el-input-number :id="id" v-model="draft.latePercent" v-bind="numberProps" />
         </FormField>
         <FormField v-slot="{ id }" field="answer" label="告知以后，当事人">
-          <el-select :id="id" v-model="draft.answer">
-            <el-option v-for="({ word }, key) in words.AnswerToNotice" :key="key" :value="key" :label="word" />
-          </el-select>
+          <el-select :id="id" v-model="draft.answer" :options="optionsOf(words.AnswerToNotice)" />
         </FormField>
       </template>
     </div>

@@ -4,6 +4,7 @@ import { words } from '@/api/words'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
 import type { Column } from '@/ui/list/columns'
+import { optionsOf } from '@/ui/tone'
 
 const columns: Column<RowOf<'/api/case-tallies'>>[] = [
   { key: 'title', label: '案由', minWidth: 270, none: '不在查看范围' },
@@ -25,12 +26,8 @@ const columns: Column<RowOf<'/api/case-tallies'>>[] = [
     search-for="立案文号、条款">
     <template #filters="{ filter }">
       <DayRange v-model:from="filter.from" v-model:to="filter.to" />
-      <el-select v-model="filter.step" clearable placeholder="用时：立案至决定" aria-label="环节">
-        <el-option v-for="({ word }, key) in words.TimedStep" :key="key" :value="key" :label="word" />
-      </el-select>
-      <el-select v-model="filter.deviation" clearable placeholder="裁量偏离" aria-label="裁量偏离">
-        <el-option v-for="({ word }, key) in words.FineDeviation" :key="key" :value="key" :label="word" />
-      </el-select>
+      <el-select v-model="filter.step" clearable placeholder="用时：立案至决定" aria-label="环节" :options="optionsOf(words.TimedStep)" />
+      <el-select v-model="filter.deviation" clearable placeholder="裁量偏离" aria-label="裁量偏离" :options="optionsOf(words.FineDeviation)" />
       <el-tag v-if="filter.filed" closable @close="filter.filed = ''">按立案日期</el-tag>
       <el-tag v-if="filter.late" closable @close="filter.late = ''">{{ filter.late === 'true' ? '逾期立案' : '按期立案' }}</el-tag>
       <el-tag v-if="filter.suggested" closable @close="filter.suggested = ''">有建议数额</el-tag>

@@ -11,6 +11,7 @@ import FormPage from '@/ui/FormPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { dayOfCell, plainText, today } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import CausePicker from '../cause-selection/CausePicker.vue'
 import PenaltyFields from '../cause-selection/PenaltyFields.vue'
 import { pickedOf, TYPED } from '../cause-selection/pick'
@@ -125,14 +126,11 @@ async function openPenalty() {
           <p class="line"><el-input :id="id" v-model="model.receiver" /><el-checkbox v-model="model.refusedToSign">拒绝签收</el-checkbox></p>
         </FormField>
         <FormField v-if="model.fine" v-slot="{ id }" field="cash" label="当场收缴" :hint="`小额是 ${yuan(data.limits.cash)}以下；不选的由当事人到银行缴纳`">
-          <el-select :id="id" v-model="model.ground" clearable placeholder="不当场收缴">
-            <el-option v-for="({ word }, key) in words.CashGround" :key="key" :value="key" :label="word" />
-          </el-select>
+          <el-select :id="id" v-model="model.ground" clearable placeholder="不当场收缴" :options="optionsOf(words.CashGround)" />
           <div v-if="model.ground" class="more">
             <el-input v-model="model.receiptNo" placeholder="财政专用票据号" aria-label="财政专用票据号" />
-            <el-select v-if="model.ground === 'hardToCollect'" v-model="model.obstacle" placeholder="难以执行的原因" aria-label="难以执行的原因">
-              <el-option v-for="({ word }, key) in words.CashObstacle" :key="key" :value="key" :label="word" />
-            </el-select>
+            <el-select v-if="model.ground === 'hardToCollect'" v-model="model.obstacle" placeholder="难以执行的原因" aria-label="难以执行的原因"
+              :options="optionsOf(words.CashObstacle)" />
             <el-input v-if="model.ground !== 'small'" v-model="model.note" placeholder="具体情形" aria-label="具体情形" />
             <el-date-picker v-if="model.ground === 'remote'" v-model="model.landsOn" value-format="YYYY-MM-DD" placeholder="在水上的：抵岸日期" aria-label="抵岸日期" />
           </div>

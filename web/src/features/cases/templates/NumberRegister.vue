@@ -12,9 +12,8 @@ const series = useLoad(() => get('/api/paper-numbers/series'))
   <ListPage name="paper-numbers" path="/api/paper-numbers" search-for="文号、文书" :row-path="row => `/papers/${row.id}`"
     :empty="{ title: '暂无文号', detail: '每份文书制作时取号；作废的文书保留文号和理由。' }">
     <template #filters="{ filter }">
-      <el-select v-model="filter.kind" clearable filterable placeholder="文书种类" aria-label="文书种类">
-        <el-option v-for="one in series.data.value" :key="one.kind" :value="one.kind" :label="one.papers" />
-      </el-select>
+      <el-select v-model="filter.kind" clearable filterable placeholder="文书种类" aria-label="文书种类"
+        :options="series.data.value" :props="{ value: 'kind', label: 'papers' }" />
     </template>
     <template #actions><el-button @click="router.push('/paper-series')">文号格式和连号核对</el-button></template>
   </ListPage>

@@ -61,9 +61,7 @@ async function save() {
       </div>
     </FormField>
     <FormField v-slot="{ id }" field="areas" label="发给">
-      <el-select :id="id" v-model="model.areas" multiple placeholder="所辖各地">
-        <el-option v-for="one in areas" :key="one.code" :value="one.code" :label="one.name" />
-      </el-select>
+      <el-select :id="id" v-model="model.areas" multiple placeholder="所辖各地" :options="areas" :props="{ value: 'code', label: 'name' }" />
     </FormField>
     <FormField v-slot="{ id }" field="note" label="填报说明"><el-input :id="id" v-model="model.note" type="textarea" :rows="2" maxlength="1000" /></FormField>
   </ActionDialog>

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import type { Schemas } from '@/api/served'
 import { evidenceWords, type FormQuestion } from '@/ui/answers'
 import FormField from '@/ui/FormField.vue'
+import { optionsOf } from '@/ui/tone'
 import ConditionPicker from './ConditionPicker.vue'
 
 /** What the answer to a question means: when it is a finding, under which article, and what it writes into the record. */
@@ -81,9 +82,7 @@ const sentences = computed(() => ([['yes', '答为是'], ['no', '答为否'], ['
           @update:model-value="text => updateSays({ ...says, [key]: text || null })" />
       </FormField>
       <FormField v-slot="{ id }" field="part" label="写入笔录的哪一部分">
-        <el-select :id="id" :model-value="says.part" @update:model-value="(part: keyof typeof parts) => updateSays({ part })">
-          <el-option v-for="(word, key) in parts" :key="key" :value="key" :label="word" />
-        </el-select>
+        <el-select :id="id" :model-value="says.part" @update:model-value="(part: keyof typeof parts) => updateSays({ part })" :options="optionsOf(parts)" />
       </FormField>
     </div>
   </details>

@@ -21,12 +21,10 @@ const matterOf = ({ content, target }: RowOf<'/api/clues'>) => (content.startsWi
     :looks="{ target: { includes: ['county'] }, content: { text: matterOf }, source: { text: row => row.outer ?? row.source, includes: ['outer'] } }"
     :empty="{ title: '暂无线索', detail: '督办核实为超标、逾期未反馈时，系统会自动登记线索；其他来源的线索可点“登记线索”。' }">
     <template #filters="{ filter }">
-      <el-select v-model="filter.source" clearable placeholder="全部来源" aria-label="来源">
-        <el-option v-for="one in sources.data.value?.sources ?? []" :key="one.code" :value="one.code" :label="one.name" />
-      </el-select>
-      <el-select v-model="filter.element" clearable placeholder="全部要素" aria-label="环境要素">
-        <el-option v-for="one in sources.data.value?.elements ?? []" :key="one.code" :value="one.code" :label="one.name" />
-      </el-select>
+      <el-select v-model="filter.source" clearable placeholder="全部来源" aria-label="来源"
+        :options="sources.data.value?.sources ?? []" :props="{ value: 'code', label: 'name' }" />
+      <el-select v-model="filter.element" clearable placeholder="全部要素" aria-label="环境要素"
+        :options="sources.data.value?.elements ?? []" :props="{ value: 'code', label: 'name' }" />
     </template>
     <template #actions>
       <el-button v-if="session.may('triageClues')" @click="router.push('/clues/import')">导入上级交办</el-button>

@@ -149,9 +149,8 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
         </div>
         <FormField v-slot="{ id }" field="matters" label="检查清单" class="noted">
           <span v-if="proposal.checklist" class="note">已带{{ proposal.checklist }}</span>
-          <el-select :id="id" v-model="model.matters" multiple collapse-tags placeholder="需要时加选检查事项">
-            <el-option v-for="matter in proposal.matters" :key="matter.code" :value="matter.code" :label="matter.name" />
-          </el-select>
+          <el-select :id="id" v-model="model.matters" multiple collapse-tags placeholder="需要时加选检查事项"
+            :options="proposal.matters" :props="{ value: 'code', label: 'name' }" />
         </FormField>
         <FormField v-slot="{ id }" field="instruction" label="检查要求">
           <el-input :id="id" v-model="model.instruction" maxlength="2000" placeholder="可以不填" />

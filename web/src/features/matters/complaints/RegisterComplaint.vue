@@ -14,6 +14,7 @@ import { maxLengthOf } from '@/ui/limits'
 import MomentPicker from '@/ui/MomentPicker.vue'
 import { perform } from '@/ui/feedback'
 import { isoText, plainText, toMillis } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import AssistantSuggestion from './AssistantSuggestion.vue'
 import { codesGiven, sourcesChosen, wholeDay } from './complaint'
 
@@ -106,9 +107,7 @@ async function save() {
         </section>
       </div>
       <FormField v-slot="{ id }" field="channel" label="渠道">
-        <el-select :id="id" v-model="model.channel">
-          <el-option v-for="({ word }, key) in words.Channel" :key="key" :value="key" :label="word" />
-        </el-select>
+        <el-select :id="id" v-model="model.channel" :options="optionsOf(words.Channel)" />
       </FormField>
       <FormField v-slot="{ id }" field="outerNumber" label="工单号">
         <el-input :id="id" v-model="model.outerNumber" :maxlength="maxLengthOf('/api/complaints', 'outerNumber')" />

@@ -87,9 +87,8 @@ async function save() {
             <td>{{ plainText(column.heading) }}</td>
             <td class="hint">{{ plainText(column.samples.join('、')) || '无' }}</td>
             <td class="role">
-              <el-select v-model="column.role" :disabled="at < fixedCount" size="small" :aria-label="`${column.heading}用作`">
-                <el-option v-for="one in roles" :key="one.role" :value="one.role" :label="one.word" />
-              </el-select>
+              <el-select v-model="column.role" :disabled="at < fixedCount" size="small" :aria-label="`${column.heading}用作`"
+                :options="roles" :props="{ value: 'role', label: 'word' }" />
             </td>
             <td>
               <el-checkbox v-if="mayIdentify(column)" v-model="column.identifies" :disabled="fixedCount > 0" :aria-label="`按${column.heading}区分记录`" />

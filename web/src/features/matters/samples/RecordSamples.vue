@@ -6,6 +6,7 @@ import FormField from '@/ui/FormField.vue'
 import MomentPicker from '@/ui/MomentPicker.vue'
 import { isoText } from '@/ui/format'
 import { useLoad } from '@/ui/useLoad'
+import { optionsOf } from '@/ui/tone'
 import { bottleOf, isMistyped, labelOf } from './labels'
 import {
   beginSample, containers, detailsOf, isDoubled, listFactors, listMethods, placeSample, preservatives, splitNames, withMethod, type Taken,
@@ -65,9 +66,8 @@ function bottleWarning(sample: Taken) {
     </FormField>
     <template v-if="taken.details">
       <FormField v-slot="{ id }" :field="`content.samples.${at}.method`" label="采样方式">
-        <el-select :id="id" :model-value="taken.details.method" @update:model-value="(method: string) => chooseMethod(taken, method)">
-          <el-option v-for="one in listMethods(choices, outletOf(taken))" :key="one.id" :value="one.id" :label="one.name" />
-        </el-select>
+        <el-select :id="id" :model-value="taken.details.method" @update:model-value="(method: string) => chooseMethod(taken, method)"
+          :options="listMethods(choices, outletOf(taken))" :props="{ value: 'id', label: 'name' }" />
       </FormField>
       <FormField v-slot="{ id }" :field="`content.samples.${at}.count`" label="样品数">
         <el-input-number :id="id" v-model="taken.details.count" :min="1" :max="1000" :precision="0" :value-on-clear="1" />
@@ -90,9 +90,7 @@ function bottleWarning(sample: Taken) {
         <el-input-number :id="id" v-model="taken.details.dailyTonnes" :min="0" :controls="false" :value-on-clear="null" />
       </FormField>
       <FormField v-slot="{ id }" :field="`content.samples.${at}.attendance`" label="当事人是否在场">
-        <el-select :id="id" v-model="taken.details.attendance">
-          <el-option v-for="({ word }, key) in words.Attendance" :key="key" :value="key" :label="word" />
-        </el-select>
+        <el-select :id="id" v-model="taken.details.attendance" :options="optionsOf(words.Attendance)" />
       </FormField>
       <FormField v-if="taken.details.attendance !== 'nobody'" v-slot="{ id }" :field="`content.samples.${at}.attended`" label="在场人或者见证人" required>
         <el-input :id="id" v-model="taken.details.attended" :maxlength="100" />

@@ -32,9 +32,8 @@ const source = computed({
     <el-option v-for="one in campaigns.data.value" :key="one.id" :value="`campaignId ${one.id}`" :label="one.title" />
   </el-select>
   <el-select v-if="people.data.value" :model-value="filter.personId || undefined" clearable filterable placeholder="全部人员" aria-label="执法人员"
-    class="short" @update:model-value="(id?: string) => emit('set', { personId: id ?? '' })">
-    <el-option v-for="one in people.data.value" :key="one.id" :value="one.id" :label="one.name" />
-  </el-select>
+    class="short" @update:model-value="(id?: string) => emit('set', { personId: id ?? '' })"
+    :options="people.data.value" :props="{ value: 'id', label: 'name' }" />
 </template>
 
 <style scoped>

@@ -66,9 +66,7 @@ const pages = [
     <template #filters="{ filter }"><TaskFilters :filter="filter" @set="conditions => Object.assign(filter, conditions)" /></template>
     <template #more="{ filter }">
       <el-select v-if="counties.length > 1" :model-value="counties.find(one => one.code === divisions.chosen)?.code" clearable placeholder="全部区县"
-        aria-label="区县" @update:model-value="(code?: string) => divisions.choose(code ?? '')">
-        <el-option v-for="one in counties" :key="one.code" :value="one.code" :label="one.name" />
-      </el-select>
+        aria-label="区县" @update:model-value="(code?: string) => divisions.choose(code ?? '')" :options="counties" :props="{ value: 'code', label: 'name' }" />
       <el-checkbox v-model="filter.mine" true-value="true" false-value="">我承办的</el-checkbox>
       <el-checkbox v-model="filter.late" true-value="true" false-value="">本环节逾期</el-checkbox>
       <el-checkbox v-model="filter.out" true-value="true" false-value="">今天在外</el-checkbox>

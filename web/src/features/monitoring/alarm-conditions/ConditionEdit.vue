@@ -9,6 +9,7 @@ import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
 import { useLoad } from '@/ui/useLoad'
 import { dayOfCell, paperDate, today } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import TermEditor from './TermEditor.vue'
 import TrialResult from './TrialResult.vue'
 import {
@@ -109,9 +110,7 @@ const save = async () => {
           <div class="in-row">
             <b>第 {{ at + 1 }} 级</b>
             <el-input v-model="level.name" class="short" maxlength="10" :aria-label="`第${at + 1}级名称`" />
-            <el-select v-model="level.colour" class="short" :aria-label="`第${at + 1}级颜色`">
-              <el-option v-for="(word, key) in colourWords" :key="key" :value="key" :label="word" />
-            </el-select>
+            <el-select v-model="level.colour" class="short" :aria-label="`第${at + 1}级颜色`" :options="optionsOf(colourWords)" />
             <span>满足持续</span>
             <el-input-number v-model="level.holdMinutes" :min="0" :max="10080" :controls="false" class="minutes" :aria-label="`第${at + 1}级持续分钟`" />
             <span>分钟触发；不再满足（按解除值）持续</span>
@@ -146,9 +145,7 @@ const save = async () => {
             <el-time-picker v-model="model.rule.schedule.from" value-format="HH:mm:ss" format="HH:mm" :clearable="false" class="time" aria-label="开始" />
             <span>至</span>
             <el-time-picker v-model="model.rule.schedule.to" value-format="HH:mm:ss" format="HH:mm" :clearable="false" class="time" aria-label="结束" />
-            <el-select v-model="model.rule.schedule.days" class="days" aria-label="日历">
-              <el-option v-for="(word, key) in dayKinds" :key="key" :value="key" :label="word" />
-            </el-select>
+            <el-select v-model="model.rule.schedule.days" class="days" aria-label="日历" :options="optionsOf(dayKinds)" />
           </template>
           <span v-else class="hint">全天监视</span>
         </div>

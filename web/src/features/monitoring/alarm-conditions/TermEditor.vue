@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { comparisons, measures, newComparison, newGroup, newSilence, periods, values, type Choices, type Term } from './condition'
+import { optionsOf } from '@/ui/tone'
 
 /** One group of an alarm condition: its terms, joined by 且 or 或; a group may hold groups. */
 const props = defineProps<{ choices: Choices | undefined, depth?: number, label: string }>()
@@ -32,9 +33,7 @@ function removeTerm(at: number) { terms.value.splice(at, 1) }
           <el-option value="" label="任何因子" />
           <el-option v-for="one in choices?.factors ?? []" :key="one.code" :value="one.code" :label="one.name" />
         </el-select>
-        <el-select v-model="term.period" class="period" :aria-label="`${label}第${at + 1}项的数据`">
-          <el-option v-for="(word, key) in periods" :key="key" :value="key" :label="word" />
-        </el-select>
+        <el-select v-model="term.period" class="period" :aria-label="`${label}第${at + 1}项的数据`" :options="optionsOf(periods)" />
         <el-input-number v-model="term.minutes" :min="1" :max="10080" :controls="false" class="number" :aria-label="`${label}第${at + 1}项的分钟数`" />
         <span>分钟没有收到</span>
         <el-button link type="danger" @click="removeTerm(at)">删去</el-button>
@@ -45,18 +44,10 @@ function removeTerm(at: number) { terms.value.splice(at, 1) }
             {{ one.name }}<span class="hint">（{{ one.outlets }}个排放口）</span>
           </el-option>
         </el-select>
-        <el-select v-model="term.period" class="period" :aria-label="`${label}第${at + 1}项的数据`">
-          <el-option v-for="(word, key) in periods" :key="key" :value="key" :label="word" />
-        </el-select>
-        <el-select v-model="term.value" class="value" :aria-label="`${label}第${at + 1}项的值`">
-          <el-option v-for="(word, key) in values" :key="key" :value="key" :label="word" />
-        </el-select>
-        <el-select v-model="term.comparison" class="than" :aria-label="`${label}第${at + 1}项的比较`">
-          <el-option v-for="(word, key) in comparisons" :key="key" :value="key" :label="word" />
-        </el-select>
-        <el-select v-model="term.measure" class="measure" :aria-label="`${label}第${at + 1}项与什么比`">
-          <el-option v-for="(word, key) in measures" :key="key" :value="key" :label="word" />
-        </el-select>
+        <el-select v-model="term.period" class="period" :aria-label="`${label}第${at + 1}项的数据`" :options="optionsOf(periods)" />
+        <el-select v-model="term.value" class="value" :aria-label="`${label}第${at + 1}项的值`" :options="optionsOf(values)" />
+        <el-select v-model="term.comparison" class="than" :aria-label="`${label}第${at + 1}项的比较`" :options="optionsOf(comparisons)" />
+        <el-select v-model="term.measure" class="measure" :aria-label="`${label}第${at + 1}项与什么比`" :options="optionsOf(measures)" />
         <el-input-number v-model="term.number" :controls="false" class="number" :aria-label="`${label}第${at + 1}项的触发值`" />
         <span class="unit">{{ unitOf(term) }}</span>
         <span class="hint">解除值</span>

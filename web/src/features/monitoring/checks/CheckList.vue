@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import ListPage from '@/ui/ListPage.vue'
 import StateTag from '@/ui/StateTag.vue'
+import { optionsOf } from '@/ui/tone'
 import CheckVersions from './CheckVersions.vue'
 import { media, severities } from './check'
 </script>
@@ -10,9 +11,7 @@ import { media, severities } from './check'
     :row-title="row => `${row.name}（${row.code}）`" :empty="{ title: '没有符合条件的核查' }">
     <template #above><p class="hint note inset">平台对数据、标记、报文和判定所做的全部核查，由程序和规则文件直接生成。发现异常只是线索，须由人核实，本身不是违法结论。</p></template>
     <template #filters="{ filter }">
-      <el-select v-model="filter.medium" clearable placeholder="全部介质" aria-label="介质">
-        <el-option v-for="(word, key) in media" :key="key" :value="key" :label="word" />
-      </el-select>
+      <el-select v-model="filter.medium" clearable placeholder="全部介质" aria-label="介质" :options="optionsOf(media)" />
     </template>
     <template #drawer="{ row }">
       <div class="check-card in-column-close">

@@ -7,6 +7,7 @@ import { useSession } from '@/frame/session'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { dateText, fullText, plainText, unitText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 
 /** 手工监测: the results of samples and the readings on site, judged by the registered limits. */
 const session = useSession()
@@ -37,9 +38,7 @@ function resultText(row: RowOf<'/api/manual-results'>) {
     </template>
     <template #filters="{ filter }">
       <DayRange v-model:from="filter.from" v-model:to="filter.to" />
-      <el-select v-model="filter.outcome" clearable placeholder="判定" aria-label="判定" class="short">
-        <el-option v-for="({ word }, outcome) in words.MeasurementOutcome" :key="outcome" :value="outcome" :label="word" />
-      </el-select>
+      <el-select v-model="filter.outcome" clearable placeholder="判定" aria-label="判定" class="short" :options="optionsOf(words.MeasurementOutcome)" />
     </template>
     <template #actions>
       <el-button v-if="session.may('keepSources')" type="primary" @click="router.push('/sources/import?kind=results')">导入结果</el-button>

@@ -92,9 +92,8 @@ async function save() {
         <el-date-picker :id="id" v-model="model.to" type="datetime" format="YYYY-MM-DD HH:mm" value-format="YYYY-MM-DD HH:mm:ss" placeholder="结束" />
       </FormField>
       <FormField v-if="chosenKind?.level === 'device'" v-slot="{ id }" field="factors" label="因子" hint="不选为全部因子。">
-        <el-select :id="id" v-model="model.factors" multiple collapse-tags placeholder="全部因子">
-          <el-option v-for="one in desk.factors" :key="one.code" :value="one.code" :label="one.name" />
-        </el-select>
+        <el-select :id="id" v-model="model.factors" multiple collapse-tags placeholder="全部因子"
+          :options="desk.factors" :props="{ value: 'code', label: 'name' }" />
       </FormField>
       <FormField v-slot="{ id }" field="reason" label="原因" required>
         <el-input :id="id" v-model="model.reason" type="textarea" :rows="3" maxlength="1000" placeholder="例如：零点、量程校准，记录编号 20261118-1" />

@@ -96,9 +96,8 @@ async function save() {
             @cancel="router.push(`/orders/${id}`)">
             <p v-if="isAnswered && model.also.length" role="status">本单的反馈已经提交。再次提交，只发给“同时反馈”中仍在等待反馈的督办单。</p>
             <FormField v-slot="{ id: control }" field="cause" label="原因" required>
-              <el-select :id="control" v-model="model.cause" placeholder="请选择">
-                <el-option v-for="one in words.data.value?.causes ?? []" :key="one.code" :value="one.code" :label="one.name" />
-              </el-select>
+              <el-select :id="control" v-model="model.cause" placeholder="请选择"
+                :options="words.data.value?.causes ?? []" :props="{ value: 'code', label: 'name' }" />
             </FormField>
             <FormField v-slot="{ id: control }" field="text" label="情况说明" required hint="发生了什么、何时开始、何时结束、影响哪些设施。">
               <el-input :id="control" v-model="model.text" type="textarea" :rows="5" maxlength="4000" show-word-limit />
@@ -108,9 +107,8 @@ async function save() {
             </FormField>
             <FormField field="marks" label="时段标记" hint="设备维护、校准、故障、停运等须标明起止时间；核查采纳后，相应时段重新判定。没有可不填。">
               <div v-for="(mark, at) in model.marks" :key="at" class="mark">
-                <el-select v-model="mark.kind" placeholder="种类" :aria-label="`第${at + 1}项标记的种类`">
-                  <el-option v-for="one in words.data.value?.marks ?? []" :key="one.code" :value="one.code" :label="one.name" />
-                </el-select>
+                <el-select v-model="mark.kind" placeholder="种类" :aria-label="`第${at + 1}项标记的种类`"
+                  :options="words.data.value?.marks ?? []" :props="{ value: 'code', label: 'name' }" />
                 <el-date-picker v-model="mark.range" type="datetimerange" format="YYYY-MM-DD HH:mm" value-format="YYYY-MM-DDTHH:mm:ss" range-separator="至"
                   start-placeholder="开始" end-placeholder="结束" />
                 <el-input v-model="mark.note" placeholder="说明" :aria-label="`第${at + 1}项标记的说明`" />

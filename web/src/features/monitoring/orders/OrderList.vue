@@ -5,6 +5,7 @@ import DayRange from '@/ui/DayRange.vue'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import ListPage from '@/ui/ListPage.vue'
 import StateTag from '@/ui/StateTag.vue'
+import { optionsOf } from '@/ui/tone'
 import OrderCard from './OrderCard.vue'
 import { classWords, isWaiting, measureWords, orderTabs, type OrderRow } from './order'
 
@@ -22,9 +23,7 @@ const peakText = (row: OrderRow) => (typeof row.value === 'number' ? `${listedVa
       <el-radio-group v-model="filter.class" aria-label="类别">
         <el-radio-button value="">全部</el-radio-button><el-radio-button v-for="(word, key) in classWords" :key="key" :value="key">{{ word }}</el-radio-button>
       </el-radio-group>
-      <el-select v-model="filter.colour" clearable placeholder="全部级别" aria-label="级别">
-        <el-option v-for="(word, key) in colours" :key="key" :value="key" :label="word.word" />
-      </el-select>
+      <el-select v-model="filter.colour" clearable placeholder="全部级别" aria-label="级别" :options="optionsOf(colours)" />
       <DayRange v-model:from="filter.from" v-model:to="filter.to" />
       <el-tag v-if="filter.measure" closable @close="filter.measure = ''">{{ measureWords[filter.measure] ?? '统计' }}</el-tag>
     </template>

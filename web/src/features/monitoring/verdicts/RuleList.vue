@@ -6,6 +6,7 @@ import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
+import { optionsOf } from '@/ui/tone'
 import ConfirmRules from './ConfirmRules.vue'
 import LawChecked from './LawChecked.vue'
 import { confirmWord, ruleTabs, type RuleRow } from './rule'
@@ -30,12 +31,8 @@ const blockingCount = computed(() => neededRules.data.value?.filter(rule => rule
       <el-select v-model="filter.kindWord" clearable filterable placeholder="种类" aria-label="种类">
         <el-option v-for="kind in kinds" :key="kind" :value="kind" :label="kind" />
       </el-select>
-      <el-select v-model="filter.standing" clearable placeholder="效力" aria-label="效力">
-        <el-option v-for="({ word }, key) in words.LawStanding" :key="key" :value="key" :label="word" />
-      </el-select>
-      <el-select v-model="filter.provenance" clearable placeholder="可信度" aria-label="可信度">
-        <el-option v-for="({ word }, key) in words.Provenance" :key="key" :value="key" :label="word" />
-      </el-select>
+      <el-select v-model="filter.standing" clearable placeholder="效力" aria-label="效力" :options="optionsOf(words.LawStanding)" />
+      <el-select v-model="filter.provenance" clearable placeholder="可信度" aria-label="可信度" :options="optionsOf(words.Provenance)" />
     </template>
     <template #above>
       <LawChecked class="note" />

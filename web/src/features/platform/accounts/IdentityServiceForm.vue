@@ -6,6 +6,7 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
+import { optionsOf } from '@/ui/tone'
 
 const { now } = defineProps<{ now: Schemas['IdentitySettingsView'] }>()
 const open = defineModel<boolean>('open', { required: true })
@@ -54,15 +55,11 @@ async function save() {
       <template v-if="isOauth">
         <FormField v-slot="{ id }" field="tokenAddress" label="令牌地址" required><el-input :id="id" v-model="form.tokenAddress" /></FormField>
         <FormField v-slot="{ id }" field="exchange" label="取令牌的方式">
-          <el-select :id="id" v-model="form.exchange">
-            <el-option v-for="({ word }, key) in words.TokenExchange" :key="key" :value="key" :label="word" />
-          </el-select>
+          <el-select :id="id" v-model="form.exchange" :options="optionsOf(words.TokenExchange)" />
         </FormField>
         <FormField v-slot="{ id }" field="userAddress" label="用户信息地址" required><el-input :id="id" v-model="form.userAddress" /></FormField>
         <FormField v-slot="{ id }" field="tokenPlace" label="取用户信息的方式">
-          <el-select :id="id" v-model="form.tokenPlace">
-            <el-option v-for="({ word }, key) in words.TokenPlace" :key="key" :value="key" :label="word" />
-          </el-select>
+          <el-select :id="id" v-model="form.tokenPlace" :options="optionsOf(words.TokenPlace)" />
         </FormField>
       </template>
       <template v-if="isOauth || isCas">

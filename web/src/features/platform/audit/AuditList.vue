@@ -6,6 +6,7 @@ import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
 import type { Column } from '@/ui/list/columns'
 import { fullText, plainText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 
 type AuditRow = Schemas['AuditEndpointsView']
 
@@ -38,9 +39,7 @@ function narrowFilter(criteria: Record<string, string>, close: () => void) {
     :empty="{ title: '近30天没有审计记录', detail: '每一次改动和每一次被拒绝的操作都会记在这里，只能查阅，不能修改。' }">
     <template #filters="{ filter }">
       <el-input v-model="filter.person" clearable placeholder="人员" aria-label="人员" class="short" />
-      <el-select v-model="filter.objectType" clearable filterable placeholder="对象种类" aria-label="对象种类">
-        <el-option v-for="(word, key) in kinds" :key="key" :value="key" :label="word" />
-      </el-select>
+      <el-select v-model="filter.objectType" clearable filterable placeholder="对象种类" aria-label="对象种类" :options="optionsOf(kinds)" />
       <el-select v-if="!filter.from" v-model="filter.days" aria-label="时段">
         <el-option v-for="(word, days) in spans" :key="days" :value="String(days)" :label="word" />
       </el-select>

@@ -8,6 +8,7 @@ import ListPage from '@/ui/ListPage.vue'
 import { perform } from '@/ui/feedback'
 import type { Column } from '@/ui/list/columns'
 import { fullText, numberText, plainText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import { downloadBundle } from './download'
 import EntryCheck from './EntryCheck.vue'
 import HouseCheck from './HouseCheck.vue'
@@ -49,9 +50,7 @@ async function saveBundle(row: Entry) {
     :row-title="row => `${objectWord(row.objectType)} · ${typeWords[row.type] ?? '其他'}`"
     :empty="{ title: '暂无存证条目', detail: '上传证据、办理步骤和决定会自动进入存证日志，任何一处改动都能被查出。' }">
     <template #filters="{ filter }">
-      <el-select v-model="filter.type" clearable placeholder="类型" aria-label="类型" class="kind">
-        <el-option v-for="(word, key) in typeWords" :key="key" :value="key" :label="word" />
-      </el-select>
+      <el-select v-model="filter.type" clearable placeholder="类型" aria-label="类型" class="kind" :options="optionsOf(typeWords)" />
       <DayRange class="days" v-model:from="filter.from" v-model:to="filter.to" />
     </template>
     <template #actions><el-button type="primary" @click="router.push('/evidence/verify')">核验证据包</el-button></template>

@@ -5,6 +5,7 @@ import { call } from '@/api/client'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
 import { showSuccess } from '@/ui/feedback'
+import { optionsOf } from '@/ui/tone'
 import { hasTemplate, isRobot, isText, kindWords, usualUrls, type Channel, type ChannelKind } from './message'
 
 /** Form for a message channel. Secrets are typed in and never shown again. */
@@ -43,9 +44,7 @@ async function save() {
 <template>
   <FormPage v-model="model" name="" :save="save" next="先按“测试”确认能收到，再启用。" @saved="emit('saved')" @cancel="emit('cancel')">
     <FormField v-slot="{ id }" field="kind" label="类别" required>
-      <el-select :id="id" v-model="model.kind" :disabled="Boolean(existing)" @change="chooseKind">
-        <el-option v-for="(word, key) in kindWords" :key="key" :value="key" :label="word" />
-      </el-select>
+      <el-select :id="id" v-model="model.kind" :disabled="Boolean(existing)" @change="chooseKind" :options="optionsOf(kindWords)" />
     </FormField>
     <FormField v-slot="{ id }" field="name" label="名称" required><el-input :id="id" v-model="model.name" maxlength="50" placeholder="例如：市局值班邮箱" /></FormField>
     <template v-if="model.kind === 'email'">

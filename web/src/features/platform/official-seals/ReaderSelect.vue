@@ -9,7 +9,6 @@ const { data, loading, problem } = useLoad(() => get(`/api/papers/${props.paperI
 </script>
 
 <template>
-  <el-select v-model="readerId" filterable :loading="loading" :no-data-text="problem?.title" placeholder="选择人员">
-    <el-option v-for="one in data" :key="one.id" :value="one.id" :label="one.name" />
-  </el-select>
+  <el-select v-model="readerId" filterable :loading="loading" :no-data-text="problem?.title" placeholder="选择人员"
+    :options="data" :props="{ value: 'id', label: 'name' }" />
 </template>

@@ -89,9 +89,7 @@ async function save() {
   <ActionDialog v-model="model" :open="open && isLoaded" :title="seal ? '修改印章' : '登记印章'" verb="保存" :save="save" :check="check"
     :next="seal ? '已经盖章的文书不变。' : '保存后试盖样张，再启用。'" @update:open="open = $event" @done="emit('done', savedId)">
     <FormField v-if="!seal" v-slot="{ id }" field="agencyId" label="所属机关" required hint="选文书落款上的机关。">
-      <el-select :id="id" v-model="model.agencyId" no-data-text="请先在开通向导中登记机关">
-        <el-option v-for="one in agencies" :key="one.id" :value="one.id" :label="one.name" />
-      </el-select>
+      <el-select :id="id" v-model="model.agencyId" no-data-text="请先在开通向导中登记机关" :options="agencies" :props="{ value: 'id', label: 'name' }" />
     </FormField>
     <FormField v-for="format in formats" :key="format.field" v-slot="{ id }" v-bind="format" required>
       <el-select v-if="keys.length" :id="id" v-model="model[format.field]">
@@ -100,9 +98,8 @@ async function save() {
       <RouterLink v-else :id="id" to="/signing-keys" @click="open = false">暂无密钥，先去添加 ›</RouterLink>
     </FormField>
     <FormField v-for="role in roles" :key="role.field" v-slot="{ id }" v-bind="role" required>
-      <el-select :id="id" v-model="model[role.field]" multiple filterable placeholder="选择人员">
-        <el-option v-for="one in agency?.people" :key="one.id" :value="one.id" :label="one.name" />
-      </el-select>
+      <el-select :id="id" v-model="model[role.field]" multiple filterable placeholder="选择人员"
+        :options="agency?.people" :props="{ value: 'id', label: 'name' }" />
     </FormField>
     <FormField v-slot="{ id }" field="picture" label="印章来源" required :hint="selfMade ? '用图片做成的印章，在盖章的文件和核验结果中标为“自制印章”。' : undefined">
       <el-radio-group :id="id" v-model="model.picture" aria-label="印章来源">

@@ -24,9 +24,8 @@ const states = [{ key: 'renew', word: '90 天内应续期' }, { key: 'late', wor
   <ListPage name="entries" path="/api/entries" topic="sources" :columns="columns" :states="states" search-for="企业、名称、编号"
     :row-path="row => `/sources/${row.enterpriseId}?part=entries`" :empty="{ title: '暂无档案条目', detail: '在企业档案的“档案内容”中登记，或者从“导入”成批登记。', from: '/sources' }">
     <template #filters="{ filter }">
-      <el-select v-model="filter.kind" clearable filterable placeholder="种类" aria-label="种类" class="kind">
-        <el-option v-for="kind in table?.entries" :key="kind.code" :value="kind.code" :label="kind.name" />
-      </el-select>
+      <el-select v-model="filter.kind" clearable filterable placeholder="种类" aria-label="种类" class="kind"
+        :options="table?.entries" :props="{ value: 'code', label: 'name' }" />
     </template>
   </ListPage>
 </template>

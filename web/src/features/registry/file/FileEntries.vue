@@ -52,9 +52,7 @@ function onSaved() { editTarget.value = undefined; emit('changed') }
         <header>
           <h2>{{ group }}</h2>
           <el-select v-if="editable" v-model="kindToAdd" placeholder="新增" :aria-label="`新增${group}`" size="small"
-            @change="(code: string) => add(kinds.find(kind => kind.code === code)!)">
-            <el-option v-for="kind in kinds" :key="kind.code" :value="kind.code" :label="kind.name" />
-          </el-select>
+            @change="(code: string) => add(kinds.find(kind => kind.code === code)!)" :options="kinds" :props="{ value: 'code', label: 'name' }" />
         </header>
         <p v-if="kinds.every(kind => !entriesOf(kind).length)" class="hint">尚未登记：{{ kinds.map(kind => kind.name).join('、') }}。</p>
         <template v-for="kind in kinds" :key="kind.code">

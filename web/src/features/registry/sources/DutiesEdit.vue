@@ -4,6 +4,7 @@ import { call } from '@/api/client'
 import FormPage from '@/ui/FormPage.vue'
 import { showSuccess } from '@/ui/feedback'
 import { today } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import StandardChange from './StandardChange.vue'
 import { basisWord, periodWord, savedText, unitsWord, type DutiesForm, type Outlet } from './source'
 import { loadRules, useChoices } from './useChoices'
@@ -76,12 +77,9 @@ async function save() {
           <el-option v-for="one in mediumStandards" :key="one.standardNo" :value="one.standardNo"
             :label="`${one.standardNo} ${one.title}${one.replaced ? '（已被代替）' : ''}`" />
         </el-select>
-        <el-select v-model="standard.category" placeholder="类别" aria-label="类别" class="factor">
-          <el-option v-for="one in categories(standard.standardNo)" :key="one.name" :value="one.name" :label="one.name" />
-        </el-select>
-        <el-select v-model="standard.units" aria-label="新建或现有" class="small">
-          <el-option v-for="(word, key) in unitsWord" :key="key" :value="key" :label="word" />
-        </el-select>
+        <el-select v-model="standard.category" placeholder="类别" aria-label="类别" class="factor"
+          :options="categories(standard.standardNo)" :props="{ value: 'name', label: 'name' }" />
+        <el-select v-model="standard.units" aria-label="新建或现有" class="small" :options="optionsOf(unitsWord)" />
         <el-date-picker v-model="standard.from" value-format="YYYY-MM-DD" placeholder="起始日期" class="day" />
         <el-date-picker v-model="standard.until" value-format="YYYY-MM-DD" placeholder="长期" class="day" />
         <button type="button" class="as-link" @click="model.standards.splice(at, 1)">移除</button>
@@ -96,15 +94,11 @@ async function save() {
         <el-select v-model="limit.code" filterable placeholder="因子" aria-label="因子" class="factor" @change="fillLimitUnit(at)">
           <el-option v-for="one in model.factors" :key="one.code" :value="one.code" :label="`${nameOf(one.code)} ${one.code}`" />
         </el-select>
-        <el-select v-model="limit.period" aria-label="均值" class="period">
-          <el-option v-for="(word, key) in periodWord" :key="key" :value="key" :label="word" />
-        </el-select>
+        <el-select v-model="limit.period" aria-label="均值" class="period" :options="optionsOf(periodWord)" />
         <el-input-number v-model="limit.lower" :controls="false" placeholder="下限" aria-label="下限" class="small" />
         <el-input-number v-model="limit.upper" :controls="false" placeholder="限值" aria-label="限值" class="small" />
         <el-input v-model="limit.unit" placeholder="单位" aria-label="单位" class="unit" />
-        <el-select v-model="limit.basis" aria-label="依据类别" class="period">
-          <el-option v-for="(word, key) in basisWord" :key="key" :value="key" :label="word" />
-        </el-select>
+        <el-select v-model="limit.basis" aria-label="依据类别" class="period" :options="optionsOf(basisWord)" />
         <el-input v-model="limit.reference" placeholder="许可证编号或文件号" aria-label="依据" class="reference" />
         <el-date-picker v-model="limit.from" value-format="YYYY-MM-DD" placeholder="起始日期" class="day" />
         <el-date-picker v-model="limit.until" value-format="YYYY-MM-DD" placeholder="长期" class="day" />

@@ -86,9 +86,7 @@ async function save() {
   <FormPage v-model="model" :name="source ? `source.${source.id}` : 'source.new'" :save="save" :verb="source ? '保存' : '登记'"
     :next="source || kind?.hasOutlets === false ? undefined : '登记后可继续新增排放口和监测设备。'" @cancel="emit('cancel')">
     <FormField v-slot="{ id }" field="kind" label="污染源种类">
-      <el-select :id="id" v-model="model.kind">
-        <el-option v-for="one in table?.sources" :key="one.code" :value="one.code" :label="one.name" />
-      </el-select>
+      <el-select :id="id" v-model="model.kind" :options="table?.sources" :props="{ value: 'code', label: 'name' }" />
     </FormField>
     <ReadLicence v-if="isFirm" :take="takeLicence" />
     <RequestFields v-model="model" :fields="pickFields('name', 'legalName')">

@@ -10,6 +10,7 @@ import ListPage from '@/ui/ListPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
 import { dayName, dayOfCell, today } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import { entryTable } from '../file/entries'
 import LabelForm from '../labels/LabelForm.vue'
 import { ruleOf } from '../labels/rule'
@@ -54,9 +55,7 @@ function onCreated(id: string) {
     :row-title="row => row.name"
     :empty="{ title: '暂无企业', detail: '每家企业一份档案，点名称打开。可以逐家新增，也可以从 Excel 表成批导入。' }">
     <template #filters="{ filter }">
-      <el-select v-model="filter.kind" clearable placeholder="种类" aria-label="污染源种类">
-        <el-option v-for="one in kinds.data.value" :key="one.code" :value="one.code" :label="one.name" />
-      </el-select>
+      <el-select v-model="filter.kind" clearable placeholder="种类" aria-label="污染源种类" :options="kinds.data.value" :props="{ value: 'code', label: 'name' }" />
     </template>
     <template #more="{ filter, state }">
       <el-tree-select v-model="filter.industry" :data="industriesOpened || filter.industry ? industries : []"
@@ -66,12 +65,8 @@ function onCreated(id: string) {
         <el-option value="air" label="废气" />
         <el-option value="water" label="废水" />
       </el-select>
-      <el-select v-model="filter.risk" clearable placeholder="风险" aria-label="风险">
-        <el-option v-for="(level, key) in words.RiskLevel" :key="key" :value="key" :label="level.word" />
-      </el-select>
-      <el-select v-model="filter.credit" clearable placeholder="信用" aria-label="信用">
-        <el-option v-for="(level, key) in words.CreditLevel" :key="key" :value="key" :label="level.word" />
-      </el-select>
+      <el-select v-model="filter.risk" clearable placeholder="风险" aria-label="风险" :options="optionsOf(words.RiskLevel)" />
+      <el-select v-model="filter.credit" clearable placeholder="信用" aria-label="信用" :options="optionsOf(words.CreditLevel)" />
       <el-select :model-value="filter.tag ? filter.tag.split(',') : []" multiple collapse-tags clearable filterable allow-create
         default-first-option placeholder="标签" aria-label="标签" @update:model-value="(chosen: string[]) => { filter.tag = chosen.join(',') }">
         <el-option v-for="tag in tags.data.value" :key="tag" :value="tag" :label="tag" />

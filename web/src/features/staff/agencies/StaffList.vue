@@ -6,6 +6,7 @@ import ListPage from '@/ui/ListPage.vue'
 import type { StateTab } from '@/ui/list/columns'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 
 const crossStateWords = { established: '在编', borrowed: '借入', certified: '持证', uncertified: '缺证', lapsed: '培训超期', untrained: '培训未登记', unfiled: '未建档' }
 const states: StateTab[] = [
@@ -31,9 +32,7 @@ const units = useLoad(() => getAll('/api/organisations'))
         <el-option v-for="one in units.data.value" :key="one.id" :value="one.id" :label="plainText(one.shortName)" />
       </el-select>
       <el-tag v-if="filter.own" closable @close="filter.own = undefined">只看本级</el-tag>
-      <el-select v-model="filter.work" clearable placeholder="从事" aria-label="从事">
-        <el-option v-for="({ word }, key) in words.StaffWork" :key="key" :value="key" :label="word" />
-      </el-select>
+      <el-select v-model="filter.work" clearable placeholder="从事" aria-label="从事" :options="optionsOf(words.StaffWork)" />
     </template>
     <template v-if="session.may('keepStaffFiles')" #actions><el-button @click="$router.push('/staff-files/import')">导入档案</el-button></template>
   </ListPage>

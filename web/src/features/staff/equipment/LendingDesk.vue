@@ -8,6 +8,7 @@ import PageTitle from '@/frame/PageTitle.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { plainText, today } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import { useColleagues } from '../library/colleagues'
 import { shortKind } from './choices'
 
@@ -101,9 +102,7 @@ function resetLines(remainingLines: Line[]) {
     <aside class="card">
       <h2>待办理 {{ pendingLines.length }} 件</h2>
       <label for="borrower">借用人</label>
-      <el-select id="borrower" v-model="borrowerId" filterable placeholder="输入姓名查找" @change="focus">
-        <el-option v-for="(name, id) in borrowers" :key="id" :value="id" :label="name" />
-      </el-select>
+      <el-select id="borrower" v-model="borrowerId" filterable placeholder="输入姓名查找" @change="focus" :options="optionsOf(borrowers)" />
       <label for="until">应还日期</label>
       <el-date-picker id="until" v-model="until" value-format="YYYY-MM-DD" :clearable="false" />
       <label for="purpose">用途</label>

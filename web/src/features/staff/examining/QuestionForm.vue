@@ -5,6 +5,7 @@ import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
+import { optionsOf } from '@/ui/tone'
 import { kinds, letterOf, type Kind } from './questions'
 
 defineProps<{ courses: Record<string, string> }>()
@@ -36,9 +37,7 @@ defineExpose({
   <ActionDialog v-model="model" v-model:open="open" :title="model.id ? '修改试题' : '录入试题'" verb="保存" :next="model.id ? '已经抽出的试卷不变。' : undefined" :save="save">
     <template v-if="!model.id">
       <FormField v-slot="{ id }" field="courseId" label="课程" required>
-        <el-select :id="id" v-model="model.courseId" filterable placeholder="请选择">
-          <el-option v-for="(title, key) in courses" :key="key" :value="key" :label="title" />
-        </el-select>
+        <el-select :id="id" v-model="model.courseId" filterable placeholder="请选择" :options="optionsOf(courses)" />
       </FormField>
       <FormField v-slot="{ id }" field="kind" label="题型" required>
         <el-radio-group :id="id" v-model="model.kind" aria-label="题型" @change="model.solution = ''">

@@ -5,6 +5,7 @@ import { call } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import ListPage from '@/ui/ListPage.vue'
 import { perform, confirmAction } from '@/ui/feedback'
+import { optionsOf } from '@/ui/tone'
 import { useCourses } from '../training/choices'
 import QuestionForm from './QuestionForm.vue'
 import { answerText, letterOf } from './questions'
@@ -26,9 +27,7 @@ async function remove(row: Row, reload: () => Promise<void>) {
     :looks="{ options: { text: optionsText }, solution: { text: row => answerText(row, row.solution) } }"
     :empty="{ title: '题库暂无试题', detail: '每门课程有自己的题库。先开设课程，再逐题录入，或者导入现成的 Excel 表。' }" @open="row => form?.correct(row)">
     <template #filters="{ filter }">
-      <el-select v-model="filter.courseId" clearable filterable placeholder="课程" aria-label="课程">
-        <el-option v-for="(title, id) in courses" :key="id" :value="id" :label="title" />
-      </el-select>
+      <el-select v-model="filter.courseId" clearable filterable placeholder="课程" aria-label="课程" :options="optionsOf(courses)" />
       <RouterLink v-if="filter.courseId" :to="`/courses/${filter.courseId}/analysis`">试题分析</RouterLink>
     </template>
     <template #actions>

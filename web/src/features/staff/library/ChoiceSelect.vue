@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { Choices } from './choices'
+import { optionsOf } from '@/ui/tone'
 
 /** A list filter that selects one of many choices, searchable by typing. */
 defineProps<{ label: string, choices: Choices }>()
@@ -7,7 +8,5 @@ const value = defineModel<string>()
 </script>
 
 <template>
-  <el-select v-model="value" clearable filterable :placeholder="label" :aria-label="label">
-    <el-option v-for="(name, key) in choices" :key="key" :value="key" :label="name" />
-  </el-select>
+  <el-select v-model="value" clearable filterable :placeholder="label" :aria-label="label" :options="optionsOf(choices)" />
 </template>

@@ -81,9 +81,7 @@ const apply = () => emit('apply', target => ({
   <template v-if="dataset && measure">
     <p class="hint">口径：{{ measure.definition }}</p>
     <h3>按各格的行、列标题区分</h3>
-    <el-select v-model="question.byHeading" clearable placeholder="不区分" aria-label="按标题区分">
-      <el-option v-for="one in dimensions" :key="one.key" :value="one.key" :label="one.title" />
-    </el-select>
+    <el-select v-model="question.byHeading" clearable placeholder="不区分" aria-label="按标题区分" :options="dimensions" :props="{ value: 'key', label: 'title' }" />
     <p v-if="place && !question.byHeading" class="caution small-text" role="status">所选单元格的标题是地区。如不区分，各格都将填入全辖区的数字。</p>
     <template v-if="dataset.dayWord">
       <h3>时段 <span class="hint">按{{ dataset.dayWord }}</span></h3>
@@ -101,9 +99,8 @@ const apply = () => emit('apply', target => ({
       @choose="members => { one.members = members }" @remove="conditions.splice(at, 1)" />
     <el-checkbox v-if="ownTitles.length" v-model="keepsOwn">保留各格不同的条件：{{ ownTitles.join('、') }}</el-checkbox>
     <el-select :model-value="undefined" placeholder="添加条件" aria-label="添加条件"
-      @update:model-value="(dimension: string) => conditions.push({ dimension, members: [] })">
-      <el-option v-for="one in unusedDimensions" :key="one.key" :value="one.key" :label="one.title" />
-    </el-select>
+      @update:model-value="(dimension: string) => conditions.push({ dimension, members: [] })"
+      :options="unusedDimensions" :props="{ value: 'key', label: 'title' }" />
   </template>
   <p v-if="isUnfinished" class="caution small-text" role="status">请选择条件的取值，或去掉该条件。如没有所需的类别，请将该格设为“每期手填”。</p>
   <el-button type="primary" :disabled="!measure || isUnfinished" @click="apply">应用到所选 {{ targets.length }} 格</el-button>

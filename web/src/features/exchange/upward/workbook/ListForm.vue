@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { plainText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import { nameColumn, type ListRule, type Target } from './workbook'
 
 /** Chooses what a block of rows lists, and the field of each of its columns. */
@@ -35,15 +36,12 @@ function apply() {
 
 <template>
   <p class="hint">第 {{ list.firstRow }} 至 {{ list.lastRow }} 行，每行一条记录，行数不够时自动加行。</p>
-  <el-select :model-value="subject?.name" placeholder="选择明细内容" aria-label="明细内容" @update:model-value="chooseSubject">
-    <el-option v-for="one in subjects" :key="one.name" :value="one.name" :label="one.name" />
-  </el-select>
+  <el-select :model-value="subject?.name" placeholder="选择明细内容" aria-label="明细内容" @update:model-value="chooseSubject"
+    :options="subjects" :props="{ value: 'name', label: 'name' }" />
   <template v-if="subject">
     <div v-if="subject.days.length" class="pair">
       <el-select v-model="list.dayField" aria-label="按哪个日期"><el-option v-for="day in subject.days" :key="day" :value="day" :label="`按${day}`" /></el-select>
-      <el-select v-model="list.span" aria-label="时段">
-        <el-option v-for="({ word }, key) in words.FormSpan" :key="key" :value="key" :label="word" />
-      </el-select>
+      <el-select v-model="list.span" aria-label="时段" :options="optionsOf(words.FormSpan)" />
     </div>
     <div class="pair">
       <el-select v-model="only.field" clearable filterable placeholder="筛选项目（可不选）" aria-label="筛选项目">
