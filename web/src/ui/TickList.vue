@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import FormField from './FormField.vue'
 import LoadState from './LoadState.vue'
-import { useLoad } from './useLoad'
+import { useFollowingLoad } from './useLoad'
 import { plainText } from './format'
 
 type Tick = Schemas['ReviewItem']
@@ -12,11 +12,10 @@ type Tick = Schemas['ReviewItem']
 /** The items of a review or approval, each beside the material of the file that it is about. Nothing is ticked by itself. */
 const props = defineProps<{ /** The address of the thing and the name of the act, e.g. `/api/seizures/7/approve`. */ path: string }>()
 const ticks = defineModel<Tick[]>({ required: true })
-const load = useLoad(() => {
+const load = useFollowingLoad(() => {
   const [id = '', act = ''] = props.path.split('/').slice(-2)
   return get(`/api/approvals/${id}/${act}`)
 })
-watch(() => props.path, () => void load.reload())
 const hint = computed(() => (load.data.value?.refuses ? '可以只勾选核对过的事项；不符合的须写明原因。' : '对照右侧材料逐项勾选。全部符合才能同意；不符合的须写明原因。'))
 
 const tickOf = (name: string) => ticks.value.find(tick => tick.name === name)

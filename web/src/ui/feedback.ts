@@ -1,5 +1,5 @@
 import { ElMessage, ElMessageBox } from 'element-plus'
-import { h } from 'vue'
+import { h, ref } from 'vue'
 import 'element-plus/es/components/message/style/css'
 import 'element-plus/es/components/message-box/style/css'
 import { asProblem } from '@/api/problem'
@@ -44,6 +44,16 @@ export async function perform<T>(work: () => Promise<T>, done?: string): Promise
     showProblem(thrown)
     return undefined
   }
+}
+
+/** `run` is `perform`, and `busy` is true for as long as it runs. */
+export function useBusy() {
+  const busy = ref(false)
+  function run<T>(work: () => Promise<T>, done?: string) {
+    busy.value = true
+    return perform(work, done).finally(() => { busy.value = false })
+  }
+  return { busy, run }
 }
 
 /** Asks for confirmation before an action that cannot be undone. The text names the object. */

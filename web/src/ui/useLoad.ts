@@ -1,4 +1,4 @@
-import { onActivated, ref, shallowRef, type InjectionKey, type Ref, type ShallowRef } from 'vue'
+import { onActivated, ref, shallowRef, watchEffect, type InjectionKey, type Ref, type ShallowRef } from 'vue'
 import { asProblem, type Problem } from '@/api/problem'
 
 /** A request to the server: its answer, whether it is loading, and any error. */
@@ -14,7 +14,12 @@ export interface Load<T> {
 export const renewing: InjectionKey<() => boolean> = Symbol('renewing')
 
 /** Asks at once, and again when the tab is opened again after more than a minute. */
-export function useLoad<T>(fetchData: () => Promise<T>, atOnce = true): Load<T> {
+export const useLoad = <T>(fetchData: () => Promise<T>, atOnce = true) => createLoad(fetchData, atOnce ? ask => ask() : undefined)
+
+/** Like `useLoad`, and asks again whenever a reactive value changes that `fetchData` reads before its first `await`. */
+export const useFollowingLoad = <T>(fetchData: () => Promise<T>) => createLoad(fetchData, watchEffect)
+
+function createLoad<T>(fetchData: () => Promise<T>, begin?: (ask: () => void) => void): Load<T> {
   const data = shallowRef<T>()
   const problem = shallowRef<Problem>()
   const loading = ref(false)
@@ -39,8 +44,8 @@ export function useLoad<T>(fetchData: () => Promise<T>, atOnce = true): Load<T> 
     }
   }
 
-  if (atOnce) {
-    void reload()
+  if (begin) {
+    begin(() => void reload())
     onActivated(() => { if (Date.now() - askedAt > 60_000) void reload() })
   }
   return { data, problem, loading, reload }

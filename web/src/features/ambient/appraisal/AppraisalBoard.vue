@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { download, get, getAll } from '@/api/client'
 import { words } from '@/api/words'
@@ -9,16 +9,15 @@ import LoadState from '@/ui/LoadState.vue'
 import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useLoad, useFollowingLoad } from '@/ui/useLoad'
 import { dateText, thisYear } from '@/ui/format'
 import CountySheet from './CountySheet.vue'
 
 const [route, router] = [useRoute(), useRouter()]
 const year = computed({ get: () => Number(route.query.year) || thisYear(), set: year => void router.replace({ query: { year } }) })
-const load = useLoad(() => get('/api/monitoring-appraisals/sheet', { year: year.value }))
+const load = useFollowingLoad(() => get('/api/monitoring-appraisals/sheet', { year: year.value }))
 const kept = useLoad(() => getAll('/api/monitoring-appraisals'))
 const yearAppraisals = computed(() => kept.data.value?.filter(one => one.year === year.value) ?? [])
-watch(year, () => void load.reload())
 useLive('monitoring-appraisals', () => void kept.reload())
 useLive(['monitoring-plans', 'blind-rounds', 'station-audits'], () => void load.reload())
 const exportSheet = () => perform(() => download('/api/monitoring-appraisals/sheet/export', { year: year.value }))

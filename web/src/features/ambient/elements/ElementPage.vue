@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
@@ -12,7 +12,7 @@ import RegionMap from '@/ui/RegionMap.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { numberText, plainText } from '@/ui/format'
 import RuleLink from '../sites/RuleLink.vue'
 import { useAsked } from '../sites/useAsked'
@@ -35,8 +35,7 @@ const divisions = useDivisions()
 const { ask, asked } = useAsked()
 const [kindParam, from, to, level, siteId] = [asked('kind'), asked('from'), asked('to'), asked('level'), asked('site')]
 const kind = computed(() => elements.find(one => one === kindParam.value) ?? 'noise')
-const load = useLoad(() => get('/api/elements', { kind: kind.value, from: from.value, to: to.value, division: divisions.scope.division }))
-watch([kind, from, to, () => divisions.chosen], () => void load.reload())
+const load = useFollowingLoad(() => get('/api/elements', { kind: kind.value, from: from.value, to: to.value, division: divisions.scope.division }))
 useLive('sites', () => void load.reload(), 5000)
 const selectElement = (element: unknown) => ask({ kind: String(element), from: undefined, to: undefined, level: undefined, site: undefined })
 

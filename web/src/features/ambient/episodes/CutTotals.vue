@@ -1,16 +1,14 @@
 <script setup lang="ts">
-import { watch } from 'vue'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { valueText } from '../forecasts/forecast'
 import { masses } from './cuts'
 
 /** For each warning level: how many enterprises stop or limit production, and the emissions saved per day. */
 const props = defineProps<{ division?: string, q?: string, chosen?: string }>()
-const load = useLoad(() => get('/api/emission-cuts/totals', { division: props.division, q: props.q }))
-watch(() => [props.division, props.q], () => void load.reload())
+const load = useFollowingLoad(() => get('/api/emission-cuts/totals', { division: props.division, q: props.q }))
 useLive('emission-cuts', () => void load.reload())
 </script>
 

@@ -8,7 +8,7 @@ import LoadState from '@/ui/LoadState.vue'
 import RegionMap from '@/ui/RegionMap.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import { perform } from '@/ui/feedback'
-import { useLoad } from '@/ui/useLoad'
+import { useLoad, useFollowingLoad } from '@/ui/useLoad'
 import { plainText, today } from '@/ui/format'
 import GradeLegend from './GradeLegend.vue'
 import { paint, shortClass, type Section } from './quality'
@@ -22,11 +22,10 @@ import YearPicker from './YearPicker.vue'
 /** 地表水: the sections along their rivers, and their months. */
 const [divisions, { asked, choose }] = [useDivisions(), useAsked()]
 const [year, section, period] = [asked('year', today(-1).slice(0, 4)), asked('section', '', 'period'), asked('period')]
-const nowLoad = useLoad(() => get('/api/water/now', { division: divisions.scope.division }))
+const nowLoad = useFollowingLoad(() => get('/api/water/now', { division: divisions.scope.division }))
 const query = computed(() => ({ division: divisions.scope.division, year: Number(year.value) }))
 const months = useLoad(() => get('/api/water/year', query.value))
 const rivers = useLoad(() => get('/api/rivers'))
-watch(() => divisions.chosen, () => void nowLoad.reload())
 watch([year, () => divisions.chosen], () => void months.reload())
 useRenewed(nowLoad)
 

@@ -1,8 +1,7 @@
 <script setup lang="ts">
-import { watch } from 'vue'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { paperDate, plainText } from '@/ui/format'
 import PublicLinks from '../quality/PublicLinks.vue'
 import { useAsked } from '../quality/useAsked'
@@ -10,12 +9,11 @@ import RankTables from './RankTables.vue'
 
 /** The newest bulletin with its ranks, or the one that is chosen. */
 const id = useAsked().asked('id')
-const load = useLoad(async () => {
+const load = useFollowingLoad(async () => {
   const all = await get('/api/public/quality-bulletins')
   const shownId = id.value || (all.find(one => !one.withdrawn) ?? all[0])?.id
   return { all, bulletin: shownId ? await get(`/api/public/quality-bulletins/${shownId}`) : undefined }
 })
-watch(id, () => void load.reload())
 </script>
 
 <template>

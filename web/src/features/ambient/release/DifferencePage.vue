@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
@@ -7,15 +7,14 @@ import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { useAsked } from '../sites/useAsked'
 import PlaceCard from './PlaceCard.vue'
 
 const divisions = useDivisions()
 const { asked } = useAsked()
 const [from, to, resultFilter] = [asked('from'), asked('to'), asked('show')]
-const load = useLoad(() => get('/api/site-differences', { from: from.value, to: to.value, division: divisions.scope.division }))
-watch([from, to, () => divisions.chosen], () => void load.reload())
+const load = useFollowingLoad(() => get('/api/site-differences', { from: from.value, to: to.value, division: divisions.scope.division }))
 useLive('sites', () => void load.reload(), 5000)
 const filterLines = (differs: boolean) => load.data.value?.lines.filter(line => line.differs === differs) ?? []
 const lines = computed(() => filterLines(resultFilter.value !== 'agreeing'))

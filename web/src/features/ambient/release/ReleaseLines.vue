@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef, watch } from 'vue'
+import { computed, ref, shallowRef } from 'vue'
 import { download, get, post } from '@/api/client'
 import type { RowOf, Schemas } from '@/api/served'
 import { words } from '@/api/words'
@@ -9,7 +9,7 @@ import LoadState from '@/ui/LoadState.vue'
 import RequestForm from '@/ui/RequestForm.vue'
 import { perform } from '@/ui/feedback'
 import TableColumn from '@/ui/TableColumn.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { monthDays, numberText, plainText } from '@/ui/format'
 import PlaceCard from './PlaceCard.vue'
 
@@ -20,8 +20,7 @@ const props = defineProps<{ release: RowOf<'/api/data-releases'> }>()
 const emit = defineEmits<{ explained: [] }>()
 const PAGE = 15
 const session = useSession()
-const load = useLoad(() => get(`/api/data-releases/${props.release.id}/lines`))
-watch(() => props.release, () => void load.reload())
+const load = useFollowingLoad(() => get(`/api/data-releases/${props.release.id}/lines`))
 const differing = computed(() => load.data.value?.filter(line => line.differs) ?? [])
 const pendingCount = computed(() => differing.value.filter(line => !line.holds).length)
 const page = ref(1)

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { call, get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import LoadState from '@/ui/LoadState.vue'
@@ -7,7 +7,7 @@ import type { MapPoint } from '@/ui/map/points'
 import { sectorsOf, type Place } from '@/ui/map/reach'
 import { perform } from '@/ui/feedback'
 import SeriesChart from '@/ui/SeriesChart.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { fullText, plainText } from '@/ui/format'
 import NearMap from '../tracing/NearMap.vue'
 import { piecesOf, shadesOf, unmeasured, valueText } from './shades'
@@ -16,8 +16,7 @@ import { piecesOf, shadesOf, unmeasured, valueText } from './shades'
 const props = defineProps<{ id: string, division: string, withdrawn: boolean }>()
 const session = useSession()
 const factor = ref<string>()
-const load = useLoad(() => get(`/api/surveys/${props.id}/track`, { factor: factor.value }))
-watch(factor, () => void load.reload())
+const load = useFollowingLoad(() => get(`/api/surveys/${props.id}/track`, { factor: factor.value }))
 
 const pickedNumber = ref<string>()
 const spots = computed(() => load.data.value?.spots.map(one => one.found) ?? [])

@@ -7,7 +7,7 @@ import RequestForm from '@/ui/RequestForm.vue'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { minuteText, plainText } from '@/ui/format'
 import SuspectChart from './SuspectChart.vue'
 import { daysText, effectOf, verbOf } from './suspects'
@@ -16,8 +16,7 @@ import { daysText, effectOf, verbOf } from './suspects'
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [] }>()
 const session = useSession()
-const load = useLoad(() => get(`/api/site-suspects/${props.id}`))
-watch(() => props.id, () => void load.reload())
+const load = useFollowingLoad(() => get(`/api/site-suspects/${props.id}`))
 
 const selection = ref<{ from?: string, to?: string, codes: string[] }>({ codes: [] })
 watch(load.data, file => { selection.value = { from: file?.matter.firstDay, to: file?.matter.lastDay, codes: [] } })

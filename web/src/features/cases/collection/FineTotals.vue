@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { moneyText } from '@/ui/format'
 import FineEquation from './FineEquation.vue'
 import { shares } from './shares'
@@ -16,8 +16,7 @@ const divisions = useDivisions()
 const query = computed(() => ({
   on: props.on || undefined, q: props.q || undefined, from: props.from || undefined, to: props.to || undefined, ...divisions.scope,
 }))
-const load = useLoad(() => get('/api/fines/totals', query.value))
-watch(query, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/fines/totals', query.value))
 useLive('cases', () => void load.reload())
 const maxTotal = computed(() => Math.max(1, ...(load.data.value?.months ?? []).map(month => month.imposed + month.lateFee)))
 const describeMonth = (month: Schemas['ReadFinesSums']) => `截至 ${month.on}：${shares.map(({ key, word }) => `${word} ${moneyText(month[key], '万元')}`).join('，')}`

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { ref } from 'vue'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
@@ -11,7 +11,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useLoad, useFollowingLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import FindPenalty from './FindPenalty.vue'
 import { keepsTables } from './tables'
@@ -22,8 +22,7 @@ const divisions = useDivisions()
 const [from, to] = [ref<string>(), ref<string>()]
 const ownTables = useLoad(() => get('/api/discretion-tables', { size: 6 }))
 const shippedTables = useLoad(() => get('/api/shipped-discretion-tables'))
-const groundCounts = useLoad(() => get('/api/case-grounds/counts', { ...divisions.scope, from: from.value, to: to.value }))
-watch([from, to, () => divisions.scope], () => void groundCounts.reload())
+const groundCounts = useFollowingLoad(() => get('/api/case-grounds/counts', { ...divisions.scope, from: from.value, to: to.value }))
 useLive('discretion-tables', () => void ownTables.reload())
 useLive('cases', () => void groundCounts.reload())
 </script>

@@ -1,15 +1,14 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { ref } from 'vue'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
 /** The article and the range of the fine for an offence, by the law in force today. */
 const q = ref('')
-const causes = useLoad(() => get('/api/causes', { q: q.value, state: 'holds', size: 5 }))
-watch(q, () => void causes.reload())
+const causes = useFollowingLoad(() => get('/api/causes', { q: q.value, state: 'holds', size: 5 }))
 </script>
 
 <template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
@@ -10,7 +10,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { usualDays } from '@/ui/periods'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { today } from '@/ui/format'
 
 type Line = Schemas['CountMeasuresLine']
@@ -20,8 +20,7 @@ const divisions = useDivisions()
 const from = ref<string | undefined>(usualDays().from)
 const to = ref<string | undefined>(today())
 const query = computed(() => ({ from: from.value, to: to.value, ...divisions.scope }))
-const load = useLoad(() => get('/api/measures/statistics', query.value))
-watch(query, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/measures/statistics', query.value))
 useLive('cases', () => void load.reload())
 
 /** The indexes of the kinds that have records; the other kinds would be columns of zeros. */

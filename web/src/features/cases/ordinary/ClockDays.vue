@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { dayText } from '@/ui/format'
 
 /** The four weeks ahead: how many clocks end on each day. A day opens its rows. */
@@ -11,8 +11,7 @@ const props = defineProps<{ side?: string, limit?: string, mine: boolean, chosen
 const emit = defineEmits<{ choose: [day: string] }>()
 const divisions = useDivisions()
 const query = computed(() => ({ side: props.side, key: props.limit, mine: props.mine, ...divisions.scope }))
-const load = useLoad(() => get('/api/clocks/days', query.value))
-watch(query, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/clocks/days', query.value))
 useLive('cases', () => void load.reload())
 const maxCount = computed(() => Math.max(1, ...(load.data.value ?? []).map(day => day.count)))
 </script>

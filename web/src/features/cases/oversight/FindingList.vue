@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { watch } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
@@ -7,14 +6,13 @@ import { useDivisions } from '@/frame/divisions'
 import ListPage from '@/ui/ListPage.vue'
 import { tabsOf, type StateTab } from '@/ui/list/columns'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import BarRows from '../quality/BarRows.vue'
 
 const states: StateTab[] = [...tabsOf(words.OversightFindingState), { key: 'upheld', word: '已认定', across: true }, { key: 'late', word: '逾期', across: true }]
 
 const divisions = useDivisions()
-const spread = useLoad(() => get('/api/oversight-findings/spread', { division: divisions.scope.division }))
-watch(() => divisions.scope.division, () => void spread.reload())
+const spread = useFollowingLoad(() => get('/api/oversight-findings/spread', { division: divisions.scope.division }))
 useLive('oversight-findings', () => void spread.reload())
 const heads = ['已认定', '已销号', '逾期']
 const barsOf = (shares: readonly Schemas['ListFindingsShare'][]) =>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import { computed, inject, ref, watch } from 'vue'
+import { computed, inject, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import StateTag from '@/ui/StateTag.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import { showPart } from '../ordinary/beside'
 import type { CaseFileView } from '../ordinary/case'
@@ -14,8 +14,7 @@ import { linksOf } from './links'
 /** On the page of a case, shows what the case file still lacks, the three systems (三项制度), and which evidence proves which element. */
 const props = defineProps<{ file: CaseFileView }>()
 const router = useRouter()
-const load = useLoad(() => get(`/api/cases/${props.file.case.id}/quality`))
-watch(() => props.file, () => void load.reload())
+const load = useFollowingLoad(() => get(`/api/cases/${props.file.case.id}/quality`))
 
 const quality = computed(() => load.data.value)
 const findings = computed(() => quality.value?.completeness.checks.flatMap(check => check.findings) ?? [])

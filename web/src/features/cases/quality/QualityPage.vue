@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import { useRouter } from 'vue-router'
 import { download, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
@@ -12,7 +12,7 @@ import { usualDays } from '@/ui/periods'
 import { perform } from '@/ui/feedback'
 import { useAddress } from '@/ui/useAddress'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import BarRows from './BarRows.vue'
 import { newRound } from './round'
 import ScoreChart from './ScoreChart.vue'
@@ -22,8 +22,7 @@ const router = useRouter()
 const divisions = useDivisions()
 const period = useAddress(usualDays())
 const query = computed(() => ({ ...divisions.scope, ...period }))
-const load = useLoad(() => get('/api/case-quality', query.value))
-watch(query, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/case-quality', query.value))
 useLive('case-tallies', () => void load.reload())
 
 const toBars = (figures: readonly Schemas['Figure'][]) => figures.map(figure => ({ name: figure.title, value: figure.value, figures: [figure] }))

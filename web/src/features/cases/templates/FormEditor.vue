@@ -5,7 +5,7 @@ import LoadState from '@/ui/LoadState.vue'
 import PaperSheet from '@/ui/PaperSheet.vue'
 import { perform } from '@/ui/feedback'
 import { plainText } from '@/ui/format'
-import { useLoad } from '@/ui/useLoad'
+import { useLoad, useFollowingLoad } from '@/ui/useLoad'
 import FieldSelect from './FieldSelect.vue'
 import FormSheet from './FormSheet.vue'
 import { isBox, type Blank, type LineChoice, type Selected, type Setup } from './form'
@@ -21,9 +21,8 @@ const marked = ref<Pick<Blank, 'line' | 'start' | 'length'>>()
 const fixedText = ref('')
 const saving = ref(false)
 const paperQuery = computed(() => paperId.value ? { paper: paperId.value } : {})
-const form = useLoad(() => get(`/api/paper-templates/${props.id}/form`))
+const form = useFollowingLoad(() => get(`/api/paper-templates/${props.id}/form`))
 const sample = useLoad(() => get(`/api/paper-templates/${props.id}/sample`, paperQuery.value), false)
-watch(() => props.id, () => void form.reload())
 watch([view, paperId, form.data], () => { if (view.value === 'sample') void sample.reload() })
 
 const setup = computed(() => form.data.value!.setup)

@@ -10,7 +10,7 @@ import PageButton from '@/ui/PageButton.vue'
 import { recall } from '@/ui/remembered'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { useNow } from '@/ui/useNow'
 import { dateText, monthAndDay, plainText, today, toMillis } from '@/ui/format'
 import CopySheet from './CopySheet.vue'
@@ -24,9 +24,8 @@ const session = useSession()
 const smallWindowId = useRoute().query.small?.toString()
 const mayCorrect = session.may('mendReturns')
 const includeOthers = ref(!mayCorrect || session.may('reportUpward'))
-const load = useLoad(() => get('/api/outside-entries', { state: 'open', mine: !includeOthers.value, size: 200 }))
+const load = useFollowingLoad(() => get('/api/outside-entries', { state: 'open', mine: !includeOthers.value, size: 200 }))
 useLive('outside-entries', () => void load.reload())
-watch(includeOthers, () => void load.reload())
 const entries = computed(() => load.data.value?.items ?? [])
 const systems = computed(() => [...new Set(entries.value.map(one => one.formName))]
   .map(name => ({ name, entries: entries.value.filter(one => one.formName === name) })))

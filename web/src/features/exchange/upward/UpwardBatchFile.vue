@@ -10,7 +10,7 @@ import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText, shortText } from '@/ui/format'
 import RowCells from './RowCells.vue'
 import RowShares from './RowShares.vue'
@@ -21,9 +21,8 @@ const router = useRouter()
 const session = useSession()
 const state = ref('')
 const page = ref(1)
-const rows = useLoad(() => get(`/api/upward-batches/${id}/rows`, { state: state.value, page: page.value }))
+const rows = useFollowingLoad(() => get(`/api/upward-batches/${id}/rows`, { state: state.value, page: page.value }))
 watch(state, () => { page.value = 1 })
-watch([state, page], () => void rows.reload())
 useLive('upward-batches', () => void rows.reload())
 const exportFile = (format: string) => perform(() => download(`/api/upward-batches/${id}/file`, { format }))
 const looks = {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { download, get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
@@ -8,7 +8,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { perform } from '@/ui/feedback'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { minuteText, thisYear } from '@/ui/format'
 import IndicatorCard from './IndicatorCard.vue'
 
@@ -20,8 +20,7 @@ const year = computed({
   set: chosen => void router.replace({ query: { year: chosen } }),
 })
 const query = computed(() => ({ ...divisions.scope, year: year.value }))
-const load = useLoad(() => get('/api/indicators', query.value))
-watch(query, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/indicators', query.value))
 useLive('rules', () => void load.reload())
 const isMet = ({ standing }: { standing: string }) => standing === 'met' || standing === 'atRisk'
 </script>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import ChanceBand from '@/features/matters/targeting/ChanceBand.vue'
@@ -12,7 +12,7 @@ import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useAddress } from '@/ui/useAddress'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { numberText } from '@/ui/format'
 import CellLink from '../counting/CellLink.vue'
 
@@ -20,8 +20,7 @@ import CellLink from '../counting/CellLink.vue'
 const divisions = useDivisions()
 const filters = useAddress({ ...daysOfPeriod('twelveMonths'), by: 'model' })
 const asked = computed(() => ({ ...divisions.scope, from: filters.from, to: filters.to }))
-const load = useLoad(() => get('/api/model-results', asked.value))
-watch(asked, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/model-results', asked.value))
 const groupings = computed(() => load.data.value?.groupings ?? [])
 const grouping = computed(() => groupings.value.find(one => one.key === filters.by) ?? groupings.value[0])
 const lines = computed(() => grouping.value?.lines ?? [])

@@ -15,7 +15,7 @@ import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useAddress } from '@/ui/useAddress'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { dateText, numberText, plainText } from '@/ui/format'
 import CurvePlot from './CurvePlot.vue'
 import OwnThresholds from './OwnThresholds.vue'
@@ -26,8 +26,7 @@ const [router, session, divisions] = [useRouter(), useSession(), useDivisions()]
 const params = useAddress({ ...daysOfPeriod('twelveMonths'), clueFrom: '', weights: '', thresholds: '', along: '' })
 const extent = computed(() => ({ ...divisions.scope, from: params.from, to: params.to }))
 const asked = computed(() => ({ ...extent.value, clueFrom: Number(params.clueFrom) || undefined, weights: params.weights, along: params.along }))
-const load = useLoad(() => get('/api/model-results/what-if', asked.value))
-watch(asked, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/model-results/what-if', asked.value))
 
 const weights = computed(() => pairsOf(params.weights))
 const thresholds = computed({ get: () => pairsOf(params.thresholds), set: now => { params.thresholds = pairsText(now) } })

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
@@ -10,7 +10,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { periodNamed } from '@/ui/periods'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useAddress } from '@/ui/useAddress'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { kinds, usualDays } from './portrait'
 import SitterCard from './SitterCard.vue'
 
@@ -19,11 +19,10 @@ const [router, divisions] = [useRouter(), useDivisions()]
 const filters = useAddress({ kind: 'enterprise', ...usualDays() })
 const days = computed(() => ({ from: filters.from, to: filters.to, period: periodNamed(filters.period) }))
 const question = computed(() => ({ ...days.value, division: divisions.scope.division }))
-const load = useLoad(async () => {
+const load = useFollowingLoad(async () => {
   const kind = filters.kind ?? ''
   return { kind, ...await get(`/api/portraits/${kind}`, question.value) }
 })
-watch([() => filters.kind, question], () => void load.reload())
 // A card opens with the same area, but an enterprise found by search does not, because it may be outside the chosen area.
 const pathOf = (kind: string, key: string, query = days.value) => ({ path: `/portraits/${kind}/${key}`, query })
 </script>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { usePage } from '@/frame/usePage'
@@ -8,7 +8,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { periodNamed } from '@/ui/periods'
 import StateTag from '@/ui/StateTag.vue'
 import { useAddress } from '@/ui/useAddress'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import { daysText, valueText } from '../evaluation/figures'
 import PeerRadar from './PeerRadar.vue'
@@ -22,8 +22,7 @@ const [kind, key] = [page.param('kind'), page.param('key')]
 const filters = useAddress({ division: '', ...usualDays() })
 const days = computed(() => ({ from: filters.from, to: filters.to, period: periodNamed(filters.period) }))
 const question = computed(() => ({ ...days.value, division: filters.division || undefined }))
-const load = useLoad(() => get(`/api/portraits/${kind}/${key}`, question.value))
-watch(question, () => void load.reload())
+const load = useFollowingLoad(() => get(`/api/portraits/${kind}/${key}`, question.value))
 
 const summaries = computed(() => (load.data.value ? [
   {

@@ -1,17 +1,15 @@
 <script setup lang="ts">
 import '@/features/ambient/quality/quality.css'
-import { watch } from 'vue'
 import { get } from '@/api/client'
 import PublicLinks from '@/features/ambient/quality/PublicLinks.vue'
 import { useAsked } from '@/features/ambient/quality/useAsked'
 import LoadState from '@/ui/LoadState.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { dayName, plainText } from '@/ui/format'
 
 /** The enterprises that were over a limit in a month, and what followed. */
 const month = useAsked().asked('month')
-const load = useLoad(() => get('/api/public/exceedances', { month: month.value || undefined }))
-watch(month, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/public/exceedances', { month: month.value || undefined }))
 const monthName = (key: string) => `${key.slice(0, 4)}年${Number(key.slice(5))}月`
 </script>
 

@@ -1,20 +1,19 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { usualDays } from '@/ui/periods'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { today } from '@/ui/format'
 
 /** The yield of each source of clues: how many were confirmed, unfounded or still open, and how many visits they cost. */
 const divisions = useDivisions()
 const from = ref<string | undefined>(usualDays().from)
 const to = ref<string | undefined>(today())
-const load = useLoad(() => get('/api/clues/ledger', { from: from.value, to: to.value, division: divisions.scope.division }))
-watch([from, to, () => divisions.scope.division], () => void load.reload())
+const load = useFollowingLoad(() => get('/api/clues/ledger', { from: from.value, to: to.value, division: divisions.scope.division }))
 const maxClues = computed(() => Math.max(1, ...load.data.value?.map(row => row.clues) ?? []))
 const parts = [['found', '查实'], ['none', '查无'], ['open', '在查'], ['aside', '排除或移送']] as const
 </script>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { ref } from 'vue'
 import { get, getAll } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
@@ -8,15 +8,14 @@ import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { daysOfPeriod } from '@/ui/periods'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import RegisterComplaint from './RegisterComplaint.vue'
 
 /** Lists the complaints, open ones first by deadline. Above the list are the rates of the last year and the places with repeated complaints. */
 const [session, divisions] = [useSession(), useDivisions()]
 const lastMonths = daysOfPeriod('twelveMonths')
-const rates = useLoad(() => get('/api/complaints/rates', { ...lastMonths, ...divisions.scope }))
-watch(() => divisions.scope, () => void rates.reload())
+const rates = useFollowingLoad(() => get('/api/complaints/rates', { ...lastMonths, ...divisions.scope }))
 useLive('complaints', () => void rates.reload())
 const forms = {
   async accept() {

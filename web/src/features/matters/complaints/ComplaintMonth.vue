@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, toRefs, watch } from 'vue'
+import { computed, toRefs } from 'vue'
 import { download, get } from '@/api/client'
 import type { Answer } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
@@ -9,7 +9,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { perform } from '@/ui/feedback'
 import { useAddress } from '@/ui/useAddress'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { dayName, monthDays, today } from '@/ui/format'
 
 type Line = Answer<'/api/complaints/monthly'>['lines'][number]
@@ -23,8 +23,7 @@ const month = computed({
   set: day => { [from.value, to.value] = monthDays(day ?? today()) },
 })
 const query = computed(() => ({ from: from.value, to: to.value, ...divisions.scope }))
-const load = useLoad(() => get('/api/complaints/monthly', query.value))
-watch(query, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/complaints/monthly', query.value))
 useLive('complaints', () => void load.reload())
 
 const figures = [

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef, watch } from 'vue'
+import { computed, ref, shallowRef } from 'vue'
 import { download, file, get, pathOf } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
@@ -13,7 +13,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { historyOf } from '@/ui/history'
 import HistoryList from '@/ui/HistoryList.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useLoad, useFollowingLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import HitBars from './HitBars.vue'
 
@@ -21,12 +21,11 @@ import HitBars from './HitBars.vue'
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [] }>()
 defineSlots<{ default?: () => unknown }>()
-const load = useLoad(async () => {
+const load = useFollowingLoad(async () => {
   const at = `/api/cross-hits/${props.id}` as const
   const [hit, detail] = await Promise.all([file<Schemas['ReadCrossHitsRow']>(at), get(`${at}/detail`)])
   return { ...hit, ...detail }
 })
-watch(() => props.id, () => void load.reload())
 useLive('cross-hits', () => void load.reload())
 const bases = useLoad(() => get('/api/base-maps'))
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef, watch } from 'vue'
+import { computed, ref, shallowRef } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas, EntityOf } from '@/api/served'
 import { words } from '@/api/words'
@@ -8,7 +8,7 @@ import RequestForm from '@/ui/RequestForm.vue'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import SeriesChart from '@/ui/SeriesChart.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { numberText, plainText, shortText, toMillis } from '@/ui/format'
 
 type Value = Schemas['WatchValue']
@@ -18,8 +18,7 @@ const props = defineProps<{ event: EntityOf<`/api/emergencies/${string}`> }>()
 const emit = defineEmits<{ changed: [] }>()
 const session = useSession()
 const at = `/api/emergencies/${props.event.id}` as const
-const plan = useLoad(() => get(`/api/emergencies/${props.event.id}/monitoring`))
-watch(() => props.event, () => void plan.reload())
+const plan = useFollowingLoad(() => get(`/api/emergencies/${props.event.id}/monitoring`))
 const isEditable = computed(() => props.event.state !== 'reviewed' && session.may('standDuty'))
 const valuesOf = (point: string, factor: string) =>
   props.event.values.filter(one => one.point === point && one.factor === factor).sort((a, b) => toMillis(a.at) - toMillis(b.at))

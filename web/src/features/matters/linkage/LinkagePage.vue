@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { get, queryText } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { usualDays } from '@/ui/periods'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { hoursText, today } from '@/ui/format'
 
 /** 三监联动 for a period: each step's duration compared with its time limit, how quickly officers respond to an alarm, and the results. */
@@ -14,8 +14,7 @@ const divisions = useDivisions()
 const from = ref<string | undefined>(usualDays().from)
 const to = ref<string | undefined>(today())
 const query = computed(() => ({ from: from.value, to: to.value, division: divisions.scope.division }))
-const load = useLoad(() => get('/api/linkage', query.value))
-watch(query, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/linkage', query.value))
 const maxHours = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(step => [step.median, step.limit]) ?? []))
 </script>
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef, watch } from 'vue'
+import { computed, ref, shallowRef } from 'vue'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
@@ -7,7 +7,7 @@ import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import ReportBars from './ReportBars.vue'
 import ReportForm from './ReportForm.vue'
@@ -21,8 +21,7 @@ const currentYear = computed(() => Number(props.today.slice(0, 4)))
 /** Until the first quarter is over, the latest quarterly and yearly reports are those of last year. */
 const defaultYear = computed(() => currentYear.value - (Number(props.today.slice(5, 7)) <= 3 ? 1 : 0))
 const year = computed(() => Number(props.period?.slice(0, 4)) || defaultYear.value)
-const load = useLoad(() => get(`/api/sources/${props.source}/permit/reports`, { year: year.value }))
-watch(year, () => void load.reload())
+const load = useFollowingLoad(() => get(`/api/sources/${props.source}/permit/reports`, { year: year.value }))
 useLive(['permits', 'amounts'], () => void load.reload())
 
 const periods = computed(() => load.data.value?.periods ?? [])

@@ -1,18 +1,17 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import FigureLink from '@/ui/FigureLink.vue'
 import LoadState from '@/ui/LoadState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 
 /** The share of sealed records that have body-camera video, by county. Each count links to its records. */
 const props = defineProps<{ from?: string, to?: string }>()
 const divisions = useDivisions()
 const query = computed(() => ({ ...divisions.scope, from: props.from, to: props.to }))
-const load = useLoad(() => get('/api/recordings/share', query.value))
-watch(query, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/recordings/share', query.value))
 const counts = ['sealed', 'filmed', 'explained', 'missing'] as const
 </script>
 

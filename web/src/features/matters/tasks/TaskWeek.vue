@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, nextTick, ref, shallowRef, watch } from 'vue'
+import { computed, nextTick, ref, shallowRef } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
@@ -11,7 +11,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { showProblem } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { dateText, DAY, plainText, today, toMillis } from '@/ui/format'
 import TaskActs from './TaskActs.vue'
 import { priorities, taskStates, type TaskFileView } from './task'
@@ -24,8 +24,7 @@ const [route, router, session] = [useRoute(), useRouter(), useSession()]
 const weekDate = computed(() => String(route.query.on ?? today()))
 const division = computed(() => (route.query.division ? String(route.query.division) : null))
 const updateQuery = (change: Record<string, string | undefined>) => void router.replace({ query: { ...route.query, ...change } })
-const load = useLoad(() => get('/api/tasks/week', { on: weekDate.value, division: division.value ?? undefined }))
-watch([weekDate, division], () => void load.reload())
+const load = useFollowingLoad(() => get('/api/tasks/week', { on: weekDate.value, division: division.value ?? undefined }))
 useLive('tasks', () => void load.reload())
 const maxOpenTasks = computed(() => Math.max(1, ...load.data.value?.people.map(one => one.open) ?? []))
 

@@ -13,7 +13,7 @@ import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { showSuccess } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useLoad, useFollowingLoad } from '@/ui/useLoad'
 import { fullText, plainText, spanText, toMillis } from '@/ui/format'
 import { useNow } from '@/ui/useNow'
 import type { FormValues } from '@/ui/formOptions'
@@ -27,9 +27,8 @@ const session = useSession()
 const divisions = useDivisions()
 const clock = useNow()
 const currentDuty = useLoad(() => get('/api/duty/now'))
-const alarms = useLoad(() => get('/api/duty/alarms', { state: 'open', size: 100, division: divisions.chosen || undefined }))
+const alarms = useFollowingLoad(() => get('/api/duty/alarms', { state: 'open', size: 100, division: divisions.chosen || undefined }))
 useLive('duty', () => { void alarms.reload(); void currentDuty.reload() })
-watch(() => divisions.chosen, () => void alarms.reload())
 
 const levels = ['blue', 'yellow', 'orange', 'red']
 const sortBySeverity = (all: readonly Alarm[]) => [...all].sort((one, other) => levels.indexOf(other.colour) - levels.indexOf(one.colour))

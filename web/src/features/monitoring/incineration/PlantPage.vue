@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { get } from '@/api/client'
 import { usePage } from '@/frame/usePage'
 import { useSession } from '@/frame/session'
@@ -7,7 +7,7 @@ import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText, shortText, today } from '@/ui/format'
 import FurnaceCard from './FurnaceCard.vue'
 import GuidanceLog from './GuidanceLog.vue'
@@ -18,8 +18,7 @@ const page = usePage(() => load.data.value?.enterpriseName)
 const session = useSession()
 const id = page.param('id')
 const day = ref(today())
-const load = useLoad(() => get(`/api/incineration/plants/${id}`, { day: day.value }))
-watch(day, () => void load.reload())
+const load = useFollowingLoad(() => get(`/api/incineration/plants/${id}`, { day: day.value }))
 useLive('readings', () => void load.reload())
 useLive('marks', () => void load.reload())
 const publicUrl = computed(() => `${location.origin}/public/embed/incineration/${id}`)

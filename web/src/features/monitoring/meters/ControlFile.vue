@@ -13,7 +13,7 @@ import TableColumn from '@/ui/TableColumn.vue'
 import type { ChartBand, ChartSeries, LimitLine } from '@/ui/chart/series'
 import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useLoad, useFollowingLoad } from '@/ui/useLoad'
 import { plainText, toMillis } from '@/ui/format'
 import { measureText, phases, results } from './meter'
 
@@ -31,8 +31,7 @@ watch(
   },
   { immediate: true },
 )
-const curve = useLoad(async () => (chosenId.value ? await get(`/api/control-orders/${id}/curve`, { enterpriseId: chosenId.value }) : null))
-watch(chosenId, () => void curve.reload())
+const curve = useFollowingLoad(async () => (chosenId.value ? await get(`/api/control-orders/${id}/curve`, { enterpriseId: chosenId.value }) : null))
 const target = computed(() => load.data.value?.targets.find(one => one.enterpriseId === chosenId.value))
 const line = computed<ChartSeries[]>(() => [
   { key: 'kw', name: '生产设施功率', unit: '千瓦', points: (curve.data.value?.points ?? []).map(point => [toMillis(point.at), point.kw ?? null] as const) },

@@ -1,19 +1,18 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { ref } from 'vue'
 import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import { keepUnasked, kwText, type MeterRow } from './meter'
 
 const session = useSession()
 const divisions = useDivisions()
-const ongoingViolations = useLoad(() => get('/api/meters/violations', { ...divisions.scope, state: 'goingOn', size: 1 }))
-watch(() => divisions.scope, () => void ongoingViolations.reload())
+const ongoingViolations = useFollowingLoad(() => get('/api/meters/violations', { ...divisions.scope, state: 'goingOn', size: 1 }))
 useLive('meters', () => void ongoingViolations.reload())
 
 const list = ref<{ reload: () => Promise<void> }>()

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { get } from '@/api/client'
 import { usePage } from '@/frame/usePage'
 import RequestButton from '@/ui/RequestButton.vue'
@@ -9,7 +9,7 @@ import SeriesChart from '@/ui/SeriesChart.vue'
 import StateTag from '@/ui/StateTag.vue'
 import type { ChartBand, ChartSeries } from '@/ui/chart/series'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText, toMillis } from '@/ui/format'
 import { choicesFrom } from '@/ui/formOptions'
 import { faults, kwText, meterKinds, meterStates, type MeterRow } from './meter'
@@ -17,9 +17,8 @@ import { faults, kwText, meterKinds, meterStates, type MeterRow } from './meter'
 const page = usePage(() => load.data.value?.enterpriseName)
 const enterprise = page.param('enterprise')
 const day = ref<string | null>(typeof page.route.query.day === 'string' ? page.route.query.day : null)
-const load = useLoad(() => get(`/api/meters/plants/${enterprise}`, { day: day.value ?? '' }))
+const load = useFollowingLoad(() => get(`/api/meters/plants/${enterprise}`, { day: day.value ?? '' }))
 useLive('meters', () => void load.reload())
-watch(day, () => void load.reload())
 
 const groups = computed(() =>
   (['production', 'treatment', 'total'] as const)

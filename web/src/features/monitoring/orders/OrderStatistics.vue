@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { download, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
@@ -11,7 +11,7 @@ import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { today } from '@/ui/format'
 
 type Table = Schemas['OrderStatisticsTable']
@@ -23,8 +23,7 @@ const month = today().slice(0, 7)
 const from = ref(`${month}-01`)
 const to = ref(today())
 const query = computed(() => ({ by: groupBy.value, from: from.value || undefined, to: to.value || undefined, ...divisions.scope }))
-const load = useLoad(() => get('/api/orders/statistics', query.value))
-watch(query, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/orders/statistics', query.value))
 useLive('orders', () => void load.reload())
 
 const groups: Record<Table['by'], string> = { class: '按类别', trigger: '按触发项', county: '按县（区）', city: '按市', month: '按月' }

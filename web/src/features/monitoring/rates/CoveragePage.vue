@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { ref } from 'vue'
 import { RouterLink } from 'vue-router'
 import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { numberText, plainText } from '@/ui/format'
 import RatePeriod from './RatePeriod.vue'
 import { percent } from './rate'
@@ -16,10 +16,9 @@ const divisions = useDivisions()
 const level = ref<'county' | 'city'>('county')
 const from = ref('')
 const to = ref('')
-const load = useLoad(() =>
+const load = useFollowingLoad(() =>
   get('/api/transmission/coverage', { level: level.value, from: from.value || undefined, to: to.value || undefined, ...divisions.scope }),
 )
-watch([level, from, to, () => divisions.scope], () => void load.reload())
 const isBelow = (share: number | null | undefined, target: number) => share !== null && share !== undefined && share < target
 </script>
 

@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { RouterLink } from 'vue-router'
 import { get } from '@/api/client'
 import { usePage } from '@/frame/usePage'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText, today } from '@/ui/format'
 import GapHour from './GapHour.vue'
 import { dueWords, gravity, monthOf, percent, type Calendar, type DueState } from './rate'
@@ -16,8 +16,7 @@ const page = usePage(() => load.data.value && `缺数日历 ${load.data.value.ou
 const id = page.param('id')
 const month = ref(String(page.route.query.month ?? monthOf(today())))
 const factor = ref('')
-const load = useLoad(() => get('/api/transmission/calendar', { outletId: id, month: monthOf(month.value) }))
-watch(month, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/transmission/calendar', { outletId: id, month: monthOf(month.value) }))
 useLive('transmission', () => void load.reload())
 
 const chosenHour = ref<string>()

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { get } from '@/api/client'
 import { useWidth } from '@/ui/list/useWidth'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { DAY, isoText, toMillis } from '@/ui/format'
 
 /** Overview of the main line over the last 30 days. A draggable window marks the period that the plots above show. */
@@ -10,14 +10,13 @@ const props = defineProps<{ outlet: string, factor: string, name: string, from: 
 const emit = defineEmits<{ pick: [from: number, until: number] }>()
 
 const hour = 3_600_000
-const load = useLoad(async () => {
+const load = useFollowingLoad(async () => {
   const until = Math.ceil(Date.now() / hour) * hour
   const answer = await get('/api/readings/series', {
     outlet: props.outlet, codes: props.factor, kind: 'hour', from: isoText(until - 30 * DAY), to: isoText(until), points: 360,
   })
   return { from: until - 30 * DAY, until, points: answer.factors[0]?.points ?? [] }
 })
-watch(() => [props.outlet, props.factor], () => load.reload())
 
 const box = ref<HTMLElement>()
 const width = useWidth(box)

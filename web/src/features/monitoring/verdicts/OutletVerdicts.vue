@@ -8,7 +8,7 @@ import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { openWhy } from '@/ui/why'
 import { dateText, shortText, today } from '@/ui/format'
 import { outcomes, type Period } from './verdict'
@@ -22,8 +22,7 @@ const period = ref<Period>('hour')
 const range = ref<[string, string]>([today(), today()])
 const route = useRoute()
 watch(() => route.query.day, day => { if (typeof day === 'string') range.value = [day, day] }, { immediate: true })
-const load = useLoad(() => get('/api/verdicts/table', { outletId: id, period: period.value, from: range.value[0], to: range.value[1] }))
-watch([period, range], () => void load.reload())
+const load = useFollowingLoad(() => get('/api/verdicts/table', { outletId: id, period: period.value, from: range.value[0], to: range.value[1] }))
 watch(period, now => { range.value = now === 'day' ? [today(-29), today()] : [today(), today()] })
 useLive('verdicts', () => void load.reload())
 const factors = computed(() => {

@@ -1,11 +1,11 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import LoadState from '@/ui/LoadState.vue'
 import SeriesChart from '@/ui/SeriesChart.vue'
 import { lineColour, type ChartSeries } from '@/ui/chart/series'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { toMillis } from '@/ui/format'
 import { useAgain } from './again'
 
@@ -26,8 +26,7 @@ const measures: Measure[] = [
 ]
 
 const hours = ref(3)
-const load = useLoad(() => get('/api/system-health/curves', { hours: hours.value }))
-watch(hours, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/system-health/curves', { hours: hours.value }))
 useAgain(60, load.reload)
 
 /** The line is broken where its program reported nothing. */

@@ -5,7 +5,7 @@ import PageTitle from '@/frame/PageTitle.vue'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { numberText } from '@/ui/format'
 import CallDetail from './CallDetail.vue'
 import { callsOf, search, type Description } from './description'
@@ -13,7 +13,7 @@ import { callsOf, search, type Description } from './description'
 const pageSize = 30
 const withPages = ref(false)
 const address = computed(() => (withPages.value ? '/openapi/v1.json' : '/openapi/stable.json'))
-const load = useLoad(async () => await interfaceDescription(address.value) as Description)
+const load = useFollowingLoad(async () => await interfaceDescription(address.value) as Description)
 const [searchText, forKeys, group, page, openCallKey] = [ref(''), ref(false), ref(''), ref(1), ref('')]
 const allCalls = computed(() => (load.data.value ? callsOf(load.data.value) : []))
 const matchingCalls = computed(() => search(allCalls.value, searchText.value).filter(call => call.forKeys || !forKeys.value))
@@ -22,7 +22,6 @@ const groups = computed(() => [...new Set(matchingCalls.value.map(call => call.g
 const groupCalls = computed(() => matchingCalls.value.filter(call => !group.value || call.group === group.value))
 const pageCalls = computed(() =>
   groupCalls.value.slice((page.value - 1) * pageSize, page.value * pageSize).map(call => ({ call, key: call.method + call.path })))
-watch(address, () => load.reload())
 watch([searchText, forKeys, address], () => { group.value = '' })
 watch(groupCalls, () => { page.value = 1 })
 </script>

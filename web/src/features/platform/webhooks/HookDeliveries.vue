@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { call, get } from '@/api/client'
 import { words } from '@/api/words'
 import LoadState from '@/ui/LoadState.vue'
@@ -8,15 +8,14 @@ import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { numberText, shortText } from '@/ui/format'
 
 /** Lists the events sent to one system and the result of each delivery. */
 const props = defineProps<{ id: string, active: boolean, wordOf: (kind: string) => string }>()
 const [state, page] = [ref('all'), ref(1)]
-const load = useLoad(() => get(`/api/webhooks/${props.id}/deliveries`, { state: state.value === 'all' ? undefined : state.value, page: page.value }))
+const load = useFollowingLoad(() => get(`/api/webhooks/${props.id}/deliveries`, { state: state.value === 'all' ? undefined : state.value, page: page.value }))
 useLive('webhooks', () => void load.reload())
-watch([state, page], () => void load.reload())
 const tabs = computed(() => tabsOf(words.WebhookDeliveryState).map(tab => ({ ...tab, count: load.data.value?.counts?.[tab.key] ?? 0 })))
 
 async function resend(delivery: string) {

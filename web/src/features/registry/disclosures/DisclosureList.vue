@@ -1,11 +1,11 @@
 <script setup lang="ts">
-import { ref, shallowRef, watch } from 'vue'
+import { ref, shallowRef } from 'vue'
 import { get } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { today } from '@/ui/format'
 import DisclosureForm from './DisclosureForm.vue'
 
@@ -14,8 +14,7 @@ type Row = RowOf<'/api/disclosures'>
 const session = useSession()
 const year = ref(Number(today().slice(0, 4)) - 1)
 const years = Array.from({ length: 5 }, (_, back) => Number(today().slice(0, 4)) - back)
-const rates = useLoad(() => get('/api/disclosures/rates', { year: year.value }))
-watch(year, () => void rates.reload())
+const rates = useFollowingLoad(() => get('/api/disclosures/rates', { year: year.value }))
 const editedRow = shallowRef<Row>()
 const isFormOpen = ref(false)
 function edit(row: Row) { [editedRow.value, isFormOpen.value] = [row, true] }

@@ -1,17 +1,15 @@
 <script setup lang="ts">
-import { watch } from 'vue'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import DeductionTable from '../credit/DeductionTable.vue'
 
 /** 信用和风险: the published credit level, the score that the last twelve months' record would give, and the source's risk factors. */
 const props = defineProps<{ source: string, on?: string }>()
-const load = useLoad(() => get(`/api/sources/${props.source}/credit`, { on: props.on }))
-watch(() => props.on, () => void load.reload())
+const load = useFollowingLoad(() => get(`/api/sources/${props.source}/credit`, { on: props.on }))
 </script>
 
 <template>

@@ -1,15 +1,13 @@
 <script setup lang="ts">
-import { watch } from 'vue'
 import { call, get } from '@/api/client'
 import type { Place } from '@/ui/map/reach'
 import PhoneNumber from '@/ui/PhoneNumber.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
 /** Shows the grids that contain a place and who is responsible for them, the smallest grid first. */
 const props = defineProps<{ place: Place }>()
-const load = useLoad(() => get('/api/grids/at', { place: props.place.join(',') }))
-watch(() => props.place, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/grids/at', { place: props.place.join(',') }))
 </script>
 
 <template>

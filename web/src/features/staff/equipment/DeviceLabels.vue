@@ -6,16 +6,15 @@ import LabelPaper from '@/features/matters/samples/LabelPaper.vue'
 import { onSheet } from '@/features/matters/samples/labels'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { shortKind } from './choices'
 
 /** Prints labels for the devices that the URL selects, with the same filters as the list, nine sheets at a time. */
 const size = 9 * onSheet
 const route = useRoute()
 const page = ref(1)
-const load = useLoad(() => get('/api/equipment/labels', { ...route.query, page: page.value, size }))
+const load = useFollowingLoad(() => get('/api/equipment/labels', { ...route.query, page: page.value, size }))
 watch(() => route.query, () => { page.value = 1 })
-watch([page, () => route.query], () => void load.reload())
 const labels = computed(() => load.data.value?.items.map(one =>
   ({ code: one.address, title: one.number, lines: [shortKind(one.kindName), one.modelName, one.organisationName] })) ?? [])
 const print = () => window.print()

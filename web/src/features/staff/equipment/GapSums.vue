@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref, shallowRef, watch } from 'vue'
+import { ref, shallowRef } from 'vue'
 import { downloadList, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
@@ -12,7 +12,7 @@ import { perform } from '@/ui/feedback'
 import EmptyState from '@/ui/EmptyState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { moneyText, numberText } from '@/ui/format'
 import { shortKind } from './choices'
 import GapBars from './GapBars.vue'
@@ -20,8 +20,7 @@ import GapBars from './GapBars.vue'
 type Sum = Schemas['SumGapsSum']
 
 const [session, divisions] = [useSession(), useDivisions()]
-const load = useLoad(() => get('/api/equipment-gaps', { division: divisions.scope.division }))
-watch(() => divisions.scope.division, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/equipment-gaps', { division: divisions.scope.division }))
 useLive('equipment', () => void load.reload())
 
 const linesRoute = (state: string, query = {}) => ({ path: '/equipment-gaps/lines', query: { state, ...query } })

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef, watch } from 'vue'
+import { computed, ref, shallowRef } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
@@ -11,12 +11,11 @@ import { showSuccess } from '@/ui/feedback'
 import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText, weekdayOf } from '@/ui/format'
 
 const fortnightOffset = ref(0)
-const load = useLoad(() => get('/api/training-bases', { later: fortnightOffset.value }))
-watch(fortnightOffset, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/training-bases', { later: fortnightOffset.value }))
 useLive(['training-bases', 'base-bookings'], () => void load.reload())
 
 const halves = ['morning', 'afternoon'] as const

@@ -5,7 +5,7 @@ import { useSession } from '@/frame/session'
 import LoadState from '@/ui/LoadState.vue'
 import { confirmAction, perform } from '@/ui/feedback'
 import { DAY, dateText, plainText, today, toMillis } from '@/ui/format'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import SheetTable from './SheetTable.vue'
 import SheetTabs from './SheetTabs.vue'
 import { placeKey, type Cell, type Entry } from './workbook'
@@ -15,8 +15,7 @@ const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ named: [name: string], setUp: [] }>()
 const mayType = useSession().may('fillForms')
 const day = ref<string>()
-const load = useLoad(() => get(`/api/upward-forms/workbooks/${props.id}/filled`, { day: day.value }))
-watch(day, () => load.reload())
+const load = useFollowingLoad(() => get(`/api/upward-forms/workbooks/${props.id}/filled`, { day: day.value }))
 watch(load.data, form => { if (form) emit('named', form.name) })
 
 const sheetAt = ref(0)
