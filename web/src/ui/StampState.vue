@@ -1,21 +1,18 @@
 <script setup lang="ts">
-import { ref } from 'vue'
 import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { perform } from './feedback'
+import { useBusy } from './feedback'
 import StateTag from './StateTag.vue'
 import { plainText } from './format'
 
 /** Shows whether a paper has the official seal, whom the request is waiting for, and a button to request the seal. */
 defineProps<{ stamp?: Schemas['ReadStampRequestsOfPaper'] }>()
 const emit = defineEmits<{ asked: [] }>()
-const busy = ref(false)
+const { busy, run } = useBusy()
 
 async function requestStamp(paperId: string) {
-  busy.value = true
-  await perform(() => call('POST', '/api/stamp-requests', { paperId }), '已申请用印')
+  await run(() => call('POST', '/api/stamp-requests', { paperId }), '已申请用印')
   emit('asked')
-  busy.value = false
 }
 </script>
 

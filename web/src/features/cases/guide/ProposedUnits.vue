@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 
 /** The team and the branches that a bureau usually has. Those that are ticked are registered below it, under the names that stand here. */
 const props = defineProps<{ bureau: string, proposals: readonly Schemas['ProposeOrganisationsProposal'][] }>()
@@ -12,17 +12,15 @@ const rows = ref(rowsOf())
 watch(() => props.proposals.map(one => one.name).join(), () => { rows.value = rowsOf() })
 const tickedRows = computed(() => rows.value.filter(one => one.wanted))
 
-const busy = ref(false)
+const { busy, run } = useBusy()
 async function save() {
-  busy.value = true
-  await perform(async () => {
+  await run(async () => {
     for (const { name, shortName, kind, division } of tickedRows.value) {
       await call('POST', '/api/organisations', {
         name, shortName, kind, division, parentId: props.bureau, documentPrefix: null, address: null, phone: null, creditCode: null, closed: false, version: 0,
       })
     }
   }, `已登记 ${tickedRows.value.length} 个机构`)
-  busy.value = false
   emit('saved')
 }
 </script>

@@ -1,20 +1,17 @@
 <script setup lang="ts">
-import { ref } from 'vue'
 import { download } from '@/api/client'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 import type { Offer } from './next'
 
 /** Downloads what the officers take along to serve a paper: the paper and its blank receipt. Other steps show nothing. */
 defineProps<{ offer?: Offer }>()
-const isBusy = ref(false)
+const { busy: isBusy, run } = useBusy()
 
 async function downloadBoth(paperId: string) {
-  isBusy.value = true
-  await perform(async () => {
+  await run(async () => {
     await download(`/api/papers/${paperId}/pdf`)
     await download(`/api/papers/${paperId}/receipt/pdf`)
   })
-  isBusy.value = false
 }
 </script>
 

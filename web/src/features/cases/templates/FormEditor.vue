@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { call, download, get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import PaperSheet from '@/ui/PaperSheet.vue'
-import { perform } from '@/ui/feedback'
+import { perform, useBusy } from '@/ui/feedback'
 import { plainText } from '@/ui/format'
 import { useLoad, useFollowingLoad } from '@/ui/useLoad'
 import FieldSelect from './FieldSelect.vue'
@@ -19,7 +19,7 @@ const paperId = ref('')
 const selected = ref<Selected>()
 const marked = ref<Pick<Blank, 'line' | 'start' | 'length'>>()
 const fixedText = ref('')
-const saving = ref(false)
+const { busy: saving, run } = useBusy()
 const paperQuery = computed(() => paperId.value ? { paper: paperId.value } : {})
 const form = useFollowingLoad(() => get(`/api/paper-templates/${props.id}/form`))
 const sample = useLoad(() => get(`/api/paper-templates/${props.id}/sample`, paperQuery.value), false)
@@ -32,13 +32,11 @@ const wordsOf = (place: Pick<Blank, 'line' | 'start' | 'length'>) => form.data.v
 watch(blank, now => { fixedText.value = now?.text ?? '' })
 
 async function save(change: Partial<Setup>) {
-  saving.value = true
-  await perform(async () => {
+  await run(async () => {
     const { id } = await call('PUT', `/api/paper-templates/${props.id}/setup`, { ...setup.value, ...change })
     if (id === props.id) await form.reload()
     else emit('saved', id)
   })
-  saving.value = false
 }
 
 const fillBlank = (field: string | null, text: string | null) =>

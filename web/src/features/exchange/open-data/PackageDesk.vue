@@ -7,7 +7,7 @@ import { words } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
 import DayRange from '@/ui/DayRange.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 import { today } from '@/ui/format'
 
 /** Shows the catalogue at the left, and beside it the export filters and the schema. The area comes from the selector at the top of every page. */
@@ -18,12 +18,10 @@ const table = computed(() => props.tables.find(one => one.key === route.query.ta
 
 const [from, to] = [ref<string | undefined>(today(-6)), ref<string | undefined>(today())]
 const [place, factor] = [ref(''), ref('')]
-const isExporting = ref(false)
+const { busy: isExporting, run } = useBusy()
 async function exportPackage() {
-  isExporting.value = true
   const slice = { ...divisions.scope, from: from.value, to: to.value, place: place.value, factor: factor.value }
-  await perform(() => download(`/api/packages/${table.value.key}/file`, slice), '数据包已导出')
-  isExporting.value = false
+  await run(() => download(`/api/packages/${table.value.key}/file`, slice), '数据包已导出')
 }
 </script>
 

@@ -5,7 +5,7 @@ import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 import { plainText } from '@/ui/format'
 
 /** The rule of a check. A head of enforcement changes its tolerances, and can try them before saving. */
@@ -20,12 +20,10 @@ const model = ref({
 const body = () => ({ code: props.check.code, ...model.value })
 const trialResult = shallowRef<Schemas['TryChecksTried']>()
 const shareOf = (part: Schemas['TrialPart']) => trialResult.value?.shares.find(share => share.part === part)
-const isTrying = ref(false)
+const { busy: isTrying, run } = useBusy()
 watch(model, () => { trialResult.value = undefined }, { deep: true })
 async function runTrial() {
-  isTrying.value = true
-  trialResult.value = await perform(() => call('POST', '/api/cross-checks/try', body()))
-  isTrying.value = false
+  trialResult.value = await run(() => call('POST', '/api/cross-checks/try', body()))
 }
 </script>
 

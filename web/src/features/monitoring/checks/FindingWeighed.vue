@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef } from 'vue'
+import { computed, shallowRef } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import DateTimeText from '@/ui/DateTimeText.vue'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 import { plainText, spanText, toMillis } from '@/ui/format'
 
 /** The points that an officer considers before a visit: the finding's confidence, its start, possible innocent causes, and whether a replay gives the same
@@ -12,12 +12,10 @@ const props = defineProps<{ finding: Schemas['ReadFindingFindingFile'] }>()
 
 const confidence = computed(() => (props.finding.score >= 0.85 ? '高' : props.finding.score >= 0.6 ? '中' : '低'))
 const replayResult = shallowRef<Schemas['ReplayFindingReplayed']>()
-const busy = ref(false)
+const { busy, run } = useBusy()
 
 async function replay() {
-  busy.value = true
-  replayResult.value = await perform(() => get(`/api/findings/${props.finding.id}/replay`))
-  busy.value = false
+  replayResult.value = await run(() => get(`/api/findings/${props.finding.id}/replay`))
 }
 </script>
 

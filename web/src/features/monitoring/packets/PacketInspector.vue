@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import PageTitle from '@/frame/PageTitle.vue'
-import { perform } from '@/ui/feedback'
+import { perform, useBusy } from '@/ui/feedback'
 import PacketAnatomy from './PacketAnatomy.vue'
 import PacketTable from './PacketTable.vue'
 import type { InspectedPacket } from './packet'
@@ -12,7 +12,7 @@ type Choice = Schemas['QueryReadingsSourceChoice']
 
 const text = ref('')
 const inspection = ref<InspectedPacket>()
-const busy = ref(false)
+const { busy, run } = useBusy()
 const choices = ref<Choice[]>([])
 const monitor = ref<string>()
 const inputMode = ref<'paste' | 'stored'>('paste')
@@ -24,9 +24,7 @@ const sample = [
 ].join('')
 
 async function inspect() {
-  busy.value = true
-  inspection.value = await perform(() => call('POST', '/api/packets/inspect', { text: text.value }))
-  busy.value = false
+  inspection.value = await run(() => call('POST', '/api/packets/inspect', { text: text.value }))
 }
 async function searchLoggers(q: string) {
   choices.value = (await perform(() => get('/api/readings/sources', { q }))) ?? []

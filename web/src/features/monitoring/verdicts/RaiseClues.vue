@@ -1,19 +1,16 @@
 <script setup lang="ts">
-import { ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { call } from '@/api/client'
-import { perform, confirmAction, showPending } from '@/ui/feedback'
+import { confirmAction, showPending, useBusy } from '@/ui/feedback'
 
 /** Turns exceedances that were judged too late for an order into clues, one for each outlet and factor. */
 const props = defineProps<{ ids: readonly string[] }>()
 const emit = defineEmits<{ done: [] }>()
 const router = useRouter()
-const busy = ref(false)
+const { busy, run } = useBusy()
 async function raiseClues() {
   if (!await confirmAction(`把 ${props.ids.length} 项判定中的超标转为线索？同一排放口、同一因子的合为一条，立案期限从今天起算。`, '转为线索')) return
-  busy.value = true
-  const result = await perform(() => call('POST', '/api/clues/from-verdicts', { verdictIds: [...props.ids] }))
-  busy.value = false
+  const result = await run(() => call('POST', '/api/clues/from-verdicts', { verdictIds: [...props.ids] }))
   if (!result) return
   showPending(`登记了 ${result.clues.length} 条线索${result.skipped ? `；另有 ${result.skipped} 项不是超标，或者已有督办单、线索` : ''}`)
   emit('done')

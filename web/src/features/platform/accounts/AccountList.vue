@@ -5,7 +5,7 @@ import { roleWords } from '@/frame/roles'
 import FormDrawer from '@/ui/FormDrawer.vue'
 import ListPage from '@/ui/ListPage.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 import type { StateWord } from '@/ui/tone'
 import { today } from '@/ui/format'
 import { reissue, type Account } from './account'
@@ -19,7 +19,7 @@ const list = ref<{ reload: () => Promise<void> }>()
 
 const isForStaff = ref(true)
 const slips = shallowRef<Schemas['PasswordSlip'][]>([])
-const busy = ref(false)
+const { busy, run } = useBusy()
 
 function onCreated(slip?: Schemas['PasswordSlip']) {
   isCreateOpen.value = false
@@ -30,9 +30,7 @@ function onCreated(slip?: Schemas['PasswordSlip']) {
 const unusedIds = (rows: Account[]) => rows.filter(row => row.unused && !row.disabled).map(row => row.id)
 
 async function reissueSlips(rows: Account[]) {
-  busy.value = true
-  slips.value = [...await perform(() => reissue(unusedIds(rows))) ?? []]
-  busy.value = false
+  slips.value = [...await run(() => reissue(unusedIds(rows))) ?? []]
 }
 
 const states = [{ key: 'unused', word: '尚未登录' }, { key: 'loose', word: '未关联人员' }]

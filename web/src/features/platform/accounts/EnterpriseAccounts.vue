@@ -6,7 +6,7 @@ import { words } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
 import ListPage from '@/ui/ListPage.vue'
 import { tabsOf } from '@/ui/list/columns'
-import { perform, confirmAction, showSuccess } from '@/ui/feedback'
+import { confirmAction, showSuccess, useBusy } from '@/ui/feedback'
 import { plainText } from '@/ui/format'
 import { reissue, type Firm } from './account'
 import PasswordSlips from './PasswordSlips.vue'
@@ -15,15 +15,13 @@ const MAX_INVITES = 200
 const divisions = useDivisions()
 const list = ref<{ reload: () => Promise<void>, filter: { q?: string } }>()
 const slips = shallowRef<Schemas['PasswordSlip'][]>([])
-const busy = ref(false)
+const { busy, run } = useBusy()
 // Key of the list, incremented after an invitation to recreate it, because the list keeps ticked rows in their old state.
 const listKey = ref(0)
 const inState = (rows: Firm[], state: Firm['state']) => rows.filter(row => row.state === state)
 
 async function issueSlips(work: () => Promise<readonly Schemas['PasswordSlip'][] | undefined>) {
-  busy.value = true
-  const newSlips = await perform(work)
-  busy.value = false
+  const newSlips = await run(work)
   if (!newSlips) return
   slips.value = [...newSlips]
   listKey.value++

@@ -1,21 +1,19 @@
 <script setup lang="ts" generic="One extends { id: string }">
-import { ref, shallowRef } from 'vue'
-import { perform } from '@/ui/feedback'
+import { shallowRef } from 'vue'
+import { useBusy } from '@/ui/feedback'
 
 /** A select box that searches a long list by part of a name. */
 const props = defineProps<{ id: string, find: (text: string) => Promise<readonly One[]>, label: (one: One) => string, first?: string }>()
 const chosen = defineModel<One | undefined>({ required: true })
 const matches = shallowRef<readonly One[]>(chosen.value ? [chosen.value] : [])
-const isSearching = ref(false)
+const { busy: isSearching, run } = useBusy()
 let latestRequest = 0
 
 async function search(text: string) {
   const requestNumber = ++latestRequest
-  isSearching.value = true
-  const answer = await perform(() => props.find(text.trim() || (props.first ?? '')))
+  const answer = await run(() => props.find(text.trim() || (props.first ?? '')))
   if (requestNumber !== latestRequest) return
   matches.value = answer ?? []
-  isSearching.value = false
 }
 </script>
 

@@ -1,19 +1,17 @@
 <script setup lang="ts">
-import { ref, shallowRef } from 'vue'
-import { perform } from '@/ui/feedback'
+import { shallowRef } from 'vue'
+import { useBusy } from '@/ui/feedback'
 import BundleResult from './BundleResult.vue'
 import { checkBundle, fetchBundle, fetchKeys, type BundleReport } from './check'
 
 /** Verifies the entries of one object: fetches its bundle and computes the proofs in the browser, not on the server. */
 const props = defineProps<{ objectType: string, objectId: string }>()
 
-const busy = ref(false)
+const { busy, run } = useBusy()
 const report = shallowRef<BundleReport>()
 
 async function check() {
-  busy.value = true
-  report.value = await perform(async () => checkBundle(await fetchBundle(props.objectType, props.objectId), await fetchKeys()))
-  busy.value = false
+  report.value = await run(async () => checkBundle(await fetchBundle(props.objectType, props.objectId), await fetchKeys()))
 }
 </script>
 

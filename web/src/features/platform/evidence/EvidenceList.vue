@@ -5,7 +5,7 @@ import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 import type { Column } from '@/ui/list/columns'
 import { fullText, numberText, plainText } from '@/ui/format'
 import { optionsOf } from '@/ui/tone'
@@ -20,7 +20,7 @@ type Entry = Schemas['EvidenceEndpointsEntryView']
 const router = useRouter()
 const session = useSession()
 const status = ref<InstanceType<typeof LogStatus>>()
-const busy = ref(false)
+const { busy, run } = useBusy()
 
 const stateOf = (row: Entry) => row.index === null || row.index === undefined ? 'waiting' : row.index < (status.value?.signed ?? 0) ? 'signed' : 'logged'
 const words = { signed: { word: '已签入检查点', tone: 'good' }, logged: { word: '待签检查点', tone: 'near' }, waiting: { word: '待写入', tone: 'near' } } as const
@@ -38,9 +38,7 @@ const columns: Column<Entry>[] = [
 ]
 
 async function saveBundle(row: Entry) {
-  busy.value = true
-  await perform(() => downloadBundle(row.objectType, row.objectId), '证据包已下载')
-  busy.value = false
+  await run(() => downloadBundle(row.objectType, row.objectId), '证据包已下载')
 }
 </script>
 

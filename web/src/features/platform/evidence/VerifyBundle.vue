@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 import BundleResult from './BundleResult.vue'
 import { checkBundle, fetchKeys, type BundleReport } from './check'
 
 const over = ref(false)
-const busy = ref(false)
+const { busy, run } = useBusy()
 const fileName = ref('')
 const ownKeysOnly = ref(true)
 const report = shallowRef<BundleReport>()
@@ -19,11 +19,9 @@ async function selectFile(chosenFile: File | undefined | null) {
 
 async function check() {
   if (!file) return
-  busy.value = true
   fileName.value = file.name
   const checkedFile = file
-  report.value = await perform(async () => checkBundle(checkedFile, ownKeysOnly.value ? await fetchKeys() : []))
-  busy.value = false
+  report.value = await run(async () => checkBundle(checkedFile, ownKeysOnly.value ? await fetchKeys() : []))
 }
 </script>
 

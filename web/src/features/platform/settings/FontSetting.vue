@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed } from 'vue'
 import { call, download, get } from '@/api/client'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { plainText } from '@/ui/format'
 import FontUpload from './FontUpload.vue'
@@ -16,7 +16,7 @@ const { load, open, form, edit } = useSetting('fonts', () => get('/api/settings/
 }))
 const fonts = computed(() => load.data.value)
 const standIns = computed(() => fonts.value?.faces.filter(face => !face.alike) ?? [])
-const isDownloading = ref(false)
+const { busy: isDownloading, run } = useBusy()
 
 // A server's free fonts have English names; these patterns give their Chinese style.
 const kinds: [RegExp, string][] = [[/Fang/i, '仿宋'], [/Kai/i, '楷体'], [/Sans|Hei/i, '黑体'], [/Serif|Song|Sun|Ming/i, '宋体']]
@@ -37,9 +37,7 @@ function save() {
 }
 
 async function downloadSample() {
-  isDownloading.value = true
-  await perform(() => download('/api/settings/fonts/sample'))
-  isDownloading.value = false
+  await run(() => download('/api/settings/fonts/sample'))
 }
 </script>
 

@@ -6,7 +6,7 @@ import type { RowOf, Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import RequestForm from '@/ui/RequestForm.vue'
-import { perform, confirmAction, showSuccess } from '@/ui/feedback'
+import { perform, confirmAction, showSuccess, useBusy } from '@/ui/feedback'
 import { plainText } from '@/ui/format'
 import type { FormValues } from '@/ui/formOptions'
 
@@ -17,7 +17,7 @@ const session = useSession()
 const ids = computed(() => props.cameras.map(camera => camera.id))
 const isLoginOpen = ref(false)
 const isNoteOpen = ref(false)
-const isChecking = ref(false)
+const { busy: isChecking, run } = useBusy()
 /** The cameras as they were when the form opened, because the password is meant for the addresses that the form shows. */
 const formCameras = shallowRef(props.cameras)
 const hosts = computed(() =>
@@ -66,9 +66,7 @@ async function distrust() {
 }
 
 async function check() {
-  isChecking.value = true
-  await perform(() => call('POST', `/api/cameras/${ids.value[0]!}/check`), '已检查')
-  isChecking.value = false
+  await run(() => call('POST', `/api/cameras/${ids.value[0]!}/check`), '已检查')
   emit('done')
 }
 

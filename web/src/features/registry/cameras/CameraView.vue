@@ -4,7 +4,7 @@ import { call, getAll } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import RequestButton from '@/ui/RequestButton.vue'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -20,13 +20,11 @@ const load = useLoad(() => getAll('/api/cameras', { enterpriseId: props.camera.e
 useLive('sources', () => void load.reload())
 const row = computed(() => load.data.value?.find(each => each.id === props.camera.id) ?? props.camera)
 const snapshot = ref<{ picture: string, at: string }>()
-const isTaking = ref(false)
+const { busy: isTaking, run } = useBusy()
 const clipStart = ref<string>()
 
 async function takePicture() {
-  isTaking.value = true
-  snapshot.value = await perform(() => call('POST', `/api/cameras/${props.camera.id}/picture`))
-  isTaking.value = false
+  snapshot.value = await run(() => call('POST', `/api/cameras/${props.camera.id}/picture`))
 }
 </script>
 

@@ -12,7 +12,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { daysOfPeriod } from '@/ui/periods'
 import StateTag from '@/ui/StateTag.vue'
 import ReturnedNotes from '@/ui/ReturnedNotes.vue'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 import { useLive, useLiveFor } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { dayName, dayOfCell, plainText, today } from '@/ui/format'
@@ -86,11 +86,9 @@ const openForm = ref<OpenForm>()
 const isListingOpen = ref(false)
 const isMergeOpen = ref(false)
 const isPlanOpen = ref(false)
-const isExporting = ref(false)
+const { busy: isExporting, run } = useBusy()
 async function exportFile(form: 'pdf' | 'docx') {
-  isExporting.value = true
-  await perform(() => (form === 'pdf' ? download(`/api/sources/${id}/dossier/pdf`, asOf.value) : download(`/api/sources/${id}/dossier`, asOf.value)))
-  isExporting.value = false
+  await run(() => (form === 'pdf' ? download(`/api/sources/${id}/dossier/pdf`, asOf.value) : download(`/api/sources/${id}/dossier`, asOf.value)))
 }
 /** The environmental element (air or water) that the source discharges into, if there is only one. */
 const element = computed(() => {

@@ -8,7 +8,7 @@ import FileChoice from '@/ui/FileChoice.vue'
 import type { MapArea } from '@/ui/map/points'
 import type { Place } from '@/ui/map/reach'
 import RegionMap from '@/ui/RegionMap.vue'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
@@ -67,17 +67,15 @@ function onZoneAdded(code: string) {
   emit('saved')
 }
 
-const saving = ref(false)
+const { busy: saving, run } = useBusy()
 const canSave = computed(() => count.value > 0 && !preview.data.value?.asksDatum && !preview.loading.value && !preview.problem.value)
 async function save() {
-  saving.value = true
   const pieces = shapes.value.flatMap(({ at, polygons }) => (shapeDivisions.value[at] ? [{ division: shapeDivisions.value[at], polygons }] : []))
-  await perform(async () => {
+  await run(async () => {
     await call('PUT', '/api/place/borders', { origin: file.value?.name.slice(0, 200) ?? '天地图', pieces })
     emit('saved')
     emit('close')
   }, `已保存 ${count.value} 个区域的边界`)
-  saving.value = false
 }
 </script>
 

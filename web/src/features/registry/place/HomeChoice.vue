@@ -2,14 +2,14 @@
 import { ref } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 
 /** Shows the installation's current division, with a search to choose or correct it. */
 const props = defineProps<{ setting: Schemas['ShowHomeSetting'] }>()
 const emit = defineEmits<{ saved: [] }>()
 const changing = ref(false)
-const saving = ref(false)
+const { busy: saving, run } = useBusy()
 const division = ref('')
 let searchText = ''
 const offers = useLoad(() => get('/api/place/offers', { q: searchText }), false)
@@ -20,13 +20,11 @@ function search(text: string) {
 }
 
 async function save() {
-  saving.value = true
-  await perform(async () => {
+  await run(async () => {
     await call('PUT', '/api/place', { division: division.value, version: props.setting.version })
     changing.value = false
     emit('saved')
   }, '已保存行政区划')
-  saving.value = false
 }
 </script>
 

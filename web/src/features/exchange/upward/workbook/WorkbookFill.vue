@@ -3,7 +3,7 @@ import { computed, ref, useId, watch } from 'vue'
 import { call, download, get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import LoadState from '@/ui/LoadState.vue'
-import { confirmAction, perform } from '@/ui/feedback'
+import { confirmAction, perform, useBusy } from '@/ui/feedback'
 import { DAY, dateText, plainText, today, toMillis } from '@/ui/format'
 import { useFollowingLoad } from '@/ui/useLoad'
 import SheetTable from './SheetTable.vue'
@@ -70,13 +70,11 @@ async function stateNoughts() {
   if (await confirmAction(`本工作表还有 ${openCounts.value.length} 格数字未填。确认这些事项本期均未发生，全部填0？`, '全部填0'))
     save(openCounts.value.map(entry => ({ key: entry.key!, text: '0' })))
 }
-const isDownloading = ref(false)
+const { busy: isDownloading, run } = useBusy()
 async function saveFile() {
   await saving
   if (open.value.length && !await confirmAction(`还有 ${open.value.length} 项未填，文件中这些项留空，相关合计显示“未填齐”，在Excel或WPS中补填后自动算出。`, '下载')) return
-  isDownloading.value = true
-  await perform(() => download(`/api/upward-forms/workbooks/${props.id}/file`, { day: load.data.value?.from }))
-  isDownloading.value = false
+  await run(() => download(`/api/upward-forms/workbooks/${props.id}/file`, { day: load.data.value?.from }))
 }
 </script>
 

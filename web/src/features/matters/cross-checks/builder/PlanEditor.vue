@@ -6,7 +6,7 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
 import EmptyState from '@/ui/EmptyState.vue'
-import { confirmAction, perform } from '@/ui/feedback'
+import { confirmAction, perform, useBusy } from '@/ui/feedback'
 import FileChoice from '@/ui/FileChoice.vue'
 import { plainText } from '@/ui/format'
 import { recall, remember } from '@/ui/remembered'
@@ -69,12 +69,10 @@ async function takeFile(file: File) {
 async function discard() {
   if (await confirmAction('未保存的修改将丢失。', '放弃修改')) [plan.value, lacks.value] = [readSaved(), []]
 }
-const isSaving = ref(false)
+const { busy: isSaving, run } = useBusy()
 async function save(paused: boolean) {
-  isSaving.value = true
   const body = { code, own: paused ? undefined : plan.value, paused }
-  const saved = await perform(() => call('POST', '/api/cross-checks', body), paused ? '已停用' : '已启用，半分钟内开始比对')
-  isSaving.value = false
+  const saved = await run(() => call('POST', '/api/cross-checks', body), paused ? '已停用' : '已启用，半分钟内开始比对')
   if (!saved) return
   if (!paused) remember(draftKey, undefined)
   await page.close()
