@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useRouter } from 'vue-router'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import RequestForm from '@/ui/RequestForm.vue'
@@ -11,7 +10,6 @@ import { useChoices } from './choices'
 type Kind = Schemas['OversightKind']
 
 const kindHints: Record<Kind, string> = { full: '从全部案件和检查中随机抽取', special: '从某一类案件和检查中随机抽取', directed: '针对具体问题，指定案卷' }
-const router = useRouter()
 const { agency, member } = useChoices()
 const kind = ref<Kind>('full')
 const open = ref(false)
@@ -44,7 +42,7 @@ function openForm(chosen: Kind) {
   </el-dropdown>
   <RequestForm v-model:open="open" path="/api/oversights" :title="`${words.OversightKind[kind].word}计划`" verb="制定计划" :overrides="overrides" :initial="initial"
     :extra-body="{ kind }"
-    :next="kind === 'directed' ? '随后指定案卷。' : '名单随即封存，公开随机数公布后抽取。'" @done="made => router.push(`/oversights/${(made as { id: string }).id}`)" />
+    :next="kind === 'directed' ? '随后指定案卷。' : '名单随即封存，公开随机数公布后抽取。'" @done="made => $router.push(`/oversights/${(made as { id: string }).id}`)" />
 </template>
 
 <style scoped>

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { useRouter } from 'vue-router'
 import { download, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
@@ -18,7 +17,6 @@ import { newRound } from './round'
 import ScoreChart from './ScoreChart.vue'
 
 /** 案件质量: how the cases of an area were handled in a period. */
-const router = useRouter()
 const divisions = useDivisions()
 const period = useAddress(usualDays())
 const query = computed(() => ({ ...divisions.scope, ...period }))
@@ -36,7 +34,7 @@ const signedPercent = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : 
       <DayRange v-model:from="period.from" v-model:to="period.to" />
       <el-button @click="perform(() => download('/api/case-quality/export', query), '已导出')">导出</el-button>
       <RequestButton path="/api/review-rounds" word="发起评查" permission="scoreFiles" v-bind="newRound"
-        @done="answer => router.push(`/review-rounds/${(answer as Schemas['SealRoundSealedRound']).id}`)" />
+        @done="answer => $router.push(`/review-rounds/${(answer as Schemas['SealRoundSealedRound']).id}`)" />
     </header>
     <LoadState :load="load">
       <template #default="{ data }">

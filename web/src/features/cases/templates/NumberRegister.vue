@@ -1,10 +1,8 @@
 <script setup lang="ts">
-import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import ListPage from '@/ui/ListPage.vue'
 import { useLoad } from '@/ui/useLoad'
 
-const router = useRouter()
 const series = useLoad(() => get('/api/paper-numbers/series'))
 </script>
 
@@ -15,6 +13,6 @@ const series = useLoad(() => get('/api/paper-numbers/series'))
       <el-select v-model="filter.kind" clearable filterable placeholder="文书种类" aria-label="文书种类"
         :options="series.data.value" :props="{ value: 'kind', label: 'papers' }" />
     </template>
-    <template #actions><el-button @click="router.push('/paper-series')">文号格式和连号核对</el-button></template>
+    <template #actions><el-button @click="$router.push('/paper-series')">文号格式和连号核对</el-button></template>
   </ListPage>
 </template>

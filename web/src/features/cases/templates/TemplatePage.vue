@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { useRouter } from 'vue-router'
 import { call, download, get } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
@@ -17,7 +16,6 @@ type Kind = Schemas['ReadTemplatesKind']
 type Edition = Schemas['ReadTemplatesEdition']
 
 /** The Word templates of the agency: upload a form, set up its blanks, read the sample, put in force. */
-const router = useRouter()
 const load = useLoad(() => get('/api/paper-templates'))
 const code = ref('ALL')
 const searchText = ref('')
@@ -68,7 +66,7 @@ async function toggleEdition(edition: Edition) {
     <template #default="{ data }">
       <header>
         <PageTitle><small>{{ data.agency || '您的岗位不属于制作文书的生态环境局' }}</small></PageTitle>
-        <el-button @click="router.push('/paper-numbers')">文号登记簿</el-button>
+        <el-button @click="$router.push('/paper-numbers')">文号登记簿</el-button>
       </header>
       <div v-if="kind" class="desk">
         <nav class="card" aria-label="文书种类">

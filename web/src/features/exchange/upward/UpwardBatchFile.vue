@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
-import { useRoute, useRouter } from 'vue-router'
+import { useRoute } from 'vue-router'
 import { download, get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
@@ -17,7 +17,6 @@ import RowShares from './RowShares.vue'
 
 /** One batch for an upper platform: its rows, their missing values or reasons for rejection, and its file. */
 const id = String(useRoute().params.id)
-const router = useRouter()
 const session = useSession()
 const state = ref('')
 const page = ref(1)
@@ -47,7 +46,7 @@ const looks = {
         </span>
         <template v-else>
           <el-button @click="exportFile('xlsx')">下载表格（中文表头）</el-button><el-button @click="exportFile('csv')">下载文本表格（字段代码）</el-button>
-          <el-button v-if="thing.state === 'sent'" @click="router.push({ path: '/upward-receipts', query: { 报表: thing.formName } })">导入回执</el-button>
+          <el-button v-if="thing.state === 'sent'" @click="$router.push({ path: '/upward-receipts', query: { 报表: thing.formName } })">导入回执</el-button>
         </template>
       </p>
       <LoadState v-if="thing.state !== 'dropped'" :load="rows">

@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { useSession } from '@/frame/session'
@@ -7,7 +6,6 @@ import ListPage from '@/ui/ListPage.vue'
 import { useLoad } from '@/ui/useLoad'
 import ClueCard from './ClueCard.vue'
 
-const router = useRouter()
 const session = useSession()
 const sources = useLoad(() => get('/api/clues/sources'))
 // Strips the target's name from the start of the text, because the first column already shows it.
@@ -27,8 +25,8 @@ const matterOf = ({ content, target }: RowOf<'/api/clues'>) => (content.startsWi
         :options="sources.data.value?.elements ?? []" :props="{ value: 'code', label: 'name' }" />
     </template>
     <template #actions>
-      <el-button v-if="session.may('triageClues')" @click="router.push('/clues/import')">导入上级交办</el-button>
-      <el-button v-if="session.may('registerClues')" type="primary" @click="router.push('/clues/new')">登记线索</el-button>
+      <el-button v-if="session.may('triageClues')" @click="$router.push('/clues/import')">导入上级交办</el-button>
+      <el-button v-if="session.may('registerClues')" type="primary" @click="$router.push('/clues/new')">登记线索</el-button>
     </template>
     <template #drawer="{ row, close }"><ClueCard :id="row.id" @leave="close" /></template>
   </ListPage>

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { useSession } from '@/frame/session'
@@ -11,7 +10,6 @@ import DrawForm from './DrawForm.vue'
 
 /** 双随机抽查 by quarter. */
 const session = useSession()
-const router = useRouter()
 const isFormOpen = ref(false)
 const quota = useLoad(() => get('/api/draws/proposal'), session.may('dispatchTasks'))
 const shortfallText = computed(() => quota.data.value?.quotas.filter(one => Number(one.least)).map(one => `${one.name} ${one.least} 家`).join('，'))
@@ -29,7 +27,7 @@ const sumQuotas = (row: Row, of: 'objects' | 'count') => row.quotas.reduce((all,
     <template #actions="{ reload }">
       <template v-if="session.may('dispatchTasks')">
         <el-button type="primary" @click="isFormOpen = true">准备抽查</el-button>
-        <DrawForm v-model:open="isFormOpen" @done="id => { reload(); router.push(`/draws/${id}`) }" />
+        <DrawForm v-model:open="isFormOpen" @done="id => { reload(); $router.push(`/draws/${id}`) }" />
       </template>
     </template>
     <template v-if="quota.data.value" #above>

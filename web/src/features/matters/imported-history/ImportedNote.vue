@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import RequestButton from '@/ui/RequestButton.vue'
@@ -13,7 +12,6 @@ import CorrectRow from './CorrectRow.vue'
  * mistake. */
 const props = defineProps<{ id: string, /** Day of the import. */ on: string, /** The row is shown at once. */ whole?: boolean }>()
 const emit = defineEmits<{ done: [] }>()
-const router = useRouter()
 const pastRecord = useLoad(() => get(`/api/past/${props.id}`), useSession().may('readCases'))
 const filledCells = computed(() => pastRecord.data.value?.cells.filter(cell => cell.text) ?? [])
 const isExpanded = ref(props.whole)
@@ -33,7 +31,7 @@ function onCorrected() {
       <button v-if="filledCells.length && !whole" type="button" class="as-link" @click="isExpanded = !isExpanded">{{ isExpanded ? '收起' : '导入的内容' }}</button>
       <span v-if="pastRecord.data.value?.mayChange && !pastRecord.data.value.blocked" class="acts at-end">
         <el-button size="small" @click="isCorrecting = true">更正</el-button>
-        <RequestButton :path="`/api/past/${id}/remove`" word="撤回" size="small" next="撤回后不再出现在档案和统计里，可以重新导入。" @done="router.replace('/past')" />
+        <RequestButton :path="`/api/past/${id}/remove`" word="撤回" size="small" next="撤回后不再出现在档案和统计里，可以重新导入。" @done="$router.replace('/past')" />
       </span>
     </div>
     <dl v-if="isExpanded">

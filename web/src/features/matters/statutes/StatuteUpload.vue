@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useRouter } from 'vue-router'
 import { call } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
@@ -13,7 +12,6 @@ type ImportResult = Schemas['ImportStatuteImportResult']
 
 /** Imports each chosen file as a draft, or shows why it failed. Pasted articles also become a draft, whose page then opens. */
 const { largest } = defineProps<{ /** Bytes of one file. */ largest: number }>()
-const router = useRouter()
 const input = ref<HTMLInputElement>()
 const isPasteOpen = ref(false)
 const uploads = ref<{ name: string, brought?: ImportResult, fault?: string }[]>([])
@@ -57,7 +55,7 @@ async function importFiles(list?: FileList | null) {
     </li>
   </ul>
   <RequestForm v-model:open="isPasteOpen" path="/api/statute-texts" title="粘贴条文" verb="保存并预览" next="另一人核对后才能引用"
-    @done="answer => router.push(`/statute-texts/${(answer as ImportResult).id}`)" />
+    @done="answer => $router.push(`/statute-texts/${(answer as ImportResult).id}`)" />
 </template>
 
 <style scoped>

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount, ref } from 'vue'
-import { useRouter } from 'vue-router'
 import { call, get } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import { usePage } from '@/frame/usePage'
@@ -18,7 +17,6 @@ import {
 } from './condition'
 
 /** Creates or edits an alarm condition, which can be tested on past data before it is saved. */
-const router = useRouter()
 const page = usePage(() => (id ? `修改：${model.value.name}` : undefined))
 const id = page.route.params['id'] as string | undefined
 const choices = useLoad(() => get('/api/alarm-conditions/choices'))
@@ -87,7 +85,7 @@ const save = async () => {
   <div class="card page">
     <h1>{{ id ? '修改报警条件' : '设置报警条件' }}</h1>
     <FormPage v-model="model" :name="id ? `alarm-condition-${id}` : 'alarm-condition'" verb="保存" next="保存后从现在起的数据按此监视；触发的进入值守警情，按订阅发消息，不作为超标判定。" :save="save"
-      @saved="router.replace(`/alarm-conditions/${savedId}`)" @cancel="router.back()">
+      @saved="$router.replace(`/alarm-conditions/${savedId}`)" @cancel="$router.back()">
       <FormField v-slot="{ id: field }" field="name" label="名称" required>
         <el-input :id="field" v-model="model.name" maxlength="60" placeholder="例如：锅炉二氧化硫逼近限值" />
       </FormField>

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useRouter } from 'vue-router'
 import { call, get, getAll } from '@/api/client'
 import { usePage } from '@/frame/usePage'
 import FormField from '@/ui/FormField.vue'
@@ -8,7 +7,6 @@ import FormPage from '@/ui/FormPage.vue'
 import { useLoad } from '@/ui/useLoad'
 
 /** A draft begins as a copy of a rule in force; what is not changed stays as it is. */
-const router = useRouter()
 usePage()
 const kinds = ['limits', 'validity', 'rulings', 'factors']
 const rules = useLoad(async () => (await getAll('/api/rules')).filter(rule => kinds.includes(rule.kind)))
@@ -26,7 +24,7 @@ async function save() { draftId = (await call('POST', '/api/rule-drafts', { text
   <div class="card page">
     <h1 class="gap-below">起草规则</h1>
     <FormPage v-model="model" name="rule-draft" verb="保存草案" next="草案保存后可以在历史数据上试算；由另一名法制人员施行之前，不影响任何判定。" :save="save"
-      @saved="router.replace(`/rule-drafts/${draftId}`)" @cancel="router.back()">
+      @saved="$router.replace(`/rule-drafts/${draftId}`)" @cancel="$router.back()">
       <FormField v-slot="{ id }" field="base" label="以现行规则为底稿">
         <el-select :id="id" v-model="model.base" filterable placeholder="选一份现行规则，复制它的内容" @change="copyRule">
           <el-option v-for="rule in rules.data.value ?? []" :key="rule.digest" :value="rule.digest"

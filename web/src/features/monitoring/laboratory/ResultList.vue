@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { useRouter } from 'vue-router'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import MeasurementTable from '@/features/monitoring/measurements/MeasurementTable.vue'
@@ -11,7 +10,6 @@ import { optionsOf } from '@/ui/tone'
 
 /** 手工监测: the results of samples and the readings on site, judged by the registered limits. */
 const session = useSession()
-const router = useRouter()
 
 // The limit applies to the converted value, so the measured and converted values are shown together.
 function resultText(row: RowOf<'/api/manual-results'>) {
@@ -41,8 +39,8 @@ function resultText(row: RowOf<'/api/manual-results'>) {
       <el-select v-model="filter.outcome" clearable placeholder="判定" aria-label="判定" class="short" :options="optionsOf(words.MeasurementOutcome)" />
     </template>
     <template #actions>
-      <el-button v-if="session.may('keepSources')" type="primary" @click="router.push('/sources/import?kind=results')">导入结果</el-button>
-      <el-button v-else-if="session.may('signStatements')" type="primary" @click="router.push('/manual-results/import')">导入结果</el-button>
+      <el-button v-if="session.may('keepSources')" type="primary" @click="$router.push('/sources/import?kind=results')">导入结果</el-button>
+      <el-button v-else-if="session.may('signStatements')" type="primary" @click="$router.push('/manual-results/import')">导入结果</el-button>
     </template>
     <template #drawer="{ row }">
       <MeasurementTable :ids="[row.id]" />

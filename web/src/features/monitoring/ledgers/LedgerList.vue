@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useRouter } from 'vue-router'
 import { useSession } from '@/frame/session'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
@@ -12,7 +11,6 @@ import { mediumTabs, type LedgerRow } from './ledger'
 
 /** 生产台账: the production inputs by outlet and day, with the result of each balance. */
 const session = useSession()
-const router = useRouter()
 const list = ref<{ reload: () => Promise<void> }>()
 const empty = {
   title: '暂无台账。不烧煤、不处理污水的单位不用填报',
@@ -32,7 +30,7 @@ function openForm(editedRow?: LedgerRow) {
     :empty="empty">
     <template #filters="{ filter }"><DayRange v-model:from="filter.from" v-model:to="filter.to" /></template>
     <template v-if="session.may('markData')" #actions>
-      <el-button @click="router.push('/ledgers/import')">导入</el-button>
+      <el-button @click="$router.push('/ledgers/import')">导入</el-button>
       <el-button type="primary" @click="openForm()">填报台账</el-button>
     </template>
     <template #drawer="{ row: one, close }">

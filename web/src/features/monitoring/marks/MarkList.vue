@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import ListPage from '@/ui/ListPage.vue'
 import StateTag from '@/ui/StateTag.vue'
@@ -8,7 +7,6 @@ import { useLoad } from '@/ui/useLoad'
 import { stretchText } from '@/ui/format'
 import { lengthText, levelWords } from './mark'
 
-const router = useRouter()
 const words = useLoad(() => get('/api/marks/words'))
 const kinds = computed(() => new Map((words.data.value ?? []).flatMap(one => one.kinds.map(kind => [kind.code, kind.name] as const))))
 </script>
@@ -34,7 +32,7 @@ const kinds = computed(() => new Map((words.data.value ?? []).flatMap(one => one
         <el-option v-for="(word, key) in levelWords" :key="key" :value="key" :label="`${word}标记`" />
       </el-select>
     </template>
-    <template #actions><el-button type="primary" @click="router.push('/marks/desk')">在曲线上标记</el-button></template>
+    <template #actions><el-button type="primary" @click="$router.push('/marks/desk')">在曲线上标记</el-button></template>
     <template #cell-name="{ row }">{{ row.name }} <span class="hint">{{ levelWords[row.level] }}</span></template>
     <template #cell-late="{ row }"><StateTag v-if="row.late" word="逾期" tone="near" /><span v-else>按时</span></template>
     <template #cell-doubts="{ row }">

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import CurveBeside from '@/features/monitoring/readings/CurveBeside.vue'
 import SamplesOfVerdict from '@/features/monitoring/samplers/SamplesOfVerdict.vue'
@@ -22,7 +21,6 @@ import { colours, figuresOf, isMeasured, lengthOf, outcomeOf, titleText, trusts 
 
 /** Explains a verdict: the rules with their versions and trust levels, the inputs, the calculation line by line, and proof that judging again gives the same
  * result. */
-const router = useRouter()
 const session = useSession()
 const page = usePage(() => (load.data.value ? `判定 ${load.data.value.factorName} ${dateText(load.data.value.startAt)}` : undefined))
 const load = useLoad(() => get(`/api/verdicts/${page.param('id')}`))
@@ -51,9 +49,9 @@ const day = computed(() => (load.data.value ? dateText(load.data.value.startAt) 
             </p>
           </div>
           <div class="acts no-print">
-            <el-button v-if="data.orderId" type="primary" @click="router.push(`/orders/${data.orderId}`)">督办单 {{ data.orderNumber }}</el-button>
+            <el-button v-if="data.orderId" type="primary" @click="$router.push(`/orders/${data.orderId}`)">督办单 {{ data.orderNumber }}</el-button>
             <RaiseClues v-else-if="session.may('checkOrders') && data.reason === 'exceeded' && !data.supersededAt" :ids="[data.id]" />
-            <el-button @click="router.push(`/outlets/${data.outletId}/verdicts`)">逐时判定</el-button>
+            <el-button @click="$router.push(`/outlets/${data.outletId}/verdicts`)">逐时判定</el-button>
             <el-button v-if="session.may('reviewData') && !data.supersededAt && isMeasured(data.factor)" :type="data.awaitsReview ? 'primary' : 'default'"
               @click="isReviewOpen = true">
               人工审核

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useRouter } from 'vue-router'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
 import DayRange from '@/ui/DayRange.vue'
@@ -17,7 +16,6 @@ import { objectWord, typeWords } from './words'
 
 type Entry = Schemas['EvidenceEndpointsEntryView']
 
-const router = useRouter()
 const session = useSession()
 const status = ref<InstanceType<typeof LogStatus>>()
 const { busy, run } = useBusy()
@@ -51,7 +49,7 @@ async function saveBundle(row: Entry) {
       <el-select v-model="filter.type" clearable placeholder="类型" aria-label="类型" class="kind" :options="optionsOf(typeWords)" />
       <DayRange class="days" v-model:from="filter.from" v-model:to="filter.to" />
     </template>
-    <template #actions><el-button type="primary" @click="router.push('/evidence/verify')">核验证据包</el-button></template>
+    <template #actions><el-button type="primary" @click="$router.push('/evidence/verify')">核验证据包</el-button></template>
     <template #above><LogStatus ref="status" /><HouseCheck v-if="session.may('readAudit')" /></template>
     <template #drawer="{ row, close }">
       <dl class="term-list">
@@ -66,7 +64,7 @@ async function saveBundle(row: Entry) {
         <dt>大小</dt><dd>{{ numberText(row.size) }} {{ row.type.endsWith('.batch') ? '行' : '字节' }}</dd>
       </dl>
       <div class="act in-row gap-around">
-        <el-button @click="router.push(`/evidence?q=${row.objectId}`); close()">查看该对象的全部条目</el-button>
+        <el-button @click="$router.push(`/evidence?q=${row.objectId}`); close()">查看该对象的全部条目</el-button>
         <el-button type="primary" :loading="busy" :disabled="row.index === null" @click="saveBundle(row)">下载证据包</el-button>
       </div>
       <EntryCheck :key="row.position" :object-type="row.objectType" :object-id="row.objectId" />

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
@@ -10,7 +9,6 @@ import MediaMissing from '@/ui/video/MediaMissing.vue'
 import CameraActs from './CameraActs.vue'
 import CameraView from './CameraView.vue'
 
-const router = useRouter()
 const session = useSession()
 const summary = useLoad(() => get('/api/cameras', { size: 1 }))
 useLive(['sources', 'settings'], () => void summary.reload())
@@ -21,7 +19,7 @@ const noneConnected = computed(() => Boolean(summary.data.value?.total) && summa
   <ListPage name="cameras" path="/api/cameras" search-for="企业、点位、排放口、地址" :row-title="row => row.name"
     :selectable="session.may('editSources')"
     :empty="{ title: '暂无摄像机', detail: '在企业档案的“档案内容”中登记摄像机，或者把视频平台的地址清单成批导入。' }">
-    <template #actions><el-button v-if="session.may('editSources')" @click="router.push('/cameras/import')">导入摄像机</el-button></template>
+    <template #actions><el-button v-if="session.may('editSources')" @click="$router.push('/cameras/import')">导入摄像机</el-button></template>
     <template #filters="{ filter }"><el-tag v-if="filter.enterpriseId" closable @close="filter.enterpriseId = ''">只看一家企业</el-tag></template>
     <template #above>
       <div class="note">

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { ElMessageBox } from 'element-plus'
 import 'element-plus/es/components/message-box/style/css'
-import { useRouter } from 'vue-router'
 import { call } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { useSession } from '@/frame/session'
@@ -11,7 +10,6 @@ import { queryOf, sayRule } from './rule'
 
 type Row = RowOf<'/api/labels'>
 const session = useSession()
-const router = useRouter()
 const rule = { key: 'rule', label: '条件', minWidth: 320, text: (row: Row) => sayRule(row.rule) }
 
 async function remove(row: Row, reload: () => Promise<void>) {
@@ -30,7 +28,7 @@ async function remove(row: Row, reload: () => Promise<void>) {
     :row-path="row => `/sources?tag=${encodeURIComponent(row.name)}`"
     :empty="{ title: '暂无标签', detail: '在“一源一档”列表上方设好筛选条件，点“存为标签”；符合条件的污染源自动带上标签。', from: '/sources' }">
     <template #row-actions="{ row, reload }">
-      <el-button text size="small" @click="router.push({ path: '/sources', query: queryOf(row.rule) })">查看条件</el-button>
+      <el-button text size="small" @click="$router.push({ path: '/sources', query: queryOf(row.rule) })">查看条件</el-button>
       <el-button v-if="session.may('editSources')" text size="small" @click="remove(row, reload)">删除</el-button>
     </template>
   </ListPage>

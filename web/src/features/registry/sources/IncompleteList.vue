@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { useRouter } from 'vue-router'
 import { call, downloadList } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
@@ -9,7 +8,6 @@ import { perform } from '@/ui/feedback'
 
 /** 信息待补全: lists sources that lack details needed on papers. They can be completed one by one, or all in one spreadsheet. */
 const session = useSession()
-const router = useRouter()
 const divisions = useDivisions()
 type Row = RowOf<'/api/sources/incomplete'>
 const recordedText = (row: Row) => [row.recorded?.address, row.recorded?.legalRepresentative].filter(Boolean).join('，') || '没有'
@@ -33,7 +31,7 @@ async function fillFromRecords(rows: Row[], reload: () => Promise<void>) {
     <template #actions>
       <template v-if="session.may('keepSources')">
         <el-button type="primary" @click="downloadSheet">下载补全表</el-button>
-        <el-button @click="router.push('/sources/import?kind=enterprises')">导入填好的表</el-button>
+        <el-button @click="$router.push('/sources/import?kind=enterprises')">导入填好的表</el-button>
       </template>
     </template>
     <template v-if="session.may('keepSources')" #row-actions="{ row, reload }">

@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { useRouter } from 'vue-router'
 import type { RowOf } from '@/api/served'
 import { useSession } from '@/frame/session'
 import RequestButton from '@/ui/RequestButton.vue'
@@ -9,7 +8,6 @@ import type { Column } from '@/ui/list/columns'
 import VehicleFile from './VehicleFile.vue'
 
 const session = useSession()
-const router = useRouter()
 const columns: Column<RowOf<'/api/vehicles'>>[] = [
   { key: 'id', label: '号牌', minWidth: 190 },
   { key: 'plateKind', label: '号牌种类', minWidth: 110, none: '未填写' },
@@ -33,7 +31,7 @@ const columns: Column<RowOf<'/api/vehicles'>>[] = [
     </template>
     <template #above><p class="hint note inset">按号牌的开头查找全部车辆；不查找时先列最近检验不合格的。</p></template>
     <template #actions>
-      <el-button v-if="session.may('editSources')" @click="router.push('/sources/import?kind=vehicles')">导入</el-button>
+      <el-button v-if="session.may('editSources')" @click="$router.push('/sources/import?kind=vehicles')">导入</el-button>
       <RequestButton path="/api/vehicles" word="登记" title="登记移动源" permission="editSources" />
     </template>
     <template #cell-passed="{ row }">

@@ -1,9 +1,7 @@
 <script setup lang="ts">
-import { useRouter } from 'vue-router'
 import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
 
-const router = useRouter()
 const session = useSession()
 </script>
 
@@ -11,7 +9,7 @@ const session = useSession()
   <ListPage name="model-units" path="/api/model-units" search-for="单位" :row-path="row => `/model-units/${row.id}`"
     :empty="{ title: '暂无单位申报', detail: '执法机构对照评分表自评后申报，由上一级机关逐项评审、认定。' }">
     <template #actions>
-      <el-button v-if="session.may('keepStaffFiles')" type="primary" @click="router.push('/model-units/apply')">为本单位申报</el-button>
+      <el-button v-if="session.may('keepStaffFiles')" type="primary" @click="$router.push('/model-units/apply')">为本单位申报</el-button>
     </template>
   </ListPage>
 </template>
