@@ -20,6 +20,11 @@ const numberInput = (name: string) => (name === 'ElInputNumber'
   ? { name, from: '@/ui/typing/numberInput', sideEffects: 'element-plus/es/components/input-number/style/css' }
   : undefined)
 
+// A group draws its `options` as radio buttons without a tag of theirs on the page, so their style comes with the group.
+const radioGroup = (name: string) => (name === 'ElRadioGroup'
+  ? { name, from: 'element-plus/es', sideEffects: ['radio-group', 'radio-button'].map(part => `element-plus/es/components/${part}/style/css`) }
+  : undefined)
+
 // A build does not write the types of the interface. Vue must not see them either, or it would declare props differently where they happen to lie.
 const isFile = (file: string) => !file.endsWith('api/schema.d.ts') && Boolean(statSync(file, { throwIfNoEntry: false })?.isFile())
 const withoutSchema = {
@@ -31,7 +36,7 @@ export default defineConfig({
   plugins: [
     vue({ script: { fs: withoutSchema } }),
     // Only Element Plus comes in by tag name; our own parts are imported where they are used, so a reader can follow them.
-    components({ dirs: [], dts: false, resolvers: [numberInput, ElementPlusResolver({ importStyle: 'css', directives: true })] }),
+    components({ dirs: [], dts: false, resolvers: [numberInput, radioGroup, ElementPlusResolver({ importStyle: 'css', directives: true })] }),
     tooOld(),
     earlyPaint(),
     fieldWorker(),

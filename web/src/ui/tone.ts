@@ -4,6 +4,9 @@ export type Tone = 'plain' | 'accent' | 'good' | 'near' | 'bad' | 'paused' | 'bl
 /** A state as people read it. */
 export interface StateWord { word: string, tone?: Tone }
 
-/** A table of words as the options of a select. */
-export const optionsOf = (table: Readonly<Record<string, string | StateWord>> = {}) =>
-  Object.entries(table).map(([value, one]) => ({ value, label: typeof one === 'string' ? one : one.word }))
+type Words = Readonly<Record<string, string | StateWord>>
+
+/** The options of a select or of radio buttons, from a table of words or from values that are their own labels. */
+export const optionsOf = (from: Words | readonly (string | number)[] = []) => (Array.isArray(from)
+  ? from.map((value: string | number) => ({ value, label: String(value) }))
+  : Object.entries(from as Words).map(([value, one]) => ({ value, label: typeof one === 'string' ? one : one.word })))

@@ -4,6 +4,7 @@ import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { plainText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 
 /** An answer of the assistant with the results of the check. The user decides on each mark separately; only then does the server return the text. */
 const props = defineProps<{
@@ -66,9 +67,7 @@ async function takeOver(verb: string) {
         <blockquote v-if="mark.check!.excerpt">{{ plainText(mark.check!.excerpt) }}</blockquote>
         <p v-if="isStruck(mark) && mark.choice !== 'strikeSentence'" class="hint">已随整句删去。</p>
         <template v-else>
-          <el-radio-group v-model="mark.choice" size="small" :aria-label="`第${at + 1}处怎么处理`">
-            <el-radio-button v-for="({ word }, choice) in words.MarkChoice" :key="choice" :value="choice">{{ word }}</el-radio-button>
-          </el-radio-group>
+          <el-radio-group v-model="mark.choice" size="small" :aria-label="`第${at + 1}处怎么处理`" type="button" :options="optionsOf(words.MarkChoice)" />
           <el-input v-if="mark.choice === 'correct'" v-model="mark.typed" maxlength="500" placeholder="改为（您写的字系统不再核对）" :aria-label="`第${at + 1}处改为`" />
         </template>
       </li>

@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import StateTag from '@/ui/StateTag.vue'
 import { dayName, plainText, today } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import { checkedText, conditionOf, inOrder, kindsOf, newFurther, tierName, within, type Entry, type Place, type Reading } from './cause'
 import TierCell from './TierCell.vue'
 
@@ -74,9 +75,7 @@ const describeValidity = (from: string | null, until: string | null) => (until ?
                 <el-select :model-value="persons.further.map(kindsOf)" size="small" multiple placeholder="对责任人的其他处罚" aria-label="对责任人的其他处罚"
                   @update:model-value="(now: string[]) => {
                     persons.further = now.map(kind => persons.further.find(was => kindsOf(was) === kind) ?? newFurther([kind]))
-                  }">
-                  <el-option v-for="kind in penalties" :key="kind" :value="kind" />
-                </el-select>
+                  }" :options="optionsOf(penalties)" />
               </template>
             </TierCell>
           </td>
@@ -85,9 +84,7 @@ const describeValidity = (from: string | null, until: string | null) => (until ?
           <th scope="row">加其他处罚</th>
           <td v-for="one in columns" :key="`${one.at}-${one.step}`" :class="{ chosen: one.chosen }">
             <template v-if="one.chosen">
-              <el-select v-model="kindsToAdd" size="small" multiple placeholder="几种择一的，一起选" aria-label="加其他处罚">
-                <el-option v-for="kind in penalties" :key="kind" :value="kind" />
-              </el-select>
+              <el-select v-model="kindsToAdd" size="small" multiple placeholder="几种择一的，一起选" aria-label="加其他处罚" :options="optionsOf(penalties)" />
               <el-button v-if="kindsToAdd.length" size="small" @click="addFurther">加上</el-button>
             </template>
           </td>

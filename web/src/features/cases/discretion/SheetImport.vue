@@ -10,6 +10,7 @@ import FormPage from '@/ui/FormPage.vue'
 import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { plainText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import TableSheet from './TableSheet.vue'
 import { roundings } from './tables'
 
@@ -79,9 +80,7 @@ const listedLines = computed(() => lines.value?.filter(line => !fateFilter.value
           </span>
         </FormField>
         <FormField v-slot="{ id }" field="rounding" label="取整" hint="照文件的总则选；表的备注另有规定的按备注。取整不算偏离。">
-          <el-select :id="id" v-model="model.rounding" clearable placeholder="文件没有规定，算到元">
-            <el-option v-for="word in [...roundings.keys()]" :key="word" :value="word" :label="word" />
-          </el-select>
+          <el-select :id="id" v-model="model.rounding" clearable placeholder="文件没有规定，算到元" :options="optionsOf([...roundings.keys()])" />
         </FormField>
         <FormField v-slot="{ id }" field="formula" label="等级表的公式" hint="表里是1至5的等级、备注里又没有公式的，照文件的总则填写；其他的表不填。">
           <el-input :id="id" v-model="model.formula" maxlength="200" placeholder="如：下限+(上限-下限)×(平均(各项)-1)÷4" />

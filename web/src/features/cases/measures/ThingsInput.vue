@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { blankThing, type Thing } from './things'
+import { optionsOf } from '@/ui/tone'
 
 /** The list of what is registered or seized, line by line. */
 defineProps<{ id: string, /** What the law lets be seized; without it no sort is asked. */ sorts?: readonly string[] }>()
@@ -15,9 +16,7 @@ const removeThing = (at: number) => { things.value = things.value.filter((_, eac
     <el-input v-model="thing.model" maxlength="200" placeholder="型号、特征" :aria-label="`第${at + 1}项型号、特征`" />
     <el-input v-model="thing.place" maxlength="200" placeholder="存放地点" :aria-label="`第${at + 1}项存放地点`" />
     <el-select v-if="sorts" :model-value="thing.sort ?? undefined" placeholder="类别" :aria-label="`第${at + 1}项类别`"
-      @update:model-value="(sort: string) => { thing.sort = sort }">
-      <el-option v-for="sort in sorts" :key="sort" :value="sort" :label="sort" />
-    </el-select>
+      @update:model-value="(sort: string) => { thing.sort = sort }" :options="optionsOf(sorts)" />
     <el-button v-if="things.length > 1" text @click="removeThing(at)">删除这一项</el-button>
   </div>
   <el-button class="add" size="small" @click="addThing">添加一项</el-button>

@@ -15,6 +15,7 @@ import { perform } from '@/ui/feedback'
 import { useLive, useLiveFor } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { plainText, shortText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import BasisDrawer from './BasisDrawer.vue'
 import CaseFacts from './CaseFacts.vue'
 import CaseHead from './CaseHead.vue'
@@ -176,9 +177,7 @@ const recordsOf = (file: CaseFileView) => file.evidence.filter(one => one.eviden
         <TrackList :file="file" @take="next => startAction({ ...next, key: next.act })" />
         <component :is="card" v-for="{ card, order } in cards" :key="order" :file="file" @done="reload()" />
         <section id="case-parts" class="card" aria-label="案卷">
-          <el-radio-group v-model="part" class="no-print" aria-label="案卷的部分">
-            <el-radio-button v-for="(word, key) in parts" :key="key" :value="key">{{ word }}</el-radio-button>
-          </el-radio-group>
+          <el-radio-group v-model="part" class="no-print" aria-label="案卷的部分" type="button" :options="optionsOf(parts)" />
           <div v-for="(word, key) in parts" :key="key" class="part gap-above" :class="{ shown: key === part }">
             <h2>{{ word }}</h2>
             <PaperTable v-if="key === 'papers'" :papers="file.papers" @act="(next, paper) => startAction({ ...next, key: next.act, paper })" />

@@ -6,6 +6,7 @@ import { useSession } from '@/frame/session'
 import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 
 /** The labels of a case: automatic labels are read-only, and labels set by hand can be edited. */
 const props = defineProps<{ id: string, labels: readonly Schemas['ReadCaseLabelView'][] }>()
@@ -36,9 +37,7 @@ async function save() {
     </template>
     <template v-if="editedLabels">
       <el-select v-model="editedLabels" multiple filterable allow-create default-first-option size="small" placeholder="选择，或输入后回车" aria-label="手工标签"
-        class="choice">
-        <el-option v-for="name in labelNames.data.value" :key="name" :value="name" :label="name" />
-      </el-select>
+        class="choice" :options="optionsOf(labelNames.data.value)" />
       <el-button size="small" type="primary" @click="save">保存</el-button>
       <el-button size="small" text @click="editedLabels = undefined">取消</el-button>
     </template>

@@ -11,6 +11,7 @@ import RequestForm from '@/ui/RequestForm.vue'
 import { tabsOf } from '@/ui/list/columns'
 import type { Filter } from '@/ui/list/useList'
 import { useLoad } from '@/ui/useLoad'
+import { optionsOf } from '@/ui/tone'
 import { caseStates } from './case'
 import { ruleOf, sayRule } from './rule'
 
@@ -57,9 +58,7 @@ const rareStages = stages.filter(one => rareStates.includes(one.key))
       <el-select v-model="filter.stage" clearable placeholder="其他阶段" aria-label="其他阶段" @change="filter.underway = ''"
         :options="rareStages" :props="{ value: 'key', label: 'word' }" />
       <el-select :model-value="filter.label ? filter.label.split(',') : []" multiple collapse-tags clearable filterable placeholder="标签" aria-label="标签"
-        @update:model-value="(names: string[]) => { filter.label = names.join(',') }">
-        <el-option v-for="name in labels.data.value" :key="name" :value="name" :label="name" />
-      </el-select>
+        @update:model-value="(names: string[]) => { filter.label = names.join(',') }" :options="optionsOf(labels.data.value)" />
       <el-tag v-if="filter.person" closable @close="filter.person = undefined">只看一人参与的</el-tag>
       <el-tag v-if="filter.late" closable @close="filter.late = undefined">只看逾期的</el-tag>
       <template v-if="session.may('handleTasks') && !filter.underway">

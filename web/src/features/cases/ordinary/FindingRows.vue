@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { Schemas } from '@/api/served'
 import DraftButton from '@/ui/assistant/DraftButton.vue'
+import { optionsOf } from '@/ui/tone'
 import { answers, answerWord } from './answers'
 
 /** The arguments of the party, each with its answer. With `caseId` the assistant can draft the reasons. */
@@ -13,9 +14,7 @@ const findings = defineModel<Schemas['ArgumentFinding'][]>({ required: true })
     <div v-for="(finding, at) in findings" :key="at" class="finding">
       <el-input v-model="finding.argument" type="textarea" :rows="2" placeholder="当事人的意见" :aria-label="`第${at + 1}条意见`" />
       <el-radio-group :model-value="answerWord(finding)" :aria-label="`第${at + 1}条是否采纳`"
-        @update:model-value="word => Object.assign(finding, answers[String(word)])">
-        <el-radio v-for="word in Object.keys(answers)" :key="word" :value="word">{{ word }}</el-radio>
-      </el-radio-group>
+        @update:model-value="word => Object.assign(finding, answers[String(word)])" :options="optionsOf(Object.keys(answers))" />
       <el-input v-model="finding.reason" type="textarea" :rows="2" :aria-label="`第${at + 1}条的理由`"
         :placeholder="finding.partly ? '采纳哪一部分、不采纳哪一部分，以及各自的理由' : '采纳或者不采纳的理由'" />
       <DraftButton v-if="caseId" v-model="finding.reason" :label="`${answerWord(finding)}的理由`"

@@ -67,9 +67,7 @@ async function save() {
     <div class="fields">
       <FormField v-slot="{ id }" field="fine" label="罚款总额（元）"><el-input-number :id="id" v-model="draft.fine" v-bind="numberProps" /></FormField>
       <FormField v-slot="{ id }" field="others" label="其他处罚">
-        <el-select :id="id" v-model="draft.others" multiple placeholder="没有">
-          <el-option v-for="kind in check.kinds" :key="kind" :value="kind" :label="kind" />
-        </el-select>
+        <el-select :id="id" v-model="draft.others" multiple placeholder="没有" :options="optionsOf(check.kinds)" />
       </FormField>
       <FormField v-if="draft.others.includes('没收违法所得') || check.reading?.confiscated" v-slot="{ id }" field="confiscated" label="没收违法所得（元）">
         <el-input-number :id="id" v-model="draft.confiscated" v-bind="numberProps" />

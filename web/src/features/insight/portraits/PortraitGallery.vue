@@ -11,6 +11,7 @@ import { periodNamed } from '@/ui/periods'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useAddress } from '@/ui/useAddress'
 import { useFollowingLoad } from '@/ui/useLoad'
+import { optionsOf } from '@/ui/tone'
 import { kinds, usualDays } from './portrait'
 import SitterCard from './SitterCard.vue'
 
@@ -31,9 +32,7 @@ const pathOf = (kind: string, key: string, query = days.value) => ({ path: `/por
   <div class="in-column">
     <header class="in-row-wide">
       <PageTitle />
-      <el-radio-group v-model="filters.kind" aria-label="画像的对象">
-        <el-radio-button v-for="({ word }, key) in kinds" :key="key" :value="key">{{ word }}</el-radio-button>
-      </el-radio-group>
+      <el-radio-group v-model="filters.kind" aria-label="画像的对象" type="button" :options="optionsOf(kinds)" />
       <template v-if="filters.kind === 'enterprise'">
         <label for="portrait-firm" class="only-read">查找企业</label>
         <FirmPicker id="portrait-firm" :model-value="null" class="firm" @update:model-value="id => id && router.push(pathOf('enterprise', id))" />

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import { chosen, type FormQuestion } from '@/ui/answers'
 import FormField from '@/ui/FormField.vue'
+import { optionsOf } from '@/ui/tone'
 import AnswerPicker from './AnswerPicker.vue'
 import ConditionPicker from './ConditionPicker.vue'
 import { retype, shift } from './draft'
@@ -86,9 +87,7 @@ function reword(choice: string) {
     <div class="more">
       <FormField v-if="kind !== 'position'" field="default" label="常用答案" hint="现场点一下才填入，不会替检查人员作答。">
         <el-select v-if="kind === 'several'" :model-value="chosen(question.default)" multiple aria-label="常用答案" placeholder="请选择"
-          @update:model-value="(some: string[]) => { question.default = some.join('\n') }">
-          <el-option v-for="one in question.choices.filter(Boolean)" :key="one" :value="one" :label="one" />
-        </el-select>
+          @update:model-value="(some: string[]) => { question.default = some.join('\n') }" :options="optionsOf(question.choices.filter(Boolean))" />
         <AnswerPicker v-else :model-value="question.default ?? ''" :question="question" label="常用答案"
           @update:model-value="text => { question.default = text }" />
       </FormField>

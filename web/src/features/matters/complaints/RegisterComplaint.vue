@@ -122,9 +122,7 @@ async function save() {
       </FormField>
       <FormField v-slot="{ id }" field="kind" label="问题类别" required class="whole">
         <el-radio-group :id="id" :model-value="model.kind ?? undefined" aria-label="问题类别" size="small"
-          @update:model-value="key => { model.kind = key as keyof typeof words.Nuisance }">
-          <el-radio-button v-for="({ word }, key) in words.Nuisance" :key="key" :value="key">{{ word }}</el-radio-button>
-        </el-radio-group>
+          @update:model-value="key => { model.kind = key as keyof typeof words.Nuisance }" type="button" :options="optionsOf(words.Nuisance)" />
       </FormField>
       <FormField v-slot="{ id }" field="text" label="反映内容" required class="whole">
         <el-input :id="id" v-model="model.text" type="textarea" :rows="2" :maxlength="maxLengthOf('/api/complaints', 'text')" />

@@ -11,6 +11,7 @@ import type { PageAction } from '@/ui/nextActions'
 import { showSuccess } from '@/ui/feedback'
 import { useUnloadWarning } from '@/ui/useUnloadWarning'
 import { plainText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import type { Complaint, Progress } from './complaint'
 import StepCard from './StepCard.vue'
 
@@ -91,9 +92,7 @@ const sendBack = () => call('POST', `/api/tasks/${task.value!.id}/send-back`, { 
     </div>
     <template #foot>
       <DraftButton :model-value="typedText ?? draftText" label="答复" :of="{ complaintId: one.id }" @update:model-value="typedText = $event" />
-      <el-radio-group v-if="progress.seen" v-model="verdict" aria-label="反映的情况是否属实" size="small">
-        <el-radio v-for="({ word }, key) in verdicts" :key="key" :value="key">{{ word }}</el-radio>
-      </el-radio-group>
+      <el-radio-group v-if="progress.seen" v-model="verdict" aria-label="反映的情况是否属实" size="small" :options="optionsOf(verdicts)" />
       <el-checkbox v-if="progress.together.length" v-model="replyToAll" size="small" :title="progress.together.map(other => other.number).join('、')">
         一并答复同一件事的另 {{ progress.together.length }} 件
       </el-checkbox>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import NamePicker from '@/ui/NamePicker.vue'
+import { optionsOf } from '@/ui/tone'
 
 /** The other departments of a joint draw, chosen from the register. Each department's inspectors in earlier draws are suggested. */
 const props = defineProps<{ id: string, earlier: readonly { department: string, inspectors: readonly string[] }[] }>()
@@ -22,9 +23,7 @@ function setInspectors(at: number, names: string[]) {
       @update:model-value="name => updatePartner(at, { department: name ?? '' })" />
     <el-select :model-value="one.inspectors" multiple filterable allow-create default-first-option :reserve-keyword="false"
       :aria-label="`第 ${at + 1} 个部门的检查人员`" placeholder="选择检查人员" no-data-text="第一次参加的，输入姓名后点选"
-      @update:model-value="(names: string[]) => setInspectors(at, names)">
-      <el-option v-for="name in knownInspectors(one.department)" :key="name" :value="name" :label="name" />
-    </el-select>
+      @update:model-value="(names: string[]) => setInspectors(at, names)" :options="optionsOf(knownInspectors(one.department))" />
     <el-button text @click="partners = partners.filter((_, place) => place !== at)">移除</el-button>
   </div>
   <p><button type="button" class="as-link" @click="partners = [...partners, { department: '', inspectors: [] }]">＋ 添加部门</button></p>

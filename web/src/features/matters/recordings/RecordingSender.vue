@@ -2,6 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { words } from '@/api/words'
 import { plainText, sizeText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import type { Recording } from './recording'
 import { giveUp, send, sendings, unfinished, type Sending } from './sending'
 
@@ -31,9 +32,7 @@ function uploadFiles(event: Event) {
 
 <template>
   <div class="choose no-print">
-    <el-radio-group v-model="kind" aria-label="文件来源">
-      <el-radio v-for="(one, key) in words.RecorderKind" :key="key" :value="key">{{ one.word }}</el-radio>
-    </el-radio-group>
+    <el-radio-group v-model="kind" aria-label="文件来源" :options="optionsOf(words.RecorderKind)" />
     <label class="pick"><input type="file" multiple class="only-read" @change="uploadFiles">上传音像文件</label>
     <slot />
     <span class="hint">可多选，单个最大 4 GB；请保留设备起的文件名。</span>

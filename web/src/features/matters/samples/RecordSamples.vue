@@ -60,9 +60,8 @@ function bottleWarning(sample: Taken) {
     </FormField>
     <FormField v-slot="{ id }" :field="`content.samples.${at}.factors`" label="监测项目" required>
       <el-select :id="id" :model-value="splitNames(taken.factors)" multiple filterable allow-create default-first-option :reserve-keyword="false"
-        placeholder="选择或输入" @update:model-value="(names: string[]) => { taken.factors = names.join('、') }">
-        <el-option v-for="name in listFactors(choices, outletOf(taken))" :key="name" :value="name" />
-      </el-select>
+        placeholder="选择或输入" @update:model-value="(names: string[]) => { taken.factors = names.join('、') }"
+        :options="optionsOf(listFactors(choices, outletOf(taken)))" />
     </FormField>
     <template v-if="taken.details">
       <FormField v-slot="{ id }" :field="`content.samples.${at}.method`" label="采样方式">
@@ -73,15 +72,11 @@ function bottleWarning(sample: Taken) {
         <el-input-number :id="id" v-model="taken.details.count" :min="1" :max="1000" :precision="0" :value-on-clear="1" />
       </FormField>
       <FormField v-slot="{ id }" :field="`content.samples.${at}.container`" label="容器">
-        <el-select :id="id" v-model="taken.details.container" filterable allow-create>
-          <el-option v-for="name in containers" :key="name" :value="name" />
-        </el-select>
+        <el-select :id="id" v-model="taken.details.container" filterable allow-create :options="optionsOf(containers)" />
       </FormField>
       <FormField v-slot="{ id }" :field="`content.samples.${at}.preservative`" label="保存方法">
         <el-select :id="id" :model-value="splitNames(taken.details.preservative)" multiple filterable allow-create
-          @update:model-value="(names: string[]) => { taken.details!.preservative = names.join('、') }">
-          <el-option v-for="name in preservatives" :key="name" :value="name" />
-        </el-select>
+          @update:model-value="(names: string[]) => { taken.details!.preservative = names.join('、') }" :options="optionsOf(preservatives)" />
       </FormField>
       <FormField v-slot="{ id }" :field="`content.samples.${at}.flow`" label="流量">
         <el-input :id="id" v-model="taken.details.flow" :maxlength="60" placeholder="例如：3.5 m³/h" />

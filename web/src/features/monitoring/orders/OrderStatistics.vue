@@ -13,6 +13,7 @@ import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useFollowingLoad } from '@/ui/useLoad'
 import { today } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 
 type Table = Schemas['OrderStatisticsTable']
 
@@ -42,9 +43,7 @@ const exportTable = () => perform(() => download('/api/orders/statistics/export'
     <header class="card head in-row-wide">
       <PageTitle />
       <DayRange v-model:from="from" v-model:to="to" />
-      <el-radio-group v-model="groupBy" aria-label="分组">
-        <el-radio-button v-for="(word, key) in groups" :key="key" :value="key">{{ word }}</el-radio-button>
-      </el-radio-group>
+      <el-radio-group v-model="groupBy" aria-label="分组" type="button" :options="optionsOf(groups)" />
       <el-button class="save no-print" @click="exportTable">导出 Excel</el-button>
     </header>
     <section class="card">

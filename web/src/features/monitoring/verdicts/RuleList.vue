@@ -28,9 +28,7 @@ const blockingCount = computed(() => neededRules.data.value?.filter(rule => rule
     :looks="{ edition: { text: row => `第${row.edition}版` }, trust: { kind: 'state', words: words.Provenance, text: row => row.provenance } }"
     :empty="{ title: '没有规则', detail: '规则随程序发布，本地的在“本地规则”中导入。' }">
     <template #filters="{ filter }">
-      <el-select v-model="filter.kindWord" clearable filterable placeholder="种类" aria-label="种类">
-        <el-option v-for="kind in kinds" :key="kind" :value="kind" :label="kind" />
-      </el-select>
+      <el-select v-model="filter.kindWord" clearable filterable placeholder="种类" aria-label="种类" :options="optionsOf(kinds)" />
       <el-select v-model="filter.standing" clearable placeholder="效力" aria-label="效力" :options="optionsOf(words.LawStanding)" />
       <el-select v-model="filter.provenance" clearable placeholder="可信度" aria-label="可信度" :options="optionsOf(words.Provenance)" />
     </template>

@@ -7,6 +7,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { perform, confirmAction } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import { minuteText, plainText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import { useAgain } from '../health/again'
 
 type Suite = keyof typeof words.CipherSuite
@@ -59,9 +60,7 @@ async function rotateKey() {
         </section>
         <aside class="card">
           <h2>密钥</h2>
-          <el-radio-group v-model="suite" aria-label="新密钥的算法">
-            <el-radio v-for="({ word }, key) in words.CipherSuite" :key="key" :value="key">{{ word }}</el-radio>
-          </el-radio-group>
+          <el-radio-group v-model="suite" aria-label="新密钥的算法" :options="optionsOf(words.CipherSuite)" />
           <el-button type="primary" @click="rotateKey">更换密钥</el-button>
           <ul>
             <li v-for="(key, at) in data.keys" :key="key.number">

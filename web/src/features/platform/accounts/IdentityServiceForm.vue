@@ -36,9 +36,7 @@ async function save() {
   <ActionDialog v-model="form" v-model:open="open" title="统一身份认证" verb="保存" next="保存后请试登录。" wide :save="save" @done="emit('done')">
     <el-checkbox v-if="asksRebind" v-model="rebind">确定更换，大家重新绑定</el-checkbox>
     <FormField field="protocol" label="协议">
-      <el-radio-group v-model="form.protocol" aria-label="协议">
-        <el-radio v-for="({ word }, key) in words.IdentityProtocol" :key="key" :value="key">{{ word }}</el-radio>
-      </el-radio-group>
+      <el-radio-group v-model="form.protocol" aria-label="协议" :options="optionsOf(words.IdentityProtocol)" />
     </FormField>
     <div class="pairs">
       <FormField v-slot="{ id }" field="name" label="按钮上的名称" required><el-input :id="id" v-model="form.name" maxlength="20" /></FormField>

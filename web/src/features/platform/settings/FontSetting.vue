@@ -6,6 +6,7 @@ import FormField from '@/ui/FormField.vue'
 import { useBusy } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { plainText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import FontUpload from './FontUpload.vue'
 import SettingRow from './SettingRow.vue'
 import { useSetting } from './useSetting'
@@ -64,9 +65,7 @@ async function downloadSample() {
     </el-checkbox-group>
     <FormField v-for="face in fonts.faces" :key="face.name" v-slot="{ id }" :field="face.name" :label="`${face.use}（${face.name}）`">
       <el-select :id="id" v-model="form.faces[face.name]" clearable filterable
-        :placeholder="face.chosen ? '自动选用' : `自动选用：${describeFont(face.printed) || '没有中文字体'}`">
-        <el-option v-for="family in fonts.families" :key="family" :value="family" :label="family" />
-      </el-select>
+        :placeholder="face.chosen ? '自动选用' : `自动选用：${describeFont(face.printed) || '没有中文字体'}`" :options="optionsOf(fonts.families)" />
     </FormField>
   </ActionDialog>
 </template>

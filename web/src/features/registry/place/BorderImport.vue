@@ -12,6 +12,7 @@ import { useBusy } from '@/ui/feedback'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import ZoneForm from './ZoneForm.vue'
 
 /** Borders from a file or from 天地图: shown on the map and matched to their divisions before anything is stored. */
@@ -96,9 +97,7 @@ async function save() {
     <template v-if="preview.data.value">
       <div v-if="preview.data.value.asksDatum || datum" class="datum">
         <b>这份边界是从哪里得到的？</b><span class="hint">各家地图的坐标相差几百米，从文件里看不出来。不清楚的请问提供文件的人。</span>
-        <el-radio-group v-model="datum" aria-label="坐标系" @change="preview.reload()">
-          <el-radio v-for="(word, key) in datums" :key="key" :value="key">{{ word }}</el-radio>
-        </el-radio-group>
+        <el-radio-group v-model="datum" aria-label="坐标系" @change="preview.reload()" :options="optionsOf(datums)" />
       </div>
       <p v-else class="hint">坐标系：{{ preview.data.value.system }}。</p>
       <p v-for="note in preview.data.value.notes" :key="note" class="note caution">{{ note }}</p>

@@ -13,6 +13,7 @@ import { maxLengthOf } from '@/ui/limits'
 import { showSuccess } from '@/ui/feedback'
 import { plainText } from '@/ui/format'
 import { fieldsIn } from '@/ui/formOptions'
+import { optionsOf } from '@/ui/tone'
 import { entryTable, type EntryTable } from '../file/entries'
 import { datumWord, enterpriseStates, savedText, type EnterpriseForm, type Source } from './source'
 import { loadIndustries, useChoices } from './useChoices'
@@ -123,15 +124,12 @@ async function save() {
       <el-checkbox v-model="model.coordinateConfirmed">坐标已核实（在区划边界之外时需要）</el-checkbox>
     </FormField>
     <FormField v-slot="{ id }" field="tags" label="标签" hint="可输入新标签后回车。">
-      <el-select :id="id" v-model="model.tags" multiple filterable allow-create default-first-option placeholder="如重点排污单位">
-        <el-option v-for="tag in ['重点排污单位', '排污许可重点管理', '正面清单']" :key="tag" :value="tag" :label="tag" />
-      </el-select>
+      <el-select :id="id" v-model="model.tags" multiple filterable allow-create default-first-option placeholder="如重点排污单位"
+        :options="optionsOf(['重点排污单位', '排污许可重点管理', '正面清单'])" />
     </FormField>
     <FormField v-if="isFirm || source" field="state" label="生产状态"
       hint="停产、关闭自保存当天起生效：没有上传的数据不计入应传，断线不再督办；仍上传正常数据的日子除外。此前已经停产的时段，请企业补做停运标记。档案里在办的督办单和线索不会自动结束，请办结或者撤销。">
-      <el-radio-group aria-label="生产状态" v-model="model.state">
-        <el-radio v-for="(state, key) in enterpriseStates" :key="key" :value="key">{{ state.word }}</el-radio>
-      </el-radio-group>
+      <el-radio-group aria-label="生产状态" v-model="model.state" :options="optionsOf(enterpriseStates)" />
     </FormField>
     <RequestFields v-model="model" :fields="pickFields('note')" />
   </FormPage>

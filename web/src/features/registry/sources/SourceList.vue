@@ -68,9 +68,8 @@ function onCreated(id: string) {
       <el-select v-model="filter.risk" clearable placeholder="风险" aria-label="风险" :options="optionsOf(words.RiskLevel)" />
       <el-select v-model="filter.credit" clearable placeholder="信用" aria-label="信用" :options="optionsOf(words.CreditLevel)" />
       <el-select :model-value="filter.tag ? filter.tag.split(',') : []" multiple collapse-tags clearable filterable allow-create
-        default-first-option placeholder="标签" aria-label="标签" @update:model-value="(chosen: string[]) => { filter.tag = chosen.join(',') }">
-        <el-option v-for="tag in tags.data.value" :key="tag" :value="tag" :label="tag" />
-      </el-select>
+        default-first-option placeholder="标签" aria-label="标签" @update:model-value="(chosen: string[]) => { filter.tag = chosen.join(',') }"
+        :options="optionsOf(tags.data.value)" />
       <el-date-picker v-model="filter.on" value-format="YYYY-MM-DD" placeholder="某一天的清单" aria-label="某一天的清单"
         :disabled-date="(cell: Date) => dayOfCell(cell) >= today()" />
       <template v-if="session.may('editSources') && !filter.on">

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import type { Sheet } from './sheet'
+import { optionsOf } from '@/ui/tone'
 
 /** Shows the smallest team with which a county can handle a case. */
 const props = defineProps<{ view: Sheet }>()
@@ -29,9 +30,7 @@ function add() {
     <p class="hint">市局的人员可以办各县区的案件，分局缺的环节可由市局的人担任。</p>
     <template #footer>
       <div class="acts">
-        <el-select v-model="unit" filterable placeholder="哪个单位" aria-label="哪个单位" class="unit">
-          <el-option v-for="one in view.units" :key="one" :value="one" :label="one" />
-        </el-select>
+        <el-select v-model="unit" filterable placeholder="哪个单位" aria-label="哪个单位" class="unit" :options="optionsOf(view.units)" />
         <el-button type="primary" :disabled="!unit" @click="add">在页面上填这五人</el-button>
       </div>
     </template>

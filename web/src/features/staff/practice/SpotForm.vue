@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import FormField from '@/ui/FormField.vue'
+import { optionsOf } from '@/ui/tone'
 
 /** The fields of one hot spot. */
 const spot = defineModel<Schemas['HotSpot']>({ required: true })
@@ -20,9 +21,7 @@ function removeOption(at: number) {
 
 <template>
   <FormField v-slot="{ id }" field="kind" label="类型" hint="隐藏问题不在图上标出，要学员自己点中。">
-    <el-radio-group :id="id" v-model="spot.kind" aria-label="类型">
-      <el-radio-button v-for="({ word }, key) in words.HotSpotKind" :key="key" :value="key">{{ word }}</el-radio-button>
-    </el-radio-group>
+    <el-radio-group :id="id" v-model="spot.kind" aria-label="类型" type="button" :options="optionsOf(words.HotSpotKind)" />
   </FormField>
   <FormField v-if="spot.kind === 'fault'" v-slot="{ id }" field="width" label="算作点中的范围" hint="宽和高各占照片的百分之几；保存后在图上显示为虚线框。">
     <p class="line">

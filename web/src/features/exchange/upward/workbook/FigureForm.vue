@@ -7,6 +7,7 @@ import ConditionRow from '@/features/insight/analysis/ConditionRow.vue'
 import { conditionsOf, keysOf, whereOf, type Condition, type Dataset } from '@/features/insight/analysis/question'
 import { today } from '@/ui/format'
 import { useLoad } from '@/ui/useLoad'
+import { optionsOf } from '@/ui/tone'
 import { splitConditions, type Question, type Target } from './workbook'
 
 /** Chooses the figure of some cells: one that is saved on a board, or any measure with its conditions. */
@@ -90,9 +91,7 @@ const apply = () => emit('apply', target => ({
         <el-option v-for="({ word }, key) in words.FormSpan" :key="key" :value="key" :label="word" />
       </el-select>
     </template>
-    <el-radio-group v-if="measure.unit === '元'" v-model="unit" aria-label="金额单位">
-      <el-radio v-for="word in ['按表头', '元', '万元']" :key="word" :value="word">{{ word }}</el-radio>
-    </el-radio-group>
+    <el-radio-group v-if="measure.unit === '元'" v-model="unit" aria-label="金额单位" :options="optionsOf(['按表头', '元', '万元'])" />
     <ConditionRow v-for="(one, at) in conditions" :key="dataset.key + one.dimension" :dataset="dataset.key" :condition="one"
       :from="dataset.dayWord && today(-730)" :title="dimensions.find(each => each.key === one.dimension)?.title ?? '条件'"
       :known="dimensions.find(each => each.key === one.dimension)?.known"

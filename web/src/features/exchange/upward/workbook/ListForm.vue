@@ -44,16 +44,12 @@ function apply() {
       <el-select v-model="list.span" aria-label="时段" :options="optionsOf(words.FormSpan)" />
     </div>
     <div class="pair">
-      <el-select v-model="only.field" clearable filterable placeholder="筛选项目（可不选）" aria-label="筛选项目">
-        <el-option v-for="field in subject.fields" :key="field" :value="field" :label="field" />
-      </el-select>
+      <el-select v-model="only.field" clearable filterable placeholder="筛选项目（可不选）" aria-label="筛选项目" :options="optionsOf(subject.fields)" />
       <el-input v-if="only.field" v-model="only.text" maxlength="100" placeholder="包含的文字" aria-label="包含的文字" />
     </div>
     <div v-for="{ column, headings } in targets" :key="column" class="pair">
       <span>{{ nameColumn(column) }} {{ plainText(headings[0] ?? '') }}</span>
-      <el-select v-model="fields[column]" size="small" filterable :placeholder="empty" :aria-label="`${nameColumn(column)}列`">
-        <el-option v-for="field in choices" :key="field" :value="field" :label="field" />
-      </el-select>
+      <el-select v-model="fields[column]" size="small" filterable :placeholder="empty" :aria-label="`${nameColumn(column)}列`" :options="optionsOf(choices)" />
     </div>
   </template>
   <el-button type="primary" :disabled="!subject" @click="apply">应用到这些行</el-button>

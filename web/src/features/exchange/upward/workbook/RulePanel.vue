@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import type { Schemas } from '@/api/served'
 import type { Dataset } from '@/features/insight/analysis/question'
 import { plainText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import FigureForm from './FigureForm.vue'
 import ListForm from './ListForm.vue'
 import { assignCells, assignList, chooseTargets, findList, nameArea, placeKey, type Area, type ListRule, type Rules, type Sheet, type Target } from './workbook'
@@ -38,9 +39,7 @@ const assign = (toRule: Parameters<typeof assignCells>[2]) => emit('change', ass
   </template>
   <p v-else-if="!first" class="hint">所选范围内没有待填的单元格。公式由表格自行计算，无需设置。</p>
   <template v-else>
-    <el-radio-group v-model="kind" size="small" aria-label="填写内容">
-      <el-radio-button v-for="(word, key) in kinds" :key="key" :value="key">{{ word }}</el-radio-button>
-    </el-radio-group>
+    <el-radio-group v-model="kind" size="small" aria-label="填写内容" type="button" :options="optionsOf(kinds)" />
     <FigureForm v-if="kind === 'figure'" :datasets="datasets" :targets="targets" :figure-of="target => findRule(target)?.figure"
       @apply="figureOf => assign(target => ({ figure: figureOf(target), text: null }))" />
     <ListForm v-else-if="kind === 'list'" :subjects="form.subjects" :initial="list" :targets="listTargets"
