@@ -28,7 +28,7 @@ const tooltip = computed(() => (props.due === null || props.due === undefined
 </script>
 
 <template>
-  <span class="due-clock" :class="[reading.state, { dated }]" :title="tooltip">
+  <span class="due-clock small-text" :class="[reading.state, { dated }]" :title="tooltip">
     <span class="word"><i class="dot" aria-hidden="true" />{{ reading.word }}</span>
     <span v-if="provisional" class="mark" title="所跨年份的节假日安排尚未公布，日期可能变化">暂定</span>
     <span v-if="dated && reading.day" class="day">{{ reading.day }}</span>
@@ -38,7 +38,6 @@ const tooltip = computed(() => (props.due === null || props.due === undefined
 
 <style scoped>
 .due-clock, .word { display: inline-flex; align-items: center; gap: 5px; white-space: nowrap; }
-.due-clock { font-size: 13px; }
 .dot { width: 8px; height: 8px; border-radius: 50%; flex: none; }
 .in-time { color: var(--in-time-text); } .in-time .dot { background: var(--in-time); }
 .near { color: var(--near-text); font-weight: 600; } .near .dot { background: var(--near); }

@@ -29,7 +29,7 @@ function turnPage(by: number) { page.value += by; void load.reload() }
 </script>
 
 <template>
-  <form role="search" @submit.prevent="load.reload()"><input v-model="q" type="search" :placeholder="example" :aria-label="label"></form>
+  <form class="gap-around" role="search" @submit.prevent="load.reload()"><input v-model="q" type="search" :placeholder="example" :aria-label="label"></form>
   <LoadState :load="load">
     <template #default="{ data }">
       <p v-if="data.items.length === 0" class="card empty">{{ q ? `没有找到与“${plainText(q)}”有关的内容，可减少字数再查。` : empty }}</p>
@@ -43,7 +43,6 @@ function turnPage(by: number) { page.value += by; void load.reload() }
 </template>
 
 <style scoped>
-form { margin: var(--gap-4) 0; }
 input { width: min(560px, 100%); min-height: 44px; padding: 10px 12px; border: 1px solid #82908a; border-radius: var(--radius); font-size: 16px; }
 .rows { display: flex; flex-direction: column; gap: var(--gap-3); font-size: 15px; overflow-wrap: anywhere; } .empty { padding: var(--gap-6); }
 nav { margin-top: var(--gap-4); text-align: center; }

@@ -17,7 +17,7 @@ async function requestStamp(paperId: string) {
 </script>
 
 <template>
-  <span v-if="stamp" class="stamp no-print">
+  <span v-if="stamp" class="no-print small-text">
     <RouterLink v-if="stamp.request" :to="`/stamp-requests/${stamp.request.id}`" :title="stamp.request.reason ?? stamp.request.sealName">
       <StateTag v-if="stamp.request.state === 'stamped'" word="已盖电子印章" tone="good" />
       <template v-else>{{ plainText(stamp.request.waiting ?? '') }} ›</template>
@@ -28,6 +28,5 @@ async function requestStamp(paperId: string) {
 </template>
 
 <style scoped>
-.stamp { font-size: 13px; }
 button { margin-left: var(--gap-2); }
 </style>

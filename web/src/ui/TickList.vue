@@ -52,7 +52,7 @@ const linkOf = ({ path, paperId, fileId }: Schemas['ItemMaterial']) => path ?? (
             <div class="materials" role="group" :aria-label="`${item.name}的材料`" tabindex="0">
               <p v-for="(one, at) in item.materials" :key="at">
                 <a v-if="linkOf(one)" :href="linkOf(one)" target="_blank" rel="noopener">{{ plainText(one.name) }}</a>
-                <b v-else>{{ plainText(one.name) }}</b>　{{ plainText(one.text ?? '') }}
+                <b v-else class="muted">{{ plainText(one.name) }}</b>　{{ plainText(one.text ?? '') }}
               </p>
               <p v-if="!item.materials.length" class="hint">案卷中没有这项材料。</p>
             </div>
@@ -68,7 +68,7 @@ li { display: grid; grid-template-columns: minmax(0, 5fr) minmax(0, 6fr); gap: v
 .item { display: flex; flex-direction: column; gap: 2px; } .item .hint { font-size: 12px; }
 .materials { max-height: 168px; padding: var(--gap-2); overflow-y: auto; background: var(--page); border-radius: var(--radius); font-size: 12px; }
 .materials p { overflow-wrap: anywhere; } .materials p + p { margin-top: 4px; }
-.materials a { text-decoration: underline; } .materials b { color: var(--ink-2); }
+.materials a { text-decoration: underline; }
 /* A refusal names its item; the notes of the others are not at fault. */
 .ticks .item :deep(.el-input__wrapper:not(.is-focus)) { box-shadow: 0 0 0 1px var(--el-border-color) inset; }
 @media (max-width: 700px) { li { grid-template-columns: minmax(0, 1fr); } }

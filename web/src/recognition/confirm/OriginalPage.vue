@@ -16,7 +16,7 @@ const marks = computed(() => props.proposals.flatMap(({ key, place, state, doubt
 <template>
   <section class="original" aria-label="原件">
     <header>
-      <b>原件</b><span class="quiet">{{ page.source === 'layer' ? '取自文件自带的文字' : '扫描件，在本机识别' }}</span>
+      <b>原件</b><span class="quiet grow">{{ page.source === 'layer' ? '取自文件自带的文字' : '扫描件，在本机识别' }}</span>
       <template v-if="pages.length > 1">
         <button type="button" aria-label="上一页" :disabled="number === 1" @click="number--">‹</button>
         第{{ number }}页，共{{ pages.length }}页
@@ -39,7 +39,6 @@ const marks = computed(() => props.proposals.flatMap(({ key, place, state, doubt
 
 <style scoped>
 .original { display: flex; flex-direction: column; }
-.quiet { flex: 1; }
 header button { padding: 2px 8px; border: 0; background: none; color: var(--accent); font: inherit; cursor: pointer; }
 header button:disabled { opacity: 0.4; }
 .sheet { flex: 1; min-height: 0; padding: 12px; overflow: auto; background: var(--line); }

@@ -95,5 +95,4 @@ del { color: var(--ink-3); }
 blockquote { margin: 0; padding: 6px var(--gap-2); background: var(--page); font-size: 13px; }
 li { display: grid; gap: 4px; margin-bottom: var(--gap-3); padding-left: var(--gap-3); border-left: 3px solid var(--overdue); }
 li.settled { border-color: var(--accent); }
-.foot :deep(.el-button) { margin: 0; }
 </style>

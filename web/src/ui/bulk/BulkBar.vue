@@ -52,7 +52,7 @@ async function takeAction() {
   <section v-if="total" class="many no-print" aria-label="批量办理">
     <div class="head">
       <strong role="status">
-        已选 {{ total }} 项<template v-if="chosenOffer && !busy">：<span class="can">{{ count }} 项可以{{ chosenOffer.word }}</span>
+        已选 {{ total }} 项<template v-if="chosenOffer && !busy">：<span class="in-order">{{ count }} 项可以{{ chosenOffer.word }}</span>
           <template v-if="count < total">，<span class="cannot">{{ total - count }} 项不能</span></template></template>
       </strong>
       <slot name="about" />
@@ -73,7 +73,7 @@ async function takeAction() {
             <template v-else>{{ plainText(thing.name) }}</template>
           </template>{{ things.length > MOST_NAMED ? `等 ${things.length} 项` : '' }}
         </span>
-        <span class="why">{{ refusal.why }} <RouterLink v-if="refusal.mendPath" :to="refusal.mendPath" @click="emit('leave')">去补全 ›</RouterLink></span>
+        <span class="why grow">{{ refusal.why }} <RouterLink v-if="refusal.mendPath" :to="refusal.mendPath" @click="emit('leave')">去补全 ›</RouterLink></span>
         <button type="button" class="as-link last" @click="many.tick(things, false)">不选</button>
       </li>
     </ul>
@@ -125,7 +125,6 @@ async function takeAction() {
 .head, .acts, .first { flex-wrap: wrap; }
 .head { padding-top: var(--gap-2); }
 .head strong { font-size: 17px; }
-.can { color: var(--in-time-text); }
 .cannot, .refusal .el-icon { color: var(--near-text); }
 .last { flex: none; margin-left: auto; }
 .refusals { max-height: 102px; margin: 0; padding: 0; overflow-y: auto; list-style: none; }
@@ -133,7 +132,6 @@ async function takeAction() {
 .refusal { background: #fdf6e3; }
 .names { max-width: 45%; font-weight: 600; }
 .names a { color: var(--ink); }
-.why { flex: 1; min-width: 0; }
 .first { background: var(--accent-soft); }
 .acts { gap: var(--gap-2); padding: var(--gap-2) var(--gap-4); border-top: 1px solid var(--line); }
 .acts :deep(.el-button + .el-button) { margin-left: 0; }

@@ -185,7 +185,7 @@ const ariaLabel = computed(() => `曲线：${props.plots.map(plot => `${plot.tit
     <div v-if="tip" class="said" :style="tip.left > width / 2 ? { right: `${width - tip.left + 12}px` } : { left: `${tip.left + 12}px` }">
       <b>{{ tip.when }}</b>
       <template v-for="row in tip.rows" :key="row.plot.key">
-        <p v-for="value in row.values" :key="value.line.key"><i :style="{ background: value.line.colour }"
+        <p v-for="value in row.values" :key="value.line.key" class="unbroken"><i :style="{ background: value.line.colour }"
           />{{ value.line.name }} {{ row.plot.title }} <b>{{ value.text }}</b></p>
       </template>
     </div>
@@ -214,5 +214,5 @@ text { font-size: 12px; fill: var(--ink-2); }
   border-radius: var(--radius);
   box-shadow: var(--float); font-size: 12px; pointer-events: none;
 }
-.said p { white-space: nowrap; } .said i { display: inline-block; width: 10px; height: 3px; margin-right: 5px; vertical-align: middle; }
+.said i { display: inline-block; width: 10px; height: 3px; margin-right: 5px; vertical-align: middle; }
 </style>

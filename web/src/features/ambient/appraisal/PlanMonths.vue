@@ -23,7 +23,7 @@ const describeMissing = (tally: Tally) =>
   <section v-for="tally in lines" :key="tally.line.siteId + tally.line.pace">
     <header>
       <RouterLink :to="`/sites/${tally.line.siteId}`">{{ plainText(tally.line.site) }}</RouterLink>
-      <span class="hint">{{ words.MonitoringPace[tally.line.pace].word }}：{{ tally.line.factors.map(one => one.name).join('、') }}</span>
+      <span class="hint grow">{{ words.MonitoringPace[tally.line.pace].word }}：{{ tally.line.factors.map(one => one.name).join('、') }}</span>
       <span v-if="tally.due"><b>{{ percent(tally.done, tally.due) }}</b> {{ numberText(tally.done) }} / {{ numberText(tally.due) }} 项次</span>
       <span v-else>暂无到期的项次</span>
       <button v-if="editable" type="button" class="as-link" @click="emit('drop', tally.line)">移除</button>
@@ -39,7 +39,7 @@ const describeMissing = (tally: Tally) =>
 
 <style scoped>
 section { padding: var(--gap-3) 0; border-top: 1px solid var(--line); }
-header { display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-2); } header .hint { flex: 1; }
+header { display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-2); }
 ol { display: grid; grid-template-columns: repeat(auto-fit, minmax(44px, 1fr)); gap: 2px; margin: var(--gap-2) 0 var(--gap-1); padding: 0; list-style: none; }
 li { padding: var(--gap-1) 0; color: var(--ink-3); font-size: 13px; text-align: center; } small { display: block; font-size: 12px; }
 .later { background: var(--page); }

@@ -6,10 +6,9 @@ defineProps<{ grade: Schemas['ElementLawGrade'] | null }>()
 </script>
 
 <template>
-  <span class="class-tag"><i :style="{ background: grade?.colour }" />{{ grade?.name ?? '未评价' }}</span>
+  <span class="unbroken"><i :style="{ background: grade?.colour }" />{{ grade?.name ?? '未评价' }}</span>
 </template>
 
 <style scoped>
-.class-tag { white-space: nowrap; }
 i { display: inline-block; width: 12px; height: 12px; margin-right: 6px; border: 1px solid rgb(0 0 0 / 25%); border-radius: 2px; vertical-align: -1px; }
 </style>

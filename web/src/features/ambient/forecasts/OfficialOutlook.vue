@@ -13,7 +13,7 @@ const hasOneSource = (area: OfficialArea) => new Set(area.days.map(describeSourc
 
 <template>
   <section class="card">
-    <header>
+    <header class="in-row-wide">
       <h2>{{ plainText(area.name) }}空气质量预报</h2>
       <StateTag v-if="area.level" :word="`达到${words.ControlLevel[area.level].word}预警条件`" :tone="words.ControlLevel[area.level].tone" />
       <span class="hint source">{{ hasOneSource(area) ? describeSource(area.days[0]!) : '' }}</span>
@@ -36,7 +36,7 @@ const hasOneSource = (area: OfficialArea) => new Set(area.days.map(describeSourc
 </template>
 
 <style scoped>
-header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-1) var(--gap-3); } .source { flex: 1 1 auto; }
+.source { flex: 1 1 auto; }
 ol { display: grid; grid-template-columns: repeat(auto-fill, minmax(148px, 1fr)); gap: var(--gap-3); margin: var(--gap-3) 0 0; padding: 0; list-style: none; }
 li { font-size: 14px; overflow-wrap: anywhere; }
 .grades { margin: var(--gap-1) 0; padding: 4px 8px; border-radius: var(--radius); font-weight: 600; text-align: center; }

@@ -109,7 +109,6 @@ function onRangeDrawn(first: number, last: number) {
 </template>
 
 <style scoped>
-.tools .el-button + .el-button { margin-left: 0; }
 .tiles { display: grid; grid-template-columns: repeat(auto-fill, minmax(150px, 1fr)); gap: var(--gap-2); }
 .tiles button {
   display: flex; flex-direction: column; padding: var(--gap-2) var(--gap-3); border: 1px solid var(--line); border-radius: var(--radius);

@@ -32,7 +32,7 @@ useLive('cases', () => void load.reload())
       </header>
       <div class="halves">
         <section class="card">
-          <h2>卷内目录 <small>按《生态环境行政处罚办法》第七十九条排列</small></h2>
+          <h2 class="gap-below">卷内目录 <small>按《生态环境行政处罚办法》第七十九条排列</small></h2>
           <p v-if="!file.items.length" class="hint">暂无文书和证据。</p>
           <table class="ruled">
             <tbody>
@@ -60,7 +60,7 @@ useLive('cases', () => void load.reload())
           <ScanStack :papers="copies.all()" @changed="copies.reload()" />
         </section>
         <section class="card">
-          <h2>办案经过与存证日志核对</h2>
+          <h2 class="gap-below">办案经过与存证日志核对</h2>
           <p class="finding gap-below" :class="{ broken: !file.whole }" role="status">{{ file.finding }}</p>
           <table class="ruled">
             <thead><tr><th scope="col">时间</th><th scope="col">步骤</th><th scope="col" class="short">日志序号</th><th scope="col">核对</th></tr></thead>
@@ -81,7 +81,7 @@ useLive('cases', () => void load.reload())
 
 <style scoped>
 header { display: flex; flex-wrap: wrap; align-items: flex-end; justify-content: space-between; gap: var(--gap-3); margin-bottom: var(--gap-3); }
-h2 { margin-bottom: var(--gap-2); } h2 small { color: var(--ink-2); font-size: 13px; font-weight: 400; }
+h2 small { color: var(--ink-2); font-size: 13px; font-weight: 400; }
 .halves { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap-3); align-items: start; }
 th, td { overflow-wrap: anywhere; }
 tbody th { background: #f3f6f4; } .side th { background: #fdf6e3; }

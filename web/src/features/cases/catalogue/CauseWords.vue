@@ -45,7 +45,7 @@ const examplesText = computed({ get: () => entry.value.told.join('\n'), set: tex
   <div v-if="open && suggestions.length" class="missed">
     <p class="hint">近 {{ missedSearches.data.value?.days }} 天有人搜过，却没有找到案由</p>
     <p v-for="one in suggestions.slice(0, shownCount)" :key="one.words" class="line">
-      <span>{{ plainText(one.words) }} <span class="hint">{{ one.times }} 次</span></span>
+      <span class="grow">{{ plainText(one.words) }} <span class="hint">{{ one.times }} 次</span></span>
       <button type="button" class="as-link" :aria-label="`加入${one.words}`" @click="emit('add', [one.words])">加入</button>
       <button type="button" class="as-link" :aria-label="`不再提示${one.words}`" @click="dismiss(one.words)">不再提示</button>
     </p>
@@ -58,5 +58,4 @@ const examplesText = computed({ get: () => entry.value.told.join('\n'), set: tex
 summary { color: var(--ink-2); font-size: 13px; }
 .missed { margin-top: var(--gap-2); padding-top: var(--gap-2); border-top: 1px solid var(--line); }
 .line { display: flex; gap: var(--gap-3); margin-top: var(--gap-1); }
-.line > span { flex: 1; }
 </style>

@@ -85,7 +85,7 @@ function setFurtherOrder(one: Further | undefined, order: Schemas['Ordered'] | u
   <span v-else-if="row === 'duty' || row === 'penalty'" class="cited">{{ plainText(within(read?.[row], law) || '未写') }}</span>
   <template v-else-if="row === 'fine'">
     <template v-if="tier.fine?.order === 'may'">可以处 </template>
-    <span v-if="range" class="range"><b>{{ range.figures }}</b> {{ range.unit }}</span>
+    <span v-if="range" class="range unbroken"><b>{{ range.figures }}</b> {{ range.unit }}</span>
     <strong v-else>{{ tier.fine ? plainText(read?.fine || '未填写') : '不罚款' }}</strong>
   </template>
   <template v-else-if="row === 'persons'">
@@ -109,7 +109,6 @@ function setFurtherOrder(one: Further | undefined, order: Schemas['Ordered'] | u
 .edit { display: flex; flex-direction: column; gap: var(--gap-1); }
 .as-link { text-align: left; font-size: 12px; }
 .cited { color: var(--accent); }
-.range { white-space: nowrap; }
 .range b { font-size: 17px; }
 p.hint { font-size: 12px; }
 .bar { position: relative; display: block; height: 6px; margin-top: var(--gap-1); width: 96px; border-radius: 3px; background: var(--line); }

@@ -7,7 +7,7 @@ defineProps<{ sums: Sums }>()
 </script>
 
 <template>
-  <div class="equation">
+  <div class="in-column-close">
     <div class="terms">
       <p><span>罚没金额</span><Money :fen="sums.imposed" bare /></p><b>+</b>
       <p><span>加处罚款</span><Money :fen="sums.lateFee" bare /></p>
@@ -21,7 +21,6 @@ defineProps<{ sums: Sums }>()
 </template>
 
 <style scoped>
-.equation { display: grid; gap: var(--gap-2); }
 .terms { display: flex; flex-wrap: wrap; gap: var(--gap-1) var(--gap-3); align-items: flex-end; font-size: 16px; }
 p { display: grid; justify-items: start; font-weight: 600; } b { color: var(--ink-3); font-weight: 400; }
 p > span:first-child { color: var(--ink-2); font-size: 12px; font-weight: 400; }

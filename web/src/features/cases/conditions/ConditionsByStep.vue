@@ -35,7 +35,7 @@ const scrollToStage = (stage: string) => document.getElementById(`stage-${stage}
         <p v-else-if="!arrangedConditions.stages.length" class="card hint" role="status">没有找到。请换一个词，或者只输入条号。</p>
         <section v-for="stage in arrangedConditions.stages" :id="`stage-${stage.key}`" :key="stage.key" class="card">
           <h2>{{ stage.title }}</h2>
-          <article v-for="(step, at) in stage.steps" :key="at" class="keep">
+          <article v-for="(step, at) in stage.steps" :key="at" class="keep gap-above">
             <div class="line">
               <h3>{{ step.word }}</h3>
               <span class="hint">办理人：{{ step.by.map(role => roleWords[role]).join('、') }}</span>
@@ -59,6 +59,5 @@ const scrollToStage = (stage: string) => document.getElementById(`stage-${stage}
 .conditions, header { display: grid; gap: var(--gap-3); }
 .line { display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-1) var(--gap-4); }
 section { scroll-margin-top: 90px; }
-article { margin-top: var(--gap-4); }
 @media print { .conditions { display: block; } h2 { break-after: avoid; } }
 </style>

@@ -66,7 +66,7 @@ async function save() {
             <FormField v-for="one in item.conditions" :key="one.id" v-slot="{ id }" :field="one.id" :label="one.text" :required="!one.met"
               :hint="one.met ? undefined : `通常的证据：${one.proof}。尚未登记的，请先登记证据。`">
               <div class="proof">
-                <p v-if="one.by"><StateTag word="据案卷材料" tone="good" /> <KnownLine :known="one.by" /></p>
+                <p v-if="one.by" class="small-text"><StateTag word="据案卷材料" tone="good" /> <KnownLine :known="one.by" /></p>
                 <EvidencePicker v-model="model.evidence[one.id]" :file="file" :label="`证明${one.text}的证据`" />
                 <el-input :id="id" v-model="model.notes[one.id]" maxlength="500" placeholder="说明，可以不写" />
               </div>
@@ -79,5 +79,5 @@ async function save() {
 </template>
 
 <style scoped>
-.proof { display: flex; flex-direction: column; gap: var(--gap-1); } .proof p { font-size: 13px; }
+.proof { display: flex; flex-direction: column; gap: var(--gap-1); }
 </style>

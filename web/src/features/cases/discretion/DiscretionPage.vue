@@ -37,11 +37,11 @@ useLive('cases', () => void groundCounts.reload())
     <FindPenalty class="find" />
     <div class="in-column">
       <section class="card">
-        <h2 class="in-row to-ends gap-below">本地裁量表 <RouterLink to="/discretion-tables">全部 ›</RouterLink></h2>
+        <h2 class="in-row to-ends gap-below">本地裁量表 <RouterLink class="beside-heading" to="/discretion-tables">全部 ›</RouterLink></h2>
         <LoadState :load="ownTables">
           <template #default="{ data }">
             <p v-if="!data.total" class="hint">尚未导入本省的裁量基准。导入并经法制人员确认以前，案件只能参考下面的随附表。</p>
-            <ul>
+            <ul class="unmarked">
               <li v-for="one in data.items" :key="one.id">
                 <RouterLink :to="`/discretion-tables/${one.id}`">{{ plainText(one.title) }}</RouterLink> <StateTag v-bind="words.OwnTableState[one.state]" />
                 <p class="hint">{{ plainText(one.document) }} · {{ one.firstDay }} 起施行 · {{ one.causes || (one.cited ? '没有对应案由' : '全部案由') }}</p>
@@ -55,7 +55,7 @@ useLive('cases', () => void groundCounts.reload())
         <p class="hint">国家参考因子转引自环执法〔2019〕42号；折算成数额的办法是示例，不是任何省份的裁量基准。</p>
         <LoadState :load="shippedTables">
           <template #default="{ data }">
-            <ul>
+            <ul class="unmarked">
               <li v-for="one in data" :key="one.id">
                 <RouterLink :to="`/shipped-discretion-tables/${one.id}`">{{ one.title.split('（')[0] }}</RouterLink>
                 <StateTag v-if="one.nationalFactors" word="国家参考因子" tone="blue" /><StateTag v-else-if="one.exampleOnly" word="示例" />
@@ -90,7 +90,7 @@ useLive('cases', () => void groundCounts.reload())
 <style scoped>
 .discretion { display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 2fr); gap: var(--gap-3); align-items: start; }
 header, .find { grid-column: 1 / -1; } header { display: flex; align-items: center; } h1 { flex: 1; }
-h2 a { font-size: 13px; font-weight: 400; } .hint { font-size: 12px; }
-ul { margin: 0; padding: 0; list-style: none; } li { padding-top: var(--gap-2); } li a { margin-right: 6px; }
+.hint { font-size: 12px; }
+li { padding-top: var(--gap-2); } li a { margin-right: 6px; }
 @media (max-width: 1100px) { .discretion { grid-template-columns: minmax(0, 1fr); } }
 </style>

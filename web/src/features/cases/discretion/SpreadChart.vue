@@ -17,7 +17,7 @@ const topOf = (place: number) => `${22 + (place + 0.5) / finedCases.value.length
 </script>
 
 <template>
-  <figure class="spread">
+  <figure class="small-text">
     <figcaption>
       类案的罚款
       <span v-if="found.spread" class="hint">
@@ -45,7 +45,7 @@ const topOf = (place: number) => `${22 + (place + 0.5) / finedCases.value.length
 </template>
 
 <style scoped>
-.spread { margin: 0; font-size: 13px; } figcaption { font-weight: 600; } figcaption .hint { font-weight: 400; }
+figcaption { font-weight: 600; } figcaption .hint { font-weight: 400; }
 .plot { position: relative; height: 80px; margin: 0 22px 24px; border-bottom: 1px solid var(--ink-3); } .plot > * { position: absolute; }
 .usual, .half { top: 18px; bottom: 0; background: var(--accent); opacity: .1; } .half { min-width: 2px; opacity: .18; }
 .dot { width: 8px; height: 8px; margin: -4px; border: 1px solid var(--accent); border-radius: 50%; background: var(--accent); }

@@ -16,7 +16,7 @@ const leftOf = (amount: number) => `${axis.value.at(amount)}%`
 </script>
 
 <template>
-  <figure class="sway">
+  <figure class="small-text">
     <figcaption>只改一个因素，罚款会是多少 <span class="hint">实心为现在的档次，空心为其他档次</span></figcaption>
     <div v-for="row in rows" :key="row.factorId" class="row">
       <span class="name one-line" :title="row.name">{{ plainText(row.name) }}</span>
@@ -35,7 +35,7 @@ const leftOf = (amount: number) => `${axis.value.at(amount)}%`
 </template>
 
 <style scoped>
-.sway { margin: 0; font-size: 13px; } figcaption { margin-bottom: var(--gap-1); font-weight: 600; } figcaption .hint { font-weight: 400; }
+figcaption { margin-bottom: var(--gap-1); font-weight: 600; } figcaption .hint { font-weight: 400; }
 .row { display: grid; grid-template-columns: 128px minmax(0, 1fr) 112px; gap: var(--gap-3); align-items: center; }
 .ends { text-align: right; color: var(--ink-2); font-variant-numeric: tabular-nums; }
 .track { position: relative; height: 24px; } .track > * { position: absolute; }

@@ -26,12 +26,12 @@ const fromText = (factor: Schemas['DiscretionFactor'], option: Schemas['Discreti
             <StateTag v-if="factor.mayNotApply" word="可以不涉及" tone="blue" />
           </th>
           <td>{{ plainText(option.text) }}</td>
-          <td class="value">{{ worthOf(option) }}</td>
+          <td class="value unbroken">{{ worthOf(option) }}</td>
           <td class="hint">{{ fromText(factor, option) }}</td>
         </tr>
       </tbody>
     </table>
-    <h2 v-if="sheet.vectors.length">测试向量</h2>
+    <h2 v-if="sheet.vectors.length" class="gap-above">测试向量</h2>
     <p v-for="(vector, at) in sheet.vectors" :key="at">
       <StateTag v-if="vector.computed === vector.expected" word="通过" tone="good" /><StateTag v-else word="不通过" tone="bad" />
       应得 {{ yuan(vector.expected) }}。<span class="hint">{{ plainText(vector.said) }}</span>
@@ -40,8 +40,7 @@ const fromText = (factor: Schemas['DiscretionFactor'], option: Schemas['Discreti
 </template>
 
 <style scoped>
-h2 { margin-top: var(--gap-2); }
 table { font-size: 13px; } tbody { border-top: 1px solid var(--line); }
 th, td { padding: 4px var(--gap-3) 4px 0; text-align: left; vertical-align: top; } thead th { color: var(--ink-2); font-weight: 400; }
-tbody th { width: 22%; } tbody th .hint { font-weight: 400; } .value { white-space: nowrap; }
+tbody th { width: 22%; } tbody th .hint { font-weight: 400; }
 </style>

@@ -50,8 +50,8 @@ function explainAmount() {
       {{ titled('裁量', file, violation) }}
       <small v-if="assessment">确认 {{ yuan(assessment.confirmed) }}<template
         v-if="assessment.tableTitle"> · {{ plainText(assessment.tableTitle) }}</template></small>
-      <button v-if="assessment" type="button" class="as-link why no-print" @click="explainAmount()">依据</button>
-      <button type="button" class="as-link" @click="isCompareOpen = true">类案比较 ›</button>
+      <button v-if="assessment" type="button" class="as-link why no-print beside-heading at-end" @click="explainAmount()">依据</button>
+      <button type="button" class="as-link beside-heading at-end" @click="isCompareOpen = true">类案比较 ›</button>
     </h2>
     <template v-if="assessment">
       <p v-if="assessment.paragraph">{{ plainText(assessment.paragraph) }}</p>
@@ -94,5 +94,5 @@ function explainAmount() {
 <style scoped>
 .weighing { display: flex; flex-direction: column; gap: var(--gap-1); padding: var(--gap-3) var(--gap-4); } p, details { font-size: 13px; }
 h2 { display: flex; align-items: center; gap: 6px; } h2 small { color: var(--ink-2); font-size: 13px; font-weight: 400; }
-h2 button { margin-left: auto; font-size: 13px; font-weight: 400; } h2 .why { margin-left: 0; } summary { color: var(--accent); }
+h2 .why { margin-left: 0; } summary { color: var(--accent); }
 </style>

@@ -66,7 +66,7 @@ const print = () => window.print()
           <ul v-if="cards.length" class="cards" :class="{ large: !stops.length }">
             <li v-for="(stop, at) in showsAllStops ? cards : cards.slice(0, mostCards)" :key="`${stop.step} ${stop.title}`" :class="{ first: at === 0 }">
               <h3>{{ plainText(stop.title) }}</h3>
-              <p>{{ plainText(stop.detail) }}</p>
+              <p class="grow muted small-text">{{ plainText(stop.detail) }}</p>
               <footer>
                 <span class="hint">
                   {{ stop.stops ? `影响${words.TrialStage[stop.stops].word}` : '不影响一般案件' }} · 第 {{ stop.step }} 步 · {{ whoOf(stop) }}
@@ -77,7 +77,7 @@ const print = () => window.print()
               </footer>
             </li>
           </ul>
-          <button v-if="cards.length > mostCards" type="button" class="as-link more no-print" @click="showsAllStops = !showsAllStops">
+          <button v-if="cards.length > mostCards" type="button" class="as-link more no-print small-text gap-above" @click="showsAllStops = !showsAllStops">
             {{ showsAllStops ? '收起' : `另有 ${cards.length - mostCards} 件 ›` }}
           </button>
         </section>
@@ -123,9 +123,8 @@ h2 > a, h2 > button { margin-left: var(--gap-3); font-size: 13px; font-weight: 4
 .cards li { display: flex; flex-direction: column; padding: var(--gap-2) var(--gap-3); border: 1px solid #e3b7b1; border-radius: var(--radius); }
 .loggers { padding: var(--gap-2) var(--gap-4); border-top: 1px solid var(--line); }
 .cards.large li { border-color: var(--near); background: #fffaf0; }
-.cards .first { background: #fdf5f4; } .cards p { flex: 1; color: var(--ink-2); font-size: 13px; }
+.cards .first { background: #fdf5f4; }
 footer { display: flex; align-items: center; justify-content: space-between; min-height: 32px; margin-top: var(--gap-1); }
-.more { margin-top: var(--gap-2); font-size: 13px; }
 .below { display: grid; grid-template-columns: minmax(0, 1fr) 340px; gap: var(--gap-3); align-items: start; }
 .table { padding: var(--gap-3) 0 0; } .table h2 { padding: 0 var(--gap-4); }
 .paper { padding: var(--gap-3); } .paper h2 { justify-content: space-between; }

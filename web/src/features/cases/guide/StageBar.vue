@@ -6,7 +6,7 @@ defineProps<{ stages: readonly { word: string, said: string, look: 'passes' | 's
 <template>
   <ol class="stages">
     <li v-for="stage in stages" :key="stage.word" :class="stage.look">
-      <b>{{ stage.word }}</b><span>{{ stage.look === 'passes' ? '✓ ' : '' }}{{ stage.said }}</span>
+      <b>{{ stage.word }}</b><span class="small-text">{{ stage.look === 'passes' ? '✓ ' : '' }}{{ stage.said }}</span>
     </li>
   </ol>
 </template>
@@ -14,7 +14,7 @@ defineProps<{ stages: readonly { word: string, said: string, look: 'passes' | 's
 <style scoped>
 .stages { display: grid; grid-template-columns: repeat(auto-fit, minmax(84px, 1fr)); gap: var(--gap-1); margin: 0; padding: 0; list-style: none; }
 li { padding: 3px 0; border: 1px solid transparent; border-radius: var(--radius); text-align: center; line-height: 1.35; }
-b, span { display: block; } span { font-size: 13px; }
+b, span { display: block; }
 .passes { background: #d2e2de; color: #19594a; }
 .stops { background: var(--overdue); color: #fff; }
 .stopsToo { border-color: var(--overdue); background: #fbeeec; color: var(--overdue-text); }

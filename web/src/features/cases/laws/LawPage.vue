@@ -91,7 +91,7 @@ async function switchLaw() {
           <button v-if="may('assessFine')" type="button" class="as-link" @click="isAssessOpen = true">{{ compareView.one.assessment ? '调整情节' : '裁量' }}</button>
         </h2>
         <BothFines v-if="compareView.one.assessment" :sides="compareView.sides" :weighed="compareView.one.assessment" :evidence="evidence" />
-        <p class="hint">{{ compareView.one.assessment ? '情节或者数额一有改动，即重新比较。两边相等的，适用行为时的法律。' : '还没有裁量。裁量以后，按相同情节在两部法律下各算一次。' }}</p>
+        <p class="hint gap-above">{{ compareView.one.assessment ? '情节或者数额一有改动，即重新比较。两边相等的，适用行为时的法律。' : '还没有裁量。裁量以后，按相同情节在两部法律下各算一次。' }}</p>
       </section>
       <section class="card">
         <h2>罚款以外的后果</h2>
@@ -108,7 +108,7 @@ async function switchLaw() {
           <el-button :type="compareView.comparison.needsReason && !compareView.law.oldLawReason ? 'primary' : undefined" @click="isBasisOpen = true">
             {{ compareView.comparison.needsReason ? '写明理由' : '重新选定依据' }}
           </el-button>
-          <small>{{ compareView.comparison.needsReason ? '作出决定前须经法制审核' : `听证：${file.hearingThreshold}` }}</small>
+          <small class="at-end">{{ compareView.comparison.needsReason ? '作出决定前须经法制审核' : `听证：${file.hearingThreshold}` }}</small>
         </footer>
       </section>
       <el-drawer v-model="isTextOpen" title="两条原文" size="min(720px, 96vw)" append-to-body>
@@ -125,7 +125,7 @@ async function switchLaw() {
 
 <style scoped>
 .laws { display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); grid-template-rows: auto auto auto 1fr; gap: var(--gap-3); }
-header, .whole { grid-column: 1 / -1; } .steps { grid-row: span 2; } .steps .hint { margin-top: var(--gap-2); }
+header, .whole { grid-column: 1 / -1; } .steps { grid-row: span 2; }
 header { display: flex; flex-wrap: wrap; align-items: flex-end; justify-content: space-between; gap: var(--gap-3); }
 em { color: var(--accent); font-style: normal; } em.neither { color: var(--overdue-text); }
 em.byAmount, em.byReview { color: var(--near-text); }
@@ -136,6 +136,5 @@ h2 { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 var(--gap-2);
 small { color: var(--ink-2); font-size: 12px; font-weight: 400; } h2 button { margin-left: auto; font-size: 13px; font-weight: 400; }
 .wording { display: flex; flex-direction: column; border-color: var(--accent); }
 .paper { font-family: FangSong, 'Noto Serif CJK SC', serif; font-size: 15px; line-height: 1.8; text-indent: 2em; }
-footer .el-button { margin: 0; } footer small { margin-left: auto; }
 @media (max-width: 900px) { .laws { display: flex; flex-direction: column; } }
 </style>

@@ -146,7 +146,7 @@ async function submit() {
                 <span v-if="unfitting.includes(one)" class="more">本案当事人不适用</span>
               </el-radio>
             </el-radio-group>
-            <p v-if="chosenBasis && besideFine(chosenBasis).length" class="beside"><b>这一档另有：</b>{{ besideFine(chosenBasis).join('；') }}。</p>
+            <p v-if="chosenBasis && besideFine(chosenBasis).length" class="beside small-text"><b>这一档另有：</b>{{ besideFine(chosenBasis).join('；') }}。</p>
           </FormField>
           <p v-if="preview?.powerless" class="note box-caution gap-below" role="alert">
             {{ preview.powerless }}<RouterLink :to="`/causes/${chosenBasis?.code}`">打开案由 ›</RouterLink>
@@ -212,7 +212,6 @@ async function submit() {
 .tiers :deep(.el-radio.is-disabled .el-radio__label) { color: var(--ink-2); }
 .range { display: block; font-size: 18px; font-weight: 600; }
 .more { display: block; color: var(--ink-2); font-size: 13px; }
-.beside { font-size: 13px; }
 .candidates :deep(.el-radio__label) > * { margin-right: 4px; }
 @media (max-width: 900px) { .basis { grid-template-columns: minmax(0, 1fr); } }
 </style>

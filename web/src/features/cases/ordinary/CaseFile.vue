@@ -152,7 +152,7 @@ const recordsOf = (file: CaseFileView) => file.evidence.filter(one => one.eviden
         <CaseHead :file="file" @done="reload()" />
         <ImportedNote :id="id" :on="file.importedOn!" whole @done="reload()" />
         <p class="hint">本案的文书和证据不在系统中，不制作档案包，请按原案卷归档。</p>
-        <section class="card"><h2>办理记录</h2><HistoryList :entries="entries" /></section>
+        <section class="card"><h2 class="gap-below">办理记录</h2><HistoryList :entries="entries" /></section>
       </article>
       <article v-else class="case in-column">
         <CaseHead :file="file" @done="reload()" />
@@ -165,7 +165,7 @@ const recordsOf = (file: CaseFileView) => file.evidence.filter(one => one.eviden
           <div class="steps">
             <NextSteps :file="file" :choices="choices.data.value" :done="doneTitle" @take="startAction" />
             <section class="card" aria-label="最近办理">
-              <h2>最近办理</h2>
+              <h2 class="gap-below">最近办理</h2>
               <p v-for="entry in entries.slice(0, 5)" :key="entry.id" class="hint">{{ shortText(entry.at) }} {{ plainText(entry.title) }}</p>
             </section>
           </div>
@@ -179,7 +179,7 @@ const recordsOf = (file: CaseFileView) => file.evidence.filter(one => one.eviden
         <section id="case-parts" class="card" aria-label="案卷">
           <el-radio-group v-model="part" class="no-print" aria-label="案卷的部分" type="button" :options="optionsOf(parts)" />
           <div v-for="(word, key) in parts" :key="key" class="part gap-above" :class="{ shown: key === part }">
-            <h2>{{ word }}</h2>
+            <h2 class="gap-below">{{ word }}</h2>
             <PaperTable v-if="key === 'papers'" :papers="file.papers" @act="(next, paper) => startAction({ ...next, key: next.act, paper })" />
             <template v-else-if="key === 'evidence'">
               <EvidenceTable :evidence="file.evidence" :samplings="file.samplings"
@@ -210,7 +210,6 @@ const recordsOf = (file: CaseFileView) => file.evidence.filter(one => one.eviden
 <style scoped>
 .grid { display: grid; grid-template-columns: minmax(280px, 3fr) minmax(0, 5fr) minmax(280px, 3fr); gap: var(--gap-3); }
 .steps { order: 1; display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
-h2 { margin-bottom: var(--gap-2); }
 @media screen { .part:not(.shown), .part > h2 { display: none; } }
 [id^=case-] { scroll-margin-top: var(--gap-3); }
 @media (max-width: 1180px) { .grid { grid-template-columns: repeat(2, minmax(0, 1fr)); } .steps { order: 0; } .grid > :last-child { grid-column: 1 / -1; } }

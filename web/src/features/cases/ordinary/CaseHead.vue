@@ -61,9 +61,9 @@ const penalty = computed(() => {
       </div>
     </div>
     <dl class="figures">
-      <div v-if="penalty"><dt>{{ penalty[0] }}</dt><dd>{{ penalty[1] }}</dd></div>
+      <div v-if="penalty"><dt class="small-text">{{ penalty[0] }}</dt><dd>{{ penalty[1] }}</dd></div>
       <div v-if="file.clockName">
-        <dt>{{ file.clockName }}</dt>
+        <dt class="small-text">{{ file.clockName }}</dt>
         <dd>
           <DeadlineTag :due="file.clockDue" :provisional="file.clockProvisional" :paused="pauses.some(pause => pause.id === clock?.id)"
             :why="clock ? whyOf(clock) : undefined" />
@@ -79,7 +79,6 @@ const penalty = computed(() => {
 .title { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 var(--gap-3); } .turn { color: var(--accent); font-size: 21px; font-weight: 600; }
 .line { display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--gap-2); min-height: 24px; }
 .figures { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-6); margin: 0; }
-.figures dt { font-size: 13px; }
 .figures dd { font-size: 18px; font-weight: 600; font-variant-numeric: tabular-nums; }
 .figures :deep(.due-clock) { font-size: 18px; font-weight: 600; } .figures :deep(button) { font-size: 13px; font-weight: 400; }
 </style>

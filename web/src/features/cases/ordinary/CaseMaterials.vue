@@ -25,7 +25,7 @@ const provenCount = computed(() => props.file.elements.filter(one => one.evidenc
 
 <template>
   <section class="card materials" aria-label="已有材料">
-    <h2>已有材料 <small>不用再填</small></h2>
+    <h2 class="inset">已有材料 <small>不用再填</small></h2>
     <div class="block">
       <h3>
         当事人
@@ -85,7 +85,7 @@ const provenCount = computed(() => props.file.elements.filter(one => one.evidenc
 
 <style scoped>
 .materials { display: flex; flex-direction: column; min-width: 0; padding: 0; font-size: 13px; }
-h2 { padding: var(--gap-2) var(--gap-4); } small { color: var(--ink-2); font-size: 12px; font-weight: 400; }
+small { color: var(--ink-2); font-size: 12px; font-weight: 400; }
 .block { padding: var(--gap-2) var(--gap-4); border-top: 1px solid var(--line); }
 h3 { display: flex; align-items: center; gap: 6px; min-height: 24px; }
 h3 > .as-link, h3 > .source, h3 > .dossier { margin-left: auto; font-size: 13px; font-weight: 400; white-space: nowrap; }

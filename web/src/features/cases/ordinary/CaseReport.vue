@@ -28,7 +28,7 @@ const outcome = computed(() => (props.file.draft || props.file.revoked ? undefin
     <h2>
       {{ hasReport ? '调查报告' : '案情' }}
       <small v-if="file.draft">已按材料起草；点蓝底的字看出处</small>
-      <RouterLink v-if="paper" :to="`/papers/${paper.id}`">看原件 ›</RouterLink>
+      <RouterLink v-if="paper" class="beside-heading at-end" :to="`/papers/${paper.id}`">看原件 ›</RouterLink>
     </h2>
     <div class="text">
       <p v-if="paper?.outdated" class="changed">报告提交后监测结果有变化。下面的事实和证据取自现在的案卷，提交时的内容请看原件。</p>
@@ -63,7 +63,7 @@ const outcome = computed(() => (props.file.draft || props.file.revoked ? undefin
 <style scoped>
 .report { display: flex; flex-direction: column; min-width: 0; padding: 0; }
 h2 { display: flex; align-items: baseline; gap: 6px; padding: var(--gap-2) var(--gap-4); border-bottom: 1px solid var(--line); }
-h2 small { color: var(--ink-2); font-size: 12px; font-weight: 400; } h2 a { margin-left: auto; font-size: 13px; font-weight: 400; }
+h2 small { color: var(--ink-2); font-size: 12px; font-weight: 400; }
 .text { flex: 1; padding: 0 var(--gap-6) var(--gap-3); overflow-wrap: anywhere; }
 .report :deep(h3) { display: flex; align-items: baseline; gap: var(--gap-3); font-size: 14px; }
 .report :deep(h3 .as-link) { font-size: 13px; font-weight: 400; } .report :deep(h3 .as-link:first-of-type) { margin-left: auto; }

@@ -60,7 +60,7 @@ const hint = (offer: Offer) => (props.choices ? hintOf(offer, props.file, props.
       </template>
       <p v-else-if="hindrance" class="caution">{{ hindrance }}</p>
       <p v-else-if="pendingGoal.why">{{ pendingGoal.why }}</p>
-      <p v-else-if="!pendingGoal.warning" class="ready">条件已齐</p>
+      <p v-else-if="!pendingGoal.warning" class="in-order">条件已齐</p>
     </div>
     <div v-if="steps.later.length" class="goal">
       <h3>暂不能办</h3>
@@ -89,5 +89,4 @@ li { display: flex; gap: 6px; padding: 2px 0; } li i { color: var(--near-text); 
 li span { margin-left: auto; color: var(--ink-2); white-space: nowrap; }
 .beside { margin: 0; padding-top: var(--gap-2); padding-bottom: var(--gap-2); } li small { display: block; color: var(--ink-2); font-size: 12px; }
 .later { display: block; color: var(--ink-2); } .later b { color: var(--ink); font-weight: 600; }
-.ready { color: var(--in-time-text); }
 </style>

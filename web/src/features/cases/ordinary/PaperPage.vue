@@ -34,7 +34,7 @@ const print = () => window.print()
   <LoadState :load="load">
     <template #default="{ data: paper }">
       <div class="tools no-print">
-        <span class="hint">
+        <span class="hint grow">
           {{ paper.issuedByName }} {{ paper.printedOn }} 制作 · 摘要 <span class="code" :title="paper.docxSha256">{{ paper.docxSha256.slice(0, 16) }}</span>
         </span>
         <StampState :stamp="stamps.of(paper.id)" @asked="stamps.reload()" />
@@ -72,7 +72,6 @@ const print = () => window.print()
 
 <style scoped>
 .tools { display: flex; flex-wrap: wrap; gap: var(--gap-3); align-items: center; justify-content: flex-end; margin-bottom: var(--gap-3); }
-.tools .hint { flex: 1; }
 .plain, .receipt { break-before: page; }
 @media screen { .beside .plain { margin-top: var(--gap-3); padding: var(--gap-6); background: #fbfdfb; } }
 @media screen and (min-width: 1300px) {

@@ -20,7 +20,7 @@ const offers = computed(() => props.file.next.filter(next => beginning.has(next.
         <span>{{ dayText(track.begunAt) }}起</span>
       </li>
     </ul>
-    <p v-if="offers.some(one => !one.blocked)" class="offers in-row">
+    <p v-if="offers.some(one => !one.blocked)" class="in-row">
       <el-button v-for="one in offers.filter(each => !each.blocked)" :key="one.act" size="small" @click="emit('take', one)">{{ one.word }}</el-button>
     </p>
     <details v-if="offers.some(one => one.blocked)">
@@ -35,5 +35,4 @@ const offers = computed(() => props.file.next.filter(next => beginning.has(next.
 .lines li { display: flex; justify-content: space-between; gap: var(--gap-2); padding: var(--gap-2) var(--gap-3); border: 1px solid var(--line);
   border-left: 3px solid var(--accent); border-radius: 4px; }
 .lines .over { border-left-color: var(--line); } .lines li > span, details { color: var(--ink-2); } details b { color: var(--ink); }
-.offers .el-button { margin: 0; }
 </style>

@@ -32,8 +32,8 @@ function openPath(path: string) {
 <template>
   <section v-if="quality" id="case-quality" class="card quality" aria-label="案卷质量">
     <div>
-      <h2>
-        案卷完备度 <b :class="{ whole: !findings.length }">{{ quality.completeness.percent }}%</b>
+      <h2 class="gap-below">
+        案卷完备度 <b class="caution" :class="{ whole: !findings.length }">{{ quality.completeness.percent }}%</b>
         <small>{{ findings.length ? `${findings.length} 处待补` : '没有发现缺漏' }}</small>
       </h2>
       <ol class="meter">
@@ -56,7 +56,7 @@ function openPath(path: string) {
       </ul>
     </div>
     <div>
-      <h2>三项制度</h2>
+      <h2 class="gap-below">三项制度</h2>
       <dl class="term-list">
         <template v-for="system in quality.systems" :key="system.name">
           <dt>{{ system.name }} <StateTag v-bind="words.SystemStanding[system.standing]" /></dt>
@@ -78,7 +78,7 @@ function openPath(path: string) {
 
 <style scoped>
 .quality { display: grid; grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); gap: var(--gap-2) var(--gap-6); font-size: 13px; }
-h2 { margin-bottom: var(--gap-2); } h2 b { color: var(--near-text); } h2 b.whole { color: var(--in-time-text); }
+h2 b.whole { color: var(--in-time-text); }
 h2 small { margin-left: var(--gap-2); color: var(--ink-2); font-size: 13px; font-weight: 400; }
 .meter { display: flex; flex-wrap: wrap; gap: 3px; list-style: none; margin: 0 0 var(--gap-2); padding: 0; }
 .meter li { position: relative; flex: 1 1 auto; padding-top: 2px; border-top: 6px solid var(--in-time); color: var(--ink-2); font-size: 12px; }

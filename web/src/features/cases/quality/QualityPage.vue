@@ -29,7 +29,7 @@ const signedPercent = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : 
 
 <template>
   <div class="quality in-column">
-    <header>
+    <header class="in-row">
       <PageTitle />
       <DayRange v-model:from="period.from" v-model:to="period.to" />
       <el-button @click="perform(() => download('/api/case-quality/export', query), '已导出')">导出</el-button>
@@ -81,11 +81,11 @@ const signedPercent = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : 
             </template>
           </section>
           <section class="card rolls">
-            <h2>案卷评查 <small>按抽取日期</small><RouterLink to="/file-reviews">全部案卷 ›</RouterLink></h2>
+            <h2>案卷评查 <small>按抽取日期</small><RouterLink class="at-end" to="/file-reviews">全部案卷 ›</RouterLink></h2>
             <ScoreChart :asked="query" />
           </section>
           <section class="card rolls">
-            <h2>被纠正的决定 <small>变更、撤销、确认违法或者无效，按原因</small><RouterLink to="/undone-decisions">全部 ›</RouterLink></h2>
+            <h2>被纠正的决定 <small>变更、撤销、确认违法或者无效，按原因</small><RouterLink class="at-end" to="/undone-decisions">全部 ›</RouterLink></h2>
             <p v-if="!data.undone.length" class="hint">这段时间没有这样的记录。</p>
             <BarRows v-else label="被纠正的原因" :heads="['决定']" :bars="toBars(data.undone)" />
           </section>
@@ -97,10 +97,10 @@ const signedPercent = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : 
 </template>
 
 <style scoped>
-header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); } h1 { flex: 1; } header .el-button { margin: 0; }
+h1 { flex: 1; }
 .cards { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap-3); }
 h2 { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 var(--gap-2); margin-bottom: var(--gap-2); }
-h2 small, h2 a { font-size: 13px; font-weight: 400; } h2 small { color: var(--ink-2); } h2 a { margin-left: auto; }
+h2 small, h2 a { font-size: 13px; font-weight: 400; } h2 small { color: var(--ink-2); }
 .outcome { margin: 0; } .outcome b { font-size: 22px; } .outcome .bad { color: var(--overdue-text); } .outcome .hint { display: block; }
 .long { max-height: 320px; overflow-y: auto; margin: 0; padding: 0; list-style: none; font-size: 13px; } .below { margin-top: var(--gap-3); }
 summary { margin-top: var(--gap-2); color: var(--accent); font-size: 13px; }

@@ -90,7 +90,7 @@ function select(place: Selected) {
         <fieldset :disabled="saving" aria-label="设置">
           <div v-if="data.faults.length" class="faults" role="alert">
             <b>启用前须处理 {{ data.faults.length }} 处</b>
-            <ul>
+            <ul class="bulleted gap-below">
               <li v-for="(fault, at) in data.faults" :key="at">
                 {{ plainText(fault.text) }}
                 <button v-if="fault.line != null" type="button" class="as-link" @click="select({ line: fault.line })">查看</button>
@@ -145,6 +145,6 @@ function select(place: Selected) {
 fieldset { position: sticky; top: 0; display: grid; gap: var(--gap-3); min-width: 0; margin: 0; padding: 0; border: 0; font-size: 13px; }
 section { display: grid; gap: var(--gap-2); } section .as-link { margin-right: var(--gap-3); }
 .faults { max-height: 30vh; overflow-y: auto; padding: var(--gap-2); background: #fbeeec; color: var(--overdue-text); overflow-wrap: anywhere; }
-.faults ul { margin: 0 0 var(--gap-2); padding-left: 18px; } .fine { padding: var(--gap-2); background: #e8f1ec; }
+.fine { padding: var(--gap-2); background: #e8f1ec; }
 @media (max-width: 900px) { .editor { grid-template-columns: minmax(0, 1fr); } }
 </style>

@@ -25,12 +25,12 @@ const result = computed(() => load.data.value)
       {{ plainText(`${result.dismissal.byName} ${result.dismissal.on} 认定不涉嫌犯罪：${result.dismissal.reason}`) }}
       <template v-if="result.dismissal.approvedByName">（{{ result.dismissal.approvedByName }}已批准）</template>
     </p>
-    <p v-if="result.awaitsApproval" class="ask">等待局领导批准。批准前不能提交调查报告、作出决定或结束案件。</p>
-    <p v-else-if="result.open.length" class="ask">请承办人提请移送涉嫌犯罪，或认定不涉嫌犯罪并报局领导批准。处理前不能提交调查报告、作出决定或结束案件。</p>
+    <p v-if="result.awaitsApproval" class="stressed fault">等待局领导批准。批准前不能提交调查报告、作出决定或结束案件。</p>
+    <p v-else-if="result.open.length" class="stressed fault">请承办人提请移送涉嫌犯罪，或认定不涉嫌犯罪并报局领导批准。处理前不能提交调查报告、作出决定或结束案件。</p>
   </section>
 </template>
 
 <style scoped>
 .hints { display: flex; flex-direction: column; gap: var(--gap-2); font-size: 13px; } small { font-weight: 400; }
-.open { border-left: 3px solid var(--overdue); } .ask { color: var(--overdue-text); font-weight: 600; }
+.open { border-left: 3px solid var(--overdue); }
 </style>

@@ -51,14 +51,14 @@ const dueToday = computed(() => entries.value.filter(one => !isLate(one) && date
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <h1 v-if="!smallWindowId">
+      <h1 v-if="!smallWindowId" class="gap-below">
         {{ data.total ? `还有 ${data.total} 条要录入外部系统` : '没有要录入外部系统的事项' }}{{ lateCount || dueToday ? '：' : ''
         }}<span v-if="lateCount" class="bad">{{ lateCount }} 条已逾期</span>{{ lateCount && dueToday ? '，' : '' }}{{ dueToday ? `${dueToday} 条今天到期` : '' }}
       </h1>
       <div :class="smallWindowId ? 'small' : 'desk'">
         <section v-if="!smallWindowId" class="card open" aria-label="待录入">
           <header>
-            <h2>待录入</h2>
+            <h2 class="grow">待录入</h2>
             <el-checkbox v-if="mayCorrect" v-model="includeOthers">含他人承办的</el-checkbox>
             <RouterLink to="/outside-entries?state=entered">已录 {{ data.counts?.entered ?? 0 }}</RouterLink>
           </header>
@@ -77,7 +77,7 @@ const dueToday = computed(() => entries.value.filter(one => !isLate(one) && date
             </template>
             <p v-if="data.total > data.items.length" class="hint">这里是最急的 {{ data.items.length }} 条，其余的在“全部录入事项”里。</p>
           </div>
-          <footer class="hint">须录入的系统和时限，由本局按上级要求设定 <RouterLink to="/outside-systems">查看设定 ›</RouterLink></footer>
+          <footer class="hint">须录入的系统和时限，由本局按上级要求设定 <RouterLink class="unbroken" to="/outside-systems">查看设定 ›</RouterLink></footer>
         </section>
         <section class="card chosen">
           <template v-if="chosenEntry">
@@ -97,11 +97,11 @@ const dueToday = computed(() => entries.value.filter(one => !isLate(one) && date
 </template>
 
 <style scoped>
-h1 { margin-bottom: var(--gap-3); } .bad { color: var(--overdue-text); }
+.bad { color: var(--overdue-text); }
 .desk { display: grid; grid-template-columns: minmax(0, 5fr) minmax(0, 8fr); gap: var(--gap-3); height: calc(100vh - 205px); min-height: 420px; }
 .open { display: flex; flex-direction: column; padding: 0; overflow: hidden; } .rows { flex: 1; overflow-y: auto; }
 .open header, .open footer, .rows > p { display: flex; align-items: center; gap: var(--gap-3); padding: var(--gap-2) var(--gap-4); }
-.open header h2 { flex: 1; } .open footer { justify-content: space-between; border-top: 1px solid var(--line); } .open footer a { white-space: nowrap; }
+.open footer { justify-content: space-between; border-top: 1px solid var(--line); }
 h3 { padding: 6px var(--gap-4); border-top: 1px solid var(--line); background: var(--page); }
 .entry {
   display: flex; align-items: center; gap: var(--gap-3); width: 100%; padding: 10px var(--gap-4); border: 0; border-top: 1px solid var(--line);

@@ -42,13 +42,13 @@ const overrides = computed<FieldOverrides>(() => ({
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <h2>上级下发的表格</h2>
+        <h2 class="gap-above">上级下发的表格</h2>
         <p v-if="!data.workbooks.length" class="hint">暂无表格。点击“添加报表”，原样上传上级的空白Excel表格，以后每期可直接下载填好的表格。</p>
         <p v-for="form in data.workbooks" :key="form.id" class="workbook">
           <RouterLink :to="`/upward-forms/${form.id}`"><b>{{ plainText(form.name) }}</b></RouterLink>
           <span class="hint">{{ words.Rhythm[form.rhythm].word }}报送，第{{ form.edition }}版{{ form.mine ? '' : '，由上级设置' }}</span>
         </p>
-        <h2>导入上级平台的报表</h2>
+        <h2 class="gap-above">导入上级平台的报表</h2>
         <p class="hint">
           用于分批上报并接收回执。下载一张报表，按本省平台的模板改好列名、代码和必填项后上传。
           <template v-if="session.may('readPublicity')">处罚决定的双公示在<RouterLink to="/credit-batches">信用报送</RouterLink>办理。</template>
@@ -77,7 +77,6 @@ const overrides = computed<FieldOverrides>(() => ({
 <style scoped>
 header { display: flex; justify-content: space-between; align-items: center; }
 .forms p { margin: var(--gap-2) 0; }
-h2 { margin-top: var(--gap-4); }
 .workbook { padding-top: var(--gap-2); border-top: 1px solid var(--line); } .workbook span { margin-left: var(--gap-2); }
 details { padding: var(--gap-3) 0; border-top: 1px solid var(--line); } summary span { margin-left: var(--gap-2); }
 </style>

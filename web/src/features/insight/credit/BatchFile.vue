@@ -37,7 +37,7 @@ const exportFile = (format: string) => perform(() => download(`/api/credit-batch
               <tr v-for="line in data" :key="line.publicationId">
                 <td><RouterLink :to="`/publication/${line.publicationId}`">{{ line.number }}</RouterLink><br>{{ plainText(line.party) }}</td>
                 <td>{{ plainText(line.remark ?? line.result) }}</td>
-                <td class="day">{{ line.dueOn ?? '未定' }}</td>
+                <td class="day unbroken">{{ line.dueOn ?? '未定' }}</td>
                 <td :class="{ gap: line.gaps.length }">{{ line.gaps.join('、') || '齐全' }}</td>
               </tr>
             </tbody>
@@ -50,6 +50,5 @@ const exportFile = (format: string) => perform(() => download(`/api/credit-batch
 </template>
 
 <style scoped>
-.day { white-space: nowrap; }
 .gap { color: var(--near); } .receipt { margin-left: var(--gap-3); }
 </style>

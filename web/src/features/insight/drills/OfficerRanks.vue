@@ -57,7 +57,7 @@ const mayImport = computed(() => session.may('runTraining') && props.drill.state
 </template>
 
 <style scoped>
-h3 { margin: 0 auto 0 0; } header .el-input { width: 140px; } header .el-button { margin: 0; }
+h3 { margin: 0 auto 0 0; } header .el-input { width: 140px; }
 table { width: 100%; font-size: 13px; } tbody tr { border-top: 1px solid var(--line); }
 th, td { padding: 3px var(--gap-2); font-weight: 400; font-variant-numeric: tabular-nums; text-align: right; vertical-align: top; white-space: nowrap; }
 thead th { color: var(--ink-2); } .left { padding-left: 0; text-align: left; } small { display: block; color: var(--ink-3); font-size: 12px; }

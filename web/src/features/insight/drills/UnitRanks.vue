@@ -10,7 +10,7 @@ const maxPoints = computed(() => Math.max(0, ...props.units.map(one => one.point
 </script>
 
 <template>
-  <h3>单位名次 <span class="hint">按参加人员的平均得分</span></h3>
+  <h3 class="subheading">单位名次 <span class="hint">按参加人员的平均得分</span></h3>
   <ol aria-label="单位名次" tabindex="0">
     <li v-for="one in units" :key="one.id">
       <b>{{ one.rank }}</b>
@@ -22,7 +22,7 @@ const maxPoints = computed(() => Math.max(0, ...props.units.map(one => one.point
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); } .hint { font-weight: 400; }
+.hint { font-weight: 400; }
 ol { max-height: 260px; overflow-y: auto; margin: 0; padding: 0; list-style: none; font-size: 13px; }
 li { display: grid; grid-template-columns: 28px minmax(0, 250px) minmax(40px, 1fr) 72px; align-items: center; gap: var(--gap-2); padding: 3px 0; }
 .plot { height: 12px; background: var(--page); } i { display: block; height: 100%; background: var(--series-1); }

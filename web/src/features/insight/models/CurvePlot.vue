@@ -21,7 +21,7 @@ const y = (count: number) => bottom - count / (4 * tickStep.value) * (bottom - t
 
 <template>
   <figure>
-    <figcaption>
+    <figcaption class="in-row-wide muted small-text">
       <b>{{ label }}</b>
       <span v-for="line in lines" :key="line.name"><i :style="{ borderTop: `2px ${line.dashed ? 'dashed' : 'solid'} ${line.colour}` }" />{{ line.name }}</span>
     </figcaption>
@@ -46,7 +46,7 @@ const y = (count: number) => bottom - count / (4 * tickStep.value) * (bottom - t
 
 <style scoped>
 figure { min-width: 0; }
-figcaption { display: flex; flex-wrap: wrap; gap: var(--gap-1) var(--gap-4); color: var(--ink-2); font-size: 13px; } b { color: var(--ink); }
+b { color: var(--ink); }
 i { display: inline-block; width: 18px; margin-right: 6px; vertical-align: middle; }
 svg { display: block; width: 100%; } text { fill: var(--ink-3); font-size: 12px; }
 .grid { stroke: var(--line); } .present { stroke: var(--ink-2); stroke-dasharray: 2 3; } .chosen { fill: var(--accent); opacity: 0.12; }

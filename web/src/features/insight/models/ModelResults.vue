@@ -38,7 +38,7 @@ const rates = [['precision', '查实率（到过现场的线索）'], ['yield', 
           <section class="card">
             <h2>从命中到成案</h2>
             <dl>
-              <div v-for="[key, word] in counts" :key="key"><dt>{{ word }}</dt><dd><CellLink :cell="data.whole[key]" /></dd></div>
+              <div v-for="[key, word] in counts" :key="key" class="grow"><dt>{{ word }}</dt><dd><CellLink :cell="data.whole[key]" /></dd></div>
             </dl>
             <p v-if="failingModels.length" class="fault">不见效的模型：{{ failingModels.map(line => line.name).join('、') }}。可以在阈值试算中调低权重或者收紧阈值。</p>
             <p v-else class="hint">还没有哪个模型能够断定为不见效。</p>
@@ -89,7 +89,7 @@ const rates = [['precision', '查实率（到过现场的线索）'], ['yield', 
 header, .by { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-4); } h1 { flex: 1; white-space: nowrap; }
 h2, .by { margin-bottom: var(--gap-3); } .none { padding-left: var(--gap-2); }
 .top { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(420px, 100%), 1fr)); gap: var(--gap-3); }
-dl { display: flex; flex-wrap: wrap; gap: var(--gap-2); margin: 0 0 var(--gap-2); } dl div { flex: 1; }
+dl { display: flex; flex-wrap: wrap; gap: var(--gap-2); margin: 0 0 var(--gap-2); }
 dt { font-size: 13px; white-space: nowrap; }
 dd { color: var(--ink-3); font-size: var(--text-figure); font-weight: 600; } dd a { text-decoration: none; }
 .way { display: grid; grid-template-columns: 9.5em minmax(0, 1fr) 4.5em; align-items: center; min-height: 32px; }

@@ -120,7 +120,7 @@ const isDraftOpen = ref(false)
         <OwnThresholds v-if="tunedModel?.thresholds.length" :key="tunedModel.code" v-model="thresholds" :model="tunedModel" :extent="extent"
           @said="modelOutcomes[params.along ?? ''] = $event" />
         <section class="card">
-          <h2>这个设置下的线索</h2>
+          <h2 class="gap-below">这个设置下的线索</h2>
           <EmptyState v-if="!data.rows.length" kind="empty" title="这段时间没有会提示的线索" detail="调低综合得分，或者选一段更长的时间。" />
           <el-table v-else :data="data.rows" size="small" max-height="520">
             <TableColumn v-slot="{ row }" :of="data.rows" label="企业和排放口" min-width="320">
@@ -149,7 +149,6 @@ const isDraftOpen = ref(false)
 
 <style scoped>
 header, .settings { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-3); } h1 { flex: 1; white-space: nowrap; }
-h2 { margin-bottom: var(--gap-2); }
 .along { width: 230px; } .slider { width: 240px; margin: 0 var(--gap-2); } .tried { width: 2.5em; }
 .outcome { margin: var(--gap-3) 0; font-size: 16px; font-weight: 600; }
 .plots { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(420px, 100%), 1fr)); gap: var(--gap-6); margin-bottom: var(--gap-2); }

@@ -101,7 +101,7 @@ const barStyle = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitP
           </table>
         </section>
 
-        <aside>
+        <aside class="in-column">
           <section v-for="makeup in data.makeups" :key="makeup.title" class="card">
             <h2>{{ makeup.title }}</h2>
             <p v-if="!makeup.parts.length" class="hint">本期没有记录。</p>
@@ -117,7 +117,7 @@ const barStyle = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitP
           <div>
             <SitterCard v-for="near in data.nearest" :key="near.card.key" :card="near.card" :beside="data.card.percentiles"
               :to="{ path: `/portraits/${kind}/${near.card.key}`, query: question }">
-              <span class="hint">相近度 {{ near.likeness }}</span><span class="why">{{ near.why }}</span>
+              <span class="hint">相近度 {{ near.likeness }}</span><span class="why small-text">{{ near.why }}</span>
             </SitterCard>
           </div>
         </section>
@@ -146,11 +146,11 @@ td a { text-decoration: none; } .among { width: 58%; min-width: 300px; }
 .legend { text-align: center; } .legend i { display: inline-block; width: 10px; height: 10px; margin: 0 4px 0 14px; border-radius: 50%; vertical-align: -1px; }
 .own { background: var(--accent); } .before { border: 2px solid var(--series-3); } .peer { background: var(--paused); opacity: 0.5; }
 .legend .median { width: 2px; border-radius: 0; background: var(--ink-2); }
-aside { display: flex; flex-direction: column; gap: var(--gap-3); } aside .card:last-child { flex: auto; } aside .card { padding: var(--gap-3) var(--gap-4); }
+aside .card:last-child { flex: auto; } aside .card { padding: var(--gap-3) var(--gap-4); }
 .part { position: relative; display: flex; gap: var(--gap-2); margin-top: 4px; padding: 2px 6px; color: inherit; font-size: 13px; text-decoration: none; }
 .part i { position: absolute; top: 0; bottom: 0; left: 0; border-radius: 2px; background: var(--accent); opacity: 0.13; } .part:hover { color: var(--accent); }
 .part span { flex: 1; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
-.nearest > div { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(320px, 100%), 1fr)); gap: var(--gap-3); } .why { font-size: 13px; }
+.nearest > div { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(320px, 100%), 1fr)); gap: var(--gap-3); }
 @media (max-width: 1100px) {
   .portrait, header { grid-template-columns: minmax(0, 1fr); } .acts { justify-content: flex-start; margin-top: var(--gap-2); }
   figure { max-width: 430px; margin: var(--gap-3) 0 0; }

@@ -34,7 +34,3 @@ const openCreated = (list: string, answer: unknown) => void router.push(`${list}
       @done="answer => openCreated('/credit-repairs', answer)" />
   </p>
 </template>
-
-<style scoped>
-.ways :deep(.el-button) { margin: 0; }
-</style>

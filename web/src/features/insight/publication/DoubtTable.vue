@@ -21,7 +21,7 @@ const guessedPieces = computed(() => props.pieces.filter(one => !one.doubt))
           <td>{{ plainText(one.words) }}</td>
           <td>{{ one.kind }}：{{ one.doubt }}</td>
           <td><StateTag :word="`${one.hidden ? '隐去' : '照登'}${one.decided ? '' : '，待决定'}`" :tone="one.decided ? 'plain' : 'near'" /></td>
-          <td v-if="mayDecide" class="ways">
+          <td v-if="mayDecide" class="ways unbroken">
             <el-button size="small" :disabled="one.decided && one.hidden" @click="emit('decide', one, true)">隐去</el-button>
             <el-button size="small" :disabled="one.decided && !one.hidden" @click="emit('decide', one, false)">照登</el-button>
           </td>
@@ -41,5 +41,5 @@ const guessedPieces = computed(() => props.pieces.filter(one => !one.doubt))
 </template>
 
 <style scoped>
-.ways { white-space: nowrap; } ul { margin: 6px 0; padding-left: 20px; } summary { padding: 6px 0; }
+ul { margin: 6px 0; padding-left: 20px; } summary { padding: 6px 0; }
 </style>

@@ -18,7 +18,7 @@ const load = useLoad(() => get(`/api/public/decisions/${String(route.params.id)}
         <h1>{{ one.number }}</h1>
         <p v-if="one.withdrawnAt" class="box-refused gap-around">本决定的公开已于 {{ fullText(one.withdrawnAt) }} 撤回。理由：{{ plainText(one.withdrawnReason ?? '') }}</p>
         <p v-else-if="one.endedAt" class="ended">{{ dateText(one.endedAt) }}：{{ one.endNote }}</p>
-        <dl>
+        <dl class="gap-above">
           <template v-if="!one.withdrawnAt && !one.endedAt">
             <div><dt>当事人</dt><dd>{{ plainText(one.party ?? '') }}</dd></div>
             <div v-if="one.creditCode"><dt>统一社会信用代码</dt><dd class="code">{{ one.creditCode }}</dd></div>
@@ -52,7 +52,6 @@ const load = useLoad(() => get(`/api/public/decisions/${String(route.params.id)}
 <style scoped>
 .card { margin-top: var(--gap-3); padding: var(--gap-6); }
 .ended { padding: var(--gap-3); margin: var(--gap-3) 0; background: var(--accent-soft); }
-dl { margin: var(--gap-4) 0 0; }
 dl > div { display: grid; grid-template-columns: 150px 1fr; gap: var(--gap-3); padding: 10px 0; border-bottom: 1px solid var(--line); }
 dd { white-space: pre-wrap; }
 @media (max-width: 600px) { dl > div { grid-template-columns: minmax(0, 1fr); gap: 2px; } }

@@ -15,11 +15,11 @@ const maxExceeded = computed(() => Math.max(1, ...props.figures.days.map(day => 
   <p class="hint">统计于 <DateTimeText :value="at" />；点数字看现在的清单。</p>
   <dl class="sums">
     <div v-for="one in counted.sums" :key="one.title">
-      <dt>{{ one.title }}</dt>
+      <dt class="small-text">{{ one.title }}</dt>
       <dd v-if="figures.nothingArrived && one.title.endsWith('超标')">没有数据</dd>
       <dd v-else><FigureLink :figure="one" /> {{ one.unit }}</dd>
     </div>
-    <div><dt>断线时长</dt><dd>{{ figures.silentHours }} 小时</dd></div>
+    <div><dt class="small-text">断线时长</dt><dd>{{ figures.silentHours }} 小时</dd></div>
   </dl>
   <template v-if="figures.days.length > 1 && !figures.nothingArrived">
     <h3 class="subheading">逐日超标次数</h3>
@@ -84,7 +84,6 @@ const maxExceeded = computed(() => Math.max(1, ...props.figures.days.map(day => 
 
 <style scoped>
 .sums { display: flex; flex-wrap: wrap; gap: var(--gap-4); margin: 0 0 var(--gap-3); }
-.sums dt { font-size: 13px; }
 .sums dd { font-size: 17px; font-weight: 600; font-variant-numeric: tabular-nums; }
 .bars { display: flex; align-items: flex-end; gap: 2px; height: 90px; border-bottom: 1px solid var(--line); }
 .bars i { flex: 1; min-height: 1px; background: #c0392b; }

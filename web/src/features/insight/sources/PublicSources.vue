@@ -15,7 +15,7 @@ const read = (query: PublicQuery) => get('/api/public/sources', query)
     <RouterLink v-for="row in rows" :key="row.id" :to="`/sources/${row.id}`" class="card">
       <b>{{ plainText(row.name) }}</b>
       <StateTag :word="row.standing" :tone="row.standing === '高于限值' ? 'bad' : row.standing === '正常' ? 'good' : 'plain'" />
-      <span class="hint">{{ row.divisionName }} · {{ row.industryName }}</span>
+      <span class="hint at-end">{{ row.divisionName }} · {{ row.industryName }}</span>
     </RouterLink>
   </PublicList>
 </template>
@@ -23,6 +23,6 @@ const read = (query: PublicQuery) => get('/api/public/sources', query)
 <style scoped>
 a.card { display: flex; flex-wrap: wrap; align-items: center; gap: 4px var(--gap-3); color: var(--ink); }
 a.card:hover { border-color: var(--accent); text-decoration: none; }
-a b { font-size: 16px; } a .hint { margin-left: auto; }
+a b { font-size: 16px; }
 @media (max-width: 600px) { a .hint { margin-left: 0; } }
 </style>

@@ -142,7 +142,7 @@ watch(() => props.version, version => { if (version > baseVersion.value && !isCh
       <DraftOutline v-model="draft" v-model:open="openId" class="card side" :flawed="new Set(flaws.map(one => one.itemId))" />
       <section v-if="question && section" :key="question.id" class="card question">
         <div class="tools">
-          <h2>第 {{ itemsOf(draft).indexOf(question) + 1 }} 题</h2>
+          <h2 class="grow">第 {{ itemsOf(draft).indexOf(question) + 1 }} 题</h2>
           <template v-if="question.answerType !== 'repeat'">
             <button type="button" class="as-link" @click="move(draft, question, -1)">上移</button>
             <button type="button" class="as-link" @click="move(draft, question, 1)">下移</button>
@@ -173,7 +173,6 @@ watch(() => props.version, version => { if (version > baseVersion.value && !isCh
 .head { display: grid; grid-template-columns: minmax(160px, 3fr) 110px minmax(160px, 3fr) auto; gap: var(--gap-3); align-items: end; }
 .acts, .tools { display: flex; align-items: center; gap: var(--gap-3); white-space: nowrap; }
 .acts .el-button { margin: 0; }
-.tools h2 { flex: 1; }
 .told { max-height: 170px; padding: var(--gap-2) var(--gap-4); border-left: 3px solid var(--near-text); overflow-y: auto; }
 .told summary { font-weight: 600; }
 .told .as-link { text-align: left; }

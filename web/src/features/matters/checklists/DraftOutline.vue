@@ -61,7 +61,7 @@ const addAll = () => Promise.resolve(pasteForm.value.lines.split('\n').filter(li
       <button v-for="(one, place) in section.items" :key="one.id" type="button" class="item" :class="{ member: place > 0 && repeatOf(section) }"
         :aria-current="one.id === openId" @click="openId = one.id">
         <span class="hint">{{ numbers.get(one.id) }}</span>
-        <span class="words">{{ one.answerType === 'repeat' ? '逐项填写：' : '' }}{{ one.question || '（未填写）' }}</span>
+        <span class="words one-line grow">{{ one.answerType === 'repeat' ? '逐项填写：' : '' }}{{ one.question || '（未填写）' }}</span>
         <span v-if="flawed.has(one.id)" class="mark fault">待改</span><span v-else-if="one.askedWhen" class="mark hint">有条件</span>
       </button>
       <p class="adding">
@@ -86,7 +86,6 @@ const addAll = () => Promise.resolve(pasteForm.value.lines.split('\n').filter(li
 .item { align-items: baseline; color: inherit; font: inherit; text-align: left; cursor: pointer; }
 .item[aria-current=true] { background: var(--accent-soft); color: var(--accent); font-weight: 600; }
 .member { padding-left: var(--gap-6); }
-.words { flex: 1; min-width: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .mark { font-size: 12px; }
 .adding { display: flex; gap: var(--gap-3); padding: 4px var(--gap-2); }
 </style>

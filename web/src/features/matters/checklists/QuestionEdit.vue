@@ -84,7 +84,7 @@ function reword(choice: string) {
   <details v-if="takesAnswer || question.factor || question.constraint || question.default"
     :open="!!(question.factor || question.constraint || question.constraintMessage || question.default)">
     <summary>常用答案和对答案的要求</summary>
-    <div class="more">
+    <div class="more in-column gap-above">
       <FormField v-if="kind !== 'position'" field="default" label="常用答案" hint="现场点一下才填入，不会替检查人员作答。">
         <el-select v-if="kind === 'several'" :model-value="chosen(question.default)" multiple aria-label="常用答案" placeholder="请选择"
           @update:model-value="(some: string[]) => { question.default = some.join('\n') }" :options="optionsOf(question.choices.filter(Boolean))" />
@@ -110,6 +110,5 @@ function reword(choice: string) {
 .row { display: flex; align-items: flex-end; gap: var(--gap-3); }
 .full { width: 100%; }
 .choice { display: flex; align-items: center; gap: var(--gap-2); white-space: nowrap; }
-.more { display: grid; gap: var(--gap-3); margin-top: var(--gap-3); }
 summary { font-weight: 600; }
 </style>

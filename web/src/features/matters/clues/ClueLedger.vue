@@ -20,7 +20,7 @@ const parts = [['found', '查实'], ['none', '查无'], ['open', '在查'], ['as
 
 <template>
   <div class="card page">
-    <header><PageTitle /><DayRange v-model:from="from" v-model:to="to" /></header>
+    <header class="in-row-wide"><PageTitle /><DayRange v-model:from="from" v-model:to="to" /></header>
     <LoadState :load="load">
       <template #default="{ data }">
         <p v-if="!data.length" class="hint">这段时间没有登记线索。在<RouterLink to="/clues">线索核查</RouterLink>登记并核查以后，这里按来源统计查实了多少。</p>
@@ -46,7 +46,7 @@ const parts = [['found', '查实'], ['none', '查无'], ['open', '在查'], ['as
 </template>
 
 <style scoped>
-.page { padding: var(--gap-4); } header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-4); }
+.page { padding: var(--gap-4); }
 .legend { display: flex; gap: var(--gap-4); margin: var(--gap-3) 0; color: var(--ink-2); }
 .legend i { display: inline-block; width: 12px; height: 12px; margin-right: 6px; border-radius: 2px; vertical-align: -1px; }
 th, td { white-space: nowrap; }

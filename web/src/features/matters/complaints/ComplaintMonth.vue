@@ -44,7 +44,7 @@ const monthName = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7
 
 <template>
   <div class="month">
-    <header>
+    <header class="in-row gap-below">
       <PageTitle />
       <el-date-picker v-model="month" type="month" format="YYYY年M月" value-format="YYYY-MM-DD" placeholder="选择月份" aria-label="月份" class="pick" />
       <DayRange v-model:from="from" v-model:to="to" />
@@ -105,7 +105,7 @@ const monthName = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7
 </template>
 
 <style scoped>
-header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); margin-bottom: var(--gap-3); } h1 { flex: 1; }
+h1 { flex: 1; }
 header :deep(.pick) { width: 140px; }
 .top { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap-3); margin-bottom: var(--gap-3); }
 .sums { display: flex; justify-content: space-between; margin: var(--gap-4) 0; }

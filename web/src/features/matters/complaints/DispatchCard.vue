@@ -107,7 +107,7 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
           <div v-else :id="id" role="radiogroup" aria-label="被反映方" class="suspects in-column-close">
             <label v-for="(firm, at) in proposal.suspects" :key="firm.id" :class="{ on: model.firm === firm.id }">
               <input type="radio" :name="id" :checked="model.firm === firm.id" @change="chooseFirm(firm.id)">
-              <span><b>{{ at + 1 }}　{{ plainText(firm.name) }}</b><small>{{ plainText(firm.why) }}</small></span>
+              <span class="grow"><b>{{ at + 1 }}　{{ plainText(firm.name) }}</b><small>{{ plainText(firm.why) }}</small></span>
               <em v-if="firm.likely">最可能</em>
             </label>
           </div>
@@ -174,7 +174,7 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
 .noted { position: relative; } .note { position: absolute; top: 1px; right: 0; font-size: 12px; } span.note { color: var(--ink-3); }
 .suspects label { display: flex; align-items: center; gap: 10px; padding: 5px 10px; border: 1px solid #cfd7d3; border-radius: var(--radius); cursor: pointer; }
 .suspects .on { border-color: var(--accent); background: var(--accent-soft); }
-.suspects input { accent-color: var(--accent); } .suspects span { flex: 1; min-width: 0; } .suspects b { font-weight: 500; }
+.suspects input { accent-color: var(--accent); } .suspects b { font-weight: 500; }
 small { display: block; color: var(--ink-3); font-size: 12px; font-weight: 400; }
 .suspects em { flex: none; color: var(--in-time-text); font-size: 12px; font-style: normal; }
 .joins { height: auto; margin: 0; padding: var(--gap-2) 10px; border-radius: var(--radius); background: #fdf6e3; white-space: normal; }

@@ -145,7 +145,7 @@ async function uploadFiles() {
         <RegionMap v-if="areaInfo.data.value && !isMapBlank" class="map" :region="areaInfo.data.value.region" :marks="marks" picking label="点出位置" @pick="pick"
           @blank="isMapBlank = true" />
         <div class="where">
-          <input v-model="model.place" aria-label="在哪里" maxlength="200" placeholder="例如：水泥厂北门外">
+          <input class="grow" v-model="model.place" aria-label="在哪里" maxlength="200" placeholder="例如：水泥厂北门外">
           <button type="button" class="plain" @click="locateUser">用我的位置</button>
         </div>
         <p v-if="pin && destination" class="hint taken" role="status">已记下位置{{ county ? `，在${county.name}` : '。知道在哪个区县的请选一下，办得更快' }}。</p>
@@ -214,7 +214,7 @@ h1 { margin: 0 0 var(--gap-3); font-size: 28px; } h2 { margin: var(--gap-4) 0 va
 .kinds button { min-height: 52px; border: 1px solid #9fb0a9; border-radius: var(--radius); background: var(--surface); font-size: 16px; cursor: pointer; }
 .kinds [aria-checked="true"] { border: 3px solid var(--accent); background: var(--accent-soft); font-weight: 600; }
 form .map { height: 300px; min-height: 0; margin-top: var(--gap-2); }
-.where { display: flex; gap: var(--gap-2); margin-top: var(--gap-3); } .where input { flex: 1; min-width: 0; }
+.where { display: flex; gap: var(--gap-2); margin-top: var(--gap-3); }
 input:not(.trap):not([type="file"]), textarea, select {
   width: 100%; min-height: 48px; padding: 10px 12px; border: 1px solid #82908a; border-radius: var(--radius); font: inherit; background: var(--surface);
 }

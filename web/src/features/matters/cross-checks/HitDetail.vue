@@ -113,7 +113,7 @@ async function onActionDone() {
         <HitBars v-else-if="data.bars.length > 1" :names="data.drawn" :bars="data.bars" />
         <div>
           <h3 v-if="data.explanations.length">可能的正常原因</h3>
-          <ul><li v-for="one in data.explanations" :key="one">{{ one }}</li></ul>
+          <ul class="bulleted gap-below"><li v-for="one in data.explanations" :key="one">{{ one }}</li></ul>
           <h3 v-if="data.causes.length">查实后可能的案由 <span class="hint">按最后一行的日期；数据不符只是线索</span></h3>
           <p v-for="(cause, at) in data.causes" :key="at" class="cause">
             <span>{{ cause.name }} <span class="hint">{{ cause.article ?? '案由库里没有那一天适用的处罚依据' }}</span></span>
@@ -127,7 +127,7 @@ async function onActionDone() {
     <footer class="no-print">
       <el-button v-for="one in data.next" :key="one.act" :type="one.act === 'raise' ? 'primary' : 'default'" :disabled="Boolean(one.blocked)"
         :title="one.blocked ?? undefined" @click="openForm(one)">{{ one.word }}</el-button>
-      <button type="button" class="as-link" @click="perform(() => download(`/api/cross-hits/${thing.id}/sheet`))">导出比对表</button>
+      <button type="button" class="as-link at-end" @click="perform(() => download(`/api/cross-hits/${thing.id}/sheet`))">导出比对表</button>
     </footer>
     <RequestForm v-if="chosenAction" v-model:open="isFormOpen" :path="pathOf(`/api/cross-hits/${thing.id}`, chosenAction.act)"
       :title="`${chosenAction.word}：${plainText(thing.party)}`"
@@ -148,8 +148,8 @@ caption .hint { font-weight: 400; white-space: normal; }
 th { position: sticky; top: 0; background: var(--page); } .rule { font-size: 12px; }
 .below { display: flex; flex-wrap: wrap; gap: var(--gap-4); margin: var(--gap-2) 0; padding-top: var(--gap-3); border-top: 1px solid var(--line); }
 .below > * { flex: 2 1 260px; min-width: 0; } .below > :last-child { flex-grow: 3; flex-basis: 340px; } .map { height: 220px; }
-ul { margin: 0 0 var(--gap-2); padding-left: 1.3em; } summary { color: var(--ink-2); }
+summary { color: var(--ink-2); }
 .cause { display: flex; justify-content: space-between; gap: var(--gap-3); font-size: var(--text-table); } .cause > :nth-child(2) { flex: none; }
 footer { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); padding: var(--gap-3) var(--gap-4); background: var(--page); }
-footer .el-button { margin: 0; } footer .as-link { margin-left: auto; }
+footer .el-button { margin: 0; }
 </style>

@@ -123,11 +123,11 @@ async function publishFinished(count: number) {
           <ol>
             <li v-for="step in listSteps(data)" :key="step.word">
               <span class="track"><i :class="{ whole: step.share === 1 }" :style="{ width: `${step.share * 100}%` }" /></span>
-              <b>{{ step.word }}{{ step.share === 1 ? ' ✓' : '' }}</b><span class="hint">{{ step.text }}</span>
+              <b class="small-text">{{ step.word }}{{ step.share === 1 ? ' ✓' : '' }}</b><span class="hint">{{ step.text }}</span>
             </li>
             <li>
               <span class="track"><i :style="{ width: !isRunning ? '100%' : draw.partlyAt ? `${data.all.closed / data.all.total * 100}%` : 0 }" /></span>
-              <b>向社会公开{{ isRunning ? '' : ' ✓' }}</b>
+              <b class="small-text">向社会公开{{ isRunning ? '' : ' ✓' }}</b>
               <span class="hint">
                 <template v-if="draw.publishedAt">{{ dayText(draw.publishedAt) }}</template>
                 <button v-else-if="!draw.partlyAt && data.all.closed && session.may('dispatchTasks')" type="button" class="as-link"
@@ -178,7 +178,7 @@ h2 { display: flex; align-items: baseline; gap: var(--gap-2); padding: 10px var(
 h2 .hint { overflow: hidden; font-size: 12px; font-weight: 400; text-overflow: ellipsis; }
 h2 a, h2 button { margin-left: auto; font-size: 12px; font-weight: 400; }
 ol { display: grid; grid-template-columns: repeat(6, minmax(0, 1fr)); gap: 6px; margin: 0; padding: 0 var(--gap-4) var(--gap-3); list-style: none; }
-li > * { display: block; } li b { font-size: 13px; } li .hint, li .hint button { font-size: 12px; }
+li > * { display: block; } li .hint, li .hint button { font-size: 12px; }
 .track { height: 6px; margin-bottom: 6px; overflow: hidden; border-radius: 3px; background: var(--line); }
 .track i { display: block; height: 100%; background: var(--accent); } .track i.whole { background: #a8cabf; }
 .visits { max-height: 70vh; overflow-y: auto; }

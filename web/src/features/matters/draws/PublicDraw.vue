@@ -84,15 +84,15 @@ const sumClasses = (list: readonly Share[], of: keyof Share) => list.reduce((all
             <button v-if="result" type="button" :disabled="busy" @click="publicValue = draw.value ?? ''; recomputeDraw()">再算一次</button>
           </div>
           <ol>
-            <li><time>{{ dayText(draw.sealedAt) }}</time><div><b>先封存名单和随机种子</b><p class="hint">只公布校验码，之后改一个字都会露出来</p>
+            <li><time class="muted">{{ dayText(draw.sealedAt) }}</time><div><b>先封存名单和随机种子</b><p class="hint">只公布校验码，之后改一个字都会露出来</p>
               <p v-if="picks.length" class="code">名单 {{ shortenDigest(draw.poolDigest) }}…<br>随机种子 {{ shortenDigest(draw.secretDigest) }}…</p>
               <p v-else class="code">名单 {{ draw.poolDigest }}<br>随机种子 {{ draw.secretDigest }}</p></div></li>
-            <li><time>{{ draw.valueAt ? shortText(draw.valueAt) : dayText(draw.valueOn) }}</time><div><b>再等一个谁也猜不到的数</b>
+            <li><time class="muted">{{ draw.valueAt ? shortText(draw.valueAt) : dayText(draw.valueOn) }}</time><div><b>再等一个谁也猜不到的数</b>
               <p class="hint">{{ plainText(draw.valueName) }}{{ draw.publishedAt ? '，改一位试试' : draw.value ? `：${draw.value}` : '' }}</p>
               <form v-if="file" @submit.prevent="recomputeDraw">
                 <input v-model="publicValue" aria-label="公开随机数" autocomplete="off"><button type="submit" :disabled="busy">用它算</button>
               </form></div></li>
-            <li><time>{{ dayText(draw.publishedAt ?? draw.publishBy) }}</time><div>
+            <li><time class="muted">{{ dayText(draw.publishedAt ?? draw.publishBy) }}</time><div>
               <b>{{ draw.publishedAt ? `结束了，全部公开${describeUnvisited(picks)}` : '最迟这天公开已办结的，其余随后' }}</b>
               <p class="hint">{{ draw.publishedAt ? '名单、随机种子和结果，谁都能重算' : '尚未办结的不公开，免得走漏消息；随机种子随最后一家公开' }}</p>
               <p v-if="reassigned" class="hint">{{ reassigned }} 家的检查人员中有人工指派的，不全是随机抽取的。</p>
@@ -129,7 +129,7 @@ button {
 }
 ol { list-style: none; margin: var(--gap-4) 0; padding: 0; border-top: 1px solid var(--line); }
 li { display: grid; grid-template-columns: 100px minmax(0, 1fr); gap: var(--gap-3); padding: var(--gap-4) 0; border-bottom: 1px solid var(--line); }
-li p { margin: 4px 0 0; } time { color: var(--ink-2); } .code { font-family: monospace; font-size: 13px; overflow-wrap: anywhere; }
+li p { margin: 4px 0 0; } .code { font-family: monospace; font-size: 13px; overflow-wrap: anywhere; }
 form { display: flex; gap: var(--gap-2); margin-top: var(--gap-2); }
 input { flex: 1; min-width: 0; padding: 8px 12px; border: 1px solid var(--line); border-radius: var(--radius); font-size: 16px; }
 td:nth-last-child(-n + 2), th { white-space: nowrap; }

@@ -30,7 +30,7 @@ const isLate = (one: Item) => one.state === 'running' && (one.milestones.find(st
           逾期：{{ groupItems(items.filter(isLate), 'lead').map(([lead, some]) => `${plainText(lead)} ${some.length} 项`).join('，') }}
         </p>
         <template v-for="[goal, some] in groupItems(items, 'goal')" :key="goal">
-          <h3 v-if="goal">{{ plainText(goal) }}</h3>
+          <h3 v-if="goal" class="subheading">{{ plainText(goal) }}</h3>
           <ul><li v-for="one in some" :key="one.id">
             <RouterLink :to="`/duties/${one.id}`">{{ plainText(one.task) }}</RouterLink>
             <span class="hint">{{ plainText(one.lead) }}牵头{{ one.support ? `，${plainText(one.support)}配合` : '' }}</span>
@@ -44,7 +44,7 @@ const isLate = (one: Item) => one.state === 'running' && (one.milestones.find(st
 </template>
 
 <style scoped>
-section + section { margin-top: var(--gap-4); } h3 { margin: var(--gap-4) 0 var(--gap-2); }
+section + section { margin-top: var(--gap-4); }
 ul { margin: var(--gap-2) 0 0; padding: 0 0 0 var(--gap-4); border-left: 2px solid var(--line); list-style: none; }
 li { display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 1.2fr) 130px 80px; gap: var(--gap-3); align-items: center; padding: 5px 0; }
 .bar { display: inline-block; width: 80px; height: 6px; margin-right: 6px; border-radius: 3px; background: var(--line); overflow: hidden; }

@@ -162,6 +162,5 @@ async function seal() {
 .signer > .el-button { align-self: flex-start; }
 .signed img { height: 64px; max-width: 220px; object-fit: contain; border: 1px solid var(--line); border-radius: var(--radius); background: #fff; }
 .whole { align-self: flex-start; }
-.row .el-button + .el-button { margin-left: 0; }
 .seal { min-height: 52px; font-size: 17px; }
 </style>

@@ -24,11 +24,10 @@ function onImageError() {
     <a v-else :href="`/api/files/${photo.shownFileId}`" target="_blank">
       <img :src="`/api/files/${photo.shownFileId}`" :alt="photo.subject" loading="lazy" @error="onImageError">
     </a>
-    <a :href="`/api/files/${photo.fileId}`" :download="photo.name" class="original no-print">下载原件</a>
+    <a :href="`/api/files/${photo.fileId}`" :download="photo.name" class="no-print small-text">下载原件</a>
   </template>
 </template>
 
 <style scoped>
 img { display: block; width: 100%; height: 150px; object-fit: contain; border-radius: var(--radius); background: var(--page); }
-.original { font-size: var(--text-table); }
 </style>

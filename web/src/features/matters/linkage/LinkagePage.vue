@@ -20,9 +20,9 @@ const maxHours = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(st
 
 <template>
   <div class="card page">
-    <header>
+    <header class="in-row-wide">
       <PageTitle /><DayRange v-model:from="from" v-model:to="to" />
-      <a class="el-button" :href="`/api/linkage/summary${queryText(query)}`">下载工作总结</a>
+      <a class="el-button at-end" :href="`/api/linkage/summary${queryText(query)}`">下载工作总结</a>
     </header>
     <p class="hint">监管、监测和监察发起的任务：各环节用了多久，是否超过时限，查实了多少。</p>
     <LoadState :load="load">
@@ -66,8 +66,8 @@ const maxHours = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(st
 </template>
 
 <style scoped>
-.page { padding: var(--gap-4); } header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-4); }
-header a { margin-left: auto; } .figures { display: flex; flex-wrap: wrap; gap: var(--gap-6); margin-top: var(--gap-4); }
+.page { padding: var(--gap-4); }
+.figures { display: flex; flex-wrap: wrap; gap: var(--gap-6); margin-top: var(--gap-4); }
 .figures p { color: var(--ink-2); } .figures b { color: var(--ink); font-size: 26px; }
 th, td { white-space: nowrap; }
 .wide { width: 42%; } .bar { position: relative; display: block; height: 14px; background: var(--page); }

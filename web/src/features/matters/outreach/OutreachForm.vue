@@ -38,12 +38,12 @@ watch(open, async now => {
       </el-select>
     </FormField>
     <p v-for="one in stock.filter(each => chosenIds.includes(each.id))" :key="one.id" class="handed">
-      <span>{{ plainText(one.title) }} <span class="hint">{{ one.left === null ? '电子版' : `库存 ${one.left} 份` }}</span></span>
+      <span class="grow">{{ plainText(one.title) }} <span class="hint">{{ one.left === null ? '电子版' : `库存 ${one.left} 份` }}</span></span>
       发放 <el-input-number v-model="copies[one.id]" :min="0" :max="10000" :precision="0" size="small" :aria-label="`${one.title}发放份数`" /> 份
     </p>
   </RequestForm>
 </template>
 
 <style scoped>
-.handed { display: flex; gap: var(--gap-2); align-items: center; margin-bottom: var(--gap-2); } .handed > span { flex: 1; }
+.handed { display: flex; gap: var(--gap-2); align-items: center; margin-bottom: var(--gap-2); }
 </style>

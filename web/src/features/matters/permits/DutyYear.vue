@@ -60,7 +60,7 @@ function describeDue(due: Due) {
     <div class="row top">
       <span>状态</span><span>事项</span><span>期限和情况</span>
       <span class="year months">
-        <span v-for="at in MONTHS" :key="at" :class="{ now: at === BEFORE + 1 }">{{ (firstMonth + at - 1) % 12 + 1 }}月</span>
+        <span v-for="at in MONTHS" :key="at" class="grow" :class="{ now: at === BEFORE + 1 }">{{ (firstMonth + at - 1) % 12 + 1 }}月</span>
       </span>
     </div>
     <div v-if="exceededWeeks.data.value?.length" class="row">
@@ -115,7 +115,6 @@ small { color: var(--ink-2); font-size: 12px; font-weight: 400; }
 .top { min-height: 28px; background: var(--page); color: var(--ink-2); }
 .year { position: relative; align-self: stretch; }
 .months { display: flex; align-items: center; font-size: 12px; text-align: center; white-space: nowrap; }
-.months span { flex: 1; min-width: 0; }
 .now { border-radius: var(--radius); background: var(--ink); color: var(--surface); }
 .today { position: absolute; top: -1px; bottom: 0; border-left: 1px solid var(--ink); }
 .week { position: absolute; top: calc(50% - 3px); width: 1.7%; height: 6px; background: var(--overdue); }

@@ -32,7 +32,7 @@ async function toggleChecklist(visit: Schemas['PermitVisitsPlannedVisit']) {
 
 <template>
   <section class="card" aria-label="按证检查清单">
-    <header>
+    <header class="gap-below">
       <h2>按证检查清单 <small>{{ groups.length }} 组 {{ questions.length }} 题</small></h2>
       <button type="button" class="as-link" @click="isChecklistOpen = true">看全部 ›</button>
     </header>
@@ -67,7 +67,6 @@ async function toggleChecklist(visit: Schemas['PermitVisitsPlannedVisit']) {
 
 <style scoped>
 header, footer, .groups p { display: flex; justify-content: space-between; align-items: center; gap: var(--gap-2); }
-header { margin-bottom: var(--gap-2); }
 small { color: var(--ink-2); font-size: 12px; font-weight: 400; }
 .first, .groups, footer, .whole { padding: var(--gap-2) 0; border-top: 1px solid var(--line); font-size: var(--text-table); }
 .first { display: grid; grid-template-columns: auto 1fr; align-items: center; gap: var(--gap-2); }

@@ -61,7 +61,7 @@ function onChanged(period?: string) {
       <template #default="{ data }">
         <div v-if="shownPeriod && line" class="both">
           <div>
-            <p class="key"><b>{{ plainText(line.factorName) }}</b> {{ plainText(line.place) }}，吨<i />实测<i class="reported" />报告</p>
+            <p class="key small-text"><b>{{ plainText(line.factorName) }}</b> {{ plainText(line.place) }}，吨<i />实测<i class="reported" />报告</p>
             <ReportBars :periods="peerPeriods" :line="line" :chosen="shownPeriod.name" @show="name => emit('show', name)" />
           </div>
           <div class="lines">
@@ -87,7 +87,7 @@ function onChanged(period?: string) {
         </div>
         <p v-else class="hint">{{ shownPeriod?.name }}暂无录入的报告，也没有自动监测的排放量。</p>
         <details class="hint">
-          <summary>相差不等于瞒报，先请企业说明算法。计算依据</summary>
+          <summary class="gap-above">相差不等于瞒报，先请企业说明算法。计算依据</summary>
           实测是有效小时排放量之和，不含替代值，缺数只会使它偏小。有效数据是有效小时占报告期内非停运小时的比例，联网以前的小时算缺失。
           报告比实测少 {{ data.tolerancePercent }}% 以上且相差超过 {{ data.leastGapTonnes }} 吨的列为疑问；有效数据不到 {{ data.enoughValidPercent }}% 的不说相符。
           排放口或者其合计的全年实测超过许可年排放量而年报没有超过的，少不到 {{ data.tolerancePercent }}% 也列为疑问。
@@ -104,7 +104,6 @@ function onChanged(period?: string) {
 <style scoped>
 .year { width: 92px; }
 .both { display: grid; grid-template-columns: minmax(0, 4fr) minmax(0, 5fr); gap: var(--gap-4); }
-.key { font-size: var(--text-table); }
 .key i { display: inline-block; width: 10px; height: 10px; margin: 0 4px 0 12px; background: var(--series-1); }
 .key .reported { background: var(--series-2); opacity: 0.7; }
 .lines { max-height: 300px; overflow: auto; }
@@ -114,6 +113,5 @@ th, td { padding: 5px 6px; border-bottom: 1px solid var(--line); text-align: rig
 tr > :first-child { text-align: left; }
 small { display: block; color: var(--ink-2); font-size: 12px; }
 .low { background: var(--el-color-warning-light-9); } .low b { color: var(--near-text); }
-summary { margin-top: var(--gap-2); }
 @media (max-width: 800px) { .both { grid-template-columns: minmax(0, 1fr); } }
 </style>

@@ -47,7 +47,7 @@ function stepOf({ state, proposal }: RowOf<'/api/problems'>) {
     <template v-if="unitStatus.data.value?.length" #above>
       <details class="standing">
         <summary>各责任单位近一年：{{ unitStatus.data.value.length }} 个单位，逾期 {{ unitStatus.data.value.reduce((all, one) => all + one.late, 0) }} 个问题</summary>
-        <table>
+        <table class="gap-above">
           <thead><tr><th>责任单位</th><th>交办</th><th>已销号</th><th>未销号</th><th>逾期</th><th>督办、约谈、移交</th></tr></thead>
           <tbody><tr v-for="one in unitStatus.data.value" :key="one.owner">
             <td>
@@ -66,7 +66,7 @@ function stepOf({ state, proposal }: RowOf<'/api/problems'>) {
 
 <style scoped>
 .standing { padding: var(--gap-3) var(--gap-4); } summary { color: var(--ink-2); }
-table { margin-top: var(--gap-2); } th { font-weight: 400; color: var(--ink-2); }
+th { font-weight: 400; color: var(--ink-2); }
 th, td { padding: 4px 16px 4px 0; text-align: right; border-bottom: 1px solid var(--line); } th:first-child, td:first-child { text-align: left; }
 .late { color: var(--overdue-text); font-weight: 600; }
 </style>

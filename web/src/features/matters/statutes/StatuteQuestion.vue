@@ -29,7 +29,7 @@ function copyAnswer(text: string) {
 
 <template>
   <section class="card in-column-close" aria-label="问助手">
-    <form @submit.prevent="askQuestion">
+    <form class="in-row" @submit.prevent="askQuestion">
       <h2>问助手</h2>
       <el-input v-model="question" class="words" maxlength="200" aria-label="法规问题" placeholder="例如：企业到期不交罚款怎么办？" />
       <el-date-picker v-model="day" type="date" value-format="YYYY-MM-DD" aria-label="行为日期" placeholder="行为日期，不填按今天" />
@@ -39,12 +39,12 @@ function copyAnswer(text: string) {
     <AssistantProgress :asking="assistant" />
     <div v-if="reply" class="pair">
       <div>
-        <h3>回答</h3>
+        <h3 class="gap-around">回答</h3>
         <CheckedDraft :draft="reply.draft" :verbs="['采用并复制']" :take="adoptDraft" @taken="copyAnswer" />
         <p v-if="adoptedText" class="taken">{{ adoptedText }}</p>
       </div>
       <section class="articles" aria-label="条文原文" tabindex="0">
-        <h3>条文原文（{{ paperDate(reply.day) }}有效，{{ reply.articles.length }} 条）</h3>
+        <h3 class="gap-around">条文原文（{{ paperDate(reply.day) }}有效，{{ reply.articles.length }} 条）</h3>
         <p class="hint">由系统检索，不经模型改写。可能有遗漏，也可能有无关的。</p>
         <article v-for="(hit, at) in reply.articles" :key="at">
           <RouterLink :to="readPath(hit.law, hit.inForceFrom, hit.article.label)"><b>{{ plainText(hit.law) }} {{ hit.article.label }}</b></RouterLink>
@@ -56,9 +56,8 @@ function copyAnswer(text: string) {
 </template>
 
 <style scoped>
-form { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); } .words { flex: 1 1 260px; }
+.words { flex: 1 1 260px; }
 .pair { display: grid; grid-template-columns: repeat(auto-fit, minmax(280px, 1fr)); align-items: start; gap: var(--gap-6); }
-h3 { margin: var(--gap-2) 0; }
 .articles { max-height: 75vh; overflow: auto; }
 article { margin-top: var(--gap-2); padding-top: var(--gap-2); border-top: 1px solid var(--line); }
 .taken { margin-top: var(--gap-3); padding: var(--gap-3); background: var(--accent-soft); white-space: pre-wrap; }

@@ -32,7 +32,7 @@ const showsImpact = ref(false)
         </h1>
         <p class="hint">{{ plainText([daysText(data), data.issuer, data.document].filter(Boolean).join(' · ')) }}</p>
         <p class="hint">来源：{{ plainText(data.origin) }}</p>
-        <p v-for="notice in data.notices" :key="notice" class="notice">{{ plainText(notice) }}。</p>
+        <p v-for="notice in data.notices" :key="notice" class="notice stressed caution">{{ plainText(notice) }}。</p>
         <div v-if="session.may('confirmRules')" class="no-print gap-above">
           <el-button v-if="session.may('readCases')" @click="showsImpact = !showsImpact">{{ showsImpact ? '收起影响范围' : '查看影响范围' }}</el-button>
           <template v-if="!data.inForceUntil">
@@ -49,5 +49,4 @@ const showsImpact = ref(false)
 
 <style scoped>
 .law { max-width: 980px; }
-.notice { color: var(--near-text); font-weight: 600; }
 </style>

@@ -22,7 +22,7 @@ watch(() => query, () => delayedSearch.start())
   <LoadState :load="load">
     <template #default="{ data }">
       <section class="card" aria-label="检索结果">
-        <p v-if="data.absent.length" class="absent">{{ plainText(data.absent.join('、')) }}：系统里没有原文。请核对条号，或者请法制审核导入。</p>
+        <p v-if="data.absent.length" class="stressed caution gap-below">{{ plainText(data.absent.join('、')) }}：系统里没有原文。请核对条号，或者请法制审核导入。</p>
         <p class="hint" role="status">
           <template v-if="!data.hits.length">已有的条文里没有找到。没有导入的法规查不到，不等于没有规定。</template>
           <template v-else-if="data.partly">没有全部相符的，下面是部分相符的。</template>
@@ -44,5 +44,4 @@ watch(() => query, () => delayedSearch.start())
 
 <style scoped>
 article { margin-top: var(--gap-3); padding: var(--gap-3) 0 var(--gap-2); border-top: 1px solid var(--line); }
-.absent { margin-bottom: var(--gap-2); color: var(--near-text); font-weight: 600; }
 </style>

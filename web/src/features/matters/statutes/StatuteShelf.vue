@@ -59,7 +59,7 @@ useLive(['statute-texts', 'statute-changes'], () => void load.reload())
               <p class="hint">核对的是：所引的条、款、项是否存在，罚款幅度是否写在所引的款里。适用条件和其他处罚仍要由法制审核对照原文。</p>
               <CauseDifferences v-if="data.check.differences.length" :differences="data.check.differences" />
               <details v-if="data.check.uncovered.length">
-                <summary>有 {{ data.check.uncovered.length }} 处罚则暂无案由（其中可能有其他部门的职责）</summary>
+                <summary class="gap-above">有 {{ data.check.uncovered.length }} 处罚则暂无案由（其中可能有其他部门的职责）</summary>
                 <p>{{ plainText(data.check.uncovered.join('、')) }}</p>
               </details>
             </section>
@@ -98,5 +98,4 @@ h1 { margin-bottom: var(--gap-2); }
 .pair { display: grid; grid-template-columns: repeat(auto-fit, minmax(340px, 1fr)); align-items: start; gap: var(--gap-3); }
 ul { margin: var(--gap-2) 0 0; padding: 0; list-style: none; }
 li { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 0 var(--gap-2); padding: 6px 0; border-top: 1px solid var(--line); }
-summary { margin-top: var(--gap-2); }
 </style>

@@ -34,7 +34,7 @@ async function rateVisit(rating: keyof typeof words.VisitRating) {
           <dt>检查对象</dt><dd>{{ plainText(data.target) }}</dd>
           <dt>检查日期</dt><dd>{{ dayText(data.on) }}</dd>
           <dt>检查事项</dt><dd>{{ data.matter }}</dd>
-          <dt>检查人员</dt><dd><p v-for="one in data.visitors" :key="one.certificate">
+          <dt>检查人员</dt><dd><p v-for="one in data.visitors" :key="one.certificate" class="gap-below">
             <b>{{ plainText(one.name) }}</b>，{{ one.unit }}<br>执法证号 {{ one.certificate }}</p></dd>
         </dl>
         <p class="hint">请核对执法证件；人员不符、没有出示证件的，可以拒绝检查并拨打 12369。</p>
@@ -57,7 +57,6 @@ article { max-width: 560px; font-size: 17px; } h1 { font-size: 24px; } h2 { marg
 .ok {
   margin: var(--gap-3) 0; padding: var(--gap-3); border-radius: var(--radius); background: var(--accent-soft); color: var(--in-time-text); font-weight: 600;
 }
-dd p { margin: 0 0 var(--gap-2); }
 textarea { width: 100%; padding: 10px; border: 1px solid #82908a; border-radius: var(--radius); font: inherit; }
 button {
   flex: 1; min-height: 50px; border: 2px solid var(--accent); border-radius: var(--radius); background: var(--surface); color: var(--accent); font-size: 17px;

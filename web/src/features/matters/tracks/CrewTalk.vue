@@ -80,7 +80,6 @@ async function watchStream() {
 </template>
 
 <style scoped>
-.row .el-button { margin: 0; }
 ol { display: flex; flex-direction: column; gap: 6px; max-height: 260px; margin: 0; padding: 0; overflow-y: auto; list-style: none; }
 li { align-self: flex-start; max-width: 88%; padding: 4px 10px; background: var(--page); border-radius: var(--radius); overflow-wrap: anywhere; }
 li.headquarters { align-self: flex-end; background: var(--accent-soft); }

@@ -83,7 +83,7 @@ const save = async () => {
 
 <template>
   <div class="card page">
-    <h1>{{ id ? '修改报警条件' : '设置报警条件' }}</h1>
+    <h1 class="gap-below">{{ id ? '修改报警条件' : '设置报警条件' }}</h1>
     <FormPage v-model="model" :name="id ? `alarm-condition-${id}` : 'alarm-condition'" verb="保存" next="保存后从现在起的数据按此监视；触发的进入值守警情，按订阅发消息，不作为超标判定。" :save="save"
       @saved="$router.replace(`/alarm-conditions/${savedId}`)" @cancel="$router.back()">
       <FormField v-slot="{ id: field }" field="name" label="名称" required>
@@ -174,7 +174,6 @@ const save = async () => {
 <style scoped>
 .page { max-width: 1180px; }
 .page :deep(.form-page) { max-width: none; }
-h1 { margin-bottom: var(--gap-3); }
 .grid { display: grid; grid-template-columns: 160px 1fr 1.4fr; gap: var(--gap-2); margin-bottom: var(--gap-2); }
 .level {
   display: flex; flex-direction: column; gap: var(--gap-2); padding: var(--gap-3);

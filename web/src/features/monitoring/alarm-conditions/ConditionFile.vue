@@ -43,7 +43,7 @@ const view = ref<'standings' | 'steps' | 'changes'>('standings')
           </div>
         </header>
         <section class="card">
-          <h2>条件</h2>
+          <h2 class="gap-below">条件</h2>
           <ol class="levels">
             <li v-for="(say, at) in data.condition.ruleSay.split('。')" :key="at">
               {{ plainText(say) }}；不再满足（按解除值）{{ data.rule.levels[at]?.clearMinutes ?? 0 }} 分钟后解除
@@ -73,7 +73,7 @@ const view = ref<'standings' | 'steps' | 'changes'>('standings')
           </ListPage>
         </div>
         <section v-else class="card">
-          <h2>修改记录</h2>
+          <h2 class="gap-below">修改记录</h2>
           <article v-for="change in data.changes" :key="change.at" class="change">
             <p><DateTimeText :value="change.at" form="full" /> {{ plainText(change.by) }}（{{ plainText(change.post) }}）：{{ plainText(change.reason) }}</p>
             <p v-if="change.beforeSay" class="hint">修改前：{{ plainText(change.beforeSay) }}</p>
@@ -86,7 +86,6 @@ const view = ref<'standings' | 'steps' | 'changes'>('standings')
 </template>
 
 <style scoped>
-h2 { margin-bottom: var(--gap-2); }
 .levels { margin: 0 0 var(--gap-2); padding-left: 1.4em; line-height: 1.8; }
 .list { display: flex; min-height: 480px; }
 .change { padding: var(--gap-2) 0; border-top: 1px solid var(--line); }

@@ -16,7 +16,7 @@ function removeTerm(at: number) { terms.value.splice(at, 1) }
 
 <template>
   <div class="in-column-close" :class="{ inner: depth > 0 }">
-    <div class="line in-row">
+    <div class="in-row">
       <span v-if="depth > 0" class="hint">一组：</span>
       <el-select v-model="group.kind" class="join" :aria-label="`${label}的条件之间`">
         <el-option value="all" label="全部满足（且）" />
@@ -27,7 +27,7 @@ function removeTerm(at: number) { terms.value.splice(at, 1) }
     <template v-for="(term, at) in terms" :key="at">
       <TermEditor v-if="term.kind === 'all' || term.kind === 'any'" v-model="terms[at]!" :choices="choices" :depth="depth + 1" :label="`${label}第${at + 1}组`"
         @drop="removeTerm(at)" />
-      <div v-else-if="term.kind === 'noData'" class="line in-row">
+      <div v-else-if="term.kind === 'noData'" class="in-row">
         <el-select v-model="term.factor" filterable clearable class="factor" placeholder="任何因子" :aria-label="`${label}第${at + 1}项的因子`"
           @clear="term.factor = ''">
           <el-option value="" label="任何因子" />
@@ -38,7 +38,7 @@ function removeTerm(at: number) { terms.value.splice(at, 1) }
         <span>分钟没有收到</span>
         <el-button link type="danger" @click="removeTerm(at)">删去</el-button>
       </div>
-      <div v-else class="line in-row">
+      <div v-else class="in-row">
         <el-select v-model="term.factor" filterable class="factor" placeholder="监测因子" :aria-label="`${label}第${at + 1}项的因子`">
           <el-option v-for="one in choices?.factors ?? []" :key="one.code" :value="one.code" :label="one.name">
             {{ one.name }}<span class="hint">（{{ one.outlets }}个排放口）</span>
@@ -57,7 +57,7 @@ function removeTerm(at: number) { terms.value.splice(at, 1) }
         <el-button link type="danger" @click="removeTerm(at)">删去</el-button>
       </div>
     </template>
-    <div class="line in-row">
+    <div class="in-row">
       <el-button link type="primary" @click="terms.push(newComparison())">＋ 比较</el-button>
       <el-button link type="primary" @click="terms.push(newSilence())">＋ 无数据</el-button>
       <el-button v-if="depth < 1" link type="primary" @click="terms.push(newGroup())">＋ 一组条件</el-button>
@@ -67,7 +67,6 @@ function removeTerm(at: number) { terms.value.splice(at, 1) }
 
 <style scoped>
 .inner { padding: var(--gap-2) var(--gap-3); border-left: 3px solid var(--line); background: var(--page); }
-.line .el-button + .el-button { margin-left: 0; }
 .join { width: 160px; }
 .factor { width: 170px; }
 .period { width: 96px; }

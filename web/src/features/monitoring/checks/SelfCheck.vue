@@ -71,7 +71,7 @@ async function runChecks() {
             <td>{{ line.name }}<br><span class="hint">{{ line.code }}</span></td>
             <td><StateTag v-bind="severities[line.severity]" /></td>
             <td>{{ line.factorName }}</td>
-            <td class="when">{{ shortText(line.from) }}<br>至 {{ shortText(line.to) }}</td>
+            <td class="unbroken">{{ shortText(line.from) }}<br>至 {{ shortText(line.to) }}</td>
             <td>{{ plainText(line.say) }}</td>
             <td>{{ line.cure }}</td>
             <td v-if="line.score !== null" class="right">{{ short(line.score) }}</td>
@@ -88,5 +88,5 @@ async function runChecks() {
 .choose { width: 340px; } .head :deep(.range) { flex: none; width: 280px; }
 table { background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
 th { white-space: nowrap; }
-.when { white-space: nowrap; } .right { text-align: right; font-variant-numeric: tabular-nums; }
+.right { text-align: right; font-variant-numeric: tabular-nums; }
 </style>

@@ -59,7 +59,7 @@ const ofKind = <T extends { kind: string }>(rows: readonly T[], law: string) => 
             </li>
           </ul>
           <details v-if="kind.law === 'limits'">
-            <summary>现在可以选用 {{ data.standards.length }} 项，其中 {{ data.standards.filter(one => one.changed).length }} 项要注意修改单或者新版本</summary>
+            <summary class="gap-above">现在可以选用 {{ data.standards.length }} 项，其中 {{ data.standards.filter(one => one.changed).length }} 项要注意修改单或者新版本</summary>
             <ul class="unmarked">
               <li v-for="one in data.standards" :key="one.standardNo">
                 <RouterLink :to="{ path: '/rules', query: { q: one.standardNo } }">{{ plainText(one.standardNo) }} {{ plainText(one.title) }}</RouterLink>
@@ -84,5 +84,4 @@ const ofKind = <T extends { kind: string }>(rows: readonly T[], law: string) => 
 .head { display: flex; justify-content: space-between; align-items: center; gap: var(--gap-3); }
 .waits { margin-top: var(--gap-2); font-weight: 600; }
 li { display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-1) var(--gap-2); padding: var(--gap-1) 0; }
-summary { margin-top: var(--gap-2); }
 </style>

@@ -17,7 +17,7 @@ const emit = defineEmits<{ changed: [] }>()
       <template #default="{ data }">
         <p v-if="data.shifts.length === 0" class="hint">现在没有排班。<RouterLink to="/duty/roster">去排班 ›</RouterLink></p>
         <dl v-for="shift in data.shifts" :key="shift.id">
-          <dt>{{ plainText(shift.organisationName) }} · {{ shift.name }}</dt>
+          <dt class="small-text">{{ plainText(shift.organisationName) }} · {{ shift.name }}</dt>
           <dd class="in-row to-ends gap-below"><b>{{ plainText(peopleOf(shift)) }}</b><span class="hint">至 {{ shortText(shift.toAt) }}</span></dd>
         </dl>
         <template v-if="data.next.length">
@@ -48,7 +48,3 @@ const emit = defineEmits<{ changed: [] }>()
     </LoadState>
   </aside>
 </template>
-
-<style scoped>
-dt { font-size: 13px; }
-</style>

@@ -32,7 +32,7 @@ function onClick(event: MouseEvent) {
 <template>
   <div class="strip" aria-hidden="true" @click="onClick">
     <div class="media"><i /><span v-for="medium in media" :key="medium.key">{{ medium.word }}</span></div>
-    <div v-for="county in counties" :key="county.code" class="county">
+    <div v-for="county in counties" :key="county.code" class="county grow">
       <i>{{ county.name }}</i>
       <div v-for="medium in media" :key="medium.key" class="squares">
         <StateSquare v-for="row in county.rows.filter(one => one.medium === medium.key)" :key="row.id" :state="row.state" :class="{ pale: !shown(row) }"
@@ -44,7 +44,6 @@ function onClick(event: MouseEvent) {
 
 <style scoped>
 .strip { display: flex; gap: 6px 14px; font-size: 12px; color: var(--ink-2); }
-.county { flex: 1; min-width: 0; }
 .county, .media { display: flex; flex-direction: column; gap: 3px; }
 .media span { min-height: 22px; line-height: 12px; }
 i { height: 16px; font-style: normal; line-height: 16px; white-space: nowrap; }

@@ -10,7 +10,7 @@ const emit = defineEmits<{ change: [mark: MarkView], done: [] }>()
 
 <template>
   <section class="day-marks" aria-label="当天的标记">
-    <h2>当天的标记</h2>
+    <h2 class="gap-below">当天的标记</h2>
     <p v-if="!marks.length" class="hint">这一天暂无标记；没有标记的时段视为正常运行、数据有效。</p>
     <table v-else class="ruled">
       <thead>
@@ -51,7 +51,6 @@ const emit = defineEmits<{ change: [mark: MarkView], done: [] }>()
 
 <style scoped>
 .day-marks { padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
-h2 { margin: 0 0 var(--gap-2); }
 th { white-space: nowrap; }
 .why { max-width: 420px; overflow-wrap: anywhere; }
 .over td { color: var(--ink-3); }

@@ -71,7 +71,7 @@ async function sendCommand() {
 
 <template>
   <section class="desk">
-    <h2>下发命令</h2>
+    <h2 class="gap-below">下发命令</h2>
     <p v-if="!connected" class="quiet muted gap-below">该数采仪当前没有连接，命令无法送达；上线后即可发送。</p>
     <div class="row">
       <el-select v-model="chosenCommand" filterable placeholder="选择命令" aria-label="选择命令" class="choose">
@@ -98,7 +98,6 @@ async function sendCommand() {
 
 <style scoped>
 .desk { margin-bottom: var(--gap-4); padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
-h2 { margin: 0 0 var(--gap-2); }
 .row { display: flex; flex-wrap: wrap; gap: var(--gap-3); align-items: flex-end; }
 .choose { width: 280px; }
 .field { display: grid; gap: 2px; color: var(--ink-2); font-size: 13px; }

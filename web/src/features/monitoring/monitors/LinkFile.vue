@@ -67,7 +67,7 @@ const issues = computed(() => [
         <dd class="wide">{{ data.commands.map(one => `${one.name} ${numberText(one.packets)}`).join('，') || '0' }}</dd>
       </dl>
       <section>
-        <h2>问题与发现</h2>
+        <h2 class="gap-below">问题与发现</h2>
         <p v-if="issues.length === 0" class="quiet muted">{{ data.link.warnings.length ? '除上方的提示外，' : '' }}没有发现问题。</p>
         <el-table v-else :data="issues" size="small">
           <TableColumn v-slot="{ row }" :of="issues" label="级别" width="90">
@@ -83,7 +83,7 @@ const issues = computed(() => [
       <CommandDesk v-if="session.may('sendCommands')" :monitor="id" :connected="data.link.connections > 0" />
       <BackfillOfMonitor :monitor="id" />
       <section>
-        <h2>最近报文</h2>
+        <h2 class="gap-below">最近报文</h2>
         <PacketTable :monitor="id" />
       </section>
     </template>
@@ -101,6 +101,5 @@ const issues = computed(() => [
 .first { grid-column: 1; }
 .wide { grid-column: 2 / -1; }
 section { margin-bottom: var(--gap-4); }
-h2 { margin: 0 0 var(--gap-2); }
 .failed { margin: 4px 0 0; color: var(--overdue-text); }
 </style>

@@ -51,7 +51,7 @@ async function allowSuffix(suffix: string, reload: () => Promise<void>) {
     </template>
     <template #above>
       <section v-if="unknownLoggers.data.value?.length" class="strangers">
-        <h2>未登记的数采仪（{{ unknownLoggers.data.value.length }}）</h2>
+        <h2 class="gap-below">未登记的数采仪（{{ unknownLoggers.data.value.length }}）</h2>
         <el-table :data="unknownLoggers.data.value" size="small" row-key="mn">
           <TableColumn v-slot="{ row }" :of="unknownLoggers.data.value" type="expand"><code class="sample">{{ plainText(row.sample) }}</code></TableColumn>
           <TableColumn v-slot="{ row }" :of="unknownLoggers.data.value" label="MN" min-width="200">{{ row.mn }}</TableColumn>
@@ -88,7 +88,6 @@ async function allowSuffix(suffix: string, reload: () => Promise<void>) {
 
 <style scoped>
 .strangers { margin-bottom: var(--gap-3); padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
-h2 { margin: 0 0 var(--gap-2); }
 .sample { display: block; padding: var(--gap-2); overflow-wrap: anywhere; font-size: 12px; }
 .reason { width: 140px; }
 .dropped { display: block; color: var(--overdue-text); }

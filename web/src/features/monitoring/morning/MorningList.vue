@@ -109,7 +109,7 @@ async function onDecided(refused: string[]) {
               <el-checkbox v-if="tickableRows.length" :model-value="tickedKeys.includes(one.key)" :disabled="!tickableRows.includes(one)"
                 :aria-label="`选择${one.enterpriseName}${one.subject}`" @change="toggleTick(one.key)" />
               <button type="button" :aria-current="one.key === chosenLine?.key" @click="pickedKey = one.key">
-                <span class="what">
+                <span class="what grow">
                   <b>{{ one.subject }} <small>{{ one.reasons[0] }}</small></b>
                   <small>{{ shortName(plainText(one.enterpriseName)) }} · {{ plainText(one.outletName) }}</small>
                 </span>
@@ -125,7 +125,7 @@ async function onDecided(refused: string[]) {
               </li>
               <li v-for="item in source.items" :key="item.id" :class="{ chosen: item.id === chosenLine?.key, done: item.done }">
                 <button type="button" :aria-current="item.id === chosenLine?.key" @click="pickedKey = item.id">
-                  <span class="what"><b>{{ plainText(item.title) }}</b><small>{{ plainText(item.place) }}</small></span>
+                  <span class="what grow"><b>{{ plainText(item.title) }}</b><small>{{ plainText(item.place) }}</small></span>
                   <span class="stands"><StateTag v-bind="item.state" /><small>{{ item.note }}</small></span>
                 </button>
               </li>
@@ -167,7 +167,7 @@ li button {
   background: none; color: inherit; font: inherit; text-align: left; cursor: pointer;
 }
 .el-checkbox, .head .el-button { margin: 0; } .done b, b small { color: var(--ink-2); font-weight: 400; }
-.what, .stands { display: grid; } .what { flex: 1; } .stands { justify-items: end; width: 104px; }
+.what, .stands { display: grid; } .stands { justify-items: end; width: 104px; }
 .what > *, small { max-width: 100%; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; } small { color: var(--ink-2); font-size: 12px; }
 footer { display: flex; flex-wrap: wrap; gap: 2px 14px; padding: 10px 14px; border-top: 1px solid var(--line); background: var(--page); font-size: 12px; }
 @media (max-width: 1100px) { .morning { display: flex; flex-direction: column; height: auto; } }

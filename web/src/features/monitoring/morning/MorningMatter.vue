@@ -36,7 +36,7 @@ function decisionLabel(decision: Decision) {
   <section class="matter" :aria-label="matter.subject">
     <div class="scrolls">
       <div class="part">
-        <h2>{{ matter.subject }}<RouterLink :to="`/findings/${matter.findingId}`">判断依据 ›</RouterLink></h2>
+        <h2>{{ matter.subject }}<RouterLink class="beside-heading" :to="`/findings/${matter.findingId}`">判断依据 ›</RouterLink></h2>
         <p class="hint">
           <RouterLink :to="`/sources/${matter.enterpriseId}`">{{ plainText(matter.enterpriseName) }}</RouterLink>
           · {{ plainText(matter.outletName) }} · {{ matter.cause }} ·
@@ -102,7 +102,7 @@ function decisionLabel(decision: Decision) {
 .matter { display: flex; flex-direction: column; overflow: hidden; background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
 .scrolls { flex: 1; min-height: 0; overflow-y: auto; font-size: 13px; }
 .part { padding: 10px 14px; } .part + .part { border-top: 1px solid var(--line); }
-h2 { display: flex; justify-content: space-between; align-items: baseline; font-size: 17px; } h2 a { font-size: 13px; font-weight: 400; }
+h2 { display: flex; justify-content: space-between; align-items: baseline; font-size: 17px; }
 h3 { margin-bottom: 6px; } small { margin-left: 4px; color: var(--ink-2); font-size: 12px; font-weight: 400; }
 .reasons { display: flex; flex-wrap: wrap; align-items: baseline; gap: 4px 6px; margin-top: 4px; }
 .reasons span { padding: 0 8px; border-radius: var(--radius); background: var(--page); }

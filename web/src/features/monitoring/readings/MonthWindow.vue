@@ -60,7 +60,7 @@ function endDrag() {
 
 <template>
   <div class="month">
-    <p><b>近 30 天</b> <span class="hint">{{ name }}，拖动窗口换时段</span></p>
+    <p class="small-text"><b>近 30 天</b> <span class="hint">{{ name }}，拖动窗口换时段</span></p>
     <div ref="box" class="strip">
       <svg v-if="width" :width="width" :height="height" aria-hidden="true">
         <path :d="path" />
@@ -73,7 +73,6 @@ function endDrag() {
 
 <style scoped>
 .month { flex: none; }
-p { font-size: 13px; }
 .strip { margin: 2px 118px 0 84px; border-bottom: 1px solid #cfd7d3; }
 svg { display: block; }
 path { fill: none; stroke: #9cb8af; }

@@ -54,9 +54,9 @@ const openMarkDesk = () => router.push(`/marks/desk?outlet=${outlets.value[0]!.o
       <section v-for="{ line, sum } in lines" :key="line.key">
         <h3><i :style="{ background: line.colour }" />{{ line.name }} <small>{{ plot?.title }}</small></h3>
         <dl v-if="sum">
-          <div><dt>平均</dt><dd>{{ numberText(sum.mean, sum.mean < 10 ? 2 : 1) }}</dd></div>
-          <div><dt>最高</dt><dd :class="{ bad: sum.over }">{{ numberText(sum.most, sum.most < 10 ? 2 : 1) }}</dd></div>
-          <div v-if="sum.over !== undefined"><dt>超限</dt><dd :class="{ bad: sum.over }">{{ sum.over }} <small>{{ countUnit }}</small></dd></div>
+          <div class="grow"><dt>平均</dt><dd>{{ numberText(sum.mean, sum.mean < 10 ? 2 : 1) }}</dd></div>
+          <div class="grow"><dt>最高</dt><dd :class="{ bad: sum.over }">{{ numberText(sum.most, sum.most < 10 ? 2 : 1) }}</dd></div>
+          <div v-if="sum.over !== undefined" class="grow"><dt>超限</dt><dd :class="{ bad: sum.over }">{{ sum.over }} <small>{{ countUnit }}</small></dd></div>
         </dl>
         <p v-else class="hint">没有参与统计的{{ kinds.find(one => one.key === kind)?.word }}值</p>
       </section>
@@ -65,7 +65,7 @@ const openMarkDesk = () => router.push(`/marks/desk?outlet=${outlets.value[0]!.o
         <p v-if="orderEvents.length === 0" class="hint">没有督办单</p>
         <ol>
           <li v-for="one in orderEvents" :key="one.word + one.order.id">
-            {{ shortText(one.at) }} <span v-if="names.length > 1">{{ nameOf(one.outlet.outletId) }}</span>
+            {{ shortText(one.at) }} <span v-if="names.length > 1" class="muted">{{ nameOf(one.outlet.outletId) }}</span>
             <RouterLink :to="`/orders/${one.order.id}`">{{ one.word }}</RouterLink>
           </li>
         </ol>
@@ -91,10 +91,10 @@ section { padding: 10px 14px; border-top: 1px solid var(--line); }
 header + p { margin-bottom: 10px; }
 h3 { font-weight: 400; font-size: 13px; } h3 small { color: var(--ink-3); font-size: 12px; }
 h3 i { display: inline-block; width: 13px; height: 3px; margin-right: 6px; vertical-align: middle; }
-dl { display: flex; margin: 2px 0 0; } dl > div { flex: 1; }
+dl { display: flex; margin: 2px 0 0; }
 dt { font-size: 12px; } dd { font-size: 18px; font-weight: 600; font-variant-numeric: tabular-nums; white-space: nowrap; }
 dd small { font-size: 12px; font-weight: 400; } .bad { color: var(--overdue-text); }
-ol { margin: 2px 0 0; padding: 0; list-style: none; } li + li { margin-top: 5px; } li a { display: block; } li span { color: var(--ink-2); }
+ol { margin: 2px 0 0; padding: 0; list-style: none; } li + li { margin-top: 5px; } li a { display: block; }
 footer { display: flex; flex-direction: column; gap: var(--gap-2); padding-top: var(--gap-3); }
 footer .el-button { margin: 0; }
 @media (max-width: 1100px) { .side { width: auto; } }

@@ -71,7 +71,7 @@ const stepLabel = computed(() => chosenSample.value?.next.find(one => one.act ==
           </el-button>
         </header>
         <section class="card">
-          <h2>留样瓶</h2>
+          <h2 class="gap-below">留样瓶</h2>
           <ul class="bottles">
             <li v-for="bottle in data.bottles" :key="bottle.vaseNo" :class="bottle.state ?? 'empty'"
               :title="bottle.state ? sampleStates[bottle.state].word : '空瓶'">
@@ -81,7 +81,7 @@ const stepLabel = computed(() => chosenSample.value?.next.find(one => one.act ==
           </ul>
         </section>
         <section class="card">
-          <h2>样品与流转</h2>
+          <h2 class="gap-below">样品与流转</h2>
           <p v-if="!data.samples.length" class="hint">尚未留过样。</p>
           <article v-for="sample in data.samples" :key="sample.id" class="sample">
             <div class="line">
@@ -111,7 +111,7 @@ const stepLabel = computed(() => chosenSample.value?.next.find(one => one.act ==
           </article>
         </section>
         <section class="card">
-          <h2>留样指令</h2>
+          <h2 class="gap-below">留样指令</h2>
           <el-table :data="data.tasks" size="small" empty-text="尚未下达过留样">
             <TableColumn v-slot="{ row }" :of="data.tasks" label="时间" width="130"><DateTimeText :value="row.requestedAt" /></TableColumn>
             <TableColumn v-slot="{ row }" :of="data.tasks" label="状态" width="100"><StateTag v-bind="taskStates[row.state]" /></TableColumn>
@@ -168,7 +168,6 @@ const stepLabel = computed(() => chosenSample.value?.next.find(one => one.act ==
 <style scoped>
 .sampler { display: flex; flex-direction: column; gap: var(--gap-4); max-width: 1180px; }
 .head, .line { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: center; gap: var(--gap-3); }
-h2 { margin-bottom: var(--gap-2); }
 .bottles { list-style: none; display: grid; grid-template-columns: repeat(auto-fill, minmax(64px, 1fr)); gap: var(--gap-2); margin: 0; padding: 0; }
 .bottles li {
   display: flex; flex-direction: column; align-items: center; padding: 6px 0; border: 1px solid var(--line);

@@ -62,7 +62,7 @@ async function rotateKey() {
           <h2>密钥</h2>
           <el-radio-group v-model="suite" aria-label="新密钥的算法" :options="optionsOf(words.CipherSuite)" />
           <el-button type="primary" @click="rotateKey">更换密钥</el-button>
-          <ul>
+          <ul class="unmarked">
             <li v-for="(key, at) in data.keys" :key="key.number">
               <b>第 {{ key.number }} 把</b>
               <StateTag v-if="!key.opens" word="打不开" tone="bad" />
@@ -86,5 +86,5 @@ h1 { display: flex; align-items: center; gap: var(--gap-2); }
 .figure { margin-right: var(--gap-1); font-size: var(--text-figure); }
 .part { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-1) var(--gap-3); padding: 3px 0; }
 .part > span { width: 180px; } .part .el-progress { flex: 1 1 120px; }
-ul { margin: 0; padding: 0; list-style: none; } li { padding: 5px 0; border-bottom: 1px solid var(--line); } li b { margin-right: var(--gap-2); }
+li { padding: 5px 0; border-bottom: 1px solid var(--line); } li b { margin-right: var(--gap-2); }
 </style>

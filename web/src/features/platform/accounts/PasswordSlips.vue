@@ -31,7 +31,7 @@ async function close() {
 <template>
   <el-dialog :model-value="slips.length > 0" :title="`初始口令条 ${slips.length} 张`" width="min(900px, 94vw)" top="5vh" append-to-body destroy-on-close
     modal-class="slips-dialog" :close-on-click-modal="false" :before-close="close">
-    <p class="no-print warning">口令只显示这一次。请打印，沿虚线剪开，交给本人。</p>
+    <p class="no-print stressed caution gap-below">口令只显示这一次。请打印，沿虚线剪开，交给本人。</p>
     <ul class="slips print-whole">
       <li v-for="slip in slips" :key="slip.accountId" class="keep">
         <b>{{ plainText(slip.name) }}</b>
@@ -52,7 +52,6 @@ async function close() {
 </template>
 
 <style scoped>
-.warning { margin-bottom: var(--gap-3); color: var(--near-text); font-weight: 600; }
 .slips { display: grid; grid-template-columns: repeat(auto-fill, minmax(320px, 1fr)); max-height: 64vh; margin: 0; padding: 1px;
   overflow: auto; list-style: none; }
 li { display: flex; flex-direction: column; padding: var(--gap-4); border: 1px dashed var(--paused); color: var(--ink); }

@@ -27,7 +27,7 @@ function showRole(column: Schemas['RoleMatrixColumn']) {
   <LoadState :load="load">
     <template #default="{ data }">
       <div class="card matrix print-whole">
-        <header>
+        <header class="in-row-wide gap-below">
           <PageTitle />
           <el-input v-model="searchText" clearable placeholder="权限，例如：立案" aria-label="搜索权限" class="no-print" />
           <p class="hint">系统就按这张表放行，表不能修改。岗位决定角色和辖区；同一案件的承办、审核和决定另须由不同的人办理。</p>
@@ -75,7 +75,7 @@ function showRole(column: Schemas['RoleMatrixColumn']) {
 
 <style scoped>
 .matrix { display: flex; flex: 1; flex-direction: column; min-width: 0; }
-header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-4); margin-bottom: var(--gap-2); } header .el-input { width: 200px; }
+header .el-input { width: 200px; }
 .scroll { flex: 1 1 0; min-height: 320px; overflow: auto; }
 table { width: 100%; font-size: 13px; }
 thead th, thead td { position: sticky; top: 0; padding: var(--gap-1) 2px; background: #f0f4f2; vertical-align: bottom; }

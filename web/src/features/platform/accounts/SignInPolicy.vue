@@ -42,9 +42,9 @@ async function applyLevelThree() {
     <template #default="{ data }">
       <div v-if="model" class="policy">
         <form class="card" @submit.prevent="save(model)">
-          <header>
+          <header class="in-row-wide">
             <PageTitle />
-            <span class="hint">{{ hasChanges ? '有未保存的修改' : '对整个系统有效，每次修改都记入审计' }}</span>
+            <span class="hint grow">{{ hasChanges ? '有未保存的修改' : '对整个系统有效，每次修改都记入审计' }}</span>
             <el-button v-if="hasChanges" @click="resetForm">还原</el-button>
             <el-button type="primary" native-type="submit" :disabled="!hasChanges">保存</el-button>
           </header>
@@ -80,7 +80,7 @@ async function applyLevelThree() {
           <el-progress :percentage="Math.round(100 - 100 * unmetChecks.length / checks.length)" :show-text="false" :stroke-width="8" aria-label="达到的比例" />
           <p v-if="data.levelThreeOn && unmetChecks.some(check => check.field)">{{ data.levelThreeOn }} 起，不达标的各项自动设为三级。</p>
           <el-button v-if="unmetChecks.some(check => check.field)" type="primary" plain @click="applyLevelThree">一键设为三级</el-button>
-          <ul>
+          <ul class="unmarked small-text">
             <li v-for="check in unmetChecks" :key="check.word">
               <b>{{ check.word }}</b> <StateTag v-if="!check.field" word="须另行处理" tone="paused" />
               <p class="hint">现为 {{ check.now }}，应为 {{ check.wanted }}</p>
@@ -96,7 +96,6 @@ async function applyLevelThree() {
 <style scoped>
 .policy { display: flex; flex-wrap: wrap; align-items: flex-start; gap: var(--gap-4); }
 form { flex: 5 1 560px; min-width: 0; }
-header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); } header .hint { flex: 1; } header .el-button { margin: 0; }
 section { margin-top: var(--gap-3); padding-top: var(--gap-3); border-top: 1px solid var(--line); }
 .setting { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-1) var(--gap-3); padding: 3px 0; }
 label { width: 160px; color: var(--ink-2); }
@@ -104,5 +103,5 @@ label { width: 160px; color: var(--ink-2); }
 .setting .hint { flex: 1 1 200px; }
 aside { display: flex; flex: 1 1 260px; flex-direction: column; gap: var(--gap-2); }
 .figure { font-size: var(--text-figure); }
-ul { margin: 0; padding: 0; list-style: none; font-size: 13px; } li { padding: 5px 0; border-bottom: 1px solid var(--line); }
+li { padding: 5px 0; border-bottom: 1px solid var(--line); }
 </style>

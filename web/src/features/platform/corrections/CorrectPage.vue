@@ -152,7 +152,7 @@ async function submit(returnPath: string) {
             <p v-if="preview" class="line"><small>办理记录里多这一条</small><b>{{ plainText(preview.line) }}</b></p>
           </div>
           <footer>
-            <p class="hint">{{ uploadNotice || `原记录保留，随时可查${approvers.length ? '；批准前可以取消申请' : ''}` }}</p>
+            <p class="hint gap-below">{{ uploadNotice || `原记录保留，随时可查${approvers.length ? '；批准前可以取消申请' : ''}` }}</p>
             <el-button type="primary" :loading="busy" :disabled="!preview || asking || uploadNotice !== ''"
               @click="submit(data.thing.path)">{{ verb }}</el-button>
             <el-button @click="leave(data.thing.path)">取消</el-button>
@@ -183,6 +183,5 @@ li::before { content: ''; position: absolute; left: 2px; top: 3px; width: 14px; 
 li.done::before { border: 1px solid var(--accent); background: var(--accent); }
 .line { padding: var(--gap-2) var(--gap-3); background: var(--page); border-radius: var(--radius); overflow-wrap: anywhere; }
 footer { position: sticky; bottom: 0; margin-top: auto; padding: var(--gap-3) var(--gap-4); background: var(--page); border-top: 1px solid var(--line); }
-footer .hint { margin-bottom: var(--gap-2); }
 @media (max-width: 1100px) { .correct { display: flex; flex-direction: column; } .why { order: 1; } .who { order: 2; } }
 </style>

@@ -42,7 +42,7 @@ const menu = useMenuChoices()
       <div class="in-column">
         <section v-if="data.restoredFrom" class="card">
           <header>
-            <h2>只读副本</h2>
+            <h2 class="gap-below">只读副本</h2>
             <el-button v-if="menu.whole" type="primary" @click="confirmRestore">确认为正式系统</el-button>
           </header>
           <p>本系统从备份恢复，数据截至 {{ minuteText(data.restoredFrom) }}。确认之前只能查看：不接收数据，不发送消息，不编号，也不备份。</p>
@@ -75,7 +75,7 @@ const menu = useMenuChoices()
         </section>
         <section class="card">
           <header>
-            <h2>恢复演练 <StateTag v-if="data.drilling" v-bind="words.HealthLevel[data.drilling.state]" /></h2>
+            <h2 class="gap-below">恢复演练 <StateTag v-if="data.drilling" v-bind="words.HealthLevel[data.drilling.state]" /></h2>
             <el-button v-if="menu.whole" :disabled="Boolean(data.doing ?? data.restoredFrom) || !backups.some(backup => backup.there)"
               @click="runAndReload(() => call('POST', '/api/backups/drills'), '已开始演练')">
               立即演练
@@ -113,7 +113,7 @@ const menu = useMenuChoices()
           <EmptyState v-else kind="empty" title="暂无备份记录" detail="自动备份，以及在这里或者服务器上做的备份，都会列出来。" />
         </section>
         <section class="card">
-          <h2>在服务器上</h2>
+          <h2 class="gap-below">在服务器上</h2>
           <p v-if="!data.folder">请先<RouterLink to="/settings?open=backup">设置备份目录和密钥</RouterLink>。此后系统自动备份，每月演练一次。</p>
           <p v-else-if="data.everyMinutes">自动备份保留最近两天的全部，以及最近 7 天、4 周、12 个月各自的最后一份。手动做的备份不会自动清除。</p>
           <p>恢复只能在服务器上做：停止程序，用下面的命令恢复到一个空的数据目录，原来的数据先不要删。<a href="/manual/backup#恢复" target="_blank">详细步骤</a></p>
@@ -127,7 +127,7 @@ const menu = useMenuChoices()
 
 <style scoped>
 header, .ends { display: flex; justify-content: space-between; align-items: center; gap: var(--gap-3); }
-h1, h2 { display: flex; align-items: center; gap: var(--gap-2); } h2 { margin-bottom: var(--gap-2); }
+h1, h2 { display: flex; align-items: center; gap: var(--gap-2); }
 .figure { margin-right: var(--gap-2); font-size: 22px; }
 .advice.faulty { border-color: var(--overdue); background: #fbeeec; }
 .days { display: flex; gap: 3px; margin: var(--gap-3) 0 var(--gap-1); }

@@ -13,7 +13,7 @@ const copy = () => copyText(curl.value)
 <template>
   <div class="detail">
     <p>{{ call.description }}<template v-if="call.security">{{ call.forKeys ? '个人令牌和接口密钥都可以调用。' : '用个人令牌调用，接口密钥不可以。' }}</template></p>
-    <table v-if="fields.length" class="ruled">
+    <table v-if="fields.length" class="ruled gap-above">
       <thead><tr><th>参数</th><th>位置</th><th>类型</th><th>必填</th><th>说明</th></tr></thead>
       <tbody>
         <tr v-for="field in fields" :key="field.place + field.name">
@@ -33,7 +33,6 @@ const copy = () => copyText(curl.value)
 
 <style scoped>
 .detail { padding: var(--gap-2) var(--gap-3) var(--gap-4); }
-table { margin-top: var(--gap-2); }
 th { white-space: nowrap; } td:last-child { width: 50%; }
 code, pre { font: 12px/1.5 var(--mono); }
 .choice { display: inline-block; margin-right: var(--gap-3); }

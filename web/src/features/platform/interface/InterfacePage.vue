@@ -33,7 +33,7 @@ watch(groupCalls, () => { page.value = 1 })
       <el-input v-model="searchText" clearable placeholder="按用途或地址查找，例如：登记 企业" aria-label="查找接口" />
       <el-checkbox v-model="forKeys">只看接口密钥可以调用的</el-checkbox>
       <el-checkbox v-model="withPages">也看页面专用的</el-checkbox>
-      <a :href="address" download="qingjian-openapi.json">下载 <span lang="en">OpenAPI</span> 文档</a>
+      <a class="at-end" :href="address" download="qingjian-openapi.json">下载 <span lang="en">OpenAPI</span> 文档</a>
     </header>
     <p class="hint">对接其他系统请只用<RouterLink to="/manual/interface">稳定接口</RouterLink>，它们升级后不变；页面专用的接口可能改变。</p>
     <p class="hint">示例只表明格式，其中的编号和取值是虚构的。修改一个事项时，<code>version</code> 填刚读到的版本。被拒绝时，答复中有原因和<a href="/help" target="_blank">编号</a>。</p>
@@ -68,7 +68,7 @@ watch(groupCalls, () => { page.value = 1 })
 
 <style scoped>
 h1 { margin-bottom: var(--gap-3); }
-header .el-input { width: min(340px, 100%); } header a { margin-left: auto; }
+header .el-input { width: min(340px, 100%); }
 .hint a { text-decoration: underline; }
 .panes { display: grid; grid-template-columns: 190px minmax(0, 1fr); gap: var(--gap-4); align-items: start; margin-top: var(--gap-3); }
 nav { position: sticky; top: 0; max-height: 72vh; overflow-y: auto; }

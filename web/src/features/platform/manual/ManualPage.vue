@@ -52,7 +52,7 @@ watch([() => route.fullPath, isSearching], updateTitleAndScroll, { flush: 'post'
       <p v-if="!hits.length" class="hint">请换一个短一些的词，例如页面上按钮的名称。</p>
       <div v-for="hit in hits" :key="hit.path" class="hit gap-above">
         <RouterLink :to="hit.path" @click="query = ''">{{ hit.page }}<template v-if="hit.heading !== hit.page"> › {{ hit.heading }}</template></RouterLink>
-        <p>{{ hit.before }}<mark>{{ hit.found }}</mark>{{ hit.after }}</p>
+        <p class="muted">{{ hit.before }}<mark>{{ hit.found }}</mark>{{ hit.after }}</p>
       </div>
     </main>
     <main v-else-if="page" class="card">
@@ -79,7 +79,7 @@ nav a { display: block; padding: 6px var(--gap-3); border-radius: var(--radius);
 nav .here { scroll-margin-bottom: 240px; background: var(--accent-soft); color: var(--accent); font-weight: 600; }
 nav .section { padding: 3px var(--gap-3) 3px var(--gap-6); color: var(--ink-2); font-size: 13px; }
 main.card { padding: var(--gap-6) 32px; font-size: 15px; line-height: 1.75; overflow-wrap: anywhere; }
-.hit a { font-weight: 600; } .hit p { color: var(--ink-2); }
+.hit a { font-weight: 600; }
 .next { display: block; margin-top: var(--gap-6); padding-top: var(--gap-3); border-top: 1px solid var(--line); }
 article :deep(h1) { margin-bottom: var(--gap-3); font-size: 24px; }
 article :deep(h2), article :deep(h3) { margin: var(--gap-6) 0 var(--gap-2); scroll-margin-top: 64px; font-size: 18px; }

@@ -85,7 +85,7 @@ const menu = useMenuChoices()
                   <button v-if="one.dead" type="button" class="as-link" @click="resend(one)">重发</button>
                   <RouterLink v-if="one.undelivered" :to="`/messages/records?channelId=${one.id}&state=undelivered`">未送达 {{ one.undelivered }}</RouterLink></td>
                 <td>{{ plainText(one.changedBy) }} <DateTimeText :value="one.changedAt" /></td>
-                <td v-if="menu.whole" class="acts">
+                <td v-if="menu.whole" class="acts unbroken">
                   <el-button size="small" @click="editedChannel = one">修改</el-button><el-button size="small" @click="testedChannel = one">测试</el-button>
                 </td>
                 <td v-else class="hint">由上级设置</td>
@@ -107,5 +107,5 @@ const menu = useMenuChoices()
 <style scoped>
 .rows th { white-space: nowrap; }
 .rows .figure { text-align: right; } .missing { max-width: 320px; margin: 2px 0 0; color: var(--overdue-text); font-size: 13px; }
-.target { max-width: 260px; overflow-wrap: anywhere; font-size: 13px; } .acts { white-space: nowrap; }
+.target { max-width: 260px; overflow-wrap: anywhere; font-size: 13px; }
 </style>

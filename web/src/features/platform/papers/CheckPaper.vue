@@ -78,7 +78,7 @@ onMounted(check)
     <input id="number" v-model="number" type="text" autocomplete="off" placeholder="例如：演环罚〔2026〕1号">
     <label for="digest">内容摘要（核验码中的 32 位十六进制数）</label>
     <div class="line">
-      <input id="digest" v-model="digest" type="text" autocomplete="off" spellcheck="false" class="mono">
+      <input id="digest" v-model="digest" type="text" autocomplete="off" spellcheck="false" class="mono grow">
       <button type="submit" :disabled="busy || !digest.trim()">{{ busy ? '正在核验…' : '核验' }}</button>
     </div>
   </form>
@@ -137,7 +137,6 @@ legend { padding: 0; font-weight: 700; }
 fieldset p { margin: 6px 0; }
 fieldset :deep(label) { padding: 9px 20px; white-space: nowrap; }
 .line { display: flex; gap: var(--gap-2); }
-.line input { flex: 1; }
 input[type=text] { min-width: 0; height: 40px; padding: 0 12px; border: 1px solid #cfd7d3; border-radius: var(--radius); font-size: 14px; }
 .mono { font-family: var(--mono); overflow-wrap: anywhere; }
 button { height: 40px; padding: 0 20px; border: 0; border-radius: var(--radius); background: var(--accent); color: #fff; cursor: pointer; white-space: nowrap; }

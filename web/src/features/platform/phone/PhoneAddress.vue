@@ -10,7 +10,7 @@ const load = useLoad(() => get('/api/phone-address'))
 
 <template>
   <div class="phone">
-    <h1>手机端</h1>
+    <h1 class="gap-below">手机端</h1>
     <LoadState :load="load" :rows="4">
       <template #default="{ data }">
         <p v-if="!data.field.startsWith('https:')" class="card" role="status">
@@ -40,7 +40,6 @@ const load = useLoad(() => get('/api/phone-address'))
 
 <style scoped>
 .phone { max-width: 960px; }
-h1 { margin-bottom: var(--gap-3); }
 .codes { display: flex; flex-wrap: wrap; gap: var(--gap-4); }
 .codes section { flex: 0 1 460px; }
 .sign { max-width: 240px; margin: 0 auto; }

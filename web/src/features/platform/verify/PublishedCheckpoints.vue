@@ -83,7 +83,7 @@ function showPageBefore(to?: string) {
     <div ref="answer" role="status">
       <p v-if="problem" class="wrong">{{ problem.message }}</p>
       <template v-else-if="outcome">
-        <h3 :class="hasPassed ? 'right' : 'wrong'">{{ hasPassed ? '核对通过：今天的日志是它的延续' : '核对未通过：请保存这份检查点，向本局或者上级机关反映' }}</h3>
+        <h3 class="gap-above" :class="hasPassed ? 'right' : 'wrong'">{{ hasPassed ? '核对通过：今天的日志是它的延续' : '核对未通过：请保存这份检查点，向本局或者上级机关反映' }}</h3>
         <ol><li v-for="step in outcome.steps" :key="step.title"><b>{{ step.title }}：{{ step.right ? '相符' : '不符' }}</b> {{ step.detail }}</li></ol>
       </template>
     </div>
@@ -131,7 +131,6 @@ input { max-width: 100%; }
 .filled { color: #fff; background: var(--accent); }
 button:disabled { opacity: .5; }
 .link { padding: 8px 4px; color: var(--accent); font: inherit; background: none; border: 0; cursor: pointer; }
-h3 { margin-top: var(--gap-3); }
 .right { color: var(--accent); } .wrong { color: var(--overdue-text); }
 .earlier { padding: 0; list-style: none; font-variant-numeric: tabular-nums; }
 .earlier li { border-top: 1px solid var(--line); }

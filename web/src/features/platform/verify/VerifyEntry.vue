@@ -44,7 +44,7 @@ onMounted(check)
 <template>
   <h1>公开文本核验</h1>
   <p class="hint">每一步执法行为和每一份证据的摘要都按先后记入存证日志，日志只能追加，不能改动。核验在您的浏览器中计算，不依赖服务器的结论。</p>
-  <form @submit.prevent="check">
+  <form class="gap-around" @submit.prevent="check">
     <label for="what">公开文本的摘要（64 位），或条目序号</label>
     <div class="line">
       <input id="what" v-model="searchText" type="text" autocomplete="off" spellcheck="false">
@@ -68,7 +68,6 @@ onMounted(check)
 </template>
 
 <style scoped>
-form { margin: var(--gap-4) 0; }
 .line { display: flex; gap: var(--gap-2); margin-top: 4px; }
 input { flex: 1; min-width: 0; height: 40px; padding: 0 12px; border: 1px solid #cfd7d3; border-radius: var(--radius); font: 14px var(--mono); }
 button { height: 40px; padding: 0 20px; border: 0; border-radius: var(--radius); background: var(--accent); color: #fff; cursor: pointer; white-space: nowrap; }

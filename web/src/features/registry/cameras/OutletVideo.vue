@@ -21,7 +21,7 @@ const openCamera = shallowRef<RowOf<'/api/cameras'>>()
 </script>
 
 <template>
-  <p v-if="cameras.length" class="cameras no-print in-row gap-around">
+  <p v-if="cameras.length" class="no-print in-row gap-around">
     <el-button v-for="camera in cameras" :key="camera.id" size="small" @click="openCamera = camera">看画面：{{ plainText(camera.name) }}</el-button>
   </p>
   <ClipLines v-if="period" :key="period.since + period.until" :of="period" />
@@ -29,7 +29,3 @@ const openCamera = shallowRef<RowOf<'/api/cameras'>>()
     <CameraView :camera="openCamera" :about="from" />
   </FormDrawer>
 </template>
-
-<style scoped>
-.cameras .el-button { margin: 0; }
-</style>

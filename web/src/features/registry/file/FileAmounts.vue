@@ -27,7 +27,7 @@ const rows = computed(() => (load.data.value?.items ?? []).filter(row => row.per
 
 <template>
   <section class="card amounts" aria-label="许可排放量">
-    <h2>许可排放量 <small>{{ year }} 年至{{ past ? ` ${dayName(day)}` : '今' }}，吨</small></h2>
+    <h2 class="gap-below">许可排放量 <small>{{ year }} 年至{{ past ? ` ${dayName(day)}` : '今' }}，吨</small></h2>
     <LoadState :load="load" :rows="3">
       <template #default>
         <p v-if="!rows.length" class="hint">没有登记许可年排放量，或者本年暂无排放量。</p>
@@ -52,7 +52,6 @@ const rows = computed(() => (load.data.value?.items ?? []).filter(row => row.per
 </template>
 
 <style scoped>
-h2 { margin-bottom: var(--gap-3); }
 h2 small { margin-left: var(--gap-2); color: var(--ink-2); font-size: 13px; font-weight: 400; }
 .row { display: grid; grid-template-columns: 76px 1fr 92px; gap: var(--gap-2); align-items: center; padding: 4px 0; }
 .bar { position: relative; height: 12px; background: #edf1ef; }

@@ -48,7 +48,7 @@ function onSaved() { editTarget.value = undefined; emit('changed') }
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <section v-for="[group, kinds] in groupsOf(data, sourceKind, entries)" :key="group" class="card" :aria-label="group">
+      <section v-for="[group, kinds] in groupsOf(data, sourceKind, entries)" :key="group" class="card gap-below" :aria-label="group">
         <header>
           <h2>{{ group }}</h2>
           <el-select v-if="editable" v-model="kindToAdd" placeholder="新增" :aria-label="`新增${group}`" size="small"
@@ -107,7 +107,6 @@ function onSaved() { editTarget.value = undefined; emit('changed') }
 </template>
 
 <style scoped>
-section { margin-bottom: var(--gap-3); }
 header { display: flex; justify-content: space-between; align-items: center; margin-bottom: var(--gap-2); }
 header .el-select { width: 150px; }
 .wide { position: relative; overflow-x: auto; }

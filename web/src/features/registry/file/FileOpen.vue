@@ -17,7 +17,7 @@ const titleOf = (title: string) => title.replace(props.name, '').trim() || title
       <li v-for="matter in matters" :key="matter.id">
         <DeadlineTag v-if="matter.dueAt" :due="matter.dueAt" />
         <span v-else class="hint">{{ shortText(matter.since) }} 起</span>
-        <span class="kind">{{ matter.kind }}</span>
+        <span class="unbroken">{{ matter.kind }}</span>
         <span class="one-line">
           <RouterLink :to="matter.path">{{ plainText(matter.matter ?? titleOf(matter.title)) }}</RouterLink>
           {{ plainText(titleOf(matter.matter ? matter.title : matter.about)) }}
@@ -36,6 +36,5 @@ li {
   padding: var(--gap-2) var(--gap-4);
   border-top: 1px solid var(--line);
 }
-.kind { white-space: nowrap; }
 @media (max-width: 700px) { li { grid-template-columns: auto 1fr; } }
 </style>

@@ -155,9 +155,9 @@ function onSaved() {
                 <span v-for="tag in data.tags" :key="tag">{{ plainText(tag) }}</span>
                 <span v-for="label in data.labels" :key="label"><RouterLink :to="`/sources?tag=${encodeURIComponent(label)}`">{{ label }}</RouterLink></span>
                 <span v-for="list in data.lists" :key="list.id"><RouterLink :to="`/listings/${list.id}`">{{ list.name }}</RouterLink></span>
-                <span v-if="permitEnd && permitEnd < day" class="ended">排污许可已于 {{ permitEnd }} 到期</span>
+                <span v-if="permitEnd && permitEnd < day" class="stressed fault">排污许可已于 {{ permitEnd }} 到期</span>
                 <span v-else-if="permitEnd">排污许可有效至 {{ permitEnd }}</span>
-                <span v-if="renewalDue" class="ended">应在 {{ renewalDue }} 前申请延续</span>
+                <span v-if="renewalDue" class="stressed fault">应在 {{ renewalDue }} 前申请延续</span>
               </p>
               <p v-if="data.sisters.length" class="in-row-wide muted">
                 同一单位的其他厂区：
@@ -274,7 +274,6 @@ function onSaved() {
 h1 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); overflow-wrap: anywhere; }
 .sub { display: flex; flex-wrap: wrap; color: var(--ink-2); }
 .sub span + span::before { content: '•'; margin: 0 var(--gap-2); }
-.acts :deep(.el-button + .el-button) { margin-left: 0; }
 .time { display: flex; align-items: flex-end; gap: var(--gap-4); margin-top: var(--gap-3); padding-top: var(--gap-3); border-top: 1px solid var(--line); }
 .time .year { flex: 1; }
 .switch { display: flex; flex: none; align-items: center; margin-bottom: 18px; }
@@ -293,5 +292,4 @@ nav small { margin-left: 4px; color: var(--ink-3); }
 h2 { margin-bottom: var(--gap-3); }
 @media (max-width: 1100px) { .two { grid-template-columns: minmax(0, 1fr); } }
 @media (max-width: 800px) { .pair { grid-template-columns: minmax(0, 1fr); } .time { flex-direction: column; align-items: stretch; } }
-.ended { color: var(--overdue-text); font-weight: 600; }
 </style>

@@ -57,9 +57,9 @@ async function openDialog(dialog: keyof typeof dialogs, node?: Node) {
 
 <template>
   <div class="grids">
-    <header>
+    <header class="in-row">
       <PageTitle />
-      <span class="hint">{{ [1, 2, 3].map(level => `${levels[level]} ${allGrids.filter(one => one.level === level).length} 个`).join('，') }}</span>
+      <span class="hint grow">{{ [1, 2, 3].map(level => `${levels[level]} ${allGrids.filter(one => one.level === level).length} 个`).join('，') }}</span>
       <el-button v-if="session.may('editSources')" type="primary" @click="openDialog('editing')">划定网格</el-button>
     </header>
     <LoadState :load="load">
@@ -73,8 +73,8 @@ async function openDialog(dialog: keyof typeof dialogs, node?: Node) {
           </button>
         </nav>
         <section class="card">
-          <header>
-            <h2>{{ plainText(chosenGrid.name) }}</h2><span class="hint">{{ levels[chosenGrid.level] }}，{{ chosenGrid.divisionName }}</span>
+          <header class="in-row">
+            <h2>{{ plainText(chosenGrid.name) }}</h2><span class="hint grow">{{ levels[chosenGrid.level] }}，{{ chosenGrid.divisionName }}</span>
             <template v-if="session.may('editSources')">
               <el-button size="small" @click="openDialog('editing', chosenGrid)">修改</el-button>
               <el-button size="small" @click="openDialog('bordering', chosenGrid)">划定边界</el-button>
@@ -101,7 +101,6 @@ async function openDialog(dialog: keyof typeof dialogs, node?: Node) {
 
 <style scoped>
 .grids { display: grid; gap: var(--gap-3); }
-header { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center; } header .hint { flex: 1; } header .el-button { margin: 0; }
 .both { display: grid; grid-template-columns: 300px minmax(0, 1fr); gap: var(--gap-3); align-items: start; }
 nav { max-height: calc(100vh - 180px); padding: var(--gap-2) 0; overflow-y: auto; }
 nav button { display: flex; justify-content: space-between; width: 100%; padding: 7px 12px; border: 0; background: none; font: inherit; text-align: left;

@@ -26,7 +26,7 @@ const stateText = (doubt: Doubt) => doubt.waiting ? '待您确认' : doubt.remem
     <header><h3>待确认的写法</h3><span class="hint">定一次，写法相同的行都照此存</span></header>
     <ul>
       <li v-for="doubt in batch.doubts" :key="keyOf(doubt)" :class="{ open: doubt.waiting, long: isLong(doubt) }">
-        <b class="state">{{ stateText(doubt) }}</b>
+        <b class="state in-order small-text">{{ stateText(doubt) }}</b>
         <div>
           <b class="word">{{ doubt.typed ? `“${plainText(doubt.typed)}”` : '空着的格' }}</b>
           <p class="hint">
@@ -64,7 +64,6 @@ footer { justify-content: space-between; margin-top: auto; padding: var(--gap-1)
 ul { max-height: 290px; margin: 0; padding: 0; overflow: auto; border-top: 1px solid var(--line); list-style: none; }
 li { display: grid; grid-template-columns: 56px minmax(110px, 200px) minmax(120px, 1fr) auto; align-items: center; gap: var(--gap-1) var(--gap-3);
   padding: 8px 14px 8px 11px; border-bottom: 1px solid var(--line); border-left: 3px solid var(--in-time); }
-.state { color: var(--in-time-text); font-size: 13px; }
 .open { border-left-color: var(--near); background: #fffaf0; } .open .state { color: var(--near-text); }
 .word, .why { overflow-wrap: anywhere; }
 li .el-select { width: 240px; }

@@ -69,7 +69,7 @@ function choose(at: number, column: string) {
       <h2>原表和读法</h2>
       <span class="hint">白底是原表，蓝底是读法；读错了，点蓝底改。{{ view.remembered ? '按上次核对过的表式读。' : '' }}</span>
       <span class="grow" />
-      <span v-if="missingTitles.length" class="bad">还缺必填列：{{ missingTitles.join('、') }}</span>
+      <span v-if="missingTitles.length" class="bad stressed fault">还缺必填列：{{ missingTitles.join('、') }}</span>
       <template v-if="!notes">
         <el-button type="primary" :disabled="missingTitles.length + likelyMatches.length > 0" :loading="busy" @click="confirm">按此读取并检查</el-button>
         <el-button @click="emit('cancel')">取消</el-button>
@@ -119,7 +119,6 @@ function choose(at: number, column: string) {
 .head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-1) var(--gap-3); padding: 10px 14px 4px; }
 .head .el-button + .el-button { margin-left: 0; }
 .option { display: inline-block; max-width: 420px; overflow: hidden; text-overflow: ellipsis; vertical-align: bottom; }
-.bad { color: var(--overdue-text); font-weight: 600; }
 .likely { margin: var(--gap-1) 14px; padding: var(--gap-1) var(--gap-3); border-left: 3px solid var(--near); background: #fffaf0; list-style: none; }
 .likely li { padding: 2px 0; }
 .given { display: flex; flex-wrap: wrap; align-items: flex-end; gap: var(--gap-2) var(--gap-3); padding: 0 14px 10px; font-size: 13px; }

@@ -39,7 +39,7 @@ const percentOf = (value: number) => `${Math.max(0, value) / axisMax.value * 100
           :title="`${one.hour}时 ${one.value} ${chart.unit}，${words[one.verdict]}`" />
         <span v-if="chart.limit !== null" class="limit" :style="{ bottom: percentOf(chart.limit) }">限值 {{ chart.limit }} {{ chart.unit }}</span>
       </div>
-      <div class="hours" aria-hidden="true"><span v-for="at in 6" :key="at">{{ (at - 1) * 4 }}时</span></div>
+      <div class="hours" aria-hidden="true"><span v-for="at in 6" :key="at" class="grow">{{ (at - 1) * 4 }}时</span></div>
     </figure>
     <p v-if="sentences?.length" class="said muted">{{ plainText(sentences[0]!) }}</p>
     <details v-if="sentences && sentences.length > 1">
@@ -65,6 +65,6 @@ figure { padding-top: 6px; border-top: 1px solid var(--line); } figcaption { fon
 .plot { position: relative; height: 96px; margin-top: 14px; } .plot i { position: absolute; bottom: 0; width: 3.4%; border-radius: 1px 1px 0 0; }
 .limit { position: absolute; right: 0; left: 0; border-bottom: 1px dashed var(--overdue); color: var(--overdue-text); font-size: 12px; text-align: right;
   pointer-events: none; }
-.hours { display: flex; color: var(--ink-2); font-size: 12px; } .hours span { flex: 1; }
+.hours { display: flex; color: var(--ink-2); font-size: 12px; }
 summary { color: var(--accent); }
 </style>

@@ -11,7 +11,7 @@ const load = useFollowingLoad(() => get('/api/grids/at', { place: props.place.jo
 </script>
 
 <template>
-  <div v-if="load.data.value" class="whose" role="status">
+  <div v-if="load.data.value" class="small-text" role="status">
     <p v-for="grid in load.data.value" :key="grid.id">
       <b>{{ plainText(grid.name) }}</b> 网格长 {{ plainText(grid.keeper) }}
       <PhoneNumber :phone="grid.phone" :show="async reason => (await call('POST', `/api/grids/${grid.id}/contact`, { reason })).phone" />
@@ -20,7 +20,3 @@ const load = useFollowingLoad(() => get('/api/grids/at', { place: props.place.jo
     <p v-if="load.data.value.length === 0">这里没有划定网格。</p>
   </div>
 </template>
-
-<style scoped>
-.whose { font-size: 13px; }
-</style>

@@ -39,7 +39,7 @@ async function removeZone(one: Part) {
 <template>
   <section class="card">
     <header>
-      <h2>{{ missingCount ? `${missingCount} 个区域暂无边界` : '边界都已载入' }}</h2>
+      <h2 class="grow">{{ missingCount ? `${missingCount} 个区域暂无边界` : '边界都已载入' }}</h2>
       <el-button :type="missingCount ? 'primary' : 'default'" @click="emit('load', 'file')">导入边界文件</el-button>
       <el-button @click="emit('load', 'tianditu')">从天地图载入</el-button>
       <el-button @click="openZoneForm()">添加开发区</el-button>
@@ -76,7 +76,6 @@ async function removeZone(one: Part) {
 
 <style scoped>
 header { display: flex; flex-wrap: wrap; align-items: center; margin-bottom: var(--gap-2); }
-h2 { flex: 1; }
 .both { display: grid; grid-template-columns: minmax(0, 6fr) minmax(0, 5fr); gap: var(--gap-4); align-items: start; margin-top: var(--gap-3); }
 .map { height: 480px; }
 .origin { display: block; font-size: 12px; }

@@ -57,6 +57,5 @@ async function save() {
 <style scoped>
 .home, form { display: flex; flex-direction: column; gap: var(--gap-2); }
 .line b { font-size: 18px; }
-.line .el-button + .el-button { margin-left: 0; }
 .search { width: 360px; max-width: 100%; }
 </style>

@@ -51,9 +51,9 @@ async function replayPackets(id: string) {
 
 <template>
   <div class="connect">
-    <h1>登记数采仪</h1>
+    <h1 class="gap-below">登记数采仪</h1>
     <section v-if="registeredId" class="done" role="status">
-      <h2>已登记 <span class="code">{{ mn }}</span></h2>
+      <h2 class="gap-below">已登记 <span class="code">{{ mn }}</span></h2>
       <p v-if="enrolment"><router-link :to="`/logger-enrolments/${encodeURIComponent(enrolment)}`">下一步：回到入网申请，同意并下发 MN ›</router-link></p>
       <template v-else-if="replayResult">
         <p>{{ replayResult.released ? `隔离区中它的 ${replayResult.released} 条报文已重放入库。` : '隔离区中没有它的报文可以入库。' }}</p>
@@ -96,8 +96,6 @@ async function replayPackets(id: string) {
 
 <style scoped>
 .connect { max-width: 760px; }
-h1 { margin: 0 0 var(--gap-3); }
-h2 { margin: 0 0 var(--gap-2); }
 .owner { display: grid; grid-template-columns: 1fr auto; gap: 4px var(--gap-2); margin: var(--gap-3) 0 var(--gap-4); }
 .owner label { grid-column: 1 / -1; font-weight: 600; font-size: 13px; }
 .done { padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }

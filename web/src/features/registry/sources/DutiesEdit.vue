@@ -58,7 +58,7 @@ async function save() {
   <FormPage v-slot="{ errors }" v-model="model" :name="`duties.${outlet.id}`" :save="save" class="wide" next="自起始日期起按新的标准和限值判定，尚未判定的小时值随即补判。"
     @saved="emit('saved')" @cancel="emit('cancel')">
     <section>
-      <h3>因子</h3>
+      <h3 class="gap-below">因子</h3>
       <div v-for="(factor, at) in model.factors" :key="at" class="row">
         <el-select-v2 v-model="factor.code" :options="factorOptions" filterable allow-create placeholder="因子" aria-label="因子" class="factor"
           @change="fillFactor(at)" />
@@ -71,7 +71,7 @@ async function save() {
       <el-button size="small" @click="addFactor">增加因子</el-button>
     </section>
     <section>
-      <h3>执行标准</h3>
+      <h3 class="gap-below">执行标准</h3>
       <div v-for="(standard, at) in model.standards" :key="at" class="row">
         <el-select v-model="standard.standardNo" filterable placeholder="标准" aria-label="标准" class="factor" @change="standard.category = ''">
           <el-option v-for="one in mediumStandards" :key="one.standardNo" :value="one.standardNo"
@@ -89,7 +89,7 @@ async function save() {
       <el-button size="small" @click="addStandard">增加标准</el-button>
     </section>
     <section>
-      <h3>许可限值与地方限值</h3>
+      <h3 class="gap-below">许可限值与地方限值</h3>
       <div v-for="(limit, at) in model.limits" :key="at" class="row">
         <el-select v-model="limit.code" filterable placeholder="因子" aria-label="因子" class="factor" @change="fillLimitUnit(at)">
           <el-option v-for="one in model.factors" :key="one.code" :value="one.code" :label="`${nameOf(one.code)} ${one.code}`" />
@@ -113,7 +113,6 @@ async function save() {
 
 <style scoped>
 .wide { max-width: none; }
-h3 { margin-bottom: var(--gap-2); }
 .row { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center; padding: 4px 0; border-bottom: 1px dashed var(--line); margin-bottom: 4px; }
 .factor { width: 250px; } .unit { width: 90px; } .small { width: 92px; } .tonnes { width: 180px; } .period { width: 118px; } .reference { width: 220px; }
 .row :deep(.day) { width: 132px; }

@@ -41,13 +41,13 @@ const reliesOnSuperior = (unit: Unit) => unit.parts.some(part => part.holders.so
             {{ part.holders.some(one => one.chosen) ? '还缺 1 人' : '没有人' }}
           </button>
         </td>
-        <td class="result">
+        <td class="unbroken">
           <span v-if="unit.missing && !unit.people" class="hint">还没有人员</span>
           <b v-else-if="unit.missing && !gapsOf(unit).some(part => !part.onlyLarge)" class="near">局领导批准后能办案</b>
           <b v-else-if="unit.missing" class="bad fault">✕ {{ unit.parts.filter(part => part.missing && !part.onlyLarge).length }} 个环节缺人</b>
           <b v-else-if="unit.lastDay" class="near">能办到 {{ monthAndDay(unit.lastDay) }}</b>
           <b v-else-if="gapsOf(unit).length" class="near">能办案<small>较大案件还缺人</small></b>
-          <b v-else class="good">✓ {{ reliesOnSuperior(unit) ? '靠上级能办案' : '能办案' }}</b>
+          <b v-else class="good in-order">✓ {{ reliesOnSuperior(unit) ? '靠上级能办案' : '能办案' }}</b>
         </td>
       </tr>
     </tbody>
@@ -66,6 +66,5 @@ tbody th, small { font-weight: 400; } small { display: block; font-size: 12px; }
   font-weight: 600; white-space: nowrap; cursor: pointer; }
 .gap.large { border-color: var(--near); color: var(--near-text); }
 .gap.quiet { border-color: var(--paused); color: var(--ink-3); font-weight: 400; }
-.result { white-space: nowrap; }
-.good { color: var(--in-time-text); } .near { color: var(--near-text); }
+.near { color: var(--near-text); }
 </style>

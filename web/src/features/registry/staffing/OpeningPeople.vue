@@ -135,7 +135,7 @@ function assignPost(who: Part['candidates'][number], post: string) {
     <template #default="{ data }">
       <div class="in-column">
         <header class="top">
-          <h1><template v-if="validCount">导入这 {{ validCount }} 人后，</template><span :class="verdict.tone">{{ plainText(verdict.text) }}</span></h1>
+          <h1 class="grow"><template v-if="validCount">导入这 {{ validCount }} 人后，</template><span :class="verdict.tone">{{ plainText(verdict.text) }}</span></h1>
           <span v-if="rows.length && data.fileName" class="hint">{{ plainText(data.fileName) }} · 尚未写入</span>
           <input ref="input" type="file" accept=".xlsx,.xls,.docx,.csv,.txt,.htm,.html,.xml" class="only-read" tabindex="-1" aria-hidden="true"
             @change="chooseFile(($event.target as HTMLInputElement).files?.[0])">
@@ -235,7 +235,7 @@ function assignPost(who: Part['candidates'][number], post: string) {
 
 <style scoped>
 .top { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); position: relative; }
-.top h1 { flex: 1; } .top .el-button + .el-button { margin-left: 0; }
+.top .el-button + .el-button { margin-left: 0; }
 .good { color: var(--in-time-text); } .near { color: var(--near-text); } .bad { color: var(--overdue-text); }
 .pair { display: grid; grid-template-columns: minmax(0, 1fr) 264px; gap: var(--gap-3); align-items: start; }
 .pair.alone { grid-template-columns: minmax(0, 1fr); }

@@ -66,10 +66,10 @@ const lists: Record<string, string> = { 单位: `${id}-units`, 岗位: `${id}-po
               :placeholder="column === '登录名' ? row.userName : undefined" :aria-label="`第${row.number}行${column}`"
               @typed="text => sheet.set(row, column, text)" />
           </td>
-          <td class="state">
+          <td class="unbroken">
             <b v-if="has(row, 'fault')" class="fault">要更正</b><b v-else-if="has(row, 'doubt')" class="doubt">请留意</b><span v-else class="good">✓ 可导入</span>
           </td>
-          <td class="state"><button type="button" class="as-link" :aria-label="`删去第${row.number}行`" @click="sheet.remove([row])">删去</button></td>
+          <td class="unbroken"><button type="button" class="as-link" :aria-label="`删去第${row.number}行`" @click="sheet.remove([row])">删去</button></td>
         </tr>
         <tr v-if="ownRemarks(row).length" class="remarks">
           <td />
@@ -102,7 +102,6 @@ thead th { background: #f0f4f2; color: var(--ink-2); white-space: nowrap; }
 tbody { border-top: 1px solid var(--line); } tbody th { color: var(--ink-3); font-weight: 400; }
 .faulty { background: #fdf4f3; }
 .cell { padding: 2px 0; }
-.state { white-space: nowrap; }
 .remarks td { padding-top: 0; } .remarks p + p { margin-top: 2px; }
 .name { font-weight: 600; }
 .fault { color: var(--overdue-text); } .doubt { color: var(--near-text); } .note { color: var(--ink-3); } .good { color: var(--in-time-text); }

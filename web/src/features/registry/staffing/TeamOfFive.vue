@@ -19,7 +19,7 @@ function add() {
 <template>
   <el-dialog v-model="open" title="五人分工示例" width="min(820px, 94vw)" append-to-body>
     <p>同一个案件里，两名承办人、审查人、法制审核人员和作决定的负责人必须是五个不同的人。其余的事可以兼任；局领导允许的，管理员也可以是除局领导以外的任何一人。</p>
-    <table class="ruled">
+    <table class="ruled gap-around">
       <thead><tr><th scope="col">谁</th><th scope="col">岗位</th><th scope="col">协同事项</th></tr></thead>
       <tbody>
         <tr v-for="(share, index) in view.teamOfFive" :key="index" :class="{ hint: index >= FIVE }">
@@ -38,7 +38,6 @@ function add() {
 </template>
 
 <style scoped>
-table { margin: var(--gap-3) 0; }
 th { background: #f0f4f2; } td:not(:last-child) { white-space: nowrap; }
 .acts { display: flex; flex-wrap: wrap; justify-content: flex-end; gap: var(--gap-2); }
 .unit { width: 180px; }

@@ -52,10 +52,10 @@ async function removeNote(note: Note) {
     <template #default="{ data }">
       <dl>
         <div v-for="[label, text] in facts" :key="String(label)">
-          <dt>{{ label }}</dt><dd :class="{ hint: !text }">{{ plainText(String(text || '未登记')) }}</dd>
+          <dt class="small-text">{{ label }}</dt><dd :class="{ hint: !text }">{{ plainText(String(text || '未登记')) }}</dd>
         </div>
       </dl>
-      <div class="buttons in-row">
+      <div class="in-row">
         <KeeperButton :path="path" word="编制和学历" :extra-body="{ version: file?.version ?? 0 }" @done="load.reload" :initial="file ? { ...file } : undefined" />
         <KeeperButton v-for="[kind, label, lasts] in kinds" :key="kind" :path="`${path}/notes`" :word="`登记${words.CareerNoteKind[kind].word}`"
           :extra-body="{ kind }"
@@ -90,9 +90,7 @@ async function removeNote(note: Note) {
 <style scoped>
 dl { display: grid; grid-template-columns: repeat(auto-fit, minmax(96px, 1fr)); gap: var(--gap-2); margin: 0 0 var(--gap-3); }
 dl div { padding: var(--gap-2) var(--gap-3); border-radius: var(--radius); background: var(--page); }
-dt { font-size: 13px; }
 dd:not(.hint) { font-weight: 600; }
-.buttons :deep(.el-button) { margin: 0; }
 li { display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-2); padding: 6px 0; border-bottom: 1px solid var(--line); }
 .what { flex: 1 1 160px; overflow-wrap: anywhere; }
 </style>

@@ -26,7 +26,7 @@ const print = () => window.print()
       <div>
         <section class="card no-print in-row-wide gap-below">
           <h1>装备标签 {{ data.total }} 枚</h1>
-          <p class="hint">A4 不干胶纸，每张 {{ onSheet }} 枚（63.5 × 38.1 毫米），按实际大小打印。重新检定后不用换标签。</p>
+          <p class="hint grow">A4 不干胶纸，每张 {{ onSheet }} 枚（63.5 × 38.1 毫米），按实际大小打印。重新检定后不用换标签。</p>
           <el-pagination v-if="data.total > size" v-model:current-page="page" :page-size="size" :total="data.total" layout="prev, pager, next" size="small" />
           <el-button type="primary" :disabled="!labels.length" @click="print">{{ data.total > size ? `打印这 ${labels.length} 枚` : '打印' }}</el-button>
         </section>
@@ -36,7 +36,3 @@ const print = () => window.print()
     </template>
   </LoadState>
 </template>
-
-<style scoped>
-.hint { flex: 1; }
-</style>

@@ -47,7 +47,7 @@ const points = computed(() => {
       依据这门课程已经阅完的答卷，共 {{ data.papers }} 份（<RouterLink :to="`/sittings?courseId=${id}`">全部成绩</RouterLink>）。
       难度是平均得分率，越大越容易；区分度是总分最高和最低各 27% 的人在这道题上的得分率之差。
     </p>
-    <section class="card">
+    <section class="card gap-around">
       <EmptyState v-if="!measuredRows.length" kind="empty" title="答卷还太少" :detail="`一道题至少有 ${data.least} 人次作答，才计算难度和区分度；人少时这两个数多半是偶然。`" />
       <svg v-else viewBox="0 0 920 320" role="img" aria-label="各题的难度和区分度，数值见下表">
         <rect :x="x(hardLimit)" :y="y(1)" :width="x(easyLimit) - x(hardLimit)" :height="y(weakLimit) - y(1)" class="fit" />
@@ -81,7 +81,6 @@ const points = computed(() => {
 </template>
 
 <style scoped>
-section { margin: var(--gap-3) 0; }
 svg { display: block; width: 100%; max-width: 1000px; margin: auto; }
 text { fill: var(--ink-2); font-size: 12px; }
 line { stroke: var(--line); }

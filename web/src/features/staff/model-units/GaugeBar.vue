@@ -6,7 +6,7 @@ defineProps<{ line: SheetLine }>()
 </script>
 
 <template>
-  <div v-if="line.reading" class="gauge">
+  <div v-if="line.reading" class="small-text">
     <div v-if="line.reading.percent !== null" class="line">
       <span class="bar" aria-hidden="true">
         <i :class="{ short: line.reading.percent < (line.item.percent ?? 0) }" :style="{ width: `${Math.min(100, line.reading.percent)}%` }" />
@@ -20,7 +20,6 @@ defineProps<{ line: SheetLine }>()
 </template>
 
 <style scoped>
-.gauge { font-size: 13px; }
 .line { display: flex; align-items: center; gap: var(--gap-2); }
 .bar { position: relative; flex: 1; height: 8px; background: var(--line); }
 i { display: block; height: 100%; background: var(--in-time); } i.short { background: var(--near); }

@@ -38,7 +38,7 @@ const lookOf = (free: number | null, seats: number) => (free === null ? 'past' :
       <RequestButton path="/api/training-bases" word="登记基地" permission="runTraining" @done="load.reload()" />
     </header>
     <EmptyState v-if="!data.length" kind="empty" title="暂无实训基地" detail="组织培训的单位登记综合基地、自动监控基地和企业基地后，各单位就可以在这里预约。" />
-    <section v-for="{ base, bookable, days } in data" :key="base.id" class="card" :aria-label="base.name">
+    <section v-for="{ base, bookable, days } in data" :key="base.id" class="card gap-above" :aria-label="base.name">
       <div class="about">
         <h2><RouterLink :to="`/training-bases/${base.id}`">{{ plainText(base.name) }}</RouterLink></h2>
         <p>
@@ -66,7 +66,6 @@ const lookOf = (free: number | null, seats: number) => (free === null ? 'past' :
 <style scoped>
 header, section { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
 header p { flex: 1 1 300px; }
-section { margin-top: var(--gap-3); }
 .about { display: grid; flex: 1 1 260px; gap: var(--gap-1); min-width: 0; }
 .days { display: grid; flex: 6 1 560px; grid-template-columns: repeat(15, minmax(36px, 1fr)); gap: 3px; min-width: 0; overflow-x: auto; }
 .days > div { display: grid; grid-template-rows: 34px 30px 30px; align-items: center; gap: 3px; text-align: center; }

@@ -37,7 +37,7 @@ async function startRun(sceneId: string) {
     <div class="shelf">
       <article v-for="{ scene, ...card } in data.cards" :key="scene.id" class="card" :aria-label="scene.title">
         <img :src="`/api/scenes/${scene.id}/pictures/${scene.pictures[0]}`" alt="">
-        <h2>{{ plainText(scene.title) }} <StateTag v-if="scene.state === 'draft'" v-bind="words.SceneState.draft" /></h2>
+        <h2 class="gap-above">{{ plainText(scene.title) }} <StateTag v-if="scene.state === 'draft'" v-bind="words.SceneState.draft" /></h2>
         <p class="hint">{{ card.spots }} 个点位 · {{ card.faults }} 处隐藏问题 · {{ scene.minutes }} 分钟 · {{ plainText(scene.maker) }}</p>
         <footer>
           <span v-if="card.firstScore === null" class="hint">暂无成绩</span>
@@ -57,7 +57,6 @@ async function startRun(sceneId: string) {
 header, footer { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
 header p, footer > :first-child { flex: 1 1 auto; }
 header .el-select { width: 280px; }
-h2 { margin-top: var(--gap-2); }
 .shelf { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(340px, 100%), 1fr)); gap: var(--gap-3); margin: var(--gap-3) 0; }
 article { padding: var(--gap-3); }
 img { display: block; width: 100%; height: 190px; border-radius: var(--radius); object-fit: cover; object-position: bottom; }

@@ -30,9 +30,9 @@ function openPlan(course: Schemas['GatherDemandWanted']) { [plannedOrders.value,
     <PageTitle />
     <LoadState v-slot="{ data }" :load="load">
       <EmptyState v-if="!data.length" kind="empty" title="没有等待安排的点单" detail="各单位点了本单位开设的课程后，这里按课程汇总，一个班可以同时满足几个单位。" />
-      <section v-for="course in data" :key="course.courseId" class="card">
+      <section v-for="course in data" :key="course.courseId" class="card gap-above">
         <header>
-          <h2><RouterLink :to="`/courses/${course.courseId}`">{{ plainText(course.title) }}</RouterLink></h2>
+          <h2 class="grow"><RouterLink :to="`/courses/${course.courseId}`">{{ plainText(course.title) }}</RouterLink></h2>
           <p><b>{{ course.people }}</b> 人，{{ course.orders.length }} 份点单</p>
           <el-button type="primary" :disabled="!chosenOrders(course).length" @click="openPlan(course)">安排培训</el-button>
         </header>
@@ -57,9 +57,7 @@ function openPlan(course: Schemas['GatherDemandWanted']) { [plannedOrders.value,
 </template>
 
 <style scoped>
-section { margin-top: var(--gap-3); }
 header, li { display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--gap-4); }
-h2 { flex: 1; }
 b { font-size: var(--text-figure); }
 .bar { display: flex; gap: 2px; height: 18px; margin: var(--gap-2) 0; }
 .out { opacity: .2; }

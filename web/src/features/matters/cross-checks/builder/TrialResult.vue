@@ -53,7 +53,7 @@ function adviseOn(reason: string) {
   </div>
   <div v-if="share.rows" class="preview">
     <p class="hint">
-      <span>{{ captions[part] }}{{ share.first.length < share.parties ? `（仅列出前 ${share.first.length} 条）` : '' }}</span>
+      <span class="grow">{{ captions[part] }}{{ share.first.length < share.parties ? `（仅列出前 ${share.first.length} 条）` : '' }}</span>
       <button v-if="chosen" type="button" class="as-link" @click="openParty(chosen)">该单位的原始行 ›</button>
       <button type="button" class="as-link" @click="emit('open', { part })">全部 {{ share.rows }} 行 ›</button>
     </p>
@@ -89,7 +89,7 @@ td button { text-align: left; } td:first-child { min-width: 9em; } .number { pad
 td.number { min-width: 6em; }
 .chosen { box-shadow: inset 3px 0 var(--accent); background: var(--accent-soft); }
 .preview { padding: var(--gap-2) var(--gap-3); border-top: 1px solid var(--line); background: var(--page); overflow-wrap: anywhere; }
-.preview .hint { display: flex; gap: var(--gap-3); } .preview .hint span { flex: 1; }
+.preview .hint { display: flex; gap: var(--gap-3); }
 .reasons { flex: none; max-height: 220px; overflow-y: auto; border-top: 1px solid var(--near); font-size: var(--text-table); }
 .reasons h3 { padding: var(--gap-2) var(--gap-3); background: var(--el-color-warning-light-9); }
 .reasons h3 .hint { font-weight: 400; }
