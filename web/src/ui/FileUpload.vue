@@ -64,7 +64,7 @@ function retryUpload(entry: PendingUpload) {
 
 <template>
   <div class="file-upload">
-    <div class="drop" :class="{ over: isDragOver }" @dragover.prevent="isDragOver = true" @dragleave="isDragOver = false"
+    <div class="drop in-row-wide" :class="{ over: isDragOver }" @dragover.prevent="isDragOver = true" @dragleave="isDragOver = false"
       @drop.prevent="isDragOver = false; uploadFiles($event.dataTransfer?.files)">
       <input :id="id" ref="input" type="file" class="only-read" :accept="attachments.endings.join(',')" :multiple="multiple" tabindex="-1" aria-hidden="true"
         @change="uploadFiles(($event.target as HTMLInputElement).files)">
@@ -96,10 +96,7 @@ function retryUpload(entry: PendingUpload) {
 </template>
 
 <style scoped>
-.drop {
-  display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); padding: var(--gap-3);
-  border: 1px dashed #cfd7d3; border-radius: var(--radius);
-}
+.drop { padding: var(--gap-3); border: 1px dashed #cfd7d3; border-radius: var(--radius); }
 .over { border-color: var(--accent); background: var(--accent-soft); }
 li { display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-3); padding: 4px 0; border-bottom: 1px solid var(--line); overflow-wrap: anywhere; }
 progress { accent-color: var(--accent); }

@@ -73,7 +73,7 @@ async function save() {
 <template>
   <ActionDialog v-model="model" v-model:open="open" :title="title" :verb="verb ?? title" :next="next" :save="save" :check="now => validateFields(fields, now)"
     :wide="wide || Boolean(ticksField)" :waiting="isWaiting" @done="emit('done', answer)">
-    <dl v-if="about?.length" class="about">
+    <dl v-if="about?.length" class="about term-list">
       <template v-for="[label, said] in about" :key="label"><dt>{{ label }}</dt><dd>{{ plainText(said) }}</dd></template>
     </dl>
     <FixedValues v-if="fixedFields.length" :fields="fixedFields" :known="knownValues" />
@@ -95,7 +95,6 @@ async function save() {
 .fields { display: contents; }
 .pairs { display: grid; grid-template-columns: repeat(auto-fit, minmax(260px, 1fr)); gap: var(--gap-4); }
 .pairs > :deep(.form-field:not(.half)) { grid-column: 1 / -1; }
-.about { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 6px var(--gap-4); margin: 0; padding: var(--gap-3); background: var(--page);
-  border-radius: var(--radius); }
+.about { margin: 0; padding: var(--gap-3); background: var(--page); border-radius: var(--radius); }
 .about dd { color: var(--ink); }
 </style>

@@ -8,7 +8,7 @@ defineProps<{ place: AirPlace, chosen: boolean, note?: string }>()
 </script>
 
 <template>
-  <button type="button" :aria-pressed="chosen">
+  <button class="outlined" type="button" :aria-pressed="chosen">
     <span class="name one-line">{{ plainText(place.name) }}</span>
     <span class="index"><b>{{ figure(place.now?.air.index) }}</b><GradeChip :grade="place.now?.air.grade" :none="airWord(place)" /></span>
     <small>{{ note ?? (place.now?.air.primary.join('、') || (place.now?.air.grade ? '无首要污染物' : '没有指数')) }}</small>
@@ -16,10 +16,7 @@ defineProps<{ place: AirPlace, chosen: boolean, note?: string }>()
 </template>
 
 <style scoped>
-button {
-  display: grid; padding: var(--gap-2) var(--gap-3); border: 1px solid var(--line); border-radius: var(--radius); background: var(--surface); color: inherit;
-  text-align: left; cursor: pointer;
-}
+button { display: grid; padding: var(--gap-2) var(--gap-3); color: inherit; text-align: left; cursor: pointer; }
 button:hover, button[aria-pressed='true'] { border-color: var(--accent); }
 button[aria-pressed='true'] { box-shadow: 0 0 0 1px var(--accent); }
 .index { display: flex; align-items: center; justify-content: space-between; gap: 4px; font-size: 12px; }

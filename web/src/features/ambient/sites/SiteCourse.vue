@@ -69,7 +69,7 @@ function onRangeDrawn(first: number, last: number) {
         detail="可以换一段时间或者数据类型再看；数据由接口、文件或者数采仪报送。" />
       <template v-else>
         <div class="tiles">
-          <button v-for="tile in tiles" :key="tile.code" type="button" :aria-pressed="tile.code === factor.code" @click="code = tile.code">
+          <button v-for="tile in tiles" :key="tile.code" class="outlined" type="button" :aria-pressed="tile.code === factor.code" @click="code = tile.code">
             <span>{{ tile.name }}</span>
             <span><b>{{ tile.latest ? cellText(tile.latest.values[tile.code]) : '无有效值' }}</b> <small v-if="tile.latest">{{ tile.unit }}</small></span>
             <small v-if="tile.latest">{{ shortText(tile.latest.at) }}</small>
@@ -110,10 +110,7 @@ function onRangeDrawn(first: number, last: number) {
 
 <style scoped>
 .tiles { display: grid; grid-template-columns: repeat(auto-fill, minmax(150px, 1fr)); gap: var(--gap-2); }
-.tiles button {
-  display: flex; flex-direction: column; padding: var(--gap-2) var(--gap-3); border: 1px solid var(--line); border-radius: var(--radius);
-  background: var(--surface); color: inherit; text-align: left; cursor: pointer;
-}
+.tiles button { display: flex; flex-direction: column; padding: var(--gap-2) var(--gap-3); color: inherit; text-align: left; cursor: pointer; }
 .tiles button[aria-pressed=true] { border-color: var(--accent); background: var(--accent-soft); }
 .tiles b { font-size: var(--text-title); font-variant-numeric: tabular-nums; }
 .tiles small { color: var(--ink-2); font-size: 12px; }

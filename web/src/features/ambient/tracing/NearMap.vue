@@ -35,13 +35,6 @@ watch(fittedView, now => { mapView.value = now })
 <template>
   <RegionMap v-model:selected="selected" v-model:look="mapView" :region="`${division.slice(0, 4)}00`" :points="points" :marks="marks" :lines="lines"
     :reach="reach" :base="bases.data.value?.[0]" :label="label" :style="{ height: `${HEIGHT}px` }">
-    <div class="legend"><slot /></div>
+    <div class="legend map-legend"><slot /></div>
   </RegionMap>
 </template>
-
-<style scoped>
-.legend {
-  position: absolute; top: 10px; left: 10px; max-width: calc(100% - 64px); padding: 4px 10px; border: 1px solid var(--line); border-radius: var(--radius);
-  background: rgb(255 255 255 / 92%); color: var(--ink-2); font-size: 12px;
-}
-</style>

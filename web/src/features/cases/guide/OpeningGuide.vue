@@ -63,7 +63,7 @@ const print = () => window.print()
         <section class="card trial">
           <h2>办案条件检查 <small>按现有的人员、规则和机关信息，试走一个一般案件和一个有听证、集体讨论的较大案件</small></h2>
           <StageBar :stages="stages" />
-          <ul v-if="cards.length" class="cards" :class="{ large: !stops.length }">
+          <ul v-if="cards.length" class="cards unmarked" :class="{ large: !stops.length }">
             <li v-for="(stop, at) in showsAllStops ? cards : cards.slice(0, mostCards)" :key="`${stop.step} ${stop.title}`" :class="{ first: at === 0 }">
               <h3>{{ plainText(stop.title) }}</h3>
               <p class="grow muted small-text">{{ plainText(stop.detail) }}</p>
@@ -118,8 +118,7 @@ h2 { display: flex; flex-wrap: wrap; align-items: baseline; margin-bottom: var(-
 h2 small { flex: 1; margin-left: var(--gap-2); color: var(--ink-2); font-size: 13px; font-weight: 400; }
 h2 > a, h2 > button { margin-left: var(--gap-3); font-size: 13px; font-weight: 400; }
 .trial { padding: var(--gap-3) var(--gap-4); }
-.cards { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(320px, 100%), 1fr)); gap: var(--gap-3); margin: var(--gap-3) 0 0; padding: 0;
-  list-style: none; }
+.cards { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(320px, 100%), 1fr)); gap: var(--gap-3); margin: var(--gap-3) 0 0; }
 .cards li { display: flex; flex-direction: column; padding: var(--gap-2) var(--gap-3); border: 1px solid #e3b7b1; border-radius: var(--radius); }
 .loggers { padding: var(--gap-2) var(--gap-4); border-top: 1px solid var(--line); }
 .cards.large li { border-color: var(--near); background: #fffaf0; }

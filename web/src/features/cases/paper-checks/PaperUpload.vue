@@ -65,7 +65,7 @@ async function checkScan(proposals: Proposal[], scans: ReadFile[]) {
 </script>
 
 <template>
-  <div class="drop" @dragover.prevent @drop.prevent="startUpload($event.dataTransfer?.files)">
+  <div class="drop in-row" @dragover.prevent @drop.prevent="startUpload($event.dataTransfer?.files)">
     <input ref="files" type="file" class="only-read" multiple tabindex="-1" aria-hidden="true" @change="onFilesChosen(files)">
     <input ref="folder" type="file" class="only-read" webkitdirectory tabindex="-1" aria-hidden="true" @change="onFilesChosen(folder)">
     <el-button type="primary" :loading="progress !== undefined" @click="files?.click()">上传文书</el-button>
@@ -90,10 +90,7 @@ async function checkScan(proposals: Proposal[], scans: ReadFile[]) {
 </template>
 
 <style scoped>
-.drop {
-  display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); padding: var(--gap-3); margin: var(--gap-2) var(--gap-4);
-  border: 1px dashed #cfd7d3; border-radius: var(--radius); background: var(--surface);
-}
+.drop { padding: var(--gap-3); margin: var(--gap-2) var(--gap-4); border: 1px dashed #cfd7d3; border-radius: var(--radius); background: var(--surface); }
 .drop .el-button { margin: 0; }
 .failed { padding: var(--gap-2) var(--gap-3); margin: var(--gap-2) var(--gap-4); color: var(--overdue-text); background: #fbeeec; overflow-wrap: anywhere; }
 </style>

@@ -37,7 +37,7 @@ async function exportPackage() {
     <section class="card" :aria-label="table.title">
       <h2>{{ table.title }} <code class="code">{{ table.key }}</code></h2>
       <p class="hint">{{ table.description }}</p>
-      <div class="slice">
+      <div class="slice in-row-wide">
         <span>地区：<b>{{ divisions.chosenName }}</b></span>
         <span v-if="divisions.segment">标签：<b>{{ divisions.segment }}</b></span>
         <span v-if="table.dayWord">{{ table.dayWord }}：<DayRange v-model:from="from" v-model:to="to" /></span>
@@ -68,10 +68,7 @@ async function exportPackage() {
 .catalogue a:hover, .catalogue .chosen { background: var(--accent-soft); color: var(--accent); }
 .chosen { font-weight: 600; }
 h2 .code { margin-left: var(--gap-2); font-weight: 400; }
-.slice {
-  display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-4);
-  margin: var(--gap-3) 0; padding: var(--gap-3); border-radius: var(--radius); background: var(--page);
-}
+.slice { margin: var(--gap-3) 0; padding: var(--gap-3); border-radius: var(--radius); background: var(--page); }
 .slice > span { display: inline-flex; align-items: center; }
 .slice .words { width: 130px; }
 .slice .hint { flex-basis: 100%; }

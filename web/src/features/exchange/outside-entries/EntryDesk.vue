@@ -65,7 +65,7 @@ const dueToday = computed(() => entries.value.filter(one => !isLate(one) && date
           <div class="rows">
             <template v-for="one in systems" :key="one.name">
               <h3>{{ plainText(one.name) }} <span class="hint">{{ one.entries.length }}</span></h3>
-              <button v-for="entry in one.entries" :key="entry.id" type="button" class="entry" :class="{ late: isLate(entry) }"
+              <button v-for="entry in one.entries" :key="entry.id" type="button" class="entry plain-button" :class="{ late: isLate(entry) }"
                 :aria-current="entry === chosenEntry" @click="choose(entry)">
                 <span class="due"><DeadlineTag :due="entry.dueAt" /><span class="hint">{{ monthAndDay(dateText(entry.dueAt)) }}</span></span>
                 <span>
@@ -103,10 +103,7 @@ const dueToday = computed(() => entries.value.filter(one => !isLate(one) && date
 .open header, .open footer, .rows > p { display: flex; align-items: center; gap: var(--gap-3); padding: var(--gap-2) var(--gap-4); }
 .open footer { justify-content: space-between; border-top: 1px solid var(--line); }
 h3 { padding: 6px var(--gap-4); border-top: 1px solid var(--line); background: var(--page); }
-.entry {
-  display: flex; align-items: center; gap: var(--gap-3); width: 100%; padding: 10px var(--gap-4); border: 0; border-top: 1px solid var(--line);
-  background: none; color: inherit; font: inherit; text-align: left; cursor: pointer;
-}
+.entry { display: flex; align-items: center; gap: var(--gap-3); width: 100%; padding: 10px var(--gap-4); border-top: 1px solid var(--line); }
 .entry > span { display: grid; min-width: 0; overflow-wrap: anywhere; } .entry .due { flex: 0 0 6.5em; justify-items: start; }
 .entry.late { box-shadow: inset 3px 0 var(--overdue-text); }
 .entry[aria-current="true"] { box-shadow: inset 3px 0 var(--accent); background: var(--accent-soft); }

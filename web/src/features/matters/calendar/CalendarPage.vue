@@ -50,7 +50,7 @@ const menu = useMenuChoices()
         <EmptyState v-if="data.length === 0" kind="empty" title="暂无工作日历" detail="由系统管理员载入。" />
         <template v-else>
           <nav class="in-row" aria-label="年份">
-            <button v-for="year in data" :key="year.year" type="button" class="year" :class="{ on: year.year === chosenYear }"
+            <button v-for="year in data" :key="year.year" type="button" class="year outlined" :class="{ on: year.year === chosenYear }"
               :aria-pressed="year.year === chosenYear"
               @click="chosenYear = year.year">
               {{ year.year }}年<StateTag v-if="year.provisional" word="暂定" tone="near" />
@@ -98,10 +98,7 @@ const menu = useMenuChoices()
 </template>
 
 <style scoped>
-.year {
-  display: inline-flex; align-items: center; gap: 6px; padding: 4px 12px; border: 1px solid var(--line);
-  border-radius: var(--radius); background: var(--surface); cursor: pointer;
-}
+.year { display: inline-flex; align-items: center; gap: 6px; padding: 4px 12px; cursor: pointer; }
 .year.on { border-color: var(--accent); color: var(--accent); background: var(--accent-soft); font-weight: 600; }
 .line h2 { display: flex; align-items: center; gap: 6px; }
 .legend { margin-left: auto; display: inline-flex; align-items: center; gap: 6px; font-size: 12px; color: var(--ink-2); }

@@ -21,7 +21,7 @@ async function openDialog() {
 <template>
   <div class="gap-above">
     <el-button v-if="!informant" size="small" @click="openDialog">查看举报人</el-button>
-    <dl v-else class="seen">
+    <dl v-else class="seen term-list">
       <template v-if="informant.name || informant.phone">
         <dt>举报人</dt><dd class="person written">{{ plainText(informant.name ?? '') || '未留姓名' }}　{{ informant.phone || '未留电话' }}</dd>
       </template>
@@ -37,9 +37,6 @@ async function openDialog() {
 </template>
 
 <style scoped>
-.seen {
-  display: grid; grid-template-columns: auto minmax(0, 1fr); gap: var(--gap-2) var(--gap-4); margin: 0; padding: var(--gap-3);
-  border-radius: var(--radius); background: var(--accent-soft);
-}
+.seen { margin: 0; padding: var(--gap-3); border-radius: var(--radius); background: var(--accent-soft); }
 a { margin-right: var(--gap-3); }
 </style>

@@ -29,7 +29,7 @@ function onSendTried(sent: boolean) {
       <p v-if="load.problem.value" role="alert">{{ load.problem.value.title }}</p>
       <p v-if="load.data.value?.count === 0" class="hint">没有等着派人的任务。</p>
       <section v-for="one in load.data.value?.tasks" :key="one.id" :class="{ chosen: one.id === chosenId }">
-        <button type="button" :aria-expanded="one.id === chosenId" @click="chosenId = one.id === chosenId ? '' : one.id">
+        <button class="plain-button" type="button" :aria-expanded="one.id === chosenId" @click="chosenId = one.id === chosenId ? '' : one.id">
           <b>{{ plainText(one.target) }}</b>
           <span class="hint facts">{{ plainText(one.facts) }}</span>
           <span class="in-row">
@@ -61,10 +61,7 @@ function onSendTried(sent: boolean) {
 .free p { margin-top: var(--gap-1); }
 section { margin-top: var(--gap-2); border: 1px solid var(--line); border-radius: var(--radius); }
 section.chosen { border-color: var(--accent); }
-section > button {
-  display: flex; flex-direction: column; gap: 2px; width: 100%; padding: var(--gap-2) var(--gap-3); border: 0; background: none; color: inherit;
-  text-align: left; cursor: pointer;
-}
+section > button { display: flex; flex-direction: column; gap: 2px; width: 100%; padding: var(--gap-2) var(--gap-3); }
 section:not(.chosen) .facts { max-width: 100%; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .more { padding: 0 var(--gap-3) var(--gap-2); }
 @media (max-width: 1200px) { .board { width: auto; } .waiting { flex: none; max-height: 420px; } }

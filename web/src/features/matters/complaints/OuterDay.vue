@@ -11,7 +11,7 @@ const orders = useLoad(() => getAll('/api/complaints', { ...props.of, state: 'ac
 </script>
 
 <template>
-  <p class="outer-day">
+  <p class="outer-day box-caution">
     <b>{{ channel }}，{{ lastText(due) }}前答复</b><DeadlineTag :due="due" />
     <span v-if="feedbackBy">{{ lastText(feedbackBy) }}前反馈</span>
     <RouterLink v-for="order in orders.data.value" :key="order.id" :to="`/complaints/${order.id}`">{{ order.outerNumber ?? order.number }} ›</RouterLink>
@@ -19,8 +19,5 @@ const orders = useLoad(() => getAll('/api/complaints', { ...props.of, state: 'ac
 </template>
 
 <style scoped>
-.outer-day {
-  display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-1) var(--gap-4); margin-bottom: var(--gap-3); padding: var(--gap-2) var(--gap-3);
-  border: 1px solid #ecd9a0; border-radius: var(--radius); background: #fdf6e3;
-}
+.outer-day { display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-1) var(--gap-4); margin-bottom: var(--gap-3); }
 </style>

@@ -96,7 +96,7 @@ const addMeasurement = () => content.value.measurements.push({ point: '', item: 
     </div>
   </div>
   <p v-if="!file.photos.length && !pendingPhoto" class="hint">暂无照片。每张照片须写明拍摄对象和证明内容，系统记下时间、地点、拍摄人和原件摘要。</p>
-  <ul class="photos">
+  <ul class="photos unmarked">
     <li v-for="photo in file.photos" :key="photo.id">
       <PhotoOrFilm :photo="photo" />
       <p><b>{{ plainText(photo.subject) }}</b></p><p>{{ plainText(photo.proves) }}</p>
@@ -121,8 +121,5 @@ const addMeasurement = () => content.value.measurements.push({ point: '', item: 
 .camera:focus-within { outline: 2px solid var(--accent); outline-offset: 2px; }
 .adding { display: flex; flex-direction: column; gap: var(--gap-3); padding: var(--gap-3); border: 1px solid var(--accent); border-radius: var(--radius); }
 .adding img { max-height: 220px; object-fit: contain; }
-.photos {
-  display: grid; grid-template-columns: repeat(auto-fill, minmax(160px, 1fr)); gap: var(--gap-3); margin: 0;
-  padding: 0; list-style: none; font-size: 14px;
-}
+.photos { display: grid; grid-template-columns: repeat(auto-fill, minmax(160px, 1fr)); gap: var(--gap-3); font-size: 14px; }
 </style>

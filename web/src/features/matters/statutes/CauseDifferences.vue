@@ -7,15 +7,12 @@ defineProps<{ differences: readonly Schemas['CatalogueCheckDifference'][] }>()
 </script>
 
 <template>
-  <ul class="differences">
+  <ul class="differences unmarked">
     <li v-for="(one, at) in differences" :key="at"><b>{{ plainText(one.code) }} {{ plainText(one.name) }}</b>：{{ plainText(one.says) }}</li>
   </ul>
 </template>
 
 <style scoped>
-.differences {
-  max-height: 320px; margin: var(--gap-2) 0; padding: 0 0 0 var(--gap-3); overflow-y: auto;
-  border-left: 3px solid var(--overdue); list-style: none;
-}
+.differences { max-height: 320px; margin: var(--gap-2) 0; padding: 0 0 0 var(--gap-3); overflow-y: auto; border-left: 3px solid var(--overdue); }
 li { padding: 2px 0; }
 </style>

@@ -35,7 +35,7 @@ async function importFiles(list?: FileList | null) {
 </script>
 
 <template>
-  <div class="drop" @dragover.prevent @drop.prevent="importFiles($event.dataTransfer?.files)">
+  <div class="drop in-row" @dragover.prevent @drop.prevent="importFiles($event.dataTransfer?.files)">
     <input ref="input" type="file" class="only-read" accept=".docx,.txt,.html,.htm" multiple tabindex="-1" aria-hidden="true"
       @change="importFiles(input?.files)">
     <el-button type="primary" :loading="pendingCount > 0" @click="input?.click()">导入法规文件</el-button>
@@ -59,9 +59,6 @@ async function importFiles(list?: FileList | null) {
 </template>
 
 <style scoped>
-.drop {
-  display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); padding: var(--gap-3);
-  border: 1px dashed #cfd7d3; border-radius: var(--radius);
-}
+.drop { padding: var(--gap-3); border: 1px dashed #cfd7d3; border-radius: var(--radius); }
 li { display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-2); padding: var(--gap-2) 0; border-bottom: 1px solid var(--line); }
 </style>

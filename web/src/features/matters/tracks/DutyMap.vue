@@ -93,7 +93,7 @@ const points = computed((): MapPoint[] => [
           <p v-else class="hint">图上是任务的地点。当班时可以给他们发消息、打电话；人员位置只对负责派发的人员和局领导开放。</p>
           <p v-if="!outings.length" class="hint">现在没有人在现场，也没有安排在今天的检查。</p>
           <section v-for="one in outings" :key="one.id" :class="{ chosen: one === chosenOuting }">
-            <button type="button" :aria-expanded="one === chosenOuting" @click="chosenId = one === chosenOuting ? '' : one.id">
+            <button class="plain-button" type="button" :aria-expanded="one === chosenOuting" @click="chosenId = one === chosenOuting ? '' : one.id">
               <span class="head"><b>{{ plainText(one.target) }}</b><StateTag v-bind="words.TaskState[one.state]" /></span>
               <span v-for="member in one.crew" :key="member.personId">
                 {{ plainText(member.name) }} <span v-if="mayWatch" class="hint">{{ placeText(member.last, now) }}</span>
@@ -125,10 +125,7 @@ const points = computed((): MapPoint[] => [
 .picture { flex: 1; min-width: 0; }
 .side { flex: none; width: 410px; overflow-y: auto; }
 section { margin-top: var(--gap-2); border: 1px solid var(--line); border-radius: var(--radius); } section.chosen { border-color: var(--accent); }
-section > button {
-  display: flex; flex-direction: column; gap: 2px; width: 100%; padding: var(--gap-2) var(--gap-3); border: 0; background: none; color: inherit; font: inherit;
-  text-align: left; cursor: pointer;
-}
+section > button { display: flex; flex-direction: column; gap: 2px; width: 100%; padding: var(--gap-2) var(--gap-3); }
 .head { display: flex; align-items: baseline; justify-content: space-between; gap: var(--gap-2); width: 100%; }
 .last { max-width: 100%; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .more { padding: 0 var(--gap-3) var(--gap-3); } .talk { margin-top: var(--gap-3); }

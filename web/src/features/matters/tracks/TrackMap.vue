@@ -24,16 +24,9 @@ const rings = computed(() => props.fences.map(fence => borderOf({ middle: [fence
 <template>
   <RegionMap v-model:selected="selected" v-model:look="look" :region="region" :points="points" :marks="marks" :lines="lines" :reach="rings"
     :base="showsTiles ? baseMaps.data.value?.[0] : undefined" label="执法轨迹">
-    <p v-if="tracks.length || baseMaps.data.value?.length" class="legend">
+    <p v-if="tracks.length || baseMaps.data.value?.length" class="legend map-legend">
       <el-checkbox v-if="baseMaps.data.value?.length" v-model="showsTiles" size="small">底图</el-checkbox>
       <template v-if="tracks.length">“断”到“续”之间没有位置，不连线；“疑”是定位不准，“跳”是位置跳变。</template>
     </p>
   </RegionMap>
 </template>
-
-<style scoped>
-.legend {
-  position: absolute; top: 10px; left: 10px; max-width: calc(100% - 70px); margin: 0; padding: 2px 8px; background: rgb(255 255 255 / 90%);
-  border-radius: var(--radius); color: var(--ink-2); font-size: 12px;
-}
-</style>

@@ -104,7 +104,7 @@ const save = async () => {
         </el-select>
       </FormField>
       <FormField field="levels" label="级别和条件" required hint="从低到高逐级上升、逐级解除。持续时间按数据的时段计算：连续两个小时值都满足就是120分钟。">
-        <section v-for="(level, at) in model.rule.levels" :key="at" class="level">
+        <section v-for="(level, at) in model.rule.levels" :key="at" class="level in-column-close">
           <div class="in-row">
             <b>第 {{ at + 1 }} 级</b>
             <el-input v-model="level.name" class="short" maxlength="10" :aria-label="`第${at + 1}级名称`" />
@@ -175,10 +175,7 @@ const save = async () => {
 .page { max-width: 1180px; }
 .page :deep(.form-page) { max-width: none; }
 .grid { display: grid; grid-template-columns: 160px 1fr 1.4fr; gap: var(--gap-2); margin-bottom: var(--gap-2); }
-.level {
-  display: flex; flex-direction: column; gap: var(--gap-2); padding: var(--gap-3);
-  margin-bottom: var(--gap-2); border: 1px solid var(--line); border-radius: var(--radius);
-}
+.level { padding: var(--gap-3); margin-bottom: var(--gap-2); border: 1px solid var(--line); border-radius: var(--radius); }
 .short { width: 96px; }
 .minutes { width: 76px; }
 .week { width: 180px; }

@@ -163,7 +163,7 @@ async function onDone() {
                   @change="shownFactor = one.code">{{ one.name }}</el-check-tag>
               </div>
               <p v-if="series.data.value && factors.length === 0" class="quiet">这一天还没有{{ kind === 'minute' ? '分钟' : '小时' }}数据；可直接在右侧填写起止时间。</p>
-              <article v-for="(one, at) in charts" :key="one.code" class="chart">
+              <article v-for="(one, at) in charts" :key="one.code" class="chart outlined">
                 <h2>
                   {{ one.name }} <span class="quiet">{{ unitText(one.unit) }}</span><span v-if="at === 0 && data.mayMark" class="quiet tip">在曲线上按住左键拖出时段</span>
                 </h2>
@@ -189,9 +189,6 @@ h2 { margin: 0 0 4px; font-size: 14px; }
 .work { display: grid; grid-template-columns: minmax(0, 1fr) 340px; gap: var(--gap-3); align-items: start; }
 .work.wide { grid-template-columns: minmax(0, 1fr); }
 .chips { display: flex; flex-wrap: wrap; gap: 8px; margin-bottom: var(--gap-2); }
-.chart {
-  padding: var(--gap-2) var(--gap-3); margin-bottom: var(--gap-2); background: var(--surface);
-  border: 1px solid var(--line); border-radius: var(--radius);
-}
+.chart { padding: var(--gap-2) var(--gap-3); margin-bottom: var(--gap-2); }
 @media (max-width: 1000px) { .work { grid-template-columns: minmax(0, 1fr); } }
 </style>

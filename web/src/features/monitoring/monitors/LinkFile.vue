@@ -41,7 +41,7 @@ const issues = computed(() => [
         <router-link :to="`/readings?monitor=${id}`">查看监测数据</router-link>
       </header>
       <p v-for="warning in data.link.warnings" :key="warning" class="warning" role="alert">{{ warning }}</p>
-      <dl class="facts">
+      <dl class="facts outlined">
         <dt>企业</dt>
         <dd>{{ data.link.enterpriseName }}</dd>
         <dt>排放口</dt>
@@ -93,11 +93,7 @@ const issues = computed(() => [
 <style scoped>
 .head { display: flex; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-3); }
 .warning { margin: 0 0 var(--gap-2); color: var(--overdue); font-weight: 600; }
-.facts {
-  display: grid; grid-template-columns: 90px 1fr 90px 1fr; gap: 8px 12px; margin: 0 0 var(--gap-4);
-  padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line);
-  border-radius: var(--radius);
-}
+.facts { display: grid; grid-template-columns: 90px 1fr 90px 1fr; gap: 8px 12px; margin: 0 0 var(--gap-4); padding: var(--gap-3); }
 .first { grid-column: 1; }
 .wide { grid-column: 2 / -1; }
 section { margin-bottom: var(--gap-4); }

@@ -108,7 +108,7 @@ async function onDecided(refused: string[]) {
             <li v-for="(one, at) in rows" :key="one.key" :class="{ chosen: one.key === chosenLine?.key, done: isToday && !needsDecision(one) }">
               <el-checkbox v-if="tickableRows.length" :model-value="tickedKeys.includes(one.key)" :disabled="!tickableRows.includes(one)"
                 :aria-label="`选择${one.enterpriseName}${one.subject}`" @change="toggleTick(one.key)" />
-              <button type="button" :aria-current="one.key === chosenLine?.key" @click="pickedKey = one.key">
+              <button class="plain-button" type="button" :aria-current="one.key === chosenLine?.key" @click="pickedKey = one.key">
                 <span class="what grow">
                   <b>{{ one.subject }} <small>{{ one.reasons[0] }}</small></b>
                   <small>{{ shortName(plainText(one.enterpriseName)) }} · {{ plainText(one.outletName) }}</small>
@@ -124,7 +124,7 @@ async function onDecided(refused: string[]) {
                 <RouterLink :to="source.path">{{ source.more ? `其余 ${source.more} 件` : '全部' }} ›</RouterLink>
               </li>
               <li v-for="item in source.items" :key="item.id" :class="{ chosen: item.id === chosenLine?.key, done: item.done }">
-                <button type="button" :aria-current="item.id === chosenLine?.key" @click="pickedKey = item.id">
+                <button class="plain-button" type="button" :aria-current="item.id === chosenLine?.key" @click="pickedKey = item.id">
                   <span class="what grow"><b>{{ plainText(item.title) }}</b><small>{{ plainText(item.place) }}</small></span>
                   <span class="stands"><StateTag v-bind="item.state" /><small>{{ item.note }}</small></span>
                 </button>
@@ -162,10 +162,7 @@ h1 { line-height: 1.4; } em { color: var(--overdue-text); font-style: normal; }
 ol { flex: 1; min-height: 0; margin: 0; padding: 0; overflow-y: auto; list-style: none; }
 li { display: flex; align-items: center; gap: var(--gap-2); padding: 0 14px; border-top: 1px solid var(--line); }
 li:hover { background: var(--page); } li.chosen { background: var(--accent-soft); box-shadow: inset 3px 0 var(--accent); }
-li button {
-  display: flex; flex: 1; align-items: center; gap: var(--gap-2); min-width: 0; padding: 7px 0; border: 0;
-  background: none; color: inherit; font: inherit; text-align: left; cursor: pointer;
-}
+li button { display: flex; flex: 1; align-items: center; gap: var(--gap-2); min-width: 0; padding: 7px 0; }
 .el-checkbox, .head .el-button { margin: 0; } .done b, b small { color: var(--ink-2); font-weight: 400; }
 .what, .stands { display: grid; } .stands { justify-items: end; width: 104px; }
 .what > *, small { max-width: 100%; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; } small { color: var(--ink-2); font-size: 12px; }

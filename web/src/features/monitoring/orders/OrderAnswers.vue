@@ -15,7 +15,7 @@ const outcomes: Record<string, StateWord> = {
 
 <template>
   <p v-if="!answers.length" class="hint">企业尚未反馈{{ waiting ? `，期限 ${shortText(dueAt)}` : '' }}。</p>
-  <article v-for="answer in answers" :key="answer.id" class="answer">
+  <article v-for="answer in answers" :key="answer.id" class="answer in-column-close">
     <p class="in-row">
       <b>{{ answer.causeName }}</b> <StateTag v-if="answer.late" word="逾期反馈" tone="near" /> <StateTag v-if="answer.outcome"
         v-bind="outcomes[answer.outcome]!" />
@@ -42,10 +42,7 @@ const outcomes: Record<string, StateWord> = {
 </template>
 
 <style scoped>
-.answer {
-  padding-bottom: var(--gap-3); margin-bottom: var(--gap-3); border-bottom: 1px solid var(--line);
-  display: flex; flex-direction: column; gap: var(--gap-2);
-}
+.answer { padding-bottom: var(--gap-3); margin-bottom: var(--gap-3); border-bottom: 1px solid var(--line); }
 ul { list-style: none; margin: 0; padding: 0; display: flex; flex-direction: column; gap: 4px; }
 .opinion { padding: var(--gap-2) var(--gap-3); border-left: 3px solid var(--accent); background: var(--accent-soft); }
 </style>

@@ -148,7 +148,7 @@ const copyUrl = () => copyText(location.href, '已复制此视图的网址')
       </el-dropdown>
     </header>
     <div class="chips">
-      <span v-for="(one, at) in series" :key="one.outletId" class="chip" :title="`${one.enterprise} ${one.outlet}`">
+      <span v-for="(one, at) in series" :key="one.outletId" class="chip outlined" :title="`${one.enterprise} ${one.outlet}`">
         <i :style="{ background: colourOf(at) }" />{{ plainText(one.enterprise.replace(/(股份|集团)?有限(责任)?公司$/, '')) }} <small>{{ plainText(one.outlet) }}</small>
         <button v-if="one.outletId" type="button" :aria-label="`移去${one.enterprise} ${one.outlet}`"
           @click="updateView({ outlets: view.outlets.filter(id => id !== one.outletId) })">×</button>
@@ -208,10 +208,7 @@ h1 { margin-right: 2px; } h2 { font-size: 14px; }
 .switch :focus-visible { outline-offset: -3px; }
 .head :deep(.range) { flex: none; width: 320px; }
 .el-button + .el-button { margin-left: 0; }
-.chip {
-  display: inline-flex; align-items: center; gap: 6px; padding: 0 8px; border: 1px solid var(--line); border-radius: var(--radius); background: var(--surface);
-  line-height: 26px; white-space: nowrap;
-}
+.chip { display: inline-flex; align-items: center; gap: 6px; padding: 0 8px; line-height: 26px; white-space: nowrap; }
 .chip i { width: 13px; height: 3px; border-radius: 1px; } .chip small { color: var(--ink-2); font-size: 12px; }
 .chip button { padding: 0 2px; border: 0; background: none; color: var(--ink-2); font-size: 16px; cursor: pointer; }
 .add { width: 180px; }

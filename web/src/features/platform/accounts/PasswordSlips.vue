@@ -32,7 +32,7 @@ async function close() {
   <el-dialog :model-value="slips.length > 0" :title="`初始口令条 ${slips.length} 张`" width="min(900px, 94vw)" top="5vh" append-to-body destroy-on-close
     modal-class="slips-dialog" :close-on-click-modal="false" :before-close="close">
     <p class="no-print stressed caution gap-below">口令只显示这一次。请打印，沿虚线剪开，交给本人。</p>
-    <ul class="slips print-whole">
+    <ul class="slips print-whole unmarked">
       <li v-for="slip in slips" :key="slip.accountId" class="keep">
         <b>{{ plainText(slip.name) }}</b>
         <span class="hint">{{ [slip.unit === slip.name ? '' : slip.unit, slip.posts.join('、')].filter(Boolean).map(plainText).join(' · ') }}</span>
@@ -52,8 +52,7 @@ async function close() {
 </template>
 
 <style scoped>
-.slips { display: grid; grid-template-columns: repeat(auto-fill, minmax(320px, 1fr)); max-height: 64vh; margin: 0; padding: 1px;
-  overflow: auto; list-style: none; }
+.slips { display: grid; grid-template-columns: repeat(auto-fill, minmax(320px, 1fr)); max-height: 64vh; padding: 1px; overflow: auto; }
 li { display: flex; flex-direction: column; padding: var(--gap-4); border: 1px dashed var(--paused); color: var(--ink); }
 b { font-size: 16px; }
 dl { display: grid; grid-template-columns: max-content 1fr; align-items: baseline; gap: 2px var(--gap-3); margin: var(--gap-2) 0; }

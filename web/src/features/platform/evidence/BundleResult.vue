@@ -19,7 +19,7 @@ const fileText = (name: string) => plainText(name.replace(/^content\/\d+-/, '').
 </script>
 
 <template>
-  <section class="result" aria-live="polite">
+  <section class="result outlined" aria-live="polite">
     <p class="gap-below"><StateTag v-bind="{ word: verdict.word, tone: verdict.tone }" /> {{ verdict.meaning }}</p>
     <dl class="term-list gap-below">
       <template v-if="report.repacked"><dt>重新打包</dt><dd>这个包被解开后重新打包过，不是原始文件；核对的是其中的内容</dd></template>
@@ -70,10 +70,7 @@ const fileText = (name: string) => plainText(name.replace(/^content\/\d+-/, '').
 </template>
 
 <style scoped>
-.result {
-  margin-top: var(--gap-3); padding: var(--gap-4); background: var(--surface); border: 1px solid var(--line);
-  border-radius: var(--radius); overflow-x: auto;
-}
+.result { margin-top: var(--gap-3); padding: var(--gap-4); overflow-x: auto; }
 th { white-space: nowrap; }
 ul { margin: 0 0 var(--gap-3); padding-left: 18px; }
 summary { padding: var(--gap-2) 0; color: var(--accent); }

@@ -18,7 +18,7 @@ defineExpose({ signed })
 <template>
   <LoadState :load="load" :rows="2">
     <template #default="{ data }">
-      <p v-if="data.state === 'broken'" class="broken" role="alert">
+      <p v-if="data.state === 'broken'" class="broken box-refused" role="alert">
         存证日志与已签名的内容不符，已停止写入；新的条目在排队，不会丢失。请审计管理员在本页发起全面核验，不要删除任何文件。
       </p>
       <div class="figures">
@@ -57,8 +57,5 @@ defineExpose({ signed })
 .wide { flex: 1 1 320px; min-width: 260px; }
 summary { color: var(--accent); }
 pre { margin: 4px 0; white-space: pre-wrap; overflow-wrap: anywhere; }
-.broken {
-  padding: var(--gap-3); margin: var(--gap-3) var(--gap-4) 0; color: var(--overdue-text); background: #fbeeec;
-  border: 1px solid #e3b7b1; border-radius: var(--radius);
-}
+.broken { margin: var(--gap-3) var(--gap-4) 0; color: var(--overdue-text); }
 </style>

@@ -55,7 +55,7 @@ const flagText = computed(() => (flagDay.value === today() ? '今天' : dayName(
       <span class="flag" :class="{ left: positionOf(flagDay) > 92 }" :style="{ left: `${positionOf(flagDay)}%` }"><em>{{ flagText }}</em></span>
       <small v-for="(month, at) in months" :key="month" :style="{ left: `${at / 12 * 100}%` }">{{ month }}月</small>
     </div>
-    <ul class="legend" aria-hidden="true">
+    <ul class="legend unmarked" aria-hidden="true">
       <li><i class="hours" />超标小时</li><li><i class="mark order" />督办</li><li><i class="mark visit" />检查</li><li><i class="mark case" />案件</li>
     </ul>
   </div>
@@ -77,9 +77,7 @@ const flagText = computed(() => (flagDay.value === today() ? '今天' : dayName(
 }
 .flag.left em { left: auto; right: 0; }
 small { position: absolute; bottom: 0; color: var(--ink-2); font-size: 12px; line-height: 16px; }
-.legend {
-  display: grid; grid-template-columns: auto auto; gap: 2px var(--gap-3); margin: 0 0 18px; padding: 0; list-style: none; font-size: 12px; color: var(--ink-2);
-}
+.legend { display: grid; grid-template-columns: auto auto; gap: 2px var(--gap-3); margin: 0 0 18px; font-size: 12px; color: var(--ink-2); }
 .legend i { position: static; display: inline-block; width: 9px; height: 9px; margin: 0 6px 0 0; box-shadow: none; }
 .hours { background: #d99a92; }
 @media (max-width: 900px) { .legend { display: none; } }

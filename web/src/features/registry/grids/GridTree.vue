@@ -66,7 +66,7 @@ async function openDialog(dialog: keyof typeof dialogs, node?: Node) {
       <p v-if="!chosenGrid" class="card hint">暂无网格。由监管科室或者监控中心岗位先划定市级、县级网格，再划定各乡镇的；没有画边界的，用行政区划的边界。</p>
       <div v-else class="both">
         <nav class="card" aria-label="网格">
-          <button v-for="{ node, depth } in lines" :key="node.id" type="button" :aria-current="node.id === chosenGrid.id"
+          <button v-for="{ node, depth } in lines" :key="node.id" class="plain-button" type="button" :aria-current="node.id === chosenGrid.id"
             :style="{ paddingLeft: `${12 + depth * 20}px` }" @click="pickedId = node.id">
             <span>{{ plainText(node.name) }}<small v-if="childrenOf(node.id).length">（{{ childrenOf(node.id).length }}）</small></span>
             <small>{{ plainText(node.keeper) }}</small>
@@ -103,8 +103,7 @@ async function openDialog(dialog: keyof typeof dialogs, node?: Node) {
 .grids { display: grid; gap: var(--gap-3); }
 .both { display: grid; grid-template-columns: 300px minmax(0, 1fr); gap: var(--gap-3); align-items: start; }
 nav { max-height: calc(100vh - 180px); padding: var(--gap-2) 0; overflow-y: auto; }
-nav button { display: flex; justify-content: space-between; width: 100%; padding: 7px 12px; border: 0; background: none; font: inherit; text-align: left;
-  cursor: pointer; }
+nav button { display: flex; justify-content: space-between; width: 100%; padding: 7px 12px; }
 nav button[aria-current='true'] { background: var(--page); color: var(--accent); font-weight: 600; }
 small, dt { color: var(--ink-2); font-size: 12px; font-weight: 400; }
 dl { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-6); margin: var(--gap-3) 0; }

@@ -64,7 +64,7 @@ function choose(at: number, column: string) {
 </script>
 
 <template>
-  <section class="mapping" aria-label="列对应">
+  <section class="mapping outlined" aria-label="列对应">
     <div class="head">
       <h2>原表和读法</h2>
       <span class="hint">白底是原表，蓝底是读法；读错了，点蓝底改。{{ view.remembered ? '按上次核对过的表式读。' : '' }}</span>
@@ -114,8 +114,7 @@ function choose(at: number, column: string) {
 </template>
 
 <style scoped>
-.mapping { display: flex; flex-direction: column; min-width: 0; overflow: hidden; border: 1px solid var(--line); border-radius: var(--radius);
-  background: var(--surface); }
+.mapping { display: flex; flex-direction: column; min-width: 0; overflow: hidden; }
 .head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-1) var(--gap-3); padding: 10px 14px 4px; }
 .head .el-button + .el-button { margin-left: 0; }
 .option { display: inline-block; max-width: 420px; overflow: hidden; text-overflow: ellipsis; vertical-align: bottom; }

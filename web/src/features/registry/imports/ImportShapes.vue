@@ -36,7 +36,7 @@ const selected = ref<string>()
   <p v-if="load.problem.value" class="hint">地图未能加载：{{ load.problem.value.title }}</p>
   <RegionMap v-else-if="load.data.value && shapes.length" v-model:selected="selected" :region="load.data.value.region" :areas="areas" :lines="lines"
     :points="points" :base="baseMaps.data.value?.[0]" fit-drawn label="将要存入的位置" class="shapes">
-    <p class="legend">
+    <p class="legend map-legend">
       <b>将要存入的位置</b>
       <span v-if="shapes.length > badCount"><i :style="{ background: toneColours.accent }" />可以导入 {{ numberText(shapes.length - badCount) }} 行</span>
       <span v-if="badCount"><i :style="{ background: toneColours.bad }" />还不能导入 {{ numberText(badCount) }} 行</span>
@@ -48,10 +48,6 @@ const selected = ref<string>()
 
 <style scoped>
 .shapes { flex: none; height: 320px; }
-.legend {
-  position: absolute; top: 10px; left: 10px; max-width: calc(100% - 64px); padding: 4px 10px; border: 1px solid var(--line); border-radius: var(--radius);
-  background: rgb(255 255 255 / 92%); color: var(--ink-2); font-size: 12px;
-}
 .legend span { margin-left: var(--gap-3); white-space: nowrap; }
 .legend i { display: inline-block; width: 10px; height: 10px; margin-right: var(--gap-1); border-radius: 2px; }
 </style>

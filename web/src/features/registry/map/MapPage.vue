@@ -90,7 +90,7 @@ function selectPlace(lon: number, lat: number) { [clickedPlace.value, view.sourc
           @pick="setRingCentre" @drawn="setArea" @ground="selectPlace" @near="near = $event">
           <LayerPanel v-model:condition="view.condition" v-model:layers="view.layers" v-model:base="view.base" :conditions="conditions" :notes="shownNotes"
             :bases="bases.data.value ?? []" />
-          <div class="over">
+          <div class="over in-column-close">
             <WhoseGrid v-if="gridPlace" :place="gridPlace" />
             <TimeBar v-if="day" v-model:day="view.day" v-model:hour="view.hour" :hours="hours" :shown-day="day" />
           </div>
@@ -143,10 +143,7 @@ function selectPlace(lon: number, lat: number) { [clickedPlace.value, view.sourc
 .picture { flex: 1; min-width: 0; }
 .side { display: flex; flex-direction: column; flex: none; width: 320px; gap: var(--gap-2); min-height: 0; }
 .chips { display: flex; gap: var(--gap-2); }
-.over {
-  position: absolute; left: 50%; bottom: 12px; display: flex; flex-direction: column; gap: 6px; width: min(460px, calc(100% - 240px));
-  transform: translateX(-50%);
-}
+.over { position: absolute; left: 50%; bottom: 12px; width: min(460px, calc(100% - 240px)); transform: translateX(-50%); }
 .over > * { padding: 6px 12px; background: rgb(255 255 255 / 94%); border-radius: var(--radius); box-shadow: var(--float); }
 .full { text-align: right; margin-bottom: var(--gap-3); }
 @media (max-width: 1000px) {

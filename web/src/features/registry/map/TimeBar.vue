@@ -32,7 +32,7 @@ onDeactivated(stop)
 
 <template>
   <div class="bar" role="group" aria-label="时间轴">
-    <button type="button" :aria-label="playing ? '暂停' : '播放'" :disabled="hours < 2" @click="togglePlay">{{ playing ? '停' : '▶' }}</button>
+    <button class="outlined" type="button" :aria-label="playing ? '暂停' : '播放'" :disabled="hours < 2" @click="togglePlay">{{ playing ? '停' : '▶' }}</button>
     <el-date-picker :model-value="shownDay" type="date" size="small" value-format="YYYY-MM-DD" :clearable="false" aria-label="日期" class="day"
       :disabled-date="(date: Date) => dayOfCell(date) > today()" @update:model-value="(now: string) => { [day, hour] = [now, ''] }" />
     <input v-model.number="shownHour" type="range" min="0" :max="Math.max(0, hours - 1)" step="1" aria-label="小时" :aria-valuetext="`${shownHour}时`"
@@ -43,10 +43,7 @@ onDeactivated(stop)
 
 <style scoped>
 .bar { display: flex; align-items: center; gap: var(--gap-2); font-size: 13px; }
-button {
-  width: 30px; height: 28px; border: 1px solid var(--line); border-radius: var(--radius); background: var(--surface); color: var(--accent);
-  cursor: pointer;
-}
+button { width: 30px; height: 28px; color: var(--accent); cursor: pointer; }
 .day { width: 130px; }
 .bar :deep(.el-date-editor.el-input) { width: 130px; }
 input { flex: 1; min-width: 90px; accent-color: var(--accent); }

@@ -168,20 +168,20 @@ function assignPost(who: Part['candidates'][number], post: string) {
             </section>
             <aside v-if="gap" class="card flat gap" aria-label="补上缺的人">
               <h2 class="head">{{ plainText(gap.unit.shortName) }}的{{ gap.word }}由谁来做</h2>
-              <button v-for="who in gap.part.candidates" :key="who.name" type="button" class="way" @click="assignPost(who, gap.part.post)">
+              <button v-for="who in gap.part.candidates" :key="who.name" type="button" class="way plain-button" @click="assignPost(who, gap.part.post)">
                 由{{ plainText(who.name) }}担任<small>给此人加上“{{ gap.part.post }}”岗位</small>
               </button>
-              <button v-if="gap.part.part === 'discussion'" type="button" class="way"
+              <button v-if="gap.part.part === 'discussion'" type="button" class="way plain-button"
                 @click="sheet.add({ 单位: gap.unit.shortName, 职务: '副局长', 岗位: '不开账号' })">
                 把副局长写进名单<small>只填姓名，不用开账号；一般案件用不到</small>
               </button>
-              <button v-else type="button" class="way" @click="sheet.add({ 单位: gap.unit.shortName, 岗位: gap.part.post })">
+              <button v-else type="button" class="way plain-button" @click="sheet.add({ 单位: gap.unit.shortName, 岗位: gap.part.post })">
                 给{{ plainText(gap.unit.shortName) }}再加 1 人
                 <small v-if="gap.part.part === 'legalReview'">初次从事的须有法律职业资格（行政处罚法第五十八条）</small>
                 <small v-else-if="gap.part.part === 'investigation'">须有有效的执法证（行政处罚法第四十二条）</small>
               </button>
               <button v-if="units[0] && units[0].division !== gap.unit.division && gap.unit.division.startsWith(units[0].division.replace(/(00)+$/, ''))"
-                type="button" class="way" @click="sheet.add({ 单位: units[0].shortName, 岗位: gap.part.post })">
+                type="button" class="way plain-button" @click="sheet.add({ 单位: units[0].shortName, 岗位: gap.part.post })">
                 由{{ plainText(units[0].shortName) }}的人担任<small>在名单里加一行；此人会收到下属各单位的案件</small>
               </button>
               <p class="foot hint">现在不选也能导入，这一条会留在<RouterLink to="/opening">开通向导</RouterLink>里。</p>
@@ -246,8 +246,7 @@ h2 { font-size: var(--text); }
 .foot { padding: var(--gap-2) var(--gap-4); border-top: 1px solid var(--line); font-size: var(--text-table); }
 small { display: block; color: var(--ink-3); font-size: 12px; font-weight: 400; }
 .gap { border-color: #e3b7b1; }
-.way { display: block; width: 100%; padding: var(--gap-2) var(--gap-4); border: 0; border-top: 1px solid var(--line); background: none; color: var(--accent);
-  text-align: left; cursor: pointer; }
+.way { display: block; width: 100%; padding: var(--gap-2) var(--gap-4); border-top: 1px solid var(--line); color: var(--accent); }
 .way:hover { background: var(--accent-soft); }
 .sums { position: sticky; top: 0; }
 dl div { display: flex; gap: var(--gap-2); align-items: center; justify-content: space-between;
