@@ -48,7 +48,7 @@ async function save() {
         <p v-if="!data.checked" class="hint">
           刚从备份恢复的：请向办案人员查明每种文书实际发出的最后一号，填入“已用到”，并展开下方的其他文书一并核对。“下一个文号”必须是没有用过的。
         </p>
-        <table>
+        <table class="ruled gap-around">
           <thead><tr><th scope="col">文书</th><th scope="col">代字</th><th scope="col">已用到</th><th scope="col">下一个文号</th></tr></thead>
           <tbody>
             <tr v-for="one in rows" :key="one.kind">
@@ -80,8 +80,6 @@ async function save() {
 
 <style scoped>
 h2 { margin-bottom: var(--gap-1); }
-table { width: 100%; margin: var(--gap-2) 0; font-size: 13px; }
-th, td { padding: 4px 8px 4px 0; text-align: left; } thead th { color: var(--ink-2); } tbody th { font-weight: 400; }
 .el-input { width: 130px; } .el-input-number { width: 80px; } small { display: block; }
 footer { display: flex; align-items: center; justify-content: space-between; }
 </style>

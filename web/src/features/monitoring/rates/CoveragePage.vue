@@ -36,7 +36,7 @@ const isBelow = (share: number | null | undefined, target: number) => share !== 
       <template #default="{ data }">
         <EmptyState v-if="data.total.units === 0" kind="empty" title="没有登记重点排污单位" detail="在企业档案的标签里写上“重点排污单位”，这里就会统计它是否联网。" />
         <template v-else>
-          <section class="figures">
+          <section class="figures outlined gap-below">
             <div><small>重点排污单位</small><b>{{ numberText(data.total.units) }}</b><span class="hint">家（在产）</span></div>
             <div><small>已联网</small><b>{{ numberText(data.total.connected) }}</b><span class="hint">覆盖率 {{ percent(data.total.coverage) }}</span></div>
             <div>
@@ -91,16 +91,8 @@ const isBelow = (share: number | null | undefined, target: number) => share !== 
   </section>
 </template>
 
+<style scoped src="./figures.css"></style>
 <style scoped>
-.figures {
-  display: grid; grid-template-columns: repeat(4, minmax(0, 1fr)); gap: var(--gap-3);
-  padding: var(--gap-3) var(--gap-4); background: var(--surface); border: 1px solid var(--line);
-  border-radius: var(--radius); margin-bottom: var(--gap-3);
-}
-.figures div { display: flex; flex-direction: column; }
-.figures small { color: var(--ink-2); }
-.figures b { font-size: var(--text-figure); font-weight: 600; font-variant-numeric: tabular-nums; line-height: 1.2; }
-.bad { color: var(--overdue-text); }
 .scroll { overflow: auto; margin-bottom: var(--gap-2); }
 thead th { white-space: nowrap; }
 .number { white-space: nowrap; }

@@ -44,7 +44,7 @@ const summary = computed(() => load.data.value)
       <RatePeriod v-model:from="filter.from" v-model:to="filter.to" />
     </template>
     <template #above>
-      <section v-if="summary" class="figures" aria-label="合计">
+      <section v-if="summary" class="figures outlined gap-below" aria-label="合计">
         <div>
           <small>传输有效率（补全）</small>
           <b :class="{ bad: summary.total.met === false }">{{ percent(summary.total.product ?? summary.total.transmission) }}</b>
@@ -81,15 +81,4 @@ const summary = computed(() => load.data.value)
   </ListPage>
 </template>
 
-<style scoped>
-.figures {
-  display: grid; grid-template-columns: repeat(4, minmax(0, 1fr)); gap: var(--gap-3);
-  padding: var(--gap-3) var(--gap-4); background: var(--surface); border: 1px solid var(--line);
-  border-radius: var(--radius); margin-bottom: var(--gap-3);
-}
-.figures div { display: flex; flex-direction: column; }
-.figures small { color: var(--ink-2); }
-.figures b { font-size: var(--text-figure); font-weight: 600; font-variant-numeric: tabular-nums; line-height: 1.2; }
-.figures .bad { color: var(--overdue-text); }
-@media (max-width: 900px) { .figures { grid-template-columns: repeat(2, minmax(0, 1fr)); } }
-</style>
+<style scoped src="./figures.css"></style>

@@ -19,7 +19,7 @@ const formatValue = (value: number | null | undefined) => (value === null || val
         points.filter(point => point.sent === null).length
       }}个。计算值只作核对，判定以上报值为准。
     </p>
-    <table v-if="shownPoints.length">
+    <table v-if="shownPoints.length" class="ruled unbroken">
       <thead>
         <tr>
           <th scope="col">时间</th>
@@ -57,7 +57,5 @@ const formatValue = (value: number | null | undefined) => (value === null || val
 </template>
 
 <style scoped>
-table { font-size: 13px; font-variant-numeric: tabular-nums; }
-th, td { padding: 3px 12px 3px 0; text-align: left; border-bottom: 1px solid var(--line); white-space: nowrap; }
-th { color: var(--ink-2); font-weight: normal; }
+table { width: auto; }
 </style>

@@ -1,31 +1,22 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { call } from '@/api/client'
-import { asProblem, type Problem } from '@/api/problem'
+import { useLoad } from '@/ui/useLoad'
 import CodeLink from '@/ui/CodeLink.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { meanText, outcomes, type RejudgeAnswer } from './verdict'
+import { meanText, outcomes } from './verdict'
 
 /** Judges a past day again with the rules in force on that day or on another chosen day. Nothing is saved. */
 const props = defineProps<{ outletId: string, outletName: string, day: string }>()
 const open = defineModel<boolean>('open', { required: true })
 const rulesDay = ref<string | null>(null)
-const busy = ref(false)
-const answer = shallowRef<RejudgeAnswer>()
-const problem = shallowRef<Problem>()
+const { data: answer, problem, loading: busy, reload: rejudge } = useLoad(
+  () => call('POST', '/api/verdicts/rejudge', { outletId: props.outletId, day: props.day, rulesOf: rulesDay.value || null }), false)
 const onlyDiffering = ref(false)
 const lines = computed(() => (answer.value?.lines ?? []).filter(line => !onlyDiffering.value || line.storedWord !== line.reasonWord))
 watch(open, now => { if (now) void rejudge() })
-
-async function rejudge() {
-  busy.value = true
-  problem.value = undefined
-  try { answer.value = await call('POST', '/api/verdicts/rejudge', { outletId: props.outletId, day: props.day, rulesOf: rulesDay.value || null }) }
-  catch (thrown) { problem.value = asProblem(thrown) }
-  finally { busy.value = false }
-}
 </script>
 
 <template>
