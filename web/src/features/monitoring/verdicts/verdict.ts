@@ -85,8 +85,6 @@ export const trusts: Record<Trust, StateWord> = {
 
 export type VerdictRow = Schemas['ListVerdictsRow']
 
-export type RejudgeAnswer = Schemas['RejudgeAnswer']
-
 export type ReviewSheet = Schemas['ReviewHoursSheet']
 
 /** At most four decimals. */

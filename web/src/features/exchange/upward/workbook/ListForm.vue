@@ -37,7 +37,7 @@ function apply() {
 <template>
   <p class="hint">第 {{ list.firstRow }} 至 {{ list.lastRow }} 行，每行一条记录，行数不够时自动加行。</p>
   <el-select :model-value="subject?.name" placeholder="选择明细内容" aria-label="明细内容" @update:model-value="chooseSubject"
-    :options="subjects" :props="{ value: 'name', label: 'name' }" />
+    :options="optionsOf(subjects.map(one => one.name))" />
   <template v-if="subject">
     <div v-if="subject.days.length" class="pair">
       <el-select v-model="list.dayField" aria-label="按哪个日期"><el-option v-for="day in subject.days" :key="day" :value="day" :label="`按${day}`" /></el-select>
