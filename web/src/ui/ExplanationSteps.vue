@@ -9,7 +9,7 @@ defineProps<{ why: Why }>()
 </script>
 
 <template>
-  <div class="why">
+  <div class="why in-column">
     <p v-if="why.conclusion" class="conclusion">{{ why.conclusion }}</p>
     <section v-if="why.rules.length">
       <h3>规则</h3>
@@ -36,7 +36,7 @@ defineProps<{ why: Why }>()
     </section>
     <section v-if="why.inputs.length">
       <h3>所用数据</h3>
-      <table>
+      <table class="ruled">
         <tbody>
           <tr v-for="(input, index) in why.inputs" :key="index">
             <th scope="row">{{ input.label }}</th>
@@ -58,15 +58,12 @@ defineProps<{ why: Why }>()
 </template>
 
 <style scoped>
-.why { display: flex; flex-direction: column; gap: var(--gap-4); }
 .conclusion { padding: var(--gap-3); border-left: 3px solid var(--accent); background: var(--accent-soft); font-size: 15px; }
 h3 { margin-bottom: var(--gap-2); color: var(--ink-2); }
 .rule .state-tag { margin-left: var(--gap-2); }
 .rule b { margin-right: 4px; }
 .rule + .rule { margin-top: var(--gap-3); }
-table { width: 100%; }
-th { text-align: left; font-weight: 400; color: var(--ink-2); }
-th, td { padding: 5px 8px 5px 0; border-bottom: 1px solid var(--line); vertical-align: top; }
+th { color: var(--ink-2); }
 .lines { margin: 0; padding-left: 1.6em; }
 .lines li { padding: 4px 0; border-bottom: 1px solid var(--line); }
 .code { word-break: break-all; }

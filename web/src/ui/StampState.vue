@@ -1,26 +1,23 @@
 <script setup lang="ts">
-import { ref } from 'vue'
 import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { perform } from './feedback'
+import { useBusy } from './feedback'
 import StateTag from './StateTag.vue'
 import { plainText } from './format'
 
 /** Shows whether a paper has the official seal, whom the request is waiting for, and a button to request the seal. */
 defineProps<{ stamp?: Schemas['ReadStampRequestsOfPaper'] }>()
 const emit = defineEmits<{ asked: [] }>()
-const busy = ref(false)
+const { busy, run } = useBusy()
 
 async function requestStamp(paperId: string) {
-  busy.value = true
-  await perform(() => call('POST', '/api/stamp-requests', { paperId }), '已申请用印')
+  await run(() => call('POST', '/api/stamp-requests', { paperId }), '已申请用印')
   emit('asked')
-  busy.value = false
 }
 </script>
 
 <template>
-  <span v-if="stamp" class="stamp no-print">
+  <span v-if="stamp" class="no-print small-text">
     <RouterLink v-if="stamp.request" :to="`/stamp-requests/${stamp.request.id}`" :title="stamp.request.reason ?? stamp.request.sealName">
       <StateTag v-if="stamp.request.state === 'stamped'" word="已盖电子印章" tone="good" />
       <template v-else>{{ plainText(stamp.request.waiting ?? '') }} ›</template>
@@ -31,6 +28,5 @@ async function requestStamp(paperId: string) {
 </template>
 
 <style scoped>
-.stamp { font-size: 13px; }
 button { margin-left: var(--gap-2); }
 </style>

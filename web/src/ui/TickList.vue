@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import FormField from './FormField.vue'
 import LoadState from './LoadState.vue'
-import { useLoad } from './useLoad'
+import { useFollowingLoad } from './useLoad'
 import { plainText } from './format'
 
 type Tick = Schemas['ReviewItem']
@@ -12,11 +12,10 @@ type Tick = Schemas['ReviewItem']
 /** The items of a review or approval, each beside the material of the file that it is about. Nothing is ticked by itself. */
 const props = defineProps<{ /** The address of the thing and the name of the act, e.g. `/api/seizures/7/approve`. */ path: string }>()
 const ticks = defineModel<Tick[]>({ required: true })
-const load = useLoad(() => {
+const load = useFollowingLoad(() => {
   const [id = '', act = ''] = props.path.split('/').slice(-2)
   return get(`/api/approvals/${id}/${act}`)
 })
-watch(() => props.path, () => void load.reload())
 const hint = computed(() => (load.data.value?.refuses ? '可以只勾选核对过的事项；不符合的须写明原因。' : '对照右侧材料逐项勾选。全部符合才能同意；不符合的须写明原因。'))
 
 const tickOf = (name: string) => ticks.value.find(tick => tick.name === name)
@@ -37,7 +36,7 @@ const linkOf = ({ path, paperId, fileId }: Schemas['ItemMaterial']) => path ?? (
         <el-button v-if="data.items.length > 2" size="small" @click="passRest(data.items.map(item => item.name))">
           {{ ticks.length ? '其余各项均符合' : '已逐项核对，均符合' }}
         </el-button>
-        <ol :id="id" class="ticks">
+        <ol :id="id" class="ticks unmarked small-text">
           <li v-for="item in data.items" :key="item.name">
             <div class="item">
               <p><b>{{ item.name }}</b>　{{ item.text }}</p>
@@ -53,7 +52,7 @@ const linkOf = ({ path, paperId, fileId }: Schemas['ItemMaterial']) => path ?? (
             <div class="materials" role="group" :aria-label="`${item.name}的材料`" tabindex="0">
               <p v-for="(one, at) in item.materials" :key="at">
                 <a v-if="linkOf(one)" :href="linkOf(one)" target="_blank" rel="noopener">{{ plainText(one.name) }}</a>
-                <b v-else>{{ plainText(one.name) }}</b>　{{ plainText(one.text ?? '') }}
+                <b v-else class="muted">{{ plainText(one.name) }}</b>　{{ plainText(one.text ?? '') }}
               </p>
               <p v-if="!item.materials.length" class="hint">案卷中没有这项材料。</p>
             </div>
@@ -65,12 +64,11 @@ const linkOf = ({ path, paperId, fileId }: Schemas['ItemMaterial']) => path ?? (
 </template>
 
 <style scoped>
-.ticks { margin: 0; padding: 0; list-style: none; font-size: 13px; }
 li { display: grid; grid-template-columns: minmax(0, 5fr) minmax(0, 6fr); gap: var(--gap-3); padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
 .item { display: flex; flex-direction: column; gap: 2px; } .item .hint { font-size: 12px; }
 .materials { max-height: 168px; padding: var(--gap-2); overflow-y: auto; background: var(--page); border-radius: var(--radius); font-size: 12px; }
 .materials p { overflow-wrap: anywhere; } .materials p + p { margin-top: 4px; }
-.materials a { text-decoration: underline; } .materials b { color: var(--ink-2); }
+.materials a { text-decoration: underline; }
 /* A refusal names its item; the notes of the others are not at fault. */
 .ticks .item :deep(.el-input__wrapper:not(.is-focus)) { box-shadow: 0 0 0 1px var(--el-border-color) inset; }
 @media (max-width: 700px) { li { grid-template-columns: minmax(0, 1fr); } }

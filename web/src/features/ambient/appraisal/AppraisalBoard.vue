@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { download, get, getAll } from '@/api/client'
 import { words } from '@/api/words'
@@ -9,16 +9,15 @@ import LoadState from '@/ui/LoadState.vue'
 import { perform } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useLoad, useFollowingLoad } from '@/ui/useLoad'
 import { dayText, thisYear } from '@/ui/format'
 import CountySheet from './CountySheet.vue'
 
 const [route, router] = [useRoute(), useRouter()]
 const year = computed({ get: () => Number(route.query.year) || thisYear(), set: year => void router.replace({ query: { year } }) })
-const load = useLoad(() => get('/api/monitoring-appraisals/sheet', { year: year.value }))
+const load = useFollowingLoad(() => get('/api/monitoring-appraisals/sheet', { year: year.value }))
 const kept = useLoad(() => getAll('/api/monitoring-appraisals'))
 const yearAppraisals = computed(() => kept.data.value?.filter(one => one.year === year.value) ?? [])
-watch(year, () => void load.reload())
 useLive('monitoring-appraisals', () => void kept.reload())
 useLive(['monitoring-plans', 'blind-rounds', 'station-audits'], () => void load.reload())
 const exportSheet = () => perform(() => download('/api/monitoring-appraisals/sheet/export', { year: year.value }))
@@ -26,7 +25,7 @@ const exportSheet = () => perform(() => download('/api/monitoring-appraisals/she
 
 <template>
   <section class="card">
-    <header>
+    <header class="gap-below">
       <PageTitle />
       <el-select v-model="year" aria-label="年度" class="year">
         <el-option v-for="back in 6" :key="back" :value="thisYear() + 1 - back" :label="`${thisYear() + 1 - back}年`" />
@@ -47,6 +46,6 @@ const exportSheet = () => perform(() => download('/api/monitoring-appraisals/she
 
 <style scoped>
 header, header p { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-3); }
-header { margin-bottom: var(--gap-3); } header p { flex: 1 1 240px; }
+header p { flex: 1 1 240px; }
 .year { width: 110px; }
 </style>

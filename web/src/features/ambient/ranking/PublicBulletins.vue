@@ -1,8 +1,7 @@
 <script setup lang="ts">
-import { watch } from 'vue'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { paperDate, plainText } from '@/ui/format'
 import PublicLinks from '../quality/PublicLinks.vue'
 import { useAsked } from '../quality/useAsked'
@@ -10,12 +9,11 @@ import RankTables from './RankTables.vue'
 
 /** The newest bulletin with its ranks, or the one that is chosen. */
 const id = useAsked().asked('id')
-const load = useLoad(async () => {
+const load = useFollowingLoad(async () => {
   const all = await get('/api/public/quality-bulletins')
   const shownId = id.value || (all.find(one => !one.withdrawn) ?? all[0])?.id
   return { all, bulletin: shownId ? await get(`/api/public/quality-bulletins/${shownId}`) : undefined }
 })
-watch(id, () => void load.reload())
 </script>
 
 <template>
@@ -36,7 +34,7 @@ watch(id, () => void load.reload())
         </p>
         <RankTables v-if="bulletin.figures" :sheet="bulletin.figures" />
         <p v-else class="card">这份通报已经撤回：{{ plainText(bulletin.withdrawnReason ?? '') }}</p>
-        <section v-if="bulletin.remarks" class="card"><header><h2>工作要求</h2></header><p class="remarks">{{ plainText(bulletin.remarks) }}</p></section>
+        <section v-if="bulletin.remarks" class="card"><header><h2>工作要求</h2></header><p class="written">{{ plainText(bulletin.remarks) }}</p></section>
       </template>
     </LoadState>
   </div>
@@ -44,5 +42,4 @@ watch(id, () => void load.reload())
 
 <style scoped>
 select { max-width: 100%; min-height: 40px; padding: 0 var(--gap-2); border: 1px solid #82908a; border-radius: var(--radius); font: inherit; }
-.remarks { white-space: pre-line; }
 </style>

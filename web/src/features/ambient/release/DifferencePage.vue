@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
@@ -7,15 +7,14 @@ import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { useAsked } from '../sites/useAsked'
 import PlaceCard from './PlaceCard.vue'
 
 const divisions = useDivisions()
 const { asked } = useAsked()
 const [from, to, resultFilter] = [asked('from'), asked('to'), asked('show')]
-const load = useLoad(() => get('/api/site-differences', { from: from.value, to: to.value, division: divisions.scope.division }))
-watch([from, to, () => divisions.chosen], () => void load.reload())
+const load = useFollowingLoad(() => get('/api/site-differences', { from: from.value, to: to.value, division: divisions.scope.division }))
 useLive('sites', () => void load.reload(), 5000)
 const filterLines = (differs: boolean) => load.data.value?.lines.filter(line => line.differs === differs) ?? []
 const lines = computed(() => filterLines(resultFilter.value !== 'agreeing'))
@@ -23,7 +22,7 @@ const lines = computed(() => filterLines(resultFilter.value !== 'agreeing'))
 
 <template>
   <div class="card">
-    <header>
+    <header class="in-row-wide">
       <PageTitle />
       <el-radio-group :model-value="resultFilter ?? 'differing'" aria-label="比对结果" @change="one => { resultFilter = String(one) }">
         <el-radio-button value="differing">不一致 {{ filterLines(true).length }}</el-radio-button>
@@ -33,7 +32,7 @@ const lines = computed(() => filterLines(resultFilter.value !== 'agreeing'))
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <p class="hint how">
+        <p class="hint how gap-around">
           不同部门在同一处的点位，比较这段时间有效值的平均。多近算同一处、允许相差多少，见<RouterLink :to="`/rules/${data.rule.digest}`">{{ data.rule.title }}</RouterLink>。
           不一致的在<RouterLink to="/data-releases">统一发布</RouterLink>中说明。
         </p>
@@ -46,8 +45,5 @@ const lines = computed(() => filterLines(resultFilter.value !== 'agreeing'))
 </template>
 
 <style scoped>
-header { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-4); align-items: center; }
-h1 { font-size: 18px; }
-.how { margin: var(--gap-2) 0 var(--gap-3); }
 .how a { text-decoration: underline; }
 </style>

@@ -52,7 +52,7 @@ function onRangeDrawn(first: number, last: number) {
 </script>
 
 <template>
-  <div class="tools no-print">
+  <div class="tools no-print in-row gap-below">
     <el-radio-group :model-value="period ?? course?.period" aria-label="数据类型" @change="one => ask({ period: String(one), from: undefined, to: undefined })">
       <el-radio-button v-for="({ word }, key) in words.SitePeriod" :key="key" :value="key">{{ word }}</el-radio-button>
     </el-radio-group>
@@ -69,14 +69,14 @@ function onRangeDrawn(first: number, last: number) {
         detail="可以换一段时间或者数据类型再看；数据由接口、文件或者数采仪报送。" />
       <template v-else>
         <div class="tiles">
-          <button v-for="tile in tiles" :key="tile.code" type="button" :aria-pressed="tile.code === factor.code" @click="code = tile.code">
+          <button v-for="tile in tiles" :key="tile.code" class="outlined" type="button" :aria-pressed="tile.code === factor.code" @click="code = tile.code">
             <span>{{ tile.name }}</span>
             <span><b>{{ tile.latest ? cellText(tile.latest.values[tile.code]) : '无有效值' }}</b> <small v-if="tile.latest">{{ tile.unit }}</small></span>
             <small v-if="tile.latest">{{ shortText(tile.latest.at) }}</small>
             <small v-if="tile.due">捕集率 {{ numberText(100 * tile.captured / tile.due, 1) }}%</small>
           </button>
         </div>
-        <p class="hint sum">
+        <p class="hint sum gap-above">
           {{ factor.name }}：{{ factor.due ? `应有 ${factor.due} 个时段，${factor.captured} 个有有效值` : `${factor.captured} 个有效值` }}
           <template v-if="factor.mean !== null">；平均 {{ numberText(factor.mean, 8) }} {{ factor.unit }}</template>
         </p>
@@ -109,16 +109,10 @@ function onRangeDrawn(first: number, last: number) {
 </template>
 
 <style scoped>
-.tools { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center; margin-bottom: var(--gap-3); }
-.tools .el-button + .el-button { margin-left: 0; }
 .tiles { display: grid; grid-template-columns: repeat(auto-fill, minmax(150px, 1fr)); gap: var(--gap-2); }
-.tiles button {
-  display: flex; flex-direction: column; padding: var(--gap-2) var(--gap-3); border: 1px solid var(--line); border-radius: var(--radius);
-  background: var(--surface); color: inherit; text-align: left; cursor: pointer;
-}
+.tiles button { display: flex; flex-direction: column; padding: var(--gap-2) var(--gap-3); color: inherit; text-align: left; cursor: pointer; }
 .tiles button[aria-pressed=true] { border-color: var(--accent); background: var(--accent-soft); }
 .tiles b { font-size: var(--text-title); font-variant-numeric: tabular-nums; }
 .tiles small { color: var(--ink-2); font-size: 12px; }
-.sum { margin: var(--gap-3) 0 0; }
 .pages { justify-content: flex-end; margin-top: var(--gap-2); }
 </style>

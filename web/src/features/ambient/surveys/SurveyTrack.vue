@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { call, get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import LoadState from '@/ui/LoadState.vue'
@@ -7,7 +7,7 @@ import type { MapPoint } from '@/ui/map/points'
 import { sectorsOf, type Place } from '@/ui/map/reach'
 import { perform } from '@/ui/feedback'
 import SeriesChart from '@/ui/SeriesChart.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { fullText, plainText } from '@/ui/format'
 import NearMap from '../tracing/NearMap.vue'
 import { piecesOf, shadesOf, unmeasured, valueText } from './shades'
@@ -16,8 +16,7 @@ import { piecesOf, shadesOf, unmeasured, valueText } from './shades'
 const props = defineProps<{ id: string, division: string, withdrawn: boolean }>()
 const session = useSession()
 const factor = ref<string>()
-const load = useLoad(() => get(`/api/surveys/${props.id}/track`, { factor: factor.value }))
-watch(factor, () => void load.reload())
+const load = useFollowingLoad(() => get(`/api/surveys/${props.id}/track`, { factor: factor.value }))
 
 const pickedNumber = ref<string>()
 const spots = computed(() => load.data.value?.spots.map(one => one.found) ?? [])
@@ -50,7 +49,7 @@ async function createFinding(spot: number, enterpriseId: string) {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <div class="track">
+      <div class="in-column gap-above">
         <el-radio-group v-if="data.factors.length > 1" :model-value="data.factor.name" aria-label="因子" @update:model-value="name => { factor = String(name) }">
           <el-radio-button v-for="name in data.factors" :key="name" :value="name">{{ plainText(name) }}</el-radio-button>
         </el-radio-group>
@@ -73,7 +72,7 @@ async function createFinding(spot: number, enterpriseId: string) {
             <span class="hint">{{ fullText(found.at).slice(11) }} · {{ found.points }} 个点</span>
           </p>
           <p class="hint">{{ found.way }}：{{ found.sources.length ? '' : '辖区里没有登记的来源。' }}{{ beyond ? '辖区以外还有来源，请报上级协调。' : '' }}</p>
-          <p v-for="source in found.sources" :key="source.enterpriseId" class="source">
+          <p v-for="source in found.sources" :key="source.enterpriseId" class="source in-row to-ends">
             <span><RouterLink :to="`/sources/${source.enterpriseId}`">{{ plainText(source.name) }}</RouterLink> {{ source.where }}</span>
             <RouterLink v-if="findings[source.enterpriseId]" :to="`/offsite-findings/${findings[source.enterpriseId]}`">打开已登记的发现</RouterLink>
             <el-button v-else-if="!withdrawn && session.may('checkOrders')" size="small" :disabled="isSaving"
@@ -86,11 +85,9 @@ async function createFinding(spot: number, enterpriseId: string) {
 </template>
 
 <style scoped>
-.track { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap-3); margin-top: var(--gap-3); }
 .shade { margin-left: var(--gap-3); white-space: nowrap; }
 .shade i { display: inline-block; width: 16px; height: 6px; margin-right: var(--gap-1); border-radius: 3px; vertical-align: 1px; }
 .spot { display: grid; gap: var(--gap-1); padding: var(--gap-2) var(--gap-3); border: 1px solid var(--line); border-radius: var(--radius); }
 .spot b { font-size: 18px; }
 .chosen { border-color: var(--accent); }
-.source { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: var(--gap-2); }
 </style>

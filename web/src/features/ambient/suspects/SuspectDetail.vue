@@ -7,7 +7,7 @@ import RequestForm from '@/ui/RequestForm.vue'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText, shortText } from '@/ui/format'
 import SuspectChart from './SuspectChart.vue'
 import { daysText, effectOf, verbOf } from './suspects'
@@ -16,8 +16,7 @@ import { daysText, effectOf, verbOf } from './suspects'
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [] }>()
 const session = useSession()
-const load = useLoad(() => get(`/api/site-suspects/${props.id}`))
-watch(() => props.id, () => void load.reload())
+const load = useFollowingLoad(() => get(`/api/site-suspects/${props.id}`))
 
 const selection = ref<{ from?: string, to?: string, codes: string[] }>({ codes: [] })
 watch(load.data, file => { selection.value = { from: file?.matter.firstDay, to: file?.matter.lastDay, codes: [] } })
@@ -35,7 +34,7 @@ async function onDecided() {
       <header>
         <h2>{{ plainText(matter.name) }}：{{ words.SuspectCause[matter.cause].word }}</h2>
         <StateTag v-bind="words.SuspectState[matter.state]" />
-        <RouterLink :to="`/sites/${matter.siteId}?to=${matter.lastDay}`">点位和逐时数据</RouterLink>
+        <RouterLink class="at-end" :to="`/sites/${matter.siteId}?to=${matter.lastDay}`">点位和逐时数据</RouterLink>
       </header>
       <p v-if="matter.hours">
         {{ daysText(matter) }}，{{ matter.factors }}共有 <b>{{ matter.hours }}</b> 个小时可疑。{{
@@ -46,9 +45,8 @@ async function onDecided() {
       <p v-if="matter.hours && (data.blocked || !session.may('reviewData'))" class="hint">{{ data.blocked ?? '请有数据审核权限的同事核实。' }}</p>
       <div v-else-if="matter.hours" class="tools no-print">
         <DayRange v-model:from="selection.from" v-model:to="selection.to" />
-        <el-select v-if="data.factors.length > 1" v-model="selection.codes" multiple collapse-tags clearable placeholder="全部可疑因子" aria-label="要核实的因子">
-          <el-option v-for="one in data.factors" :key="one.code" :value="one.code" :label="one.name" />
-        </el-select>
+        <el-select v-if="data.factors.length > 1" v-model="selection.codes" multiple collapse-tags clearable placeholder="全部可疑因子" aria-label="要核实的因子"
+          :options="data.factors" :props="{ value: 'code', label: 'name' }" />
         <el-button type="primary" @click="decideForm = { open: true, valid: true }">确认有效</el-button>
         <el-button @click="decideForm = { open: true, valid: false }">判为无效</el-button>
       </div>
@@ -73,7 +71,6 @@ async function onDecided() {
 .suspect { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; padding: var(--gap-4); overflow-y: auto; }
 .suspect > :deep(*) { flex: none; }
 header, .tools { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
-header a { margin-left: auto; }
 .tools .el-select { width: 170px; }
 .tools .el-button { margin: 0; }
 </style>

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { plainText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import { barOf, conditionOf, furtherText, kindsOf, newFine, newFurther, newPersons, shortRange, within, type Basis, type Further } from './cause'
 import ConditionEdit from './ConditionEdit.vue'
 import FineEdit from './FineEdit.vue'
@@ -44,9 +45,7 @@ function setFurtherOrder(one: Further | undefined, order: Schemas['Ordered'] | u
 
 <template>
   <div v-if="editing" class="edit">
-    <el-select v-if="row === 'parties'" v-model="tier.parties" size="small" multiple placeholder="不区分" aria-label="当事人">
-      <el-option v-for="(form, key) in words.PartyForm" :key="key" :value="key" :label="form.word" />
-    </el-select>
+    <el-select v-if="row === 'parties'" v-model="tier.parties" size="small" multiple placeholder="不区分" aria-label="当事人" :options="optionsOf(words.PartyForm)" />
     <ConditionEdit v-else-if="row === 'when'" :model-value="tier" label="本档" />
     <el-input v-else-if="row === 'duty' || row === 'penalty'" v-model="citation" type="textarea" autosize resize="none" size="small" maxlength="300"
       :placeholder="at ? '同第一档的不填' : '法规名称和条、款、项'" :aria-label="row === 'duty' ? '违反的条款' : '处罚依据'" />
@@ -54,7 +53,7 @@ function setFurtherOrder(one: Further | undefined, order: Schemas['Ordered'] | u
       <OrderChoice :order="tier.fine?.order" label="罚款" @choose="setFineOrder" />
       <FineEdit v-if="tier.fine" :model-value="tier.fine" label="罚款" />
       <strong v-if="tier.fine?.max && read?.fine">{{ plainText(read.fine) }}</strong>
-      <span v-if="differs" class="differs">与所引条文不一致</span>
+      <span v-if="differs" class="fault">与所引条文不一致</span>
     </template>
     <template v-else-if="row === 'persons'">
       <OrderChoice :order="tier.persons?.order" label="对责任人罚款" @choose="setPersonsOrder" />
@@ -73,9 +72,8 @@ function setFurtherOrder(one: Further | undefined, order: Schemas['Ordered'] | u
       <OrderChoice :order="one?.order" :label="kinds?.join('或者') ?? ''" @choose="order => setFurtherOrder(one, order)" />
       <template v-if="one && (showsDetails || furtherText(one))">
         <ConditionEdit :model-value="one" :label="kindsOf(one)" />
-        <el-select v-model="one.by" size="small" clearable :value-on-clear="null" placeholder="由本局决定" :aria-label="`${kindsOf(one)}决定机关`">
-          <el-option v-for="(by, key) in words.ImposedBy" :key="key" :value="key" :label="by.word" />
-        </el-select>
+        <el-select v-model="one.by" size="small" clearable :value-on-clear="null" placeholder="由本局决定" :aria-label="`${kindsOf(one)}决定机关`"
+          :options="optionsOf(words.ImposedBy)" />
         <el-checkbox v-if="one.by || one.instead" v-model="one.instead" size="small">与本局同一条件的责令择一</el-checkbox>
         <el-input v-model="one.article" size="small" maxlength="300" placeholder="条款，与本档相同的不填" :aria-label="`${kindsOf(one)}的条款`" />
       </template>
@@ -87,7 +85,7 @@ function setFurtherOrder(one: Further | undefined, order: Schemas['Ordered'] | u
   <span v-else-if="row === 'duty' || row === 'penalty'" class="cited">{{ plainText(within(read?.[row], law) || '未写') }}</span>
   <template v-else-if="row === 'fine'">
     <template v-if="tier.fine?.order === 'may'">可以处 </template>
-    <span v-if="range" class="range"><b>{{ range.figures }}</b> {{ range.unit }}</span>
+    <span v-if="range" class="range unbroken"><b>{{ range.figures }}</b> {{ range.unit }}</span>
     <strong v-else>{{ tier.fine ? plainText(read?.fine || '未填写') : '不罚款' }}</strong>
   </template>
   <template v-else-if="row === 'persons'">
@@ -110,9 +108,7 @@ function setFurtherOrder(one: Further | undefined, order: Schemas['Ordered'] | u
 <style scoped>
 .edit { display: flex; flex-direction: column; gap: var(--gap-1); }
 .as-link { text-align: left; font-size: 12px; }
-.differs { color: var(--overdue-text); }
 .cited { color: var(--accent); }
-.range { white-space: nowrap; }
 .range b { font-size: 17px; }
 p.hint { font-size: 12px; }
 .bar { position: relative; display: block; height: 6px; margin-top: var(--gap-1); width: 96px; border-radius: 3px; background: var(--line); }

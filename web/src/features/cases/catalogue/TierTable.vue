@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import StateTag from '@/ui/StateTag.vue'
 import { dayName, plainText, today } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import { checkedText, conditionOf, inOrder, kindsOf, newFurther, tierName, within, type Entry, type Place, type Reading } from './cause'
 import TierCell from './TierCell.vue'
 
@@ -49,7 +50,7 @@ const describeValidity = (from: string | null, until: string | null) => (until ?
     <template #prefix>{{ items.length }} 种情形</template>
     <el-option v-for="one in items" :key="one.at" :value="one.at" :label="one.basis.itemName ?? one.basis.title ?? '一般情形'" />
   </el-select>
-  <div class="scroll" role="group" aria-label="处罚档次" tabindex="0">
+  <div class="scroll rolls" role="group" aria-label="处罚档次" tabindex="0">
     <table>
       <thead>
         <tr>
@@ -74,9 +75,7 @@ const describeValidity = (from: string | null, until: string | null) => (until ?
                 <el-select :model-value="persons.further.map(kindsOf)" size="small" multiple placeholder="对责任人的其他处罚" aria-label="对责任人的其他处罚"
                   @update:model-value="(now: string[]) => {
                     persons.further = now.map(kind => persons.further.find(was => kindsOf(was) === kind) ?? newFurther([kind]))
-                  }">
-                  <el-option v-for="kind in penalties" :key="kind" :value="kind" />
-                </el-select>
+                  }" :options="optionsOf(penalties)" />
               </template>
             </TierCell>
           </td>
@@ -85,9 +84,7 @@ const describeValidity = (from: string | null, until: string | null) => (until ?
           <th scope="row">加其他处罚</th>
           <td v-for="one in columns" :key="`${one.at}-${one.step}`" :class="{ chosen: one.chosen }">
             <template v-if="one.chosen">
-              <el-select v-model="kindsToAdd" size="small" multiple placeholder="几种择一的，一起选" aria-label="加其他处罚">
-                <el-option v-for="kind in penalties" :key="kind" :value="kind" />
-              </el-select>
+              <el-select v-model="kindsToAdd" size="small" multiple placeholder="几种择一的，一起选" aria-label="加其他处罚" :options="optionsOf(penalties)" />
               <el-button v-if="kindsToAdd.length" size="small" @click="addFurther">加上</el-button>
             </template>
           </td>
@@ -117,7 +114,7 @@ const describeValidity = (from: string | null, until: string | null) => (until ?
         <tr>
           <th scope="row">条款和金额</th>
           <td v-for="one in columns" :key="`${one.at}-${one.step}`" :class="{ chosen: one.chosen }">
-            <p v-for="(check, at) in one.differs" :key="at" class="differs">{{ plainText(check.says) }}</p>
+            <p v-for="(check, at) in one.differs" :key="at" class="fault">{{ plainText(check.says) }}</p>
             <StateTag v-if="!one.differs.length" :word="one.checked.word" :tone="one.checked.tone" />
             <p v-if="one.checked.rest" class="hint">{{ one.checked.rest }}</p>
           </td>
@@ -136,8 +133,7 @@ const describeValidity = (from: string | null, until: string | null) => (until ?
 
 <style scoped>
 .items { display: block; margin: 0 var(--gap-4) var(--gap-2); width: auto; }
-.scroll { overflow-x: auto; }
-table { width: 100%; border-collapse: collapse; font-size: var(--text-table); }
+table { width: 100%; font-size: var(--text-table); }
 th, td { padding: 6px var(--gap-2); border-top: 1px solid var(--line); text-align: left; vertical-align: top; overflow-wrap: anywhere; }
 thead th { min-width: 112px; padding: 0; }
 thead th, thead td { background: var(--page); }
@@ -150,5 +146,4 @@ tbody th {
 }
 td.chosen { background: #fffaeb; }
 thead th.chosen { background: #fbeec8; }
-.differs { color: var(--overdue-text); }
 </style>

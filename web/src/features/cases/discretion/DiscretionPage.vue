@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { ref } from 'vue'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
@@ -11,7 +11,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useLoad, useFollowingLoad } from '@/ui/useLoad'
 import { dayText, plainText } from '@/ui/format'
 import FindPenalty from './FindPenalty.vue'
 import { keepsTables } from './tables'
@@ -22,8 +22,7 @@ const divisions = useDivisions()
 const [from, to] = [ref<string>(), ref<string>()]
 const ownTables = useLoad(() => get('/api/discretion-tables', { size: 6 }))
 const shippedTables = useLoad(() => get('/api/shipped-discretion-tables'))
-const groundCounts = useLoad(() => get('/api/case-grounds/counts', { ...divisions.scope, from: from.value, to: to.value }))
-watch([from, to, () => divisions.scope], () => void groundCounts.reload())
+const groundCounts = useFollowingLoad(() => get('/api/case-grounds/counts', { ...divisions.scope, from: from.value, to: to.value }))
 useLive('discretion-tables', () => void ownTables.reload())
 useLive('cases', () => void groundCounts.reload())
 </script>
@@ -36,13 +35,13 @@ useLive('cases', () => void groundCounts.reload())
       <el-button v-if="keepsTables(session)" type="primary" @click="$router.push('/discretion-tables/sheets')">导入裁量表和目录</el-button>
     </header>
     <FindPenalty class="find" />
-    <div class="tables">
+    <div class="in-column">
       <section class="card">
-        <h2>本地裁量表 <RouterLink to="/discretion-tables">全部 ›</RouterLink></h2>
+        <h2 class="in-row to-ends gap-below">本地裁量表 <RouterLink class="beside-heading" to="/discretion-tables">全部 ›</RouterLink></h2>
         <LoadState :load="ownTables">
           <template #default="{ data }">
             <p v-if="!data.total" class="hint">尚未导入本省的裁量基准。导入并经法制人员确认以前，案件只能参考下面的随附表。</p>
-            <ul>
+            <ul class="unmarked">
               <li v-for="one in data.items" :key="one.id">
                 <RouterLink :to="`/discretion-tables/${one.id}`">{{ plainText(one.title) }}</RouterLink> <StateTag v-bind="words.OwnTableState[one.state]" />
                 <p class="hint">{{ plainText(one.document) }} · {{ dayText(one.firstDay) }} 起施行 · {{ one.causes || (one.cited ? '没有对应案由' : '全部案由') }}</p>
@@ -52,11 +51,11 @@ useLive('cases', () => void groundCounts.reload())
         </LoadState>
       </section>
       <section class="card">
-        <h2>随附裁量表</h2>
+        <h2 class="in-row to-ends gap-below">随附裁量表</h2>
         <p class="hint">国家参考因子转引自环执法〔2019〕42号；折算成数额的办法是示例，不是任何省份的裁量基准。</p>
         <LoadState :load="shippedTables">
           <template #default="{ data }">
-            <ul>
+            <ul class="unmarked">
               <li v-for="one in data" :key="one.id">
                 <RouterLink :to="`/shipped-discretion-tables/${one.id}`">{{ one.title.split('（')[0] }}</RouterLink>
                 <StateTag v-if="one.nationalFactors" word="国家参考因子" tone="blue" /><StateTag v-else-if="one.exampleOnly" word="示例" />
@@ -68,7 +67,7 @@ useLive('cases', () => void groundCounts.reload())
       </section>
     </div>
     <section class="card">
-      <h2>不予处罚、从轻减轻、不予强制事项清单 <DayRange v-model:from="from" v-model:to="to" /></h2>
+      <h2 class="in-row to-ends gap-below">不予处罚、从轻减轻、不予强制事项清单 <DayRange v-model:from="from" v-model:to="to" /></h2>
       <LoadState :load="groundCounts">
         <template #default="{ data }">
           <el-table :data="data" size="small">
@@ -91,9 +90,7 @@ useLive('cases', () => void groundCounts.reload())
 <style scoped>
 .discretion { display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 2fr); gap: var(--gap-3); align-items: start; }
 header, .find { grid-column: 1 / -1; } header { display: flex; align-items: center; } h1 { flex: 1; }
-.tables { display: flex; flex-direction: column; gap: var(--gap-3); }
-h2 { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: var(--gap-2); margin-bottom: var(--gap-2); font-size: 15px; }
-h2 a { font-size: 13px; font-weight: 400; } .hint { font-size: 12px; }
-ul { margin: 0; padding: 0; list-style: none; } li { padding-top: var(--gap-2); } li a { margin-right: 6px; }
+.hint { font-size: 12px; }
+li { padding-top: var(--gap-2); } li a { margin-right: 6px; }
 @media (max-width: 1100px) { .discretion { grid-template-columns: minmax(0, 1fr); } }
 </style>

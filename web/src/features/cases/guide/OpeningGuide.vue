@@ -63,10 +63,10 @@ const print = () => window.print()
         <section class="card trial">
           <h2>办案条件检查 <small>按现有的人员、规则和机关信息，试走一个一般案件和一个有听证、集体讨论的较大案件</small></h2>
           <StageBar :stages="stages" />
-          <ul v-if="cards.length" class="cards" :class="{ large: !stops.length }">
+          <ul v-if="cards.length" class="cards unmarked" :class="{ large: !stops.length }">
             <li v-for="(stop, at) in showsAllStops ? cards : cards.slice(0, mostCards)" :key="`${stop.step} ${stop.title}`" :class="{ first: at === 0 }">
               <h3>{{ plainText(stop.title) }}</h3>
-              <p>{{ plainText(stop.detail) }}</p>
+              <p class="grow muted small-text">{{ plainText(stop.detail) }}</p>
               <footer>
                 <span class="hint">
                   {{ stop.stops ? `影响${words.TrialStage[stop.stops].word}` : '不影响一般案件' }} · 第 {{ stop.step }} 步 · {{ whoOf(stop) }}
@@ -77,7 +77,7 @@ const print = () => window.print()
               </footer>
             </li>
           </ul>
-          <button v-if="cards.length > mostCards" type="button" class="as-link more no-print" @click="showsAllStops = !showsAllStops">
+          <button v-if="cards.length > mostCards" type="button" class="as-link more no-print small-text gap-above" @click="showsAllStops = !showsAllStops">
             {{ showsAllStops ? '收起' : `另有 ${cards.length - mostCards} 件 ›` }}
           </button>
         </section>
@@ -88,7 +88,7 @@ const print = () => window.print()
               <RouterLink to="/manual/opening" class="no-print">开通说明 ›</RouterLink>
               <button type="button" class="as-link no-print" @click="print">打印分工表 ›</button>
             </h2>
-            <div class="scroll"><StepTable :steps="guide.steps" /></div>
+            <div class="scroll rolls"><StepTable :steps="guide.steps" /></div>
             <p v-if="choices.noLoggers || noOutlets" class="hint loggers no-print">
               {{ choices.noLoggers ? '本局不接收自动监测数据，相关的步骤、菜单和手册在登记第一台监测设备后显示。' : '没有自动监测设备，或者数据直接传上级平台？' }}
               <button v-if="session.may('managePeople')" type="button" class="as-link" @click="setNoLoggers(!choices.noLoggers)">
@@ -113,21 +113,19 @@ const print = () => window.print()
 <style scoped>
 .guide { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap-3); }
 header { display: flex; flex-wrap: wrap; align-items: baseline; justify-content: space-between; }
-h1 { font-size: 22px; } h1 small { color: var(--near-text); font-size: 16px; } h1 em { color: var(--overdue-text); font-style: normal; }
-h2 { display: flex; flex-wrap: wrap; align-items: baseline; margin-bottom: var(--gap-2); font-size: 15px; }
+h1 small { color: var(--near-text); font-size: 16px; } h1 em { color: var(--overdue-text); font-style: normal; }
+h2 { display: flex; flex-wrap: wrap; align-items: baseline; margin-bottom: var(--gap-2); }
 h2 small { flex: 1; margin-left: var(--gap-2); color: var(--ink-2); font-size: 13px; font-weight: 400; }
 h2 > a, h2 > button { margin-left: var(--gap-3); font-size: 13px; font-weight: 400; }
 .trial { padding: var(--gap-3) var(--gap-4); }
-.cards { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(320px, 100%), 1fr)); gap: var(--gap-3); margin: var(--gap-3) 0 0; padding: 0;
-  list-style: none; }
+.cards { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(320px, 100%), 1fr)); gap: var(--gap-3); margin: var(--gap-3) 0 0; }
 .cards li { display: flex; flex-direction: column; padding: var(--gap-2) var(--gap-3); border: 1px solid #e3b7b1; border-radius: var(--radius); }
 .loggers { padding: var(--gap-2) var(--gap-4); border-top: 1px solid var(--line); }
 .cards.large li { border-color: var(--near); background: #fffaf0; }
-.cards .first { background: #fdf5f4; } h3 { font-size: 15px; } .cards p { flex: 1; color: var(--ink-2); font-size: 13px; }
+.cards .first { background: #fdf5f4; }
 footer { display: flex; align-items: center; justify-content: space-between; min-height: 32px; margin-top: var(--gap-1); }
-.more { margin-top: var(--gap-2); font-size: 13px; }
 .below { display: grid; grid-template-columns: minmax(0, 1fr) 340px; gap: var(--gap-3); align-items: start; }
-.table { padding: var(--gap-3) 0 0; } .table h2 { padding: 0 var(--gap-4); } .scroll { overflow-x: auto; }
+.table { padding: var(--gap-3) 0 0; } .table h2 { padding: 0 var(--gap-4); }
 .paper { padding: var(--gap-3); } .paper h2 { justify-content: space-between; }
 @media (max-width: 1240px) { .below { grid-template-columns: minmax(0, 1fr); } }
 @media print { .below { display: block; } }

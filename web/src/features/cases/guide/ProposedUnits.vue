@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 
 /** The team and the branches that a bureau usually has. Those that are ticked are registered below it, under the names that stand here. */
 const props = defineProps<{ bureau: string, proposals: readonly Schemas['ProposeOrganisationsProposal'][] }>()
@@ -12,17 +12,15 @@ const rows = ref(rowsOf())
 watch(() => props.proposals.map(one => one.name).join(), () => { rows.value = rowsOf() })
 const tickedRows = computed(() => rows.value.filter(one => one.wanted))
 
-const busy = ref(false)
+const { busy, run } = useBusy()
 async function save() {
-  busy.value = true
-  await perform(async () => {
+  await run(async () => {
     for (const { name, shortName, kind, division } of tickedRows.value) {
       await call('POST', '/api/organisations', {
         name, shortName, kind, division, parentId: props.bureau, documentPrefix: null, address: null, phone: null, creditCode: null, closed: false, version: 0,
       })
     }
   }, `已登记 ${tickedRows.value.length} 个机构`)
-  busy.value = false
   emit('saved')
 }
 </script>
@@ -30,7 +28,7 @@ async function save() {
 <template>
   <section class="card units">
     <h2>执法队伍和分局</h2>
-    <p class="hint">按区划推测，尚未登记。名称不对的直接改，没有设的去掉勾；以后在<RouterLink to="/organisations">机构名录</RouterLink>中还可以增改。</p>
+    <p class="hint gap-below">按区划推测，尚未登记。名称不对的直接改，没有设的去掉勾；以后在<RouterLink to="/organisations">机构名录</RouterLink>中还可以增改。</p>
     <div v-for="row in rows" :key="`${row.kind} ${row.division}`" class="row">
       <el-checkbox v-model="row.wanted" :aria-label="`登记${row.shortName}`" />
       <el-input v-model="row.name" maxlength="100" aria-label="机构名称" />
@@ -41,6 +39,6 @@ async function save() {
 </template>
 
 <style scoped>
-h2 { margin-bottom: var(--gap-1); font-size: 15px; } .hint { margin-bottom: var(--gap-2); }
+h2 { margin-bottom: var(--gap-1); }
 .row { display: grid; grid-template-columns: auto minmax(0, 5fr) minmax(0, 2fr); gap: var(--gap-2); margin-bottom: var(--gap-2); }
 </style>

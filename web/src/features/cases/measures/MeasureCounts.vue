@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
@@ -10,7 +10,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { usualDays } from '@/ui/periods'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { today } from '@/ui/format'
 
 type Line = Schemas['CountMeasuresLine']
@@ -20,8 +20,7 @@ const divisions = useDivisions()
 const from = ref<string | undefined>(usualDays().from)
 const to = ref<string | undefined>(today())
 const query = computed(() => ({ from: from.value, to: to.value, ...divisions.scope }))
-const load = useLoad(() => get('/api/measures/statistics', query.value))
-watch(query, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/measures/statistics', query.value))
 useLive('cases', () => void load.reload())
 
 /** The indexes of the kinds that have records; the other kinds would be columns of zeros. */
@@ -32,8 +31,8 @@ const barWidth = (lines: readonly Line[], figure: Schemas['Figure']) =>
 </script>
 
 <template>
-  <div class="counts">
-    <header class="card head">
+  <div class="in-column">
+    <header class="card head in-row-wide">
       <PageTitle />
       <DayRange v-model:from="from" v-model:to="to" />
     </header>
@@ -49,7 +48,7 @@ const barWidth = (lines: readonly Line[], figure: Schemas['Figure']) =>
           <p v-if="shownIndexes.length < data.sum.length" class="hint">这段时间没有记录的：{{ data.sum.filter(one => !one.value).map(one => one.title).join('、') }}。</p>
           <section v-for="(lines, by) in { 月份: data.months, 区域: data.areas }" :key="by" class="card">
             <h2>按{{ by }}</h2>
-            <table>
+            <table class="ruled">
               <thead><tr><th scope="col">{{ by }}</th><th v-for="at in shownIndexes" :key="at" scope="col">{{ data.sum[at]!.title }}（件）</th></tr></thead>
               <tbody>
                 <tr v-for="line in lines" :key="line.name">
@@ -71,11 +70,8 @@ const barWidth = (lines: readonly Line[], figure: Schemas['Figure']) =>
 </template>
 
 <style scoped>
-.counts { display: flex; flex-direction: column; gap: var(--gap-4); } h2 { font-size: 15px; }
-.head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
 .sums { display: grid; grid-template-columns: repeat(auto-fill, minmax(220px, 1fr)); gap: var(--gap-3); margin: 0; padding: 0; list-style: none; }
 .sums b { font-size: var(--text-figure); } .sums .hint { font-size: 12px; }
-table { width: 100%; border-collapse: collapse; table-layout: fixed; font-variant-numeric: tabular-nums; }
-th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); font-weight: 400; text-align: left; } thead th { color: var(--ink-2); font-weight: 600; }
+table { table-layout: fixed; }
 .cell { display: grid; grid-template-columns: 40px 1fr; align-items: center; } i { height: 14px; border-radius: 2px; }
 </style>

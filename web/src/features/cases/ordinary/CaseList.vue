@@ -11,6 +11,7 @@ import RequestForm from '@/ui/RequestForm.vue'
 import { tabsOf } from '@/ui/list/columns'
 import type { Filter } from '@/ui/list/useList'
 import { useLoad } from '@/ui/useLoad'
+import { optionsOf } from '@/ui/tone'
 import { caseStates } from './case'
 import { ruleOf, sayRule } from './rule'
 
@@ -54,13 +55,10 @@ const rareStages = stages.filter(one => rareStates.includes(one.key))
     :empty="{ title: '暂无在办案件', detail: '现场检查查实的线索，由执法人员在线索页提请立案，批准后列在这里。', from: '/clues' }">
     <template #filters="{ filter, state }">
       <el-checkbox :model-value="!filter.underway" label="含待立案和已结案的" @change="all => { filter.underway = all ? '' : 'true' }" />
-      <el-select v-model="filter.stage" clearable placeholder="其他阶段" aria-label="其他阶段" @change="filter.underway = ''">
-        <el-option v-for="one in rareStages" :key="one.key" :value="one.key" :label="one.word" />
-      </el-select>
+      <el-select v-model="filter.stage" clearable placeholder="其他阶段" aria-label="其他阶段" @change="filter.underway = ''"
+        :options="rareStages" :props="{ value: 'key', label: 'word' }" />
       <el-select :model-value="filter.label ? filter.label.split(',') : []" multiple collapse-tags clearable filterable placeholder="标签" aria-label="标签"
-        @update:model-value="(names: string[]) => { filter.label = names.join(',') }">
-        <el-option v-for="name in labels.data.value" :key="name" :value="name" :label="name" />
-      </el-select>
+        @update:model-value="(names: string[]) => { filter.label = names.join(',') }" :options="optionsOf(labels.data.value)" />
       <el-tag v-if="filter.person" closable @close="filter.person = undefined">只看一人参与的</el-tag>
       <el-tag v-if="filter.late" closable @close="filter.late = undefined">只看逾期的</el-tag>
       <template v-if="session.may('handleTasks') && !filter.underway">

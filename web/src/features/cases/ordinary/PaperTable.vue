@@ -39,7 +39,7 @@ const numberOf = (id?: string | null) => props.papers.find(paper => paper.id ===
 
 <template>
   <p v-if="papers.length === 0" class="hint">暂无文书；批准立案、告知、决定等步骤会制作文书。</p>
-  <table v-else class="papers">
+  <table v-else class="papers ruled">
     <thead><tr><th scope="col">文书</th><th scope="col">文号</th><th scope="col">日期</th><th scope="col">状态</th><th scope="col" class="no-print">操作</th></tr></thead>
     <tbody>
       <tr v-for="paper in papers" :key="paper.id" :class="{ gone: paper.cancelledReason }">
@@ -61,14 +61,14 @@ const numberOf = (id?: string | null) => props.papers.find(paper => paper.id ===
           <StateTag v-if="paper.undone && !paper.cancelledReason" :word="paper.undone" tone="bad" class="undone" />
           <StateTag v-if="paper.outdated && !paper.cancelledReason" word="此后监测结果有变化" tone="bad" class="undone" :title="paper.outdated" />
           <div v-if="seals" class="hint">{{ isStamped(paper) ? '已盖电子印章' : '未盖电子印章' }}</div>
-          <div v-else class="ways">
+          <div v-else class="ways in-row-wide">
             <StampState :stamp="stamps.of(paper.id)" @asked="stamps.reload()" />
             <SignedCopy :paper="copies.of(paper.id)" @changed="copies.reload()" />
           </div>
           <div v-if="paper.service?.portal" class="hint">网上送达，{{ paper.service.portal.acknowledgedAt ? '已' : '尚未' }}确认收到</div>
         </td>
         <td class="no-print">
-          <div class="ways">
+          <div class="ways in-row-wide">
             <el-button v-for="one in paper.next.filter(next => next.act.startsWith('serve'))" :key="one.act" size="small" type="primary"
               @click="$emit('act', { ...one, word: '送达' }, paper)">
               {{ paper.byPortal ? '网上送达' : '送达' }}
@@ -102,10 +102,6 @@ const numberOf = (id?: string | null) => props.papers.find(paper => paper.id ===
 </template>
 
 <style scoped>
-.papers { width: 100%; border-collapse: collapse; font-size: 13px; }
-th { text-align: left; color: var(--ink-2); font-weight: 600; }
-th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); }
-.ways { display: flex; flex-wrap: wrap; gap: var(--gap-3); align-items: center; }
 .undone { margin-left: var(--gap-1); }
 .small { display: block; font-size: 12px; }
 .gone { color: var(--ink-3); text-decoration: line-through; }

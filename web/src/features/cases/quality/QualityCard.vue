@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import { computed, inject, ref, watch } from 'vue'
+import { computed, inject, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import StateTag from '@/ui/StateTag.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import { showPart } from '../ordinary/beside'
 import type { CaseFileView } from '../ordinary/case'
@@ -14,8 +14,7 @@ import { linksOf } from './links'
 /** On the page of a case, shows what the case file still lacks, the three systems (三项制度), and which evidence proves which element. */
 const props = defineProps<{ file: CaseFileView }>()
 const router = useRouter()
-const load = useLoad(() => get(`/api/cases/${props.file.case.id}/quality`))
-watch(() => props.file, () => void load.reload())
+const load = useFollowingLoad(() => get(`/api/cases/${props.file.case.id}/quality`))
 
 const quality = computed(() => load.data.value)
 const findings = computed(() => quality.value?.completeness.checks.flatMap(check => check.findings) ?? [])
@@ -33,8 +32,8 @@ function openPath(path: string) {
 <template>
   <section v-if="quality" id="case-quality" class="card quality" aria-label="案卷质量">
     <div>
-      <h2>
-        案卷完备度 <b :class="{ whole: !findings.length }">{{ quality.completeness.percent }}%</b>
+      <h2 class="gap-below">
+        案卷完备度 <b class="caution" :class="{ whole: !findings.length }">{{ quality.completeness.percent }}%</b>
         <small>{{ findings.length ? `${findings.length} 处待补` : '没有发现缺漏' }}</small>
       </h2>
       <ol class="meter">
@@ -57,8 +56,8 @@ function openPath(path: string) {
       </ul>
     </div>
     <div>
-      <h2>三项制度</h2>
-      <dl class="systems">
+      <h2 class="gap-below">三项制度</h2>
+      <dl class="term-list">
         <template v-for="system in quality.systems" :key="system.name">
           <dt>{{ system.name }} <StateTag v-bind="words.SystemStanding[system.standing]" /></dt>
           <dd>
@@ -79,16 +78,15 @@ function openPath(path: string) {
 
 <style scoped>
 .quality { display: grid; grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); gap: var(--gap-2) var(--gap-6); font-size: 13px; }
-h2 { margin-bottom: var(--gap-2); font-size: 15px; } h2 b { color: var(--near-text); } h2 b.whole { color: var(--in-time-text); }
+h2 b.whole { color: var(--in-time-text); }
 h2 small { margin-left: var(--gap-2); color: var(--ink-2); font-size: 13px; font-weight: 400; }
 .meter { display: flex; flex-wrap: wrap; gap: 3px; list-style: none; margin: 0 0 var(--gap-2); padding: 0; }
 .meter li { position: relative; flex: 1 1 auto; padding-top: 2px; border-top: 6px solid var(--in-time); color: var(--ink-2); font-size: 12px; }
 .meter .lacks { border-top-color: var(--near); color: var(--near-text); font-weight: 600; }
 .lines { display: flex; flex-wrap: wrap; gap: 0 var(--gap-4); list-style: none; margin: 0; padding: 0; }
 .lines li { display: flex; align-items: baseline; gap: var(--gap-2); padding: 2px 0; overflow-wrap: anywhere; }
-.systems { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: var(--gap-2) var(--gap-3); margin: 0; }
 dt { display: flex; align-items: flex-start; justify-content: space-between; gap: var(--gap-2); font-weight: 600; white-space: nowrap; }
-dd { margin: 0; } dd a { display: block; color: var(--ink); overflow-wrap: anywhere; } dd a.lacking { color: var(--near-text); }
+dd a { display: block; color: var(--ink); overflow-wrap: anywhere; } dd a.lacking { color: var(--near-text); }
 .elements { grid-column: 1 / -1; min-width: 0; padding-top: var(--gap-2); border-top: 1px solid var(--line); }
 @media (max-width: 900px) { .quality { grid-template-columns: minmax(0, 1fr); } }
 </style>

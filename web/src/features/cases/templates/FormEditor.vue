@@ -3,9 +3,9 @@ import { computed, ref, watch } from 'vue'
 import { call, download, get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import PaperSheet from '@/ui/PaperSheet.vue'
-import { perform } from '@/ui/feedback'
+import { perform, useBusy } from '@/ui/feedback'
 import { plainText } from '@/ui/format'
-import { useLoad } from '@/ui/useLoad'
+import { useLoad, useFollowingLoad } from '@/ui/useLoad'
 import FieldSelect from './FieldSelect.vue'
 import FormSheet from './FormSheet.vue'
 import { isBox, type Blank, type LineChoice, type Selected, type Setup } from './form'
@@ -19,11 +19,10 @@ const paperId = ref('')
 const selected = ref<Selected>()
 const marked = ref<Pick<Blank, 'line' | 'start' | 'length'>>()
 const fixedText = ref('')
-const saving = ref(false)
+const { busy: saving, run } = useBusy()
 const paperQuery = computed(() => paperId.value ? { paper: paperId.value } : {})
-const form = useLoad(() => get(`/api/paper-templates/${props.id}/form`))
+const form = useFollowingLoad(() => get(`/api/paper-templates/${props.id}/form`))
 const sample = useLoad(() => get(`/api/paper-templates/${props.id}/sample`, paperQuery.value), false)
-watch(() => props.id, () => void form.reload())
 watch([view, paperId, form.data], () => { if (view.value === 'sample') void sample.reload() })
 
 const setup = computed(() => form.data.value!.setup)
@@ -33,13 +32,11 @@ const wordsOf = (place: Pick<Blank, 'line' | 'start' | 'length'>) => form.data.v
 watch(blank, now => { fixedText.value = now?.text ?? '' })
 
 async function save(change: Partial<Setup>) {
-  saving.value = true
-  await perform(async () => {
+  await run(async () => {
     const { id } = await call('PUT', `/api/paper-templates/${props.id}/setup`, { ...setup.value, ...change })
     if (id === props.id) await form.reload()
     else emit('saved', id)
   })
-  saving.value = false
 }
 
 const fillBlank = (field: string | null, text: string | null) =>
@@ -93,7 +90,7 @@ function select(place: Selected) {
         <fieldset :disabled="saving" aria-label="设置">
           <div v-if="data.faults.length" class="faults" role="alert">
             <b>启用前须处理 {{ data.faults.length }} 处</b>
-            <ul>
+            <ul class="bulleted gap-below">
               <li v-for="(fault, at) in data.faults" :key="at">
                 {{ plainText(fault.text) }}
                 <button v-if="fault.line != null" type="button" class="as-link" @click="select({ line: fault.line })">查看</button>
@@ -146,8 +143,8 @@ function select(place: Selected) {
 .bar { display: flex; flex-wrap: wrap; gap: var(--gap-2); margin: var(--gap-3) 0; } .bar .el-select { width: 240px; }
 .editor { display: grid; grid-template-columns: minmax(0, 1fr) 270px; gap: var(--gap-3); align-items: start; }
 fieldset { position: sticky; top: 0; display: grid; gap: var(--gap-3); min-width: 0; margin: 0; padding: 0; border: 0; font-size: 13px; }
-section { display: grid; gap: var(--gap-2); } h4 { margin: 0; } section .as-link { margin-right: var(--gap-3); }
+section { display: grid; gap: var(--gap-2); } section .as-link { margin-right: var(--gap-3); }
 .faults { max-height: 30vh; overflow-y: auto; padding: var(--gap-2); background: #fbeeec; color: var(--overdue-text); overflow-wrap: anywhere; }
-.faults ul { margin: 0 0 var(--gap-2); padding-left: 18px; } .fine { padding: var(--gap-2); background: #e8f1ec; }
+.fine { padding: var(--gap-2); background: #e8f1ec; }
 @media (max-width: 900px) { .editor { grid-template-columns: minmax(0, 1fr); } }
 </style>

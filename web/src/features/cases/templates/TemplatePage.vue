@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { useRouter } from 'vue-router'
 import { call, download, get } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
@@ -17,7 +16,6 @@ type Kind = Schemas['ReadTemplatesKind']
 type Edition = Schemas['ReadTemplatesEdition']
 
 /** The Word templates of the agency: upload a form, set up its blanks, read the sample, put in force. */
-const router = useRouter()
 const load = useLoad(() => get('/api/paper-templates'))
 const code = ref('ALL')
 const searchText = ref('')
@@ -68,7 +66,7 @@ async function toggleEdition(edition: Edition) {
     <template #default="{ data }">
       <header>
         <PageTitle><small>{{ data.agency || '您的岗位不属于制作文书的生态环境局' }}</small></PageTitle>
-        <el-button @click="router.push('/paper-numbers')">文号登记簿</el-button>
+        <el-button @click="$router.push('/paper-numbers')">文号登记簿</el-button>
       </header>
       <div v-if="kind" class="desk">
         <nav class="card" aria-label="文书种类">
@@ -80,17 +78,17 @@ async function toggleEdition(edition: Edition) {
         </nav>
         <section class="card">
           <h2>{{ kind.name }}</h2>
-          <div class="upload">
+          <div class="in-row gap-around">
             上传省里或者本局的表式（.docx，不超过 2 MB），空白处不用改
             <FileChoice id="template-file" :key="uploadCount" accept=".docx,.doc,.wps,.docm" @chosen="upload" />
             <button type="button" class="as-link" @click="perform(() => download(`/api/paper-templates/kinds/${code}/docx`))">下载现行模板</button>
           </div>
-          <div v-if="faults.length" class="faults" role="alert">
+          <div v-if="faults.length" class="faults box-refused fault gap-below" role="alert">
             <b>没有保存，请修改后再上传：</b>
-            <ul><li v-for="fault in faults" :key="fault">{{ plainText(fault) }}</li></ul>
+            <ul class="bulleted"><li v-for="fault in faults" :key="fault">{{ plainText(fault) }}</li></ul>
           </div>
           <p v-if="!kind.editions.length" class="hint">尚未上传过，现在使用{{ stateOf(kind) === '内置' ? '内置版式（GB/T 9704）' : '通用模板' }}。</p>
-          <table v-else>
+          <table v-else class="ruled">
             <thead><tr><th scope="col">版本</th><th scope="col">上传</th><th scope="col">状态</th><th scope="col">操作</th></tr></thead>
             <tbody>
               <tr v-for="edition in kind.editions" :key="edition.id">
@@ -109,7 +107,7 @@ async function toggleEdition(edition: Edition) {
             </tbody>
           </table>
           <template v-if="shownEdition">
-            <h3>
+            <h3 class="subheading">
               第{{ shownEdition.number }}版
               <span class="hint">{{ shownEdition.putAt ? '这一版启用过，修改会另存为新的一版' : '修改随即保存，启用后生效' }}。每页左上角留给核验码。</span>
             </h3>
@@ -123,8 +121,7 @@ async function toggleEdition(edition: Edition) {
 
 <style scoped>
 header { display: flex; flex-wrap: wrap; align-items: center; margin-bottom: var(--gap-3); }
-h1 { flex: 1; font-size: 21px; } h1 small, h3 .hint { color: var(--ink-2); font-size: 13px; font-weight: 400; }
-h2 { font-size: 16px; } h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 14px; }
+h1 { flex: 1; } h1 small, h3 .hint { color: var(--ink-2); font-size: 13px; font-weight: 400; }
 .desk { display: grid; grid-template-columns: 220px minmax(0, 1fr); gap: var(--gap-3); align-items: start; }
 nav { max-height: 78vh; overflow-y: auto; } nav .el-input { margin-bottom: var(--gap-2); }
 nav button {
@@ -132,11 +129,6 @@ nav button {
   background: none; color: inherit; font: inherit; text-align: left; cursor: pointer;
 }
 nav button[aria-pressed=true] { background: #e8f1ec; font-weight: 600; } nav .hint { flex: none; font-weight: 400; }
-.upload { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); margin: var(--gap-3) 0; }
-.faults { margin-bottom: var(--gap-3); padding: var(--gap-3); background: #fbeeec; color: var(--overdue-text); overflow-wrap: anywhere; }
-.faults ul { margin: 0; padding-left: 20px; }
-table { width: 100%; border-collapse: collapse; font-size: 13px; }
-th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); text-align: left; }
 .ways .as-link { margin-right: var(--gap-3); }
 @media (max-width: 900px) { .desk { grid-template-columns: minmax(0, 1fr); } nav { max-height: 30vh; } }
 </style>

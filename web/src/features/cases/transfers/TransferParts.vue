@@ -33,12 +33,12 @@ watch(() => props.track.version, () => void load.reload())
   <ReplyList :path="path" :replies="track.replies" />
   <template v-if="load.data.value">
     <h3>{{ track.deliveredAt ? '已移送的材料' : '应移送的材料' }} <small class="hint">{{ load.data.value.source }}</small></h3>
-    <table class="materials">
+    <table class="materials ruled">
       <tbody>
         <tr v-for="line in load.data.value.materials" :key="line.material">
           <th scope="row">{{ words.TransferMaterial[line.material].word }}</th>
           <td>
-            <b v-if="line.missing" class="missing">缺：{{ line.need === 'always' ? '须补充' : '须补充，或者说明没有的原因' }}</b>
+            <b v-if="line.missing" class="missing fault">缺：{{ line.need === 'always' ? '须补充' : '须补充，或者说明没有的原因' }}</b>
             <el-button v-if="line.missing && !track.deliveredAt && session.may('investigateCases')" size="small" text @click="addMaterial(line.material)">
               补上这项
             </el-button>
@@ -56,9 +56,7 @@ watch(() => props.track.version, () => void load.reload())
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 14px; } small { font-weight: 400; }
+h3 { margin: var(--gap-4) 0 var(--gap-2); } small { font-weight: 400; }
 p { white-space: pre-line; overflow-wrap: anywhere; }
-.materials { width: 100%; border-collapse: collapse; font-size: 13px; }
-th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); vertical-align: top; }
-th { width: 190px; text-align: left; color: var(--ink-2); font-weight: 600; } .missing { color: var(--overdue-text); }
+th { width: 190px; color: var(--ink-2); font-weight: 600; }
 </style>

@@ -7,7 +7,7 @@ import { words } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
 import DayRange from '@/ui/DayRange.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 import { today } from '@/ui/format'
 
 /** Shows the catalogue at the left, and beside it the export filters and the schema. The area comes from the selector at the top of every page. */
@@ -18,12 +18,10 @@ const table = computed(() => props.tables.find(one => one.key === route.query.ta
 
 const [from, to] = [ref<string | undefined>(today(-6)), ref<string | undefined>(today())]
 const [place, factor] = [ref(''), ref('')]
-const isExporting = ref(false)
+const { busy: isExporting, run } = useBusy()
 async function exportPackage() {
-  isExporting.value = true
   const slice = { ...divisions.scope, from: from.value, to: to.value, place: place.value, factor: factor.value }
-  await perform(() => download(`/api/packages/${table.value.key}/file`, slice), '数据包已导出')
-  isExporting.value = false
+  await run(() => download(`/api/packages/${table.value.key}/file`, slice), '数据包已导出')
 }
 </script>
 
@@ -39,7 +37,7 @@ async function exportPackage() {
     <section class="card" :aria-label="table.title">
       <h2>{{ table.title }} <code class="code">{{ table.key }}</code></h2>
       <p class="hint">{{ table.description }}</p>
-      <div class="slice">
+      <div class="slice in-row-wide">
         <span>地区：<b>{{ divisions.chosenName }}</b></span>
         <span v-if="divisions.segment">标签：<b>{{ divisions.segment }}</b></span>
         <span v-if="table.dayWord">{{ table.dayWord }}：<DayRange v-model:from="from" v-model:to="to" /></span>
@@ -70,10 +68,7 @@ async function exportPackage() {
 .catalogue a:hover, .catalogue .chosen { background: var(--accent-soft); color: var(--accent); }
 .chosen { font-weight: 600; }
 h2 .code { margin-left: var(--gap-2); font-weight: 400; }
-.slice {
-  display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-4);
-  margin: var(--gap-3) 0; padding: var(--gap-3); border-radius: var(--radius); background: var(--page);
-}
+.slice { margin: var(--gap-3) 0; padding: var(--gap-3); border-radius: var(--radius); background: var(--page); }
 .slice > span { display: inline-flex; align-items: center; }
 .slice .words { width: 130px; }
 .slice .hint { flex-basis: 100%; }

@@ -10,7 +10,7 @@ import PageButton from '@/ui/PageButton.vue'
 import { recall } from '@/ui/remembered'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { useNow } from '@/ui/useNow'
 import { dateText, monthAndDay, plainText, today, toMillis } from '@/ui/format'
 import CopySheet from './CopySheet.vue'
@@ -24,9 +24,8 @@ const session = useSession()
 const smallWindowId = useRoute().query.small?.toString()
 const mayCorrect = session.may('mendReturns')
 const includeOthers = ref(!mayCorrect || session.may('reportUpward'))
-const load = useLoad(() => get('/api/outside-entries', { state: 'open', mine: !includeOthers.value, size: 200 }))
+const load = useFollowingLoad(() => get('/api/outside-entries', { state: 'open', mine: !includeOthers.value, size: 200 }))
 useLive('outside-entries', () => void load.reload())
-watch(includeOthers, () => void load.reload())
 const entries = computed(() => load.data.value?.items ?? [])
 const systems = computed(() => [...new Set(entries.value.map(one => one.formName))]
   .map(name => ({ name, entries: entries.value.filter(one => one.formName === name) })))
@@ -52,33 +51,33 @@ const dueToday = computed(() => entries.value.filter(one => !isLate(one) && date
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <h1 v-if="!smallWindowId">
+      <h1 v-if="!smallWindowId" class="gap-below">
         {{ data.total ? `还有 ${data.total} 条要录入外部系统` : '没有要录入外部系统的事项' }}{{ lateCount || dueToday ? '：' : ''
         }}<span v-if="lateCount" class="bad">{{ lateCount }} 条已逾期</span>{{ lateCount && dueToday ? '，' : '' }}{{ dueToday ? `${dueToday} 条今天到期` : '' }}
       </h1>
       <div :class="smallWindowId ? 'small' : 'desk'">
         <section v-if="!smallWindowId" class="card open" aria-label="待录入">
           <header>
-            <h2>待录入</h2>
+            <h2 class="grow">待录入</h2>
             <el-checkbox v-if="mayCorrect" v-model="includeOthers">含他人承办的</el-checkbox>
             <RouterLink to="/outside-entries?state=entered">已录 {{ data.counts?.entered ?? 0 }}</RouterLink>
           </header>
           <div class="rows">
             <template v-for="one in systems" :key="one.name">
               <h3>{{ plainText(one.name) }} <span class="hint">{{ one.entries.length }}</span></h3>
-              <button v-for="entry in one.entries" :key="entry.id" type="button" class="entry" :class="{ late: isLate(entry) }"
+              <button v-for="entry in one.entries" :key="entry.id" type="button" class="entry plain-button" :class="{ late: isLate(entry) }"
                 :aria-current="entry === chosenEntry" @click="choose(entry)">
                 <span class="due"><DeadlineTag :due="entry.dueAt" /><span class="hint">{{ monthAndDay(dateText(entry.dueAt)) }}</span></span>
                 <span>
                   <b>{{ plainText(entry.party || entry.title) }}</b>
-                  <span v-if="entry.changes" class="changed">录入后改过{{ plainText(entry.changes) }}，对方系统也要改</span>
+                  <span v-if="entry.changes" class="changed caution small-text">录入后改过{{ plainText(entry.changes) }}，对方系统也要改</span>
                   <span v-else class="hint">{{ plainText(`${entry.title} · ${entry.persons || '负责上报的人员'}`) }}</span>
                 </span>
               </button>
             </template>
             <p v-if="data.total > data.items.length" class="hint">这里是最急的 {{ data.items.length }} 条，其余的在“全部录入事项”里。</p>
           </div>
-          <footer class="hint">须录入的系统和时限，由本局按上级要求设定 <RouterLink to="/outside-systems">查看设定 ›</RouterLink></footer>
+          <footer class="hint">须录入的系统和时限，由本局按上级要求设定 <RouterLink class="unbroken" to="/outside-systems">查看设定 ›</RouterLink></footer>
         </section>
         <section class="card chosen">
           <template v-if="chosenEntry">
@@ -98,18 +97,15 @@ const dueToday = computed(() => entries.value.filter(one => !isLate(one) && date
 </template>
 
 <style scoped>
-h1 { margin-bottom: var(--gap-3); } h2 { margin: 0; font-size: 16px; } .bad { color: var(--overdue-text); }
+.bad { color: var(--overdue-text); }
 .desk { display: grid; grid-template-columns: minmax(0, 5fr) minmax(0, 8fr); gap: var(--gap-3); height: calc(100vh - 205px); min-height: 420px; }
 .open { display: flex; flex-direction: column; padding: 0; overflow: hidden; } .rows { flex: 1; overflow-y: auto; }
 .open header, .open footer, .rows > p { display: flex; align-items: center; gap: var(--gap-3); padding: var(--gap-2) var(--gap-4); }
-.open header h2 { flex: 1; } .open footer { justify-content: space-between; border-top: 1px solid var(--line); } .open footer a { white-space: nowrap; }
-h3 { margin: 0; padding: 6px var(--gap-4); border-top: 1px solid var(--line); background: var(--page); font-size: 14px; }
-.entry {
-  display: flex; align-items: center; gap: var(--gap-3); width: 100%; padding: 10px var(--gap-4); border: 0; border-top: 1px solid var(--line);
-  background: none; color: inherit; font: inherit; text-align: left; cursor: pointer;
-}
+.open footer { justify-content: space-between; border-top: 1px solid var(--line); }
+h3 { padding: 6px var(--gap-4); border-top: 1px solid var(--line); background: var(--page); }
+.entry { display: flex; align-items: center; gap: var(--gap-3); width: 100%; padding: 10px var(--gap-4); border-top: 1px solid var(--line); }
 .entry > span { display: grid; min-width: 0; overflow-wrap: anywhere; } .entry .due { flex: 0 0 6.5em; justify-items: start; }
-.entry.late { box-shadow: inset 3px 0 var(--overdue-text); } .changed { color: var(--near-text); font-size: var(--text-table); }
+.entry.late { box-shadow: inset 3px 0 var(--overdue-text); }
 .entry[aria-current="true"] { box-shadow: inset 3px 0 var(--accent); background: var(--accent-soft); }
 .chosen { padding-bottom: 0; overflow-y: auto; } .chosen > p { margin: var(--gap-1) 0; }
 .small { position: fixed; top: 0; right: 0; bottom: 0; left: 0; z-index: 100; display: grid; } .small .chosen { border: 0; border-radius: 0; }

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
-import { useRoute, useRouter } from 'vue-router'
+import { useRoute } from 'vue-router'
 import { download, get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
@@ -10,20 +10,18 @@ import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText, shortText } from '@/ui/format'
 import RowCells from './RowCells.vue'
 import RowShares from './RowShares.vue'
 
 /** One batch for an upper platform: its rows, their missing values or reasons for rejection, and its file. */
 const id = String(useRoute().params.id)
-const router = useRouter()
 const session = useSession()
 const state = ref('')
 const page = ref(1)
-const rows = useLoad(() => get(`/api/upward-batches/${id}/rows`, { state: state.value, page: page.value }))
+const rows = useFollowingLoad(() => get(`/api/upward-batches/${id}/rows`, { state: state.value, page: page.value }))
 watch(state, () => { page.value = 1 })
-watch([state, page], () => void rows.reload())
 useLive('upward-batches', () => void rows.reload())
 const exportFile = (format: string) => perform(() => download(`/api/upward-batches/${id}/file`, { format }))
 const looks = {
@@ -40,15 +38,15 @@ const looks = {
       ['上报日期', one.sentOn], ['交换包', one.parcelNumber && `第${one.parcelNumber}号`], ['收到回执', one.answeredAt && shortText(one.answeredAt)],
       ['留待下一批', one.further ? `${one.further} 条（每批最多 5000 条、25 MB 附件）` : null]]">
     <template #default="{ thing }">
-      <p v-if="thing.state === 'draft' && thing.held" class="hint ways">有缺项的 {{ thing.held }} 条不会报出。点名称到事项里更正，或者展开补填，然后重新核对。</p>
-      <p v-else-if="['sealed', 'sent'].includes(thing.state) && session.may('reportUpward')" class="ways no-print">
+      <p v-if="thing.state === 'draft' && thing.held" class="hint ways gap-around">有缺项的 {{ thing.held }} 条不会报出。点名称到事项里更正，或者展开补填，然后重新核对。</p>
+      <p v-else-if="['sealed', 'sent'].includes(thing.state) && session.may('reportUpward')" class="ways no-print gap-around">
         <el-button v-if="thing.parcelNumber" type="primary" @click="perform(() => download(`/api/upward-batches/${id}/parcel`))">下载交换包</el-button>
         <span v-if="thing.partner" class="hint">
           {{ thing.parcelNumber ? '交换包没有加密，请用政务网或者专人送给' : '点“制成交换包”，再下载后送给' }}{{ plainText(thing.partner) }}。
         </span>
         <template v-else>
           <el-button @click="exportFile('xlsx')">下载表格（中文表头）</el-button><el-button @click="exportFile('csv')">下载文本表格（字段代码）</el-button>
-          <el-button v-if="thing.state === 'sent'" @click="router.push({ path: '/upward-receipts', query: { 报表: thing.formName } })">导入回执</el-button>
+          <el-button v-if="thing.state === 'sent'" @click="$router.push({ path: '/upward-receipts', query: { 报表: thing.formName } })">导入回执</el-button>
         </template>
       </p>
       <LoadState v-if="thing.state !== 'dropped'" :load="rows">
@@ -71,7 +69,3 @@ const looks = {
     </template>
   </WorkflowPage>
 </template>
-
-<style scoped>
-.ways { margin: var(--gap-3) 0; }
-</style>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { download, get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
@@ -8,7 +8,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { perform } from '@/ui/feedback'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { shortText, thisYear } from '@/ui/format'
 import IndicatorCard from './IndicatorCard.vue'
 
@@ -20,8 +20,7 @@ const year = computed({
   set: chosen => void router.replace({ query: { year: chosen } }),
 })
 const query = computed(() => ({ ...divisions.scope, year: year.value }))
-const load = useLoad(() => get('/api/indicators', query.value))
-watch(query, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/indicators', query.value))
 useLive('rules', () => void load.reload())
 const isMet = ({ standing }: { standing: string }) => standing === 'met' || standing === 'atRisk'
 </script>
@@ -42,7 +41,7 @@ const isMet = ({ standing }: { standing: string }) => standing === 'met' || stan
           <el-button @click="router.push('/local-rules')">打开本地规则</el-button>
         </EmptyState>
         <section v-for="plan in data.plans" :key="plan.sha256">
-          <h2>
+          <h2 class="subheading">
             {{ plan.title }}
             <small>{{ plan.indicators.length }} 项中已达标 {{ plan.indicators.filter(isMet).length }} 项；目标取自{{ plan.document }}</small>
           </h2>
@@ -57,7 +56,6 @@ const isMet = ({ standing }: { standing: string }) => standing === 'met' || stan
 header { display: flex; align-items: center; gap: var(--gap-3); }
 header .el-button { margin-left: auto; }
 .year { width: 110px; }
-h2 { margin: var(--gap-4) 0 var(--gap-2); font-size: 16px; }
 h2 small { margin-left: var(--gap-2); color: var(--ink-3); font-size: 13px; font-weight: 400; }
 .cards { display: grid; grid-template-columns: repeat(auto-fill, minmax(270px, 1fr)); gap: var(--gap-3); }
 </style>

@@ -15,7 +15,7 @@ import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useAddress } from '@/ui/useAddress'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { dayText, numberText, plainText } from '@/ui/format'
 import CurvePlot from './CurvePlot.vue'
 import OwnThresholds from './OwnThresholds.vue'
@@ -26,8 +26,7 @@ const [router, session, divisions] = [useRouter(), useSession(), useDivisions()]
 const params = useAddress({ ...daysOfPeriod('twelveMonths'), clueFrom: '', weights: '', thresholds: '', along: '' })
 const extent = computed(() => ({ ...divisions.scope, from: params.from, to: params.to }))
 const asked = computed(() => ({ ...extent.value, clueFrom: Number(params.clueFrom) || undefined, weights: params.weights, along: params.along }))
-const load = useLoad(() => get('/api/model-results/what-if', asked.value))
-watch(asked, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/model-results/what-if', asked.value))
 
 const weights = computed(() => pairsOf(params.weights))
 const thresholds = computed({ get: () => pairsOf(params.thresholds), set: now => { params.thresholds = pairsText(now) } })
@@ -85,7 +84,7 @@ const isDraftOpen = ref(false)
 </script>
 
 <template>
-  <div class="what-if">
+  <div class="in-column">
     <header>
       <PageTitle />
       <DayRange v-model:from="params.from" v-model:to="params.to" />
@@ -121,7 +120,7 @@ const isDraftOpen = ref(false)
         <OwnThresholds v-if="tunedModel?.thresholds.length" :key="tunedModel.code" v-model="thresholds" :model="tunedModel" :extent="extent"
           @said="modelOutcomes[params.along ?? ''] = $event" />
         <section class="card">
-          <h2>这个设置下的线索</h2>
+          <h2 class="gap-below">这个设置下的线索</h2>
           <EmptyState v-if="!data.rows.length" kind="empty" title="这段时间没有会提示的线索" detail="调低综合得分，或者选一段更长的时间。" />
           <el-table v-else :data="data.rows" size="small" max-height="520">
             <TableColumn v-slot="{ row }" :of="data.rows" label="企业和排放口" min-width="320">
@@ -149,9 +148,7 @@ const isDraftOpen = ref(false)
 </template>
 
 <style scoped>
-.what-if { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
 header, .settings { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-3); } h1 { flex: 1; white-space: nowrap; }
-h2 { margin-bottom: var(--gap-2); }
 .along { width: 230px; } .slider { width: 240px; margin: 0 var(--gap-2); } .tried { width: 2.5em; }
 .outcome { margin: var(--gap-3) 0; font-size: 16px; font-weight: 600; }
 .plots { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(420px, 100%), 1fr)); gap: var(--gap-6); margin-bottom: var(--gap-2); }

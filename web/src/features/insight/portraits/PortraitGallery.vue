@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
@@ -10,7 +10,8 @@ import LoadState from '@/ui/LoadState.vue'
 import { periodNamed } from '@/ui/periods'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useAddress } from '@/ui/useAddress'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
+import { optionsOf } from '@/ui/tone'
 import { kinds, usualDays } from './portrait'
 import SitterCard from './SitterCard.vue'
 
@@ -19,22 +20,19 @@ const [router, divisions] = [useRouter(), useDivisions()]
 const filters = useAddress({ kind: 'enterprise', ...usualDays() })
 const days = computed(() => ({ from: filters.from, to: filters.to, period: periodNamed(filters.period) }))
 const question = computed(() => ({ ...days.value, division: divisions.scope.division }))
-const load = useLoad(async () => {
+const load = useFollowingLoad(async () => {
   const kind = filters.kind ?? ''
   return { kind, ...await get(`/api/portraits/${kind}`, question.value) }
 })
-watch([() => filters.kind, question], () => void load.reload())
 // A card opens with the same area, but an enterprise found by search does not, because it may be outside the chosen area.
 const pathOf = (kind: string, key: string, query = days.value) => ({ path: `/portraits/${kind}/${key}`, query })
 </script>
 
 <template>
-  <div class="gallery">
-    <header>
+  <div class="in-column">
+    <header class="in-row-wide">
       <PageTitle />
-      <el-radio-group v-model="filters.kind" aria-label="画像的对象">
-        <el-radio-button v-for="({ word }, key) in kinds" :key="key" :value="key">{{ word }}</el-radio-button>
-      </el-radio-group>
+      <el-radio-group v-model="filters.kind" aria-label="画像的对象" type="button" :options="optionsOf(kinds)" />
       <template v-if="filters.kind === 'enterprise'">
         <label for="portrait-firm" class="only-read">查找企业</label>
         <FirmPicker id="portrait-firm" :model-value="null" class="firm" @update:model-value="id => id && router.push(pathOf('enterprise', id))" />
@@ -57,7 +55,6 @@ const pathOf = (kind: string, key: string, query = days.value) => ({ path: `/por
 </template>
 
 <style scoped>
-.gallery { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
-header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-4); } .firm { width: 220px; } .days { margin-left: auto; }
+.firm { width: 220px; } .days { margin-left: auto; }
 .cards { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(350px, 100%), 1fr)); gap: var(--gap-3); }
 </style>

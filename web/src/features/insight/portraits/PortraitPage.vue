@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { usePage } from '@/frame/usePage'
@@ -8,7 +8,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { periodNamed } from '@/ui/periods'
 import StateTag from '@/ui/StateTag.vue'
 import { useAddress } from '@/ui/useAddress'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import { daysText, valueText } from '../evaluation/figures'
 import PeerRadar from './PeerRadar.vue'
@@ -22,8 +22,7 @@ const [kind, key] = [page.param('kind'), page.param('key')]
 const filters = useAddress({ division: '', ...usualDays() })
 const days = computed(() => ({ from: filters.from, to: filters.to, period: periodNamed(filters.period) }))
 const question = computed(() => ({ ...days.value, division: filters.division || undefined }))
-const load = useLoad(() => get(`/api/portraits/${kind}/${key}`, question.value))
-watch(question, () => void load.reload())
+const load = useFollowingLoad(() => get(`/api/portraits/${kind}/${key}`, question.value))
 
 const summaries = computed(() => (load.data.value ? [
   {
@@ -49,7 +48,7 @@ const barStyle = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitP
               <template v-if="kind === 'enterprise'"> · <RouterLink :to="`/sources/${key}`">企业档案</RouterLink></template>
             </p>
             <h1>{{ plainText(data.card.name) }}</h1>
-            <p class="tags"><StateTag v-for="tag in data.card.tags" :key="tag.word" v-bind="tag" /></p>
+            <p class="in-row"><StateTag v-for="tag in data.card.tags" :key="tag.word" v-bind="tag" /></p>
           </div>
           <div class="acts no-print">
             <DayRange v-model:from="filters.from" v-model:to="filters.to" v-model:period="filters.period" />
@@ -58,10 +57,10 @@ const barStyle = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitP
             <PeerRadar :percentiles="data.card.percentiles" :titles="data.sides.map(side => side.title)" />
             <figcaption class="hint">越靠外越高，虚线是同类的中间水平{{ data.card.percentiles.includes(null) ? '；* 无法比较' : '' }}</figcaption>
           </figure>
-          <div class="told">
+          <div class="told in-column gap-above">
             <section v-for="part in summaries" :key="part.title">
               <h2>{{ part.title }}</h2>
-              <ul v-if="part.sentences.length">
+              <ul v-if="part.sentences.length" class="unmarked">
                 <li v-for="one in part.sentences" :key="one.say" :class="one.tone"><RouterLink :to="one.path">{{ one.say }}</RouterLink></li>
               </ul>
               <p v-else class="hint">{{ part.none }}</p>
@@ -71,7 +70,7 @@ const barStyle = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitP
           </div>
         </header>
 
-        <section class="card sides" aria-label="各方面的数值">
+        <section class="card rolls inset" aria-label="各方面的数值">
           <table>
             <thead>
               <tr>
@@ -102,7 +101,7 @@ const barStyle = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitP
           </table>
         </section>
 
-        <aside>
+        <aside class="in-column">
           <section v-for="makeup in data.makeups" :key="makeup.title" class="card">
             <h2>{{ makeup.title }}</h2>
             <p v-if="!makeup.parts.length" class="hint">本期没有记录。</p>
@@ -118,7 +117,7 @@ const barStyle = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitP
           <div>
             <SitterCard v-for="near in data.nearest" :key="near.card.key" :card="near.card" :beside="data.card.percentiles"
               :to="{ path: `/portraits/${kind}/${near.card.key}`, query: question }">
-              <span class="hint">相近度 {{ near.likeness }}</span><span class="why">{{ near.why }}</span>
+              <span class="hint">相近度 {{ near.likeness }}</span><span class="why small-text">{{ near.why }}</span>
             </SitterCard>
           </div>
         </section>
@@ -133,16 +132,13 @@ header, .nearest { grid-column: 1 / -1; }
 header { display: grid; grid-template-columns: minmax(0, 1fr) 430px; grid-template-rows: auto 1fr; gap: 0 var(--gap-6); padding: var(--gap-4) var(--gap-6);
   border-top: 3px solid var(--accent); }
 h1 { margin: 2px 0 6px; font-size: 24px; } h2 { margin-bottom: 6px; font-size: 14px; }
-.tags { display: flex; flex-wrap: wrap; gap: 6px; }
 .acts { display: flex; flex-wrap: wrap; align-items: center; align-self: start; justify-content: flex-end; gap: var(--gap-4); }
 figure { order: 1; margin: -36px 0 0; pointer-events: none; } figcaption { text-align: center; font-size: 12px; }
-.told { display: flex; flex-direction: column; gap: var(--gap-3); margin-top: var(--gap-4); } .told > p { margin-top: auto; font-size: 12px; }
-ul { margin: 0; padding: 0; list-style: none; }
+.told > p { margin-top: auto; font-size: 12px; }
 li { margin: 6px 0; padding-left: 10px; border-left: 3px solid var(--series-2); line-height: 20px; }
 li.bad { border-color: var(--overdue); } li.good { border-color: var(--in-time); }
 li a { color: inherit; text-decoration: none; } li a:hover { color: var(--accent); text-decoration: underline; }
-.sides { padding: var(--gap-2) var(--gap-4); overflow-x: auto; }
-table { width: 100%; height: 100%; border-collapse: collapse; font-size: var(--text-table); }
+table { width: 100%; height: 100%; font-size: var(--text-table); }
 th, td { padding: 6px var(--gap-2); font-weight: 400; text-align: left; white-space: nowrap; } td, thead th { color: var(--ink-3); }
 tbody tr { border-top: 1px solid var(--line); } .number { text-align: right; } .now { color: var(--ink); font-size: 15px; font-weight: 600; }
 th small { display: block; min-width: 190px; color: var(--ink-2); font-size: 12px; white-space: normal; }
@@ -150,11 +146,11 @@ td a { text-decoration: none; } .among { width: 58%; min-width: 300px; }
 .legend { text-align: center; } .legend i { display: inline-block; width: 10px; height: 10px; margin: 0 4px 0 14px; border-radius: 50%; vertical-align: -1px; }
 .own { background: var(--accent); } .before { border: 2px solid var(--series-3); } .peer { background: var(--paused); opacity: 0.5; }
 .legend .median { width: 2px; border-radius: 0; background: var(--ink-2); }
-aside { display: flex; flex-direction: column; gap: var(--gap-3); } aside .card:last-child { flex: auto; } aside .card { padding: var(--gap-3) var(--gap-4); }
+aside .card:last-child { flex: auto; } aside .card { padding: var(--gap-3) var(--gap-4); }
 .part { position: relative; display: flex; gap: var(--gap-2); margin-top: 4px; padding: 2px 6px; color: inherit; font-size: 13px; text-decoration: none; }
 .part i { position: absolute; top: 0; bottom: 0; left: 0; border-radius: 2px; background: var(--accent); opacity: 0.13; } .part:hover { color: var(--accent); }
 .part span { flex: 1; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
-.nearest > div { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(320px, 100%), 1fr)); gap: var(--gap-3); } .why { font-size: 13px; }
+.nearest > div { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(320px, 100%), 1fr)); gap: var(--gap-3); }
 @media (max-width: 1100px) {
   .portrait, header { grid-template-columns: minmax(0, 1fr); } .acts { justify-content: flex-start; margin-top: var(--gap-2); }
   figure { max-width: 430px; margin: var(--gap-3) 0 0; }

@@ -12,8 +12,8 @@ const guessedPieces = computed(() => props.pieces.filter(one => !one.doubt))
 </script>
 
 <template>
-  <div v-if="pieces.length" class="doubts">
-    <table v-if="doubtfulPieces.length">
+  <div v-if="pieces.length" class="gap-around">
+    <table v-if="doubtfulPieces.length" class="ruled">
       <caption>存疑 {{ doubtfulPieces.length }} 处，请决定是否隐去</caption>
       <thead><tr><th scope="col">内容</th><th scope="col">存疑原因</th><th scope="col">现在</th><th v-if="mayDecide" scope="col">决定</th></tr></thead>
       <tbody>
@@ -21,7 +21,7 @@ const guessedPieces = computed(() => props.pieces.filter(one => !one.doubt))
           <td>{{ plainText(one.words) }}</td>
           <td>{{ one.kind }}：{{ one.doubt }}</td>
           <td><StateTag :word="`${one.hidden ? '隐去' : '照登'}${one.decided ? '' : '，待决定'}`" :tone="one.decided ? 'plain' : 'near'" /></td>
-          <td v-if="mayDecide" class="ways">
+          <td v-if="mayDecide" class="ways unbroken">
             <el-button size="small" :disabled="one.decided && one.hidden" @click="emit('decide', one, true)">隐去</el-button>
             <el-button size="small" :disabled="one.decided && !one.hidden" @click="emit('decide', one, false)">照登</el-button>
           </td>
@@ -41,8 +41,5 @@ const guessedPieces = computed(() => props.pieces.filter(one => !one.doubt))
 </template>
 
 <style scoped>
-.doubts { margin: var(--gap-3) 0; }
-table { width: 100%; border-collapse: collapse; } caption { text-align: left; font-weight: 600; padding: 4px 0; }
-th { text-align: left; color: var(--ink-2); font-weight: 600; } th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); }
-.ways { white-space: nowrap; } ul { margin: 6px 0; padding-left: 20px; } summary { cursor: pointer; padding: 6px 0; }
+ul { margin: 6px 0; padding-left: 20px; } summary { padding: 6px 0; }
 </style>

@@ -15,14 +15,14 @@ const maxExceeded = computed(() => Math.max(1, ...props.figures.days.map(day => 
   <p class="hint">统计于 <DateTimeText :value="at" />；点数字看现在的清单。</p>
   <dl class="sums">
     <div v-for="one in counted.sums" :key="one.title">
-      <dt>{{ one.title }}</dt>
+      <dt class="small-text">{{ one.title }}</dt>
       <dd v-if="figures.nothingArrived && one.title.endsWith('超标')">没有数据</dd>
       <dd v-else><FigureLink :figure="one" /> {{ one.unit }}</dd>
     </div>
-    <div><dt>断线时长</dt><dd>{{ figures.silentHours }} 小时</dd></div>
+    <div><dt class="small-text">断线时长</dt><dd>{{ figures.silentHours }} 小时</dd></div>
   </dl>
   <template v-if="figures.days.length > 1 && !figures.nothingArrived">
-    <h3>逐日超标次数</h3>
+    <h3 class="subheading">逐日超标次数</h3>
     <div class="bars" role="img" :aria-label="figures.days.map(day => `${day.day} ${day.nothingArrived ? '没有数据' : `${day.exceeded} 次`}`).join('，')">
       <i v-for="day in figures.days" :key="day.day" :style="{ height: `${(day.exceeded / maxExceeded) * 100}%` }"
         :title="`${day.day}：${day.nothingArrived ? '没有数据' : `超标 ${day.exceeded} 次`}，下发督办 ${day.issued} 件`" />
@@ -33,8 +33,8 @@ const maxExceeded = computed(() => Math.max(1, ...props.figures.days.map(day => 
     <p class="hint ends"><span>{{ figures.days[0]?.day }}</span><span>{{ figures.days[figures.days.length - 1]?.day }}</span></p>
   </template>
   <template v-if="orders.length">
-    <h3>电子督办</h3>
-    <table>
+    <h3 class="subheading">电子督办</h3>
+    <table class="ruled">
       <thead>
         <tr>
           <th scope="col">分组</th>
@@ -56,8 +56,8 @@ const maxExceeded = computed(() => Math.max(1, ...props.figures.days.map(day => 
     </table>
   </template>
   <template v-if="figures.enterprises.length">
-    <h3>超标企业（{{ figures.enterprises.length }} 家）</h3>
-    <table>
+    <h3 class="subheading">超标企业（{{ figures.enterprises.length }} 家）</h3>
+    <table class="ruled">
       <thead>
         <tr>
           <th scope="col">企业</th>
@@ -84,13 +84,9 @@ const maxExceeded = computed(() => Math.max(1, ...props.figures.days.map(day => 
 
 <style scoped>
 .sums { display: flex; flex-wrap: wrap; gap: var(--gap-4); margin: 0 0 var(--gap-3); }
-.sums dt { color: var(--ink-2); font-size: 13px; }
-.sums dd { margin: 0; font-size: 17px; font-weight: 600; font-variant-numeric: tabular-nums; }
-h3 { margin: var(--gap-3) 0 var(--gap-2); }
+.sums dd { font-size: 17px; font-weight: 600; font-variant-numeric: tabular-nums; }
 .bars { display: flex; align-items: flex-end; gap: 2px; height: 90px; border-bottom: 1px solid var(--line); }
 .bars i { flex: 1; min-height: 1px; background: #c0392b; }
 .ends { display: flex; justify-content: space-between; }
-table { width: 100%; border-collapse: collapse; font-variant-numeric: tabular-nums; }
-th, td { padding: 6px 8px; border-bottom: 1px solid var(--line); text-align: left; }
-th { color: var(--ink-2); font-weight: 600; white-space: nowrap; }
+th { white-space: nowrap; }
 </style>

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import type { Schemas } from '@/api/served'
 import { evidenceWords, type FormQuestion } from '@/ui/answers'
 import FormField from '@/ui/FormField.vue'
+import { optionsOf } from '@/ui/tone'
 import ConditionPicker from './ConditionPicker.vue'
 
 /** What the answer to a question means: when it is a finding, under which article, and what it writes into the record. */
@@ -69,7 +70,7 @@ const sentences = computed(() => ([['yes', '答为是'], ['no', '答为否'], ['
   </FormField>
   <details v-if="question.answerType !== 'note' || question.says" :open="!!question.says">
     <summary>证据和写入笔录的语句</summary>
-    <div class="more">
+    <div class="more in-column gap-above">
       <FormField field="evidence" label="要取的证据">
         <el-checkbox-group v-model="question.evidence" aria-label="要取的证据">
           <el-checkbox v-for="(word, key) in evidenceWords" :key="key" :value="key">{{ word }}</el-checkbox>
@@ -81,17 +82,14 @@ const sentences = computed(() => ([['yes', '答为是'], ['no', '答为否'], ['
           @update:model-value="text => updateSays({ ...says, [key]: text || null })" />
       </FormField>
       <FormField v-slot="{ id }" field="part" label="写入笔录的哪一部分">
-        <el-select :id="id" :model-value="says.part" @update:model-value="(part: keyof typeof parts) => updateSays({ part })">
-          <el-option v-for="(word, key) in parts" :key="key" :value="key" :label="word" />
-        </el-select>
+        <el-select :id="id" :model-value="says.part" @update:model-value="(part: keyof typeof parts) => updateSays({ part })" :options="optionsOf(parts)" />
       </FormField>
     </div>
   </details>
 </template>
 
 <style scoped>
-.more { display: grid; gap: var(--gap-3); margin-top: var(--gap-3); }
 .fact { display: grid; grid-template-columns: 9em minmax(0, 1fr) auto; align-items: start; gap: var(--gap-2); }
-summary { cursor: pointer; font-weight: 600; }
+summary { font-weight: 600; }
 .as-link { text-align: left; }
 </style>

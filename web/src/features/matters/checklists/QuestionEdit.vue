@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import { chosen, type FormQuestion } from '@/ui/answers'
 import FormField from '@/ui/FormField.vue'
+import { optionsOf } from '@/ui/tone'
 import AnswerPicker from './AnswerPicker.vue'
 import ConditionPicker from './ConditionPicker.vue'
 import { retype, shift } from './draft'
@@ -83,12 +84,10 @@ function reword(choice: string) {
   <details v-if="takesAnswer || question.factor || question.constraint || question.default"
     :open="!!(question.factor || question.constraint || question.constraintMessage || question.default)">
     <summary>常用答案和对答案的要求</summary>
-    <div class="more">
+    <div class="more in-column gap-above">
       <FormField v-if="kind !== 'position'" field="default" label="常用答案" hint="现场点一下才填入，不会替检查人员作答。">
         <el-select v-if="kind === 'several'" :model-value="chosen(question.default)" multiple aria-label="常用答案" placeholder="请选择"
-          @update:model-value="(some: string[]) => { question.default = some.join('\n') }">
-          <el-option v-for="one in question.choices.filter(Boolean)" :key="one" :value="one" :label="one" />
-        </el-select>
+          @update:model-value="(some: string[]) => { question.default = some.join('\n') }" :options="optionsOf(question.choices.filter(Boolean))" />
         <AnswerPicker v-else :model-value="question.default ?? ''" :question="question" label="常用答案"
           @update:model-value="text => { question.default = text }" />
       </FormField>
@@ -109,9 +108,7 @@ function reword(choice: string) {
 
 <style scoped>
 .row { display: flex; align-items: flex-end; gap: var(--gap-3); }
-.grow { flex: 1; }
 .full { width: 100%; }
 .choice { display: flex; align-items: center; gap: var(--gap-2); white-space: nowrap; }
-.more { display: grid; gap: var(--gap-3); margin-top: var(--gap-3); }
-summary { cursor: pointer; font-weight: 600; }
+summary { font-weight: 600; }
 </style>

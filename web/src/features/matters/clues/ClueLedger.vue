@@ -1,33 +1,32 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { usualDays } from '@/ui/periods'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { today } from '@/ui/format'
 
 /** The yield of each source of clues: how many were confirmed, unfounded or still open, and how many visits they cost. */
 const divisions = useDivisions()
 const from = ref<string | undefined>(usualDays().from)
 const to = ref<string | undefined>(today())
-const load = useLoad(() => get('/api/clues/ledger', { from: from.value, to: to.value, division: divisions.scope.division }))
-watch([from, to, () => divisions.scope.division], () => void load.reload())
+const load = useFollowingLoad(() => get('/api/clues/ledger', { from: from.value, to: to.value, division: divisions.scope.division }))
 const maxClues = computed(() => Math.max(1, ...load.data.value?.map(row => row.clues) ?? []))
 const parts = [['found', '查实'], ['none', '查无'], ['open', '在查'], ['aside', '排除或移送']] as const
 </script>
 
 <template>
   <div class="card page">
-    <header><PageTitle /><DayRange v-model:from="from" v-model:to="to" /></header>
+    <header class="in-row-wide"><PageTitle /><DayRange v-model:from="from" v-model:to="to" /></header>
     <LoadState :load="load">
       <template #default="{ data }">
         <p v-if="!data.length" class="hint">这段时间没有登记线索。在<RouterLink to="/clues">线索核查</RouterLink>登记并核查以后，这里按来源统计查实了多少。</p>
         <template v-else>
           <p class="legend"><span v-for="[key, word] in parts" :key="key"><i :class="key" />{{ word }}</span></p>
-          <table>
+          <table class="ruled">
             <thead><tr><th>来源</th><th class="wide">线索</th><th>件数</th><th>查实率</th><th>到现场</th><th>每查实一件的检查次数</th></tr></thead>
             <tbody><tr v-for="row in data" :key="row.name">
               <td>{{ row.name }}</td>
@@ -47,12 +46,10 @@ const parts = [['found', '查实'], ['none', '查无'], ['open', '在查'], ['as
 </template>
 
 <style scoped>
-.page { padding: var(--gap-4); } header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-4); }
-h1 { margin: 0; font-size: var(--text-title); }
+.page { padding: var(--gap-4); }
 .legend { display: flex; gap: var(--gap-4); margin: var(--gap-3) 0; color: var(--ink-2); }
 .legend i { display: inline-block; width: 12px; height: 12px; margin-right: 6px; border-radius: 2px; vertical-align: -1px; }
-table { width: 100%; border-collapse: collapse; } th { color: var(--ink-2); font-weight: 400; text-align: left; }
-th, td { padding: 8px 16px 8px 0; border-bottom: 1px solid var(--line); white-space: nowrap; }
+th, td { white-space: nowrap; }
 .wide { width: 40%; } .bar { display: flex; height: 14px; border-radius: 2px; overflow: hidden; }
 .found { background: var(--overdue); } .none { background: var(--paused); } .open { background: var(--alarm-blue); } .aside { background: var(--line); }
 </style>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, toRefs, watch } from 'vue'
+import { computed, toRefs } from 'vue'
 import { download, get } from '@/api/client'
 import type { Answer } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
@@ -9,7 +9,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { perform } from '@/ui/feedback'
 import { useAddress } from '@/ui/useAddress'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { dayName, monthDays, today } from '@/ui/format'
 
 type Line = Answer<'/api/complaints/monthly'>['lines'][number]
@@ -23,8 +23,7 @@ const month = computed({
   set: day => { [from.value, to.value] = monthDays(day ?? today()) },
 })
 const query = computed(() => ({ from: from.value, to: to.value, ...divisions.scope }))
-const load = useLoad(() => get('/api/complaints/monthly', query.value))
-watch(query, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/complaints/monthly', query.value))
 useLive('complaints', () => void load.reload())
 
 const figures = [
@@ -45,7 +44,7 @@ const monthName = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7
 
 <template>
   <div class="month">
-    <header>
+    <header class="in-row gap-below">
       <PageTitle />
       <el-date-picker v-model="month" type="month" format="YYYY年M月" value-format="YYYY-MM-DD" placeholder="选择月份" aria-label="月份" class="pick" />
       <DayRange v-model:from="from" v-model:to="to" />
@@ -84,7 +83,7 @@ const monthName = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7
           </section>
         </div>
         <section v-if="total?.received" class="card">
-          <table>
+          <table class="ruled">
             <tbody v-for="{ part, lines } in parts" :key="part">
               <tr class="head"><th>按{{ part }}</th><th class="bar">占收到的比例</th><th v-for="[key, word] in figures" :key="key" class="count">{{ word }}</th></tr>
               <tr v-for="line in lines" :key="line.name">
@@ -106,7 +105,7 @@ const monthName = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7
 </template>
 
 <style scoped>
-header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); margin-bottom: var(--gap-3); } h1 { flex: 1; }
+h1 { flex: 1; }
 header :deep(.pick) { width: 140px; }
 .top { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap-3); margin-bottom: var(--gap-3); }
 .sums { display: flex; justify-content: space-between; margin: var(--gap-4) 0; }
@@ -121,8 +120,6 @@ h2 small { margin-left: var(--gap-3); font-weight: 400; } .key { display: inline
 .trend button > i { display: flex; flex-direction: column; justify-content: flex-end; width: 60%; background: #9fbdb4; }
 .on button > i { background: var(--accent); } .trend small { color: var(--ink-3); font-size: 12px; } .on small { color: var(--ink); font-weight: 600; }
 .unknown { padding-bottom: 4px; writing-mode: vertical-rl; }
-table { width: 100%; border-collapse: collapse; font-size: var(--text-table); }
-th, td { padding: 6px var(--gap-3); border-bottom: 1px solid var(--line); font-weight: 400; text-align: left; }
 .head th { background: var(--page); color: var(--ink-2); font-weight: 600; } .count { width: 9%; text-align: right; }
 .bar { width: 30%; color: var(--ink-3); } .bar i { display: inline-block; height: 10px; margin-right: 6px; background: var(--accent); }
 @media (max-width: 1100px) { .top { grid-template-columns: minmax(0, 1fr); } }

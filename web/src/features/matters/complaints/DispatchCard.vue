@@ -104,10 +104,10 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
             {{ isPickingFirm ? '查看建议的企业' : '另选，或到现场再定' }}
           </button>
           <FirmPicker v-if="isPickingFirm" :id="id" :model-value="model.firm" @update:model-value="chooseFirm" />
-          <div v-else :id="id" role="radiogroup" aria-label="被反映方" class="suspects">
+          <div v-else :id="id" role="radiogroup" aria-label="被反映方" class="suspects in-column-close">
             <label v-for="(firm, at) in proposal.suspects" :key="firm.id" :class="{ on: model.firm === firm.id }">
               <input type="radio" :name="id" :checked="model.firm === firm.id" @change="chooseFirm(firm.id)">
-              <span><b>{{ at + 1 }}　{{ plainText(firm.name) }}</b><small>{{ plainText(firm.why) }}</small></span>
+              <span class="grow"><b>{{ at + 1 }}　{{ plainText(firm.name) }}</b><small>{{ plainText(firm.why) }}</small></span>
               <em v-if="firm.likely">最可能</em>
             </label>
           </div>
@@ -149,9 +149,8 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
         </div>
         <FormField v-slot="{ id }" field="matters" label="检查清单" class="noted">
           <span v-if="proposal.checklist" class="note">已带{{ proposal.checklist }}</span>
-          <el-select :id="id" v-model="model.matters" multiple collapse-tags placeholder="需要时加选检查事项">
-            <el-option v-for="matter in proposal.matters" :key="matter.code" :value="matter.code" :label="matter.name" />
-          </el-select>
+          <el-select :id="id" v-model="model.matters" multiple collapse-tags placeholder="需要时加选检查事项"
+            :options="proposal.matters" :props="{ value: 'code', label: 'name' }" />
         </FormField>
         <FormField v-slot="{ id }" field="instruction" label="检查要求">
           <el-input :id="id" v-model="model.instruction" maxlength="2000" placeholder="可以不填" />
@@ -173,10 +172,9 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
 
 <style scoped>
 .noted { position: relative; } .note { position: absolute; top: 1px; right: 0; font-size: 12px; } span.note { color: var(--ink-3); }
-.suspects { display: flex; flex-direction: column; gap: 6px; }
 .suspects label { display: flex; align-items: center; gap: 10px; padding: 5px 10px; border: 1px solid #cfd7d3; border-radius: var(--radius); cursor: pointer; }
 .suspects .on { border-color: var(--accent); background: var(--accent-soft); }
-.suspects input { accent-color: var(--accent); } .suspects span { flex: 1; min-width: 0; } .suspects b { font-weight: 500; }
+.suspects input { accent-color: var(--accent); } .suspects b { font-weight: 500; }
 small { display: block; color: var(--ink-3); font-size: 12px; font-weight: 400; }
 .suspects em { flex: none; color: var(--in-time-text); font-size: 12px; font-style: normal; }
 .joins { height: auto; margin: 0; padding: var(--gap-2) 10px; border-radius: var(--radius); background: #fdf6e3; white-space: normal; }

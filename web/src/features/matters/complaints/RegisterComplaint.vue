@@ -14,6 +14,7 @@ import { maxLengthOf } from '@/ui/limits'
 import MomentPicker from '@/ui/MomentPicker.vue'
 import { perform } from '@/ui/feedback'
 import { isoText, plainText, toMillis } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import AssistantSuggestion from './AssistantSuggestion.vue'
 import { codesGiven, sourcesChosen, wholeDay } from './complaint'
 
@@ -106,9 +107,7 @@ async function save() {
         </section>
       </div>
       <FormField v-slot="{ id }" field="channel" label="渠道">
-        <el-select :id="id" v-model="model.channel">
-          <el-option v-for="({ word }, key) in words.Channel" :key="key" :value="key" :label="word" />
-        </el-select>
+        <el-select :id="id" v-model="model.channel" :options="optionsOf(words.Channel)" />
       </FormField>
       <FormField v-slot="{ id }" field="outerNumber" label="工单号">
         <el-input :id="id" v-model="model.outerNumber" :maxlength="maxLengthOf('/api/complaints', 'outerNumber')" />
@@ -123,9 +122,7 @@ async function save() {
       </FormField>
       <FormField v-slot="{ id }" field="kind" label="问题类别" required class="whole">
         <el-radio-group :id="id" :model-value="model.kind ?? undefined" aria-label="问题类别" size="small"
-          @update:model-value="key => { model.kind = key as keyof typeof words.Nuisance }">
-          <el-radio-button v-for="({ word }, key) in words.Nuisance" :key="key" :value="key">{{ word }}</el-radio-button>
-        </el-radio-group>
+          @update:model-value="key => { model.kind = key as keyof typeof words.Nuisance }" type="button" :options="optionsOf(words.Nuisance)" />
       </FormField>
       <FormField v-slot="{ id }" field="text" label="反映内容" required class="whole">
         <el-input :id="id" v-model="model.text" type="textarea" :rows="2" :maxlength="maxLengthOf('/api/complaints', 'text')" />
@@ -150,7 +147,7 @@ async function save() {
 .fields { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); gap: 10px var(--gap-3); }
 .whole { grid-column: 1 / -1; } .fields :deep(.el-date-editor) { width: 100%; }
 .asked { margin-top: var(--gap-2); padding: var(--gap-2) var(--gap-3); border: 1px solid var(--line); border-left: 3px solid var(--near); }
-.asked p { margin: 0; } .asked ul { max-height: 22vh; margin: 0; padding: 0; overflow: auto; list-style: none; }
+.asked ul { max-height: 22vh; margin: 0; padding: 0; overflow: auto; list-style: none; }
 .asked li { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; padding-top: var(--gap-2); }
 .asked li > span { flex: 1 1 14em; overflow-wrap: anywhere; } .asked li .el-button { margin: 2px 0 2px 4px; }
 .late :deep(label) { color: var(--overdue-text); }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef, watch } from 'vue'
+import { computed, ref, shallowRef } from 'vue'
 import { download, file, get, pathOf } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
@@ -13,7 +13,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { historyOf } from '@/ui/history'
 import HistoryList from '@/ui/HistoryList.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useLoad, useFollowingLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import HitBars from './HitBars.vue'
 
@@ -21,12 +21,11 @@ import HitBars from './HitBars.vue'
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [] }>()
 defineSlots<{ default?: () => unknown }>()
-const load = useLoad(async () => {
+const load = useFollowingLoad(async () => {
   const at = `/api/cross-hits/${props.id}` as const
   const [hit, detail] = await Promise.all([file<Schemas['ReadCrossHitsRow']>(at), get(`${at}/detail`)])
   return { ...hit, ...detail }
 })
-watch(() => props.id, () => void load.reload())
 useLive('cross-hits', () => void load.reload())
 const bases = useLoad(() => get('/api/base-maps'))
 
@@ -86,7 +85,7 @@ async function onActionDone() {
         <p v-if="data.reports" class="hint">各项比对中这家机构存疑的报告：{{ data.reports }}。一年内虚假报告数量较大又有违法所得的，可能涉嫌犯罪。</p>
       </header>
       <div v-for="sheet in sheets" :key="sheet.name" class="sheet" tabindex="0" role="group" :aria-label="sheet.name">
-        <table>
+        <table class="ruled">
           <caption>{{ sheet.name }} <span class="hint">{{ plainText([...new Set(sheet.lines.map(line => line.file))].join('、')) }}</span></caption>
           <thead><tr><th>原表行</th><th v-for="(heading, at) in sheet.headings" :key="at" :class="{ number: sheet.numeric[at] }">{{ heading }}</th></tr></thead>
           <tbody>
@@ -114,7 +113,7 @@ async function onActionDone() {
         <HitBars v-else-if="data.bars.length > 1" :names="data.drawn" :bars="data.bars" />
         <div>
           <h3 v-if="data.explanations.length">可能的正常原因</h3>
-          <ul><li v-for="one in data.explanations" :key="one">{{ one }}</li></ul>
+          <ul class="bulleted gap-below"><li v-for="one in data.explanations" :key="one">{{ one }}</li></ul>
           <h3 v-if="data.causes.length">查实后可能的案由 <span class="hint">按最后一行的日期；数据不符只是线索</span></h3>
           <p v-for="(cause, at) in data.causes" :key="at" class="cause">
             <span>{{ cause.name }} <span class="hint">{{ cause.article ?? '案由库里没有那一天适用的处罚依据' }}</span></span>
@@ -128,7 +127,7 @@ async function onActionDone() {
     <footer class="no-print">
       <el-button v-for="one in data.next" :key="one.act" :type="one.act === 'raise' ? 'primary' : 'default'" :disabled="Boolean(one.blocked)"
         :title="one.blocked ?? undefined" @click="openForm(one)">{{ one.word }}</el-button>
-      <button type="button" class="as-link" @click="perform(() => download(`/api/cross-hits/${thing.id}/sheet`))">导出比对表</button>
+      <button type="button" class="as-link at-end" @click="perform(() => download(`/api/cross-hits/${thing.id}/sheet`))">导出比对表</button>
     </footer>
     <RequestForm v-if="chosenAction" v-model:open="isFormOpen" :path="pathOf(`/api/cross-hits/${thing.id}`, chosenAction.act)"
       :title="`${chosenAction.word}：${plainText(thing.party)}`"
@@ -140,18 +139,17 @@ async function onActionDone() {
 <style scoped>
 .detail { flex: 1; min-height: 0; padding: var(--gap-3) var(--gap-4); overflow-y: auto; } p { margin: var(--gap-1) 0; }
 header { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 var(--gap-3); } header p { width: 100%; }
-h2 { flex: 1; min-width: 60%; margin: 0; font-size: 16px; overflow-wrap: anywhere; }
-h3 { margin: 0 0 var(--gap-1); font-size: 14px; } h3 .hint { font-weight: 400; }
+h2 { flex: 1; min-width: 60%; overflow-wrap: anywhere; }
+h3 { margin: 0 0 var(--gap-1); } h3 .hint { font-weight: 400; }
 .sheet { max-height: 250px; margin-top: var(--gap-2); overflow: auto; }
-table { width: 100%; border-collapse: collapse; font-size: var(--text-table); white-space: nowrap; }
-caption { padding: 5px var(--gap-2); background: var(--accent-soft); color: var(--accent); font-weight: 600; text-align: left; }
+table { white-space: nowrap; }
+caption { padding: 5px var(--gap-2); background: var(--accent-soft); color: var(--accent); }
 caption .hint { font-weight: 400; white-space: normal; }
-th, td { padding: 5px var(--gap-2); border-bottom: 1px solid var(--line); text-align: left; } .number { text-align: right; }
-th { position: sticky; top: 0; background: var(--page); color: var(--ink-2); } .rule { font-size: 12px; }
+th { position: sticky; top: 0; background: var(--page); } .rule { font-size: 12px; }
 .below { display: flex; flex-wrap: wrap; gap: var(--gap-4); margin: var(--gap-2) 0; padding-top: var(--gap-3); border-top: 1px solid var(--line); }
 .below > * { flex: 2 1 260px; min-width: 0; } .below > :last-child { flex-grow: 3; flex-basis: 340px; } .map { height: 220px; }
-ul { margin: 0 0 var(--gap-2); padding-left: 1.3em; } summary { color: var(--ink-2); cursor: pointer; }
+summary { color: var(--ink-2); }
 .cause { display: flex; justify-content: space-between; gap: var(--gap-3); font-size: var(--text-table); } .cause > :nth-child(2) { flex: none; }
 footer { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); padding: var(--gap-3) var(--gap-4); background: var(--page); }
-footer .el-button { margin: 0; } footer .as-link { margin-left: auto; }
+footer .el-button { margin: 0; }
 </style>

@@ -87,9 +87,8 @@ async function save() {
             <td>{{ plainText(column.heading) }}</td>
             <td class="hint">{{ plainText(column.samples.join('、')) || '无' }}</td>
             <td class="role">
-              <el-select v-model="column.role" :disabled="at < fixedCount" size="small" :aria-label="`${column.heading}用作`">
-                <el-option v-for="one in roles" :key="one.role" :value="one.role" :label="one.word" />
-              </el-select>
+              <el-select v-model="column.role" :disabled="at < fixedCount" size="small" :aria-label="`${column.heading}用作`"
+                :options="roles" :props="{ value: 'role', label: 'word' }" />
             </td>
             <td>
               <el-checkbox v-if="mayIdentify(column)" v-model="column.identifies" :disabled="fixedCount > 0" :aria-label="`按${column.heading}区分记录`" />
@@ -109,7 +108,7 @@ async function save() {
 .pair { display: grid; grid-template-columns: 2fr 1fr; gap: var(--gap-4); }
 .where { display: flex; align-items: center; gap: var(--gap-2); margin: 0 0 var(--gap-3); }
 .where .el-select { width: 180px; }
-table { width: 100%; border-collapse: collapse; font-size: var(--text-table); }
+table { width: 100%; font-size: var(--text-table); }
 th, td { height: 34px; padding: 0 var(--gap-2); border-bottom: 1px solid var(--line); text-align: left; }
 th { background: var(--page); color: var(--ink-2); white-space: nowrap; }
 td.hint { max-width: 230px; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }

@@ -123,11 +123,11 @@ async function publishFinished(count: number) {
           <ol>
             <li v-for="step in listSteps(data)" :key="step.word">
               <span class="track"><i :class="{ whole: step.share === 1 }" :style="{ width: `${step.share * 100}%` }" /></span>
-              <b>{{ step.word }}{{ step.share === 1 ? ' ✓' : '' }}</b><span class="hint">{{ step.text }}</span>
+              <b class="small-text">{{ step.word }}{{ step.share === 1 ? ' ✓' : '' }}</b><span class="hint">{{ step.text }}</span>
             </li>
             <li>
               <span class="track"><i :style="{ width: !isRunning ? '100%' : draw.partlyAt ? `${data.all.closed / data.all.total * 100}%` : 0 }" /></span>
-              <b>向社会公开{{ isRunning ? '' : ' ✓' }}</b>
+              <b class="small-text">向社会公开{{ isRunning ? '' : ' ✓' }}</b>
               <span class="hint">
                 <template v-if="draw.publishedAt">{{ dayText(draw.publishedAt) }}</template>
                 <button v-else-if="!draw.partlyAt && data.all.closed && session.may('dispatchTasks')" type="button" class="as-link"
@@ -144,7 +144,7 @@ async function publishFinished(count: number) {
   <el-dialog v-model="isDialogOpen" :title="`${plainText(shownGroup?.title ?? '')}（${shownGroup?.visits.length} 家）`" width="min(820px, 94vw)" top="5vh"
     append-to-body>
     <p v-if="shownGroup?.visits.some(one => one.unstaffed)" class="hint">可以指定名录库以外的持证人员，或者请上级机关派人；也可以在任务中改为非现场检查。</p>
-    <div class="visits"><table>
+    <div class="visits"><table class="ruled">
       <thead><tr><th>企业</th><th>区县</th><th>检查人员</th><th>检查日期</th><th>状态</th></tr></thead>
       <tbody><tr v-for="one in shownGroup?.visits" :key="one.id">
         <td>
@@ -168,21 +168,19 @@ async function publishFinished(count: number) {
 <style scoped>
 .draw-progress { display: flex; flex-direction: column; gap: var(--gap-3); }
 header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) 28px; } header > div { flex: 1; min-width: 280px; }
-h1 { font-size: 22px; line-height: 1.3; } h1 em { color: var(--overdue-text); font-style: normal; }
+h1 { line-height: 1.3; } h1 em { color: var(--overdue-text); font-style: normal; }
 .clock .hint { display: block; font-size: 12px; } .clock b { color: var(--in-time-text); font-size: 17px; }
 .clock .near { color: var(--near-text); } .clock .bad, h2 .bad { color: var(--overdue-text); }
 .panels { display: grid; grid-template-columns: minmax(0, 3fr) minmax(400px, 2fr); gap: var(--gap-3); }
 .panels.alone { grid-template-columns: minmax(0, 1fr); }
 .card { display: flex; flex-direction: column; min-width: 0; padding: 0; } .panels .card:first-child { min-height: 270px; }
-h2 { display: flex; align-items: baseline; gap: var(--gap-2); padding: 10px var(--gap-4); font-size: 15px; white-space: nowrap; }
+h2 { display: flex; align-items: baseline; gap: var(--gap-2); padding: 10px var(--gap-4); white-space: nowrap; }
 h2 .hint { overflow: hidden; font-size: 12px; font-weight: 400; text-overflow: ellipsis; }
 h2 a, h2 button { margin-left: auto; font-size: 12px; font-weight: 400; }
 ol { display: grid; grid-template-columns: repeat(6, minmax(0, 1fr)); gap: 6px; margin: 0; padding: 0 var(--gap-4) var(--gap-3); list-style: none; }
-li > * { display: block; } li b { font-size: 13px; } li .hint, li .hint button { font-size: 12px; }
+li > * { display: block; } li .hint, li .hint button { font-size: 12px; }
 .track { height: 6px; margin-bottom: 6px; overflow: hidden; border-radius: 3px; background: var(--line); }
 .track i { display: block; height: 100%; background: var(--accent); } .track i.whole { background: #a8cabf; }
-.visits { max-height: 70vh; overflow-y: auto; } .visits table { width: 100%; border-collapse: collapse; }
-.visits th { color: var(--ink-2); font-weight: 400; text-align: left; }
-.visits th, .visits td { padding: 6px 8px 6px 0; border-bottom: 1px solid var(--line); }
+.visits { max-height: 70vh; overflow-y: auto; }
 @media (max-width: 1100px) { .panels { grid-template-columns: minmax(0, 1fr); } ol { grid-template-columns: repeat(3, minmax(0, 1fr)); } }
 </style>

@@ -27,18 +27,18 @@ useLive('draws', () => { if (session.may('dispatchTasks')) void drawLists.reload
       ['公开随机数', `${plainText(it.valueName)}，${it.valueAt ? shortText(it.valueAt) : dayText(it.valueOn)} 公布`], ['录入的数', it.value],
       ['作废理由', it.voidedFor]]">
     <template #default="{ thing }">
-      <div class="bar">
+      <div class="bar in-row-wide gap-around">
         <el-button v-if="thing.drawnAt && thing.state !== 'voided'" @click="emit('back')">‹ 回到进度</el-button>
         <a :href="`/public/draws/${id}`" target="_blank" rel="noopener">公众看到的页面</a>
       </div>
-      <details :open="Boolean(thing.drawnAt)">
+      <details class="gap-below" :open="Boolean(thing.drawnAt)">
         <summary>抽取凭证</summary>
         <p>名单的校验码 <code>{{ thing.poolDigest }}</code></p>
         <p>随机种子的校验码 <code>{{ thing.secretDigest }}</code></p>
         <p class="hint">两个校验码在封存时已经公开。全部办结后公开名单和随机种子，任何人都能复算抽取和递补的结果。</p>
       </details>
       <template v-if="drawLists.data.value">
-        <table v-if="drawLists.data.value.picks.length" class="picks">
+        <table v-if="drawLists.data.value.picks.length" class="picks ruled">
           <thead><tr><th>序号</th><th>抽中的企业</th><th>抽中的人员</th><th>检查日期</th><th>任务</th><th>结果</th></tr></thead>
           <tbody><tr v-for="pick in drawLists.data.value.picks" :key="pick.taskId">
             <td>{{ pick.place > thing.quotas.reduce((all, quota) => all + quota.count, 0) ? '递补' : pick.place }}</td>
@@ -55,10 +55,6 @@ useLive('draws', () => { if (session.may('dispatchTasks')) void drawLists.reload
 </template>
 
 <style scoped>
-.bar { display: flex; align-items: center; gap: var(--gap-4); margin: var(--gap-3) 0 var(--gap-2); }
-details { margin-bottom: var(--gap-3); } summary { color: var(--accent); cursor: pointer; }
+summary { color: var(--accent); }
 details p { margin-top: var(--gap-1); } code { font-family: var(--mono); font-size: 12px; overflow-wrap: anywhere; }
-.picks { width: 100%; border-collapse: collapse; }
-.picks th { text-align: left; font-weight: 400; color: var(--ink-2); }
-.picks th, .picks td { padding: 8px 8px 8px 0; border-bottom: 1px solid var(--line); }
 </style>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef, watch } from 'vue'
+import { computed, ref, shallowRef } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas, EntityOf } from '@/api/served'
 import { words } from '@/api/words'
@@ -8,7 +8,7 @@ import RequestForm from '@/ui/RequestForm.vue'
 import DeadlineTag from '@/ui/DeadlineTag.vue'
 import SeriesChart from '@/ui/SeriesChart.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { numberText, plainText, shortText, toMillis } from '@/ui/format'
 
 type Value = Schemas['WatchValue']
@@ -18,8 +18,7 @@ const props = defineProps<{ event: EntityOf<`/api/emergencies/${string}`> }>()
 const emit = defineEmits<{ changed: [] }>()
 const session = useSession()
 const at = `/api/emergencies/${props.event.id}` as const
-const plan = useLoad(() => get(`/api/emergencies/${props.event.id}/monitoring`))
-watch(() => props.event, () => void plan.reload())
+const plan = useFollowingLoad(() => get(`/api/emergencies/${props.event.id}/monitoring`))
 const isEditable = computed(() => props.event.state !== 'reviewed' && session.may('standDuty'))
 const valuesOf = (point: string, factor: string) =>
   props.event.values.filter(one => one.point === point && one.factor === factor).sort((a, b) => toMillis(a.at) - toMillis(b.at))
@@ -60,8 +59,8 @@ async function openStrike(value: Value) { await refreshVersion(); [wrongValue.va
 
 <template>
   <p v-if="!event.points.length" class="hint">还没有监测方案。“制定监测方案”列出常用的点位，之后逐个调整名称和位置。</p>
-  <div v-else class="wide">
-    <table>
+  <div v-else class="wide rolls">
+    <table class="ruled">
       <thead><tr><th>点位</th><th>项目和限值</th><th>最新结果</th><th>下次最迟采样</th><th>缺测</th></tr></thead>
       <tbody>
         <tr v-for="row in rows" :key="row.point + row.factor">
@@ -92,13 +91,13 @@ async function openStrike(value: Value) { await refreshVersion(); [wrongValue.va
     </p>
   </div>
   <section v-for="chart in charts" :key="chart.title">
-    <h3>{{ plainText(chart.title) }}</h3>
+    <h3 class="subheading">{{ plainText(chart.title) }}</h3>
     <SeriesChart :series="chart.series" :limits="chart.limits" :height="240" :label="`${chart.title}各点位的变化`" />
   </section>
   <template v-if="rounds.length">
-    <h3>各轮结果 <small v-if="isEditable">数值错的，按原轮次重新录入；点位、项目错的，点数值撤销</small></h3>
-    <div class="wide">
-      <table>
+    <h3 class="subheading">各轮结果 <small v-if="isEditable">数值错的，按原轮次重新录入；点位、项目错的，点数值撤销</small></h3>
+    <div class="wide rolls">
+      <table class="ruled">
         <thead><tr><th>点位和项目</th><th v-for="[round, taken] in rounds" :key="round">第 {{ round }} 轮<small>{{ shortText(taken) }}</small></th></tr></thead>
         <tbody>
           <tr v-for="row in rows" :key="row.point + row.factor">
@@ -121,9 +120,7 @@ async function openStrike(value: Value) { await refreshVersion(); [wrongValue.va
 </template>
 
 <style scoped>
-h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 15px; } .wide { overflow-x: auto; }
-table { width: 100%; border-collapse: collapse; }
-th, td { padding: 6px 14px 6px 0; border-bottom: 1px solid var(--line); text-align: left; font-weight: 400; white-space: nowrap; vertical-align: top; }
+th, td { white-space: nowrap; }
 th, small { color: var(--ink-2); font-weight: 400; } small { font-size: 12px; } table small { display: block; white-space: normal; }
 .value { padding: 0; border: 0; background: none; color: inherit; font: inherit; } .value:enabled { cursor: pointer; }
 .over { color: var(--overdue-text); font-weight: 600; }

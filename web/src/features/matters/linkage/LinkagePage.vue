@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { get, queryText } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { usualDays } from '@/ui/periods'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { hoursText, today } from '@/ui/format'
 
 /** 三监联动 for a period: each step's duration compared with its time limit, how quickly officers respond to an alarm, and the results. */
@@ -14,16 +14,15 @@ const divisions = useDivisions()
 const from = ref<string | undefined>(usualDays().from)
 const to = ref<string | undefined>(today())
 const query = computed(() => ({ from: from.value, to: to.value, division: divisions.scope.division }))
-const load = useLoad(() => get('/api/linkage', query.value))
-watch(query, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/linkage', query.value))
 const maxHours = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(step => [step.median, step.limit]) ?? []))
 </script>
 
 <template>
   <div class="card page">
-    <header>
+    <header class="in-row-wide">
       <PageTitle /><DayRange v-model:from="from" v-model:to="to" />
-      <a class="el-button" :href="`/api/linkage/summary${queryText(query)}`">下载工作总结</a>
+      <a class="el-button at-end" :href="`/api/linkage/summary${queryText(query)}`">下载工作总结</a>
     </header>
     <p class="hint">监管、监测和监察发起的任务：各环节用了多久，是否超过时限，查实了多少。</p>
     <LoadState :load="load">
@@ -36,13 +35,13 @@ const maxHours = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(st
           </div>
           <p v-if="data.imported" class="hint">其中 {{ data.imported }} 件是导入的历史检查，没有各环节的时间，不计入下面的用时。</p>
           <section v-if="data.quick.alarms" class="quick">
-            <h2>报警到派人</h2>
+            <h2 class="subheading">报警到派人</h2>
             <p>{{ data.quick.alarms }} 件由自动监测报警引起，{{ data.quick.inTime }} 件在 {{ hoursText(data.quick.limitHours) }}内发起任务。
               一般 {{ hoursText(data.quick.taskMedian ?? 0) }}发起{{ data.quick.gateMedian === null ? '，还没有人到现场' : `，${hoursText(data.quick.gateMedian)}到现场` }}。</p>
           </section>
-          <h2>各环节用时</h2>
+          <h2 class="subheading">各环节用时</h2>
           <p v-if="!data.steps.length" class="hint">暂无已完成的环节。</p>
-          <table v-else>
+          <table v-else class="ruled">
             <thead><tr><th>环节</th><th class="wide">用时中位数，竖线是时限</th><th>中位数</th><th>时限</th><th>件数</th><th>超时</th></tr></thead>
             <tbody><tr v-for="step in data.steps" :key="step.state">
               <td>{{ step.waitsFor }}</td>
@@ -54,7 +53,7 @@ const maxHours = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(st
             </tr></tbody>
           </table>
           <div class="two">
-            <table v-for="[title, rows] in ([['区县', data.counties], ['环境要素', data.elements]] as const)" :key="title">
+            <table v-for="[title, rows] in ([['区县', data.counties], ['环境要素', data.elements]] as const)" :key="title" class="ruled">
               <thead><tr><th>{{ title }}</th><th>任务</th><th>办结</th><th>查实</th></tr></thead>
               <tbody><tr v-for="row in rows" :key="row.name"><td>{{ row.name }}</td><td>{{ row.tasks }}</td><td>{{ row.ended }}</td>
                 <td>{{ row.found }}</td></tr></tbody>
@@ -67,12 +66,10 @@ const maxHours = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(st
 </template>
 
 <style scoped>
-.page { padding: var(--gap-4); } header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-4); }
-h1 { margin: 0; font-size: var(--text-title); } h2 { margin: var(--gap-6) 0 var(--gap-2); font-size: 16px; }
-header a { margin-left: auto; } .figures { display: flex; flex-wrap: wrap; gap: var(--gap-6); margin-top: var(--gap-4); }
-.figures p { margin: 0; color: var(--ink-2); } .figures b { color: var(--ink); font-size: 26px; }
-table { width: 100%; border-collapse: collapse; } th { color: var(--ink-2); font-weight: 400; text-align: left; }
-th, td { padding: 7px 16px 7px 0; border-bottom: 1px solid var(--line); white-space: nowrap; }
+.page { padding: var(--gap-4); }
+.figures { display: flex; flex-wrap: wrap; gap: var(--gap-6); margin-top: var(--gap-4); }
+.figures p { color: var(--ink-2); } .figures b { color: var(--ink); font-size: 26px; }
+th, td { white-space: nowrap; }
 .wide { width: 42%; } .bar { position: relative; display: block; height: 14px; background: var(--page); }
 .bar i { display: block; height: 100%; background: var(--accent); } .bar .late { background: var(--overdue); }
 .bar em { position: absolute; top: -3px; width: 2px; height: 20px; background: var(--ink); } .many { color: var(--overdue-text); font-weight: 600; }

@@ -32,7 +32,7 @@ async function toggleChecklist(visit: Schemas['PermitVisitsPlannedVisit']) {
 
 <template>
   <section class="card" aria-label="按证检查清单">
-    <header>
+    <header class="gap-below">
       <h2>按证检查清单 <small>{{ groups.length }} 组 {{ questions.length }} 题</small></h2>
       <button type="button" class="as-link" @click="isChecklistOpen = true">看全部 ›</button>
     </header>
@@ -58,7 +58,7 @@ async function toggleChecklist(visit: Schemas['PermitVisitsPlannedVisit']) {
     <el-dialog v-model="isChecklistOpen" title="按证检查清单" width="min(720px, 94vw)" top="5vh" append-to-body>
       <p class="hint">由档案生成，与行业清单合成一份，检查开始后不再改变。排放口和治理设施很多的，只问其中一部分。</p>
       <template v-for="group in groups" :key="group.name">
-        <h3>{{ group.name }}</h3>
+        <h3 class="subheading">{{ group.name }}</h3>
         <p v-for="one in group.items" :key="one.id" class="whole">{{ plainText(one.text) }}<br><small>{{ plainText(one.how) }}（{{ one.article }}）</small></p>
       </template>
     </el-dialog>
@@ -67,11 +67,9 @@ async function toggleChecklist(visit: Schemas['PermitVisitsPlannedVisit']) {
 
 <style scoped>
 header, footer, .groups p { display: flex; justify-content: space-between; align-items: center; gap: var(--gap-2); }
-header { margin-bottom: var(--gap-2); }
 small { color: var(--ink-2); font-size: 12px; font-weight: 400; }
 .first, .groups, footer, .whole { padding: var(--gap-2) 0; border-top: 1px solid var(--line); font-size: var(--text-table); }
 .first { display: grid; grid-template-columns: auto 1fr; align-items: center; gap: var(--gap-2); }
 .groups { display: grid; grid-template-columns: 1fr 1fr; gap: var(--gap-1) var(--gap-6); }
 footer:last-child { padding-bottom: 0; }
-h3 { margin: var(--gap-3) 0 var(--gap-1); }
 </style>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef, watch } from 'vue'
+import { computed, ref, shallowRef } from 'vue'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
@@ -7,7 +7,7 @@ import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import ReportBars from './ReportBars.vue'
 import ReportForm from './ReportForm.vue'
@@ -21,8 +21,7 @@ const currentYear = computed(() => Number(props.today.slice(0, 4)))
 /** Until the first quarter is over, the latest quarterly and yearly reports are those of last year. */
 const defaultYear = computed(() => currentYear.value - (Number(props.today.slice(5, 7)) <= 3 ? 1 : 0))
 const year = computed(() => Number(props.period?.slice(0, 4)) || defaultYear.value)
-const load = useLoad(() => get(`/api/sources/${props.source}/permit/reports`, { year: year.value }))
-watch(year, () => void load.reload())
+const load = useFollowingLoad(() => get(`/api/sources/${props.source}/permit/reports`, { year: year.value }))
 useLive(['permits', 'amounts'], () => void load.reload())
 
 const periods = computed(() => load.data.value?.periods ?? [])
@@ -44,7 +43,7 @@ function onChanged(period?: string) {
 
 <template>
   <section class="card" aria-label="执行报告与实测">
-    <header>
+    <header class="in-row gap-below">
       <h2>执行报告与实测</h2>
       <el-select :model-value="year" class="year" size="small" aria-label="年度" @change="(chosen: number) => emit('show', String(chosen))">
         <el-option v-for="back in 5" :key="back" :value="currentYear + 1 - back" :label="`${currentYear + 1 - back}年`" />
@@ -52,7 +51,7 @@ function onChanged(period?: string) {
       <el-select :model-value="shownPeriod?.name" class="year" size="small" aria-label="查看哪一期" @change="(name: string) => emit('show', name)">
         <el-option v-for="one in periods" :key="one.name" :value="one.name" :label="one.name.slice(5) || '全年'" />
       </el-select>
-      <span v-if="session.may('editSources')" class="acts no-print">
+      <span v-if="session.may('editSources')" class="acts no-print at-end">
         <el-button v-if="shownPeriod?.stamp" link type="primary" @click="editedPeriod = shownPeriod; isFormOpen = true">更正</el-button>
         <el-button v-if="shownPeriod?.stamp" link type="primary" @click="editedPeriod = shownPeriod; isRemoveOpen = true">删除</el-button>
         <el-button size="small" @click="editedPeriod = undefined; isFormOpen = true">录入报告</el-button>
@@ -62,7 +61,7 @@ function onChanged(period?: string) {
       <template #default="{ data }">
         <div v-if="shownPeriod && line" class="both">
           <div>
-            <p class="key"><b>{{ plainText(line.factorName) }}</b> {{ plainText(line.place) }}，吨<i />实测<i class="reported" />报告</p>
+            <p class="key small-text"><b>{{ plainText(line.factorName) }}</b> {{ plainText(line.place) }}，吨<i />实测<i class="reported" />报告</p>
             <ReportBars :periods="peerPeriods" :line="line" :chosen="shownPeriod.name" @show="name => emit('show', name)" />
           </div>
           <div class="lines">
@@ -88,7 +87,7 @@ function onChanged(period?: string) {
         </div>
         <p v-else class="hint">{{ shownPeriod?.name }}暂无录入的报告，也没有自动监测的排放量。</p>
         <details class="hint">
-          <summary>相差不等于瞒报，先请企业说明算法。计算依据</summary>
+          <summary class="gap-above">相差不等于瞒报，先请企业说明算法。计算依据</summary>
           实测是有效小时排放量之和，不含替代值，缺数只会使它偏小。有效数据是有效小时占报告期内非停运小时的比例，联网以前的小时算缺失。
           报告比实测少 {{ data.tolerancePercent }}% 以上且相差超过 {{ data.leastGapTonnes }} 吨的列为疑问；有效数据不到 {{ data.enoughValidPercent }}% 的不说相符。
           排放口或者其合计的全年实测超过许可年排放量而年报没有超过的，少不到 {{ data.tolerancePercent }}% 也列为疑问。
@@ -103,19 +102,16 @@ function onChanged(period?: string) {
 </template>
 
 <style scoped>
-header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); margin-bottom: var(--gap-2); }
-.year { width: 92px; } .acts { margin-left: auto; }
+.year { width: 92px; }
 .both { display: grid; grid-template-columns: minmax(0, 4fr) minmax(0, 5fr); gap: var(--gap-4); }
-.key { font-size: var(--text-table); }
 .key i { display: inline-block; width: 10px; height: 10px; margin: 0 4px 0 12px; background: var(--series-1); }
 .key .reported { background: var(--series-2); opacity: 0.7; }
 .lines { max-height: 300px; overflow: auto; }
-table { width: 100%; border-collapse: collapse; font-size: var(--text-table); line-height: 1.35; }
+table { width: 100%; font-size: var(--text-table); line-height: 1.35; }
 th { position: sticky; top: 0; background: var(--page); color: var(--ink-2); font-weight: 400; white-space: nowrap; }
 th, td { padding: 5px 6px; border-bottom: 1px solid var(--line); text-align: right; }
 tr > :first-child { text-align: left; }
 small { display: block; color: var(--ink-2); font-size: 12px; }
 .low { background: var(--el-color-warning-light-9); } .low b { color: var(--near-text); }
-summary { margin-top: var(--gap-2); cursor: pointer; }
 @media (max-width: 800px) { .both { grid-template-columns: minmax(0, 1fr); } }
 </style>

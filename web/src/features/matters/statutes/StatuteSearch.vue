@@ -22,14 +22,14 @@ watch(() => query, () => delayedSearch.start())
   <LoadState :load="load">
     <template #default="{ data }">
       <section class="card" aria-label="检索结果">
-        <p v-if="data.absent.length" class="absent">{{ plainText(data.absent.join('、')) }}：系统里没有原文。请核对条号，或者请法制审核导入。</p>
+        <p v-if="data.absent.length" class="stressed caution gap-below">{{ plainText(data.absent.join('、')) }}：系统里没有原文。请核对条号，或者请法制审核导入。</p>
         <p class="hint" role="status">
           <template v-if="!data.hits.length">已有的条文里没有找到。没有导入的法规查不到，不等于没有规定。</template>
           <template v-else-if="data.partly">没有全部相符的，下面是部分相符的。</template>
           <template v-else>找到 {{ data.total }} 条{{ data.total > data.hits.length ? `，列出最相符的 ${data.hits.length} 条` : '' }}，现行的在前。</template>
         </p>
         <article v-for="(hit, at) in data.hits.slice(0, shownCount)" :key="at">
-          <h3>
+          <h3 class="in-row">
             <RouterLink :to="readPath(hit.law, hit.inForceFrom, hit.article.label)">{{ plainText(hit.law) }} {{ hit.article.label }}</RouterLink>
             <StateTag v-if="!hit.holds" :word="`非现行：${daysText(hit)}`" tone="paused" />
           </h3>
@@ -44,6 +44,4 @@ watch(() => query, () => delayedSearch.start())
 
 <style scoped>
 article { margin-top: var(--gap-3); padding: var(--gap-3) 0 var(--gap-2); border-top: 1px solid var(--line); }
-h3 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
-.absent { margin-bottom: var(--gap-2); color: var(--near-text); font-weight: 600; }
 </style>

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useRouter } from 'vue-router'
 import { call } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
@@ -13,7 +12,6 @@ type ImportResult = Schemas['ImportStatuteImportResult']
 
 /** Imports each chosen file as a draft, or shows why it failed. Pasted articles also become a draft, whose page then opens. */
 const { largest } = defineProps<{ /** Bytes of one file. */ largest: number }>()
-const router = useRouter()
 const input = ref<HTMLInputElement>()
 const isPasteOpen = ref(false)
 const uploads = ref<{ name: string, brought?: ImportResult, fault?: string }[]>([])
@@ -37,14 +35,14 @@ async function importFiles(list?: FileList | null) {
 </script>
 
 <template>
-  <div class="drop" @dragover.prevent @drop.prevent="importFiles($event.dataTransfer?.files)">
+  <div class="drop in-row" @dragover.prevent @drop.prevent="importFiles($event.dataTransfer?.files)">
     <input ref="input" type="file" class="only-read" accept=".docx,.txt,.html,.htm" multiple tabindex="-1" aria-hidden="true"
       @change="importFiles(input?.files)">
     <el-button type="primary" :loading="pendingCount > 0" @click="input?.click()">导入法规文件</el-button>
     <el-button @click="isPasteOpen = true">粘贴条文</el-button>
     <span class="hint">从国家法律法规数据库下载的 Word 文档，或者网页、文本文件。可以一次选择或者拖入多个，每个不超过 {{ sizeText(largest) }}。</span>
   </div>
-  <ul aria-live="polite">
+  <ul class="unmarked" aria-live="polite">
     <li v-for="({ name, brought, fault }, at) in uploads" :key="at">
       <template v-if="brought">
         <StateTag :word="brought.faults.length ? '待补全' : '待第二人核对'" :tone="brought.faults.length ? 'bad' : 'near'" />
@@ -57,14 +55,10 @@ async function importFiles(list?: FileList | null) {
     </li>
   </ul>
   <RequestForm v-model:open="isPasteOpen" path="/api/statute-texts" title="粘贴条文" verb="保存并预览" next="另一人核对后才能引用"
-    @done="answer => router.push(`/statute-texts/${(answer as ImportResult).id}`)" />
+    @done="answer => $router.push(`/statute-texts/${(answer as ImportResult).id}`)" />
 </template>
 
 <style scoped>
-.drop {
-  display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); padding: var(--gap-3);
-  border: 1px dashed #cfd7d3; border-radius: var(--radius);
-}
-ul { margin: 0; padding: 0; list-style: none; }
+.drop { padding: var(--gap-3); border: 1px dashed #cfd7d3; border-radius: var(--radius); }
 li { display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-2); padding: var(--gap-2) 0; border-bottom: 1px solid var(--line); }
 </style>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, nextTick, ref, shallowRef, watch } from 'vue'
+import { computed, nextTick, ref, shallowRef } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
@@ -11,7 +11,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { showProblem } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { dateText, DAY, plainText, shortText, stretchText, today, toMillis } from '@/ui/format'
 import TaskActs from './TaskActs.vue'
 import { priorities, taskStates, type TaskFileView } from './task'
@@ -24,8 +24,7 @@ const [route, router, session] = [useRoute(), useRouter(), useSession()]
 const weekDate = computed(() => String(route.query.on ?? today()))
 const division = computed(() => (route.query.division ? String(route.query.division) : null))
 const updateQuery = (change: Record<string, string | undefined>) => void router.replace({ query: { ...route.query, ...change } })
-const load = useLoad(() => get('/api/tasks/week', { on: weekDate.value, division: division.value ?? undefined }))
-watch([weekDate, division], () => void load.reload())
+const load = useFollowingLoad(() => get('/api/tasks/week', { on: weekDate.value, division: division.value ?? undefined }))
 useLive('tasks', () => void load.reload())
 const maxOpenTasks = computed(() => Math.max(1, ...load.data.value?.people.map(one => one.open) ?? []))
 
@@ -63,7 +62,7 @@ async function assignTask(person: Person, day: string) {
 </script>
 
 <template>
-  <div class="head">
+  <div class="head in-row-wide gap-below">
     <PageTitle />
     <el-button-group>
       <el-button @click="updateQuery({ on: dateText(toMillis(weekDate) - 7 * DAY) })">上一周</el-button>
@@ -91,7 +90,7 @@ async function assignTask(person: Person, day: string) {
           </div>
           <RouterLink v-if="data.allWaiting > data.waiting.length" to="/tasks?state=triaged">查看全部</RouterLink>
         </aside>
-        <div class="card grid">
+        <div class="card rolls">
           <table>
             <thead><tr>
               <th>执法人员</th>
@@ -130,10 +129,10 @@ async function assignTask(person: Person, day: string) {
 </template>
 
 <style scoped>
-.head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-3); } .head h1 { flex: 1; } .county { width: 150px; }
+.head h1 { flex: 1; } .county { width: 150px; }
 .week { display: grid; grid-template-columns: 220px minmax(0, 1fr); gap: var(--gap-4); align-items: start; }
-aside { max-height: 76vh; overflow: auto; } .grid { overflow-x: auto; }
-table { width: 100%; min-width: 780px; table-layout: fixed; border-collapse: collapse; font-size: var(--text-table); }
+aside { max-height: 76vh; overflow: auto; }
+table { width: 100%; min-width: 780px; table-layout: fixed; font-size: var(--text-table); }
 th, td { padding: 6px; border: 1px solid var(--line); text-align: left; vertical-align: top; font-weight: 400; } thead th:first-child { width: 132px; }
 .now { color: var(--accent); font-weight: 600; } .off { background: var(--page); } .takes { background: var(--accent-soft); }
 .entry { margin: 4px 0; padding: 6px; border: 1px solid var(--line); border-radius: var(--radius); background: var(--surface); overflow-wrap: anywhere; }

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount, ref } from 'vue'
-import { useRouter } from 'vue-router'
 import { call, get } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import { usePage } from '@/frame/usePage'
@@ -9,6 +8,7 @@ import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
 import { useLoad } from '@/ui/useLoad'
 import { dayOfCell, paperDate, today } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import TermEditor from './TermEditor.vue'
 import TrialResult from './TrialResult.vue'
 import {
@@ -17,7 +17,6 @@ import {
 } from './condition'
 
 /** Creates or edits an alarm condition, which can be tested on past data before it is saved. */
-const router = useRouter()
 const page = usePage(() => (id ? `修改：${model.value.name}` : undefined))
 const id = page.route.params['id'] as string | undefined
 const choices = useLoad(() => get('/api/alarm-conditions/choices'))
@@ -84,9 +83,9 @@ const save = async () => {
 
 <template>
   <div class="card page">
-    <h1>{{ id ? '修改报警条件' : '设置报警条件' }}</h1>
+    <h1 class="gap-below">{{ id ? '修改报警条件' : '设置报警条件' }}</h1>
     <FormPage v-model="model" :name="id ? `alarm-condition-${id}` : 'alarm-condition'" verb="保存" next="保存后从现在起的数据按此监视；触发的进入值守警情，按订阅发消息，不作为超标判定。" :save="save"
-      @saved="router.replace(`/alarm-conditions/${savedId}`)" @cancel="router.back()">
+      @saved="$router.replace(`/alarm-conditions/${savedId}`)" @cancel="$router.back()">
       <FormField v-slot="{ id: field }" field="name" label="名称" required>
         <el-input :id="field" v-model="model.name" maxlength="60" placeholder="例如：锅炉二氧化硫逼近限值" />
       </FormField>
@@ -105,13 +104,11 @@ const save = async () => {
         </el-select>
       </FormField>
       <FormField field="levels" label="级别和条件" required hint="从低到高逐级上升、逐级解除。持续时间按数据的时段计算：连续两个小时值都满足就是120分钟。">
-        <section v-for="(level, at) in model.rule.levels" :key="at" class="level">
-          <div class="line">
+        <section v-for="(level, at) in model.rule.levels" :key="at" class="level in-column-close">
+          <div class="in-row">
             <b>第 {{ at + 1 }} 级</b>
             <el-input v-model="level.name" class="short" maxlength="10" :aria-label="`第${at + 1}级名称`" />
-            <el-select v-model="level.colour" class="short" :aria-label="`第${at + 1}级颜色`">
-              <el-option v-for="(word, key) in colourWords" :key="key" :value="key" :label="word" />
-            </el-select>
+            <el-select v-model="level.colour" class="short" :aria-label="`第${at + 1}级颜色`" :options="optionsOf(colourWords)" />
             <span>满足持续</span>
             <el-input-number v-model="level.holdMinutes" :min="0" :max="10080" :controls="false" class="minutes" :aria-label="`第${at + 1}级持续分钟`" />
             <span>分钟触发；不再满足（按解除值）持续</span>
@@ -124,7 +121,7 @@ const save = async () => {
         <div><el-button v-if="model.rule.levels.length < 3" @click="addLevel">加一级</el-button></div>
       </FormField>
       <FormField v-slot="{ id: field }" field="repeat" label="重复报警">
-        <div class="line">
+        <div class="in-row">
           <el-switch :id="field" v-model="isRepeating" />
           <template v-if="model.rule.repeat">
             <span>没有解除的，每</span>
@@ -137,7 +134,7 @@ const save = async () => {
         </div>
       </FormField>
       <FormField v-slot="{ id: field }" field="schedule" label="监视时段">
-        <div class="line">
+        <div class="in-row">
           <el-switch :id="field" v-model="isScheduled" />
           <template v-if="model.rule.schedule">
             <el-select v-model="model.rule.schedule.weekdays" multiple collapse-tags placeholder="每个星期几" class="week" aria-label="星期">
@@ -146,9 +143,7 @@ const save = async () => {
             <el-time-picker v-model="model.rule.schedule.from" value-format="HH:mm:ss" format="HH:mm" :clearable="false" class="time" aria-label="开始" />
             <span>至</span>
             <el-time-picker v-model="model.rule.schedule.to" value-format="HH:mm:ss" format="HH:mm" :clearable="false" class="time" aria-label="结束" />
-            <el-select v-model="model.rule.schedule.days" class="days" aria-label="日历">
-              <el-option v-for="(word, key) in dayKinds" :key="key" :value="key" :label="word" />
-            </el-select>
+            <el-select v-model="model.rule.schedule.days" class="days" aria-label="日历" :options="optionsOf(dayKinds)" />
           </template>
           <span v-else class="hint">全天监视</span>
         </div>
@@ -158,14 +153,14 @@ const save = async () => {
         <el-input :id="field" v-model="model.reason" type="textarea" :rows="2" maxlength="500" placeholder="例如：按2026年值班制度第5条" />
       </FormField>
       <section class="try">
-        <div class="line">
+        <div class="in-row">
           <span>用</span>
           <el-date-picker v-model="trialFrom" value-format="YYYY-MM-DD" :disabled-date="isOutOfRange" placeholder="最近7天" class="from" aria-label="试算起始日" />
           <span>起的数据</span>
           <el-button :loading="isTrialRunning" @click="runTrial">试算</el-button>
           <span class="hint">条件用到的{{ periods[trialPeriod] }}，最早可以从{{ earliestDate }}试起；不保存结果，也不通知任何人</span>
         </div>
-        <div v-if="isTrialRunning" class="line" role="status">
+        <div v-if="isTrialRunning" class="in-row" role="status">
           <el-progress v-if="progress?.total" :percentage="Math.floor(100 * progress.done / progress.total)" class="progress" />
           <span v-else class="hint">正在等待前面的试算</span>
         </div>
@@ -179,13 +174,8 @@ const save = async () => {
 <style scoped>
 .page { max-width: 1180px; }
 .page :deep(.form-page) { max-width: none; }
-h1 { margin-bottom: var(--gap-3); }
 .grid { display: grid; grid-template-columns: 160px 1fr 1.4fr; gap: var(--gap-2); margin-bottom: var(--gap-2); }
-.line { display: flex; flex-wrap: wrap; align-items: center; gap: 6px; }
-.level {
-  display: flex; flex-direction: column; gap: var(--gap-2); padding: var(--gap-3);
-  margin-bottom: var(--gap-2); border: 1px solid var(--line); border-radius: var(--radius);
-}
+.level { padding: var(--gap-3); margin-bottom: var(--gap-2); border: 1px solid var(--line); border-radius: var(--radius); }
 .short { width: 96px; }
 .minutes { width: 76px; }
 .week { width: 180px; }
@@ -194,5 +184,4 @@ h1 { margin-bottom: var(--gap-3); }
 .try { padding-top: var(--gap-3); border-top: 1px dashed var(--line); }
 .from { width: 150px; }
 .progress { width: 320px; }
-.fault { color: var(--overdue-text); }
 </style>

@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef } from 'vue'
+import { computed, shallowRef } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import DateTimeText from '@/ui/DateTimeText.vue'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 import { plainText, spanText, toMillis } from '@/ui/format'
 
 /** The points that an officer considers before a visit: the finding's confidence, its start, possible innocent causes, and whether a replay gives the same
@@ -12,12 +12,10 @@ const props = defineProps<{ finding: Schemas['ReadFindingFindingFile'] }>()
 
 const confidence = computed(() => (props.finding.score >= 0.85 ? '高' : props.finding.score >= 0.6 ? '中' : '低'))
 const replayResult = shallowRef<Schemas['ReplayFindingReplayed']>()
-const busy = ref(false)
+const { busy, run } = useBusy()
 
 async function replay() {
-  busy.value = true
-  replayResult.value = await perform(() => get(`/api/findings/${props.finding.id}/replay`))
-  busy.value = false
+  replayResult.value = await run(() => get(`/api/findings/${props.finding.id}/replay`))
 }
 </script>
 
@@ -42,7 +40,7 @@ async function replay() {
     </div>
     <div class="causes">
       <h3>可能的正常原因</h3>
-      <ul><li v-for="cause in finding.innocent" :key="cause">{{ cause }}</li></ul>
+      <ul class="bulleted"><li v-for="cause in finding.innocent" :key="cause">{{ cause }}</li></ul>
     </div>
   </div>
   <el-alert v-if="replayResult" :type="replayResult.same ? 'success' : 'warning'" :title="plainText(replayResult.sentence)" :closable="false" show-icon
@@ -56,7 +54,6 @@ async function replay() {
 h3 { margin: 0 0 var(--gap-1); font-size: 13px; font-weight: normal; color: var(--ink-2); }
 p { margin: 0 0 var(--gap-1); }
 b { font-size: 18px; }
-ul { margin: 0; padding-left: 18px; }
 meter { width: 100%; }
 .replayed { margin-bottom: var(--gap-3); }
 </style>

@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { useRouter } from 'vue-router'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import MeasurementTable from '@/features/monitoring/measurements/MeasurementTable.vue'
@@ -7,10 +6,10 @@ import { useSession } from '@/frame/session'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { dayText, plainText, shortText, unitText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 
 /** 手工监测: the results of samples and the readings on site, judged by the registered limits. */
 const session = useSession()
-const router = useRouter()
 
 // The limit applies to the converted value, so the measured and converted values are shown together.
 function resultText(row: RowOf<'/api/manual-results'>) {
@@ -33,17 +32,15 @@ function resultText(row: RowOf<'/api/manual-results'>) {
     }"
     :empty="{ title: '暂无手工监测结果', detail: '执法样品的结果登记后列在这里；监测站或者检测机构的结果表可以导入。' }">
     <template #above>
-      <p class="hint note">按排放口在采样当天的限值判定，报告所列的限值只用来核对。点开一行可以看判定的依据。</p>
+      <p class="hint note inset">按排放口在采样当天的限值判定，报告所列的限值只用来核对。点开一行可以看判定的依据。</p>
     </template>
     <template #filters="{ filter }">
       <DayRange v-model:from="filter.from" v-model:to="filter.to" />
-      <el-select v-model="filter.outcome" clearable placeholder="判定" aria-label="判定" class="short">
-        <el-option v-for="({ word }, outcome) in words.MeasurementOutcome" :key="outcome" :value="outcome" :label="word" />
-      </el-select>
+      <el-select v-model="filter.outcome" clearable placeholder="判定" aria-label="判定" class="short" :options="optionsOf(words.MeasurementOutcome)" />
     </template>
     <template #actions>
-      <el-button v-if="session.may('keepSources')" type="primary" @click="router.push('/sources/import?kind=results')">导入结果</el-button>
-      <el-button v-else-if="session.may('signStatements')" type="primary" @click="router.push('/manual-results/import')">导入结果</el-button>
+      <el-button v-if="session.may('keepSources')" type="primary" @click="$router.push('/sources/import?kind=results')">导入结果</el-button>
+      <el-button v-else-if="session.may('signStatements')" type="primary" @click="$router.push('/manual-results/import')">导入结果</el-button>
     </template>
     <template #drawer="{ row }">
       <MeasurementTable :ids="[row.id]" />
@@ -53,6 +50,5 @@ function resultText(row: RowOf<'/api/manual-results'>) {
 </template>
 
 <style scoped>
-.note { padding: var(--gap-2) var(--gap-4); }
 .short { width: 130px; }
 </style>

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useRouter } from 'vue-router'
 import { useSession } from '@/frame/session'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
@@ -12,7 +11,6 @@ import { mediumTabs, type LedgerRow } from './ledger'
 
 /** 生产台账: the production inputs by outlet and day, with the result of each balance. */
 const session = useSession()
-const router = useRouter()
 const list = ref<{ reload: () => Promise<void> }>()
 const empty = {
   title: '暂无台账。不烧煤、不处理污水的单位不用填报',
@@ -32,11 +30,11 @@ function openForm(editedRow?: LedgerRow) {
     :empty="empty">
     <template #filters="{ filter }"><DayRange v-model:from="filter.from" v-model:to="filter.to" /></template>
     <template v-if="session.may('markData')" #actions>
-      <el-button @click="router.push('/ledgers/import')">导入</el-button>
+      <el-button @click="$router.push('/ledgers/import')">导入</el-button>
       <el-button type="primary" @click="openForm()">填报台账</el-button>
     </template>
     <template #drawer="{ row: one, close }">
-      <div class="card">
+      <div class="card in-column-close">
         <p class="hint">{{ plainText(one.enterpriseName) }}</p>
         <DayHistory :key="one.id" :outlet="one.outletId" :day="one.day" />
         <OutletInlet v-if="one.medium === 'water'" :key="one.outletId" :outlet="one.outletId" @done="list?.reload()" />
@@ -46,8 +44,3 @@ function openForm(editedRow?: LedgerRow) {
   </ListPage>
   <LedgerForm v-model:open="isFormOpen" :row="row" @done="list?.reload()" />
 </template>
-
-<style scoped>
-.card { display: flex; flex-direction: column; gap: var(--gap-2); }
-.card p { margin: 0; }
-</style>

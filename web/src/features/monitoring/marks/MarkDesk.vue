@@ -134,7 +134,7 @@ async function onDone() {
 
 <template>
   <section class="page">
-    <header class="head">
+    <header class="head in-row-wide gap-below">
       <PageTitle />
       <el-select v-model="outlet" filterable remote :remote-method="searchOutlets" placeholder="企业、排放口或 MN" aria-label="排放口" class="choose">
         <el-option v-for="one in choices" :key="one.outletId" :value="one.outletId" :label="`${one.enterprise} · ${one.outlet}`" />
@@ -162,7 +162,7 @@ async function onDone() {
                   @change="shownFactor = one.code">{{ one.name }}</el-check-tag>
               </div>
               <p v-if="series.data.value && factors.length === 0" class="quiet">这一天还没有{{ kind === 'minute' ? '分钟' : '小时' }}数据；可直接在右侧填写起止时间。</p>
-              <article v-for="(one, at) in charts" :key="one.code" class="chart">
+              <article v-for="(one, at) in charts" :key="one.code" class="chart outlined">
                 <h2>
                   {{ one.name }} <span class="quiet">{{ unitText(one.unit) }}</span><span v-if="at === 0 && data.mayMark" class="quiet tip">在曲线上按住左键拖出时段</span>
                 </h2>
@@ -182,17 +182,12 @@ async function onDone() {
 
 <style scoped>
 .page { padding: var(--gap-3) 0; }
-.head { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-3); align-items: center; margin-bottom: var(--gap-2); }
-h1 { margin: 0; font-size: 20px; }
 h2 { margin: 0 0 4px; font-size: 14px; }
 .choose { width: 360px; } .day { width: 140px; } .day :deep(.el-date-editor) { width: 100%; }
 .quiet { color: var(--ink-2); margin: 0 0 var(--gap-2); font-weight: normal; } .tip { float: right; font-size: 12px; }
 .work { display: grid; grid-template-columns: minmax(0, 1fr) 340px; gap: var(--gap-3); align-items: start; }
 .work.wide { grid-template-columns: minmax(0, 1fr); }
 .chips { display: flex; flex-wrap: wrap; gap: 8px; margin-bottom: var(--gap-2); }
-.chart {
-  padding: var(--gap-2) var(--gap-3); margin-bottom: var(--gap-2); background: var(--surface);
-  border: 1px solid var(--line); border-radius: var(--radius);
-}
+.chart { padding: var(--gap-2) var(--gap-3); margin-bottom: var(--gap-2); }
 @media (max-width: 1000px) { .work { grid-template-columns: minmax(0, 1fr); } }
 </style>

@@ -74,7 +74,7 @@ async function save() {
 
 <template>
   <aside class="mark-form" aria-label="标记">
-    <h2>{{ changing ? `修改标记“${changing.name}”` : '新标记' }}</h2>
+    <h2 class="gap-below">{{ changing ? `修改标记“${changing.name}”` : '新标记' }}</h2>
     <FormPage v-model="model" name="" :verb="changing ? '保存修改' : '提交标记'" :next="desk.late ? '已过标记时限：提交后由生态环境部门审核，采纳前不影响判定。' : '按时且与数据相符的标记即时生效，所涉小时重新判定。'"
       :check="check" :save="save" @saved="emit('done')" @cancel="close">
       <FormField v-slot="{ id }" field="kind" label="种类" required>
@@ -84,7 +84,7 @@ async function save() {
           </el-option-group>
         </el-select>
       </FormField>
-      <p v-if="ruleText" class="hint rule">{{ ruleText }}。</p>
+      <p v-if="ruleText" class="hint gap-below">{{ ruleText }}。</p>
       <FormField v-slot="{ id }" field="from" label="开始" required>
         <el-date-picker :id="id" v-model="model.from" type="datetime" format="YYYY-MM-DD HH:mm" value-format="YYYY-MM-DD HH:mm:ss" placeholder="开始" />
       </FormField>
@@ -92,9 +92,8 @@ async function save() {
         <el-date-picker :id="id" v-model="model.to" type="datetime" format="YYYY-MM-DD HH:mm" value-format="YYYY-MM-DD HH:mm:ss" placeholder="结束" />
       </FormField>
       <FormField v-if="chosenKind?.level === 'device'" v-slot="{ id }" field="factors" label="因子" hint="不选为全部因子。">
-        <el-select :id="id" v-model="model.factors" multiple collapse-tags placeholder="全部因子">
-          <el-option v-for="one in desk.factors" :key="one.code" :value="one.code" :label="one.name" />
-        </el-select>
+        <el-select :id="id" v-model="model.factors" multiple collapse-tags placeholder="全部因子"
+          :options="desk.factors" :props="{ value: 'code', label: 'name' }" />
       </FormField>
       <FormField v-slot="{ id }" field="reason" label="原因" required>
         <el-input :id="id" v-model="model.reason" type="textarea" :rows="3" maxlength="1000" placeholder="例如：零点、量程校准，记录编号 20261118-1" />
@@ -108,7 +107,5 @@ async function save() {
 
 <style scoped>
 .mark-form { padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
-h2 { margin: 0 0 var(--gap-2); font-size: 15px; }
-.rule { margin: 0 0 var(--gap-2); }
 .mark-form :deep(.el-date-editor), .mark-form :deep(.el-select) { width: 100%; }
 </style>

@@ -41,7 +41,7 @@ const issues = computed(() => [
         <router-link :to="`/readings?monitor=${id}`">查看监测数据</router-link>
       </header>
       <p v-for="warning in data.link.warnings" :key="warning" class="warning" role="alert">{{ warning }}</p>
-      <dl class="facts">
+      <dl class="facts outlined">
         <dt>企业</dt>
         <dd>{{ data.link.enterpriseName }}</dd>
         <dt>排放口</dt>
@@ -67,8 +67,8 @@ const issues = computed(() => [
         <dd class="wide">{{ data.commands.map(one => `${one.name} ${numberText(one.packets)}`).join('，') || '0' }}</dd>
       </dl>
       <section>
-        <h2>问题与发现</h2>
-        <p v-if="issues.length === 0" class="quiet">{{ data.link.warnings.length ? '除上方的提示外，' : '' }}没有发现问题。</p>
+        <h2 class="gap-below">问题与发现</h2>
+        <p v-if="issues.length === 0" class="quiet muted">{{ data.link.warnings.length ? '除上方的提示外，' : '' }}没有发现问题。</p>
         <el-table v-else :data="issues" size="small">
           <TableColumn v-slot="{ row }" :of="issues" label="级别" width="90">
             <StateTag v-bind="row.refused ? { word: '未应答', tone: 'bad' } : { word: '已兼容处理', tone: 'near' }" />
@@ -83,7 +83,7 @@ const issues = computed(() => [
       <CommandDesk v-if="session.may('sendCommands')" :monitor="id" :connected="data.link.connections > 0" />
       <BackfillOfMonitor :monitor="id" />
       <section>
-        <h2>最近报文</h2>
+        <h2 class="gap-below">最近报文</h2>
         <PacketTable :monitor="id" />
       </section>
     </template>
@@ -92,19 +92,10 @@ const issues = computed(() => [
 
 <style scoped>
 .head { display: flex; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-3); }
-.head h1 { margin: 0; font-size: 20px; }
-.grow { flex: 1; }
 .warning { margin: 0 0 var(--gap-2); color: var(--overdue); font-weight: 600; }
-.facts {
-  display: grid; grid-template-columns: 90px 1fr 90px 1fr; gap: 8px 12px; margin: 0 0 var(--gap-4);
-  padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line);
-  border-radius: var(--radius);
-}
-dt { color: var(--ink-2); } dd { margin: 0; overflow-wrap: anywhere; }
+.facts { display: grid; grid-template-columns: 90px 1fr 90px 1fr; gap: 8px 12px; margin: 0 0 var(--gap-4); padding: var(--gap-3); }
 .first { grid-column: 1; }
 .wide { grid-column: 2 / -1; }
 section { margin-bottom: var(--gap-4); }
-h2 { font-size: 16px; margin: 0 0 var(--gap-2); }
 .failed { margin: 4px 0 0; color: var(--overdue-text); }
-.quiet { color: var(--ink-2); }
 </style>

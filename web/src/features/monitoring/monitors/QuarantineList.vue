@@ -51,7 +51,7 @@ async function allowSuffix(suffix: string, reload: () => Promise<void>) {
     </template>
     <template #above>
       <section v-if="unknownLoggers.data.value?.length" class="strangers">
-        <h2>未登记的数采仪（{{ unknownLoggers.data.value.length }}）</h2>
+        <h2 class="gap-below">未登记的数采仪（{{ unknownLoggers.data.value.length }}）</h2>
         <el-table :data="unknownLoggers.data.value" size="small" row-key="mn">
           <TableColumn v-slot="{ row }" :of="unknownLoggers.data.value" type="expand"><code class="sample">{{ plainText(row.sample) }}</code></TableColumn>
           <TableColumn v-slot="{ row }" :of="unknownLoggers.data.value" label="MN" min-width="200">{{ row.mn }}</TableColumn>
@@ -71,7 +71,7 @@ async function allowSuffix(suffix: string, reload: () => Promise<void>) {
         </el-table>
         <p v-if="unknownLoggers.data.value.some(one => one.dropped)" class="hint">未登记的设备每小时各保留 100 条报文，多出的只计数。登记后新报文全部入库。</p>
       </section>
-      <p v-for="one in droppedPackets.data.value" :key="one.peer" class="lost">
+      <p v-for="one in droppedPackets.data.value" :key="one.peer" class="fault gap-below">
         来自 {{ one.peer }} 的报文有 {{ numberText(one.packets) }} 条未保留（最近 {{ shortText(one.lastAt) }}）：认不出 MN，或该地址一天内出现的新 MN 太多。
       </p>
     </template>
@@ -88,9 +88,7 @@ async function allowSuffix(suffix: string, reload: () => Promise<void>) {
 
 <style scoped>
 .strangers { margin-bottom: var(--gap-3); padding: var(--gap-3); background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
-h2 { font-size: 15px; margin: 0 0 var(--gap-2); }
 .sample { display: block; padding: var(--gap-2); overflow-wrap: anywhere; font-size: 12px; }
 .reason { width: 140px; }
 .dropped { display: block; color: var(--overdue-text); }
-.lost { margin: 0 0 var(--gap-2); color: var(--overdue-text); }
 </style>

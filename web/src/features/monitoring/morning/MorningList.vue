@@ -108,8 +108,8 @@ async function onDecided(refused: string[]) {
             <li v-for="(one, at) in rows" :key="one.key" :class="{ chosen: one.key === chosenLine?.key, done: isToday && !needsDecision(one) }">
               <el-checkbox v-if="tickableRows.length" :model-value="tickedKeys.includes(one.key)" :disabled="!tickableRows.includes(one)"
                 :aria-label="`选择${one.enterpriseName}${one.subject}`" @change="toggleTick(one.key)" />
-              <button type="button" :aria-current="one.key === chosenLine?.key" @click="pickedKey = one.key">
-                <span class="what">
+              <button class="plain-button" type="button" :aria-current="one.key === chosenLine?.key" @click="pickedKey = one.key">
+                <span class="what grow">
                   <b>{{ one.subject }} <small>{{ one.reasons[0] }}</small></b>
                   <small>{{ shortName(plainText(one.enterpriseName)) }} · {{ plainText(one.outletName) }}</small>
                 </span>
@@ -124,8 +124,8 @@ async function onDecided(refused: string[]) {
                 <RouterLink :to="source.path">{{ source.more ? `其余 ${source.more} 件` : '全部' }} ›</RouterLink>
               </li>
               <li v-for="item in source.items" :key="item.id" :class="{ chosen: item.id === chosenLine?.key, done: item.done }">
-                <button type="button" :aria-current="item.id === chosenLine?.key" @click="pickedKey = item.id">
-                  <span class="what"><b>{{ plainText(item.title) }}</b><small>{{ plainText(item.place) }}</small></span>
+                <button class="plain-button" type="button" :aria-current="item.id === chosenLine?.key" @click="pickedKey = item.id">
+                  <span class="what grow"><b>{{ plainText(item.title) }}</b><small>{{ plainText(item.place) }}</small></span>
                   <span class="stands"><StateTag v-bind="item.state" /><small>{{ item.note }}</small></span>
                 </button>
               </li>
@@ -155,19 +155,16 @@ async function onDecided(refused: string[]) {
   height: calc(100vh - 160px); min-height: 520px; margin-top: -4px;
 }
 header { display: flex; flex-wrap: wrap; grid-column: 1 / -1; align-items: baseline; justify-content: space-between; }
-h1 { font-size: 22px; line-height: 1.4; } em { color: var(--overdue-text); font-style: normal; } h2 { font-size: 15px; }
+h1 { line-height: 1.4; } em { color: var(--overdue-text); font-style: normal; }
 .list { display: flex; flex-direction: column; overflow: hidden; background: var(--surface); border: 1px solid var(--line); border-radius: var(--radius); }
 .head { display: flex; align-items: center; gap: var(--gap-2); height: 44px; padding: 0 14px; white-space: nowrap; }
 .head .hint { flex: 1; overflow: hidden; text-overflow: ellipsis; }
 ol { flex: 1; min-height: 0; margin: 0; padding: 0; overflow-y: auto; list-style: none; }
 li { display: flex; align-items: center; gap: var(--gap-2); padding: 0 14px; border-top: 1px solid var(--line); }
 li:hover { background: var(--page); } li.chosen { background: var(--accent-soft); box-shadow: inset 3px 0 var(--accent); }
-li button {
-  display: flex; flex: 1; align-items: center; gap: var(--gap-2); min-width: 0; padding: 7px 0; border: 0;
-  background: none; color: inherit; font: inherit; text-align: left; cursor: pointer;
-}
+li button { display: flex; flex: 1; align-items: center; gap: var(--gap-2); min-width: 0; padding: 7px 0; }
 .el-checkbox, .head .el-button { margin: 0; } .done b, b small { color: var(--ink-2); font-weight: 400; }
-.what, .stands { display: grid; } .what { flex: 1; } .stands { justify-items: end; width: 104px; }
+.what, .stands { display: grid; } .stands { justify-items: end; width: 104px; }
 .what > *, small { max-width: 100%; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; } small { color: var(--ink-2); font-size: 12px; }
 footer { display: flex; flex-wrap: wrap; gap: 2px 14px; padding: 10px 14px; border-top: 1px solid var(--line); background: var(--page); font-size: 12px; }
 @media (max-width: 1100px) { .morning { display: flex; flex-direction: column; height: auto; } }

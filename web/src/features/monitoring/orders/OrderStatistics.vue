@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { download, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
@@ -11,8 +11,9 @@ import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import { perform } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { today } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 
 type Table = Schemas['OrderStatisticsTable']
 
@@ -23,8 +24,7 @@ const month = today().slice(0, 7)
 const from = ref(`${month}-01`)
 const to = ref(today())
 const query = computed(() => ({ by: groupBy.value, from: from.value || undefined, to: to.value || undefined, ...divisions.scope }))
-const load = useLoad(() => get('/api/orders/statistics', query.value))
-watch(query, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/orders/statistics', query.value))
 useLive('orders', () => void load.reload())
 
 const groups: Record<Table['by'], string> = { class: '按类别', trigger: '按触发项', county: '按县（区）', city: '按市', month: '按月' }
@@ -39,20 +39,18 @@ const exportTable = () => perform(() => download('/api/orders/statistics/export'
 </script>
 
 <template>
-  <div class="statistics">
-    <header class="card head">
+  <div class="in-column">
+    <header class="card head in-row-wide">
       <PageTitle />
       <DayRange v-model:from="from" v-model:to="to" />
-      <el-radio-group v-model="groupBy" aria-label="分组">
-        <el-radio-button v-for="(word, key) in groups" :key="key" :value="key">{{ word }}</el-radio-button>
-      </el-radio-group>
+      <el-radio-group v-model="groupBy" aria-label="分组" type="button" :options="optionsOf(groups)" />
       <el-button class="save no-print" @click="exportTable">导出 Excel</el-button>
     </header>
     <section class="card">
       <LoadState :load="load">
         <template #default="{ data }">
           <EmptyState v-if="data.sum.issued === 0" kind="nothing-found" title="这段时间没有下发督办单" detail="换一段时间或者区域再看。" />
-          <table v-else>
+          <table v-else class="ruled">
             <thead>
               <tr>
                 <th scope="col">{{ groups[data.by].slice(1) }}</th>
@@ -68,7 +66,7 @@ const exportTable = () => perform(() => download('/api/orders/statistics/export'
               </tr>
             </tbody>
           </table>
-          <p class="hint note">
+          <p class="hint note gap-above">
             数据截至 <DateTimeText :value="data.asOf" />，按下发日期统计；撤销的督办单不计。{{ rates.map(one => `${one.word} = ${one.why}`).join('；') }}。事前预警不需反馈。点数字看清单。
           </p>
         </template>
@@ -78,12 +76,7 @@ const exportTable = () => perform(() => download('/api/orders/statistics/export'
 </template>
 
 <style scoped>
-.statistics { display: flex; flex-direction: column; gap: var(--gap-4); }
-.head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
 .save { margin-left: auto; }
-table { width: 100%; border-collapse: collapse; font-variant-numeric: tabular-nums; }
-th, td { padding: 8px; border-bottom: 1px solid var(--line); text-align: left; }
-thead th { color: var(--ink-2); font-weight: 600; word-break: keep-all; }
+thead th { word-break: keep-all; }
 .figure { text-align: right; } .sum > * { font-weight: 700; border-top: 2px solid var(--line); }
-.note { margin-top: var(--gap-3); }
 </style>

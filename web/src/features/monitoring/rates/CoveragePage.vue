@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { ref } from 'vue'
 import { RouterLink } from 'vue-router'
 import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { numberText, plainText } from '@/ui/format'
 import RatePeriod from './RatePeriod.vue'
 import { percent } from './rate'
@@ -16,16 +16,15 @@ const divisions = useDivisions()
 const level = ref<'county' | 'city'>('county')
 const from = ref('')
 const to = ref('')
-const load = useLoad(() =>
+const load = useFollowingLoad(() =>
   get('/api/transmission/coverage', { level: level.value, from: from.value || undefined, to: to.value || undefined, ...divisions.scope }),
 )
-watch([level, from, to, () => divisions.scope], () => void load.reload())
 const isBelow = (share: number | null | undefined, target: number) => share !== null && share !== undefined && share < target
 </script>
 
 <template>
   <section class="coverage">
-    <header class="head">
+    <header class="head in-row-wide gap-below">
       <PageTitle />
       <el-radio-group v-model="level" aria-label="统计层级" class="no-print">
         <el-radio-button value="city">市</el-radio-button>
@@ -37,7 +36,7 @@ const isBelow = (share: number | null | undefined, target: number) => share !== 
       <template #default="{ data }">
         <EmptyState v-if="data.total.units === 0" kind="empty" title="没有登记重点排污单位" detail="在企业档案的标签里写上“重点排污单位”，这里就会统计它是否联网。" />
         <template v-else>
-          <section class="figures">
+          <section class="figures outlined gap-below">
             <div><small>重点排污单位</small><b>{{ numberText(data.total.units) }}</b><span class="hint">家（在产）</span></div>
             <div><small>已联网</small><b>{{ numberText(data.total.connected) }}</b><span class="hint">覆盖率 {{ percent(data.total.coverage) }}</span></div>
             <div>
@@ -52,7 +51,7 @@ const isBelow = (share: number | null | undefined, target: number) => share !== 
             </div>
           </section>
           <div class="card scroll">
-            <table>
+            <table class="ruled">
               <thead>
                 <tr>
                   <th scope="col">行政区</th>
@@ -92,20 +91,9 @@ const isBelow = (share: number | null | undefined, target: number) => share !== 
   </section>
 </template>
 
+<style scoped src="./figures.css"></style>
 <style scoped>
-.head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-3); }
-.figures {
-  display: grid; grid-template-columns: repeat(4, minmax(0, 1fr)); gap: var(--gap-3);
-  padding: var(--gap-3) var(--gap-4); background: var(--surface); border: 1px solid var(--line);
-  border-radius: var(--radius); margin-bottom: var(--gap-3);
-}
-.figures div { display: flex; flex-direction: column; }
-.figures small { color: var(--ink-2); }
-.figures b { font-size: var(--text-figure); font-weight: 600; font-variant-numeric: tabular-nums; line-height: 1.2; }
-.bad { color: var(--overdue-text); }
 .scroll { overflow: auto; margin-bottom: var(--gap-2); }
-table { width: 100%; }
-th, td { padding: 7px 10px; border-bottom: 1px solid var(--line); text-align: left; font-weight: 400; font-size: 13px; }
-thead th { color: var(--ink-2); font-weight: 600; white-space: nowrap; }
-.number { text-align: right; font-variant-numeric: tabular-nums; white-space: nowrap; }
+thead th { white-space: nowrap; }
+.number { white-space: nowrap; }
 </style>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { RouterLink } from 'vue-router'
 import { get } from '@/api/client'
 import { usePage } from '@/frame/usePage'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText, today } from '@/ui/format'
 import GapHour from './GapHour.vue'
 import { dueWords, gravity, monthOf, percent, type Calendar, type DueState } from './rate'
@@ -16,8 +16,7 @@ const page = usePage(() => load.data.value && `缺数日历 ${load.data.value.ou
 const id = page.param('id')
 const month = ref(String(page.route.query.month ?? monthOf(today())))
 const factor = ref('')
-const load = useLoad(() => get('/api/transmission/calendar', { outletId: id, month: monthOf(month.value) }))
-watch(month, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/transmission/calendar', { outletId: id, month: monthOf(month.value) }))
 useLive('transmission', () => void load.reload())
 
 const chosenHour = ref<string>()
@@ -51,7 +50,7 @@ function openHour(day: string, hour: number) {
 
 <template>
   <section class="gap-calendar">
-    <header class="head">
+    <header class="head in-row-wide gap-below">
       <h1>缺数日历</h1>
       <span v-if="load.data.value">
         <RouterLink :to="`/sources/${load.data.value.enterpriseId}`">{{ plainText(load.data.value.enterpriseName) }}</RouterLink> ·
@@ -114,9 +113,7 @@ function openHour(day: string, hour: number) {
 </template>
 
 <style scoped>
-.head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-3); margin-bottom: var(--gap-3); }
 .head :deep(.el-date-editor) { flex: none; width: 130px; }
-.grow { flex: 1; }
 .legend { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-4); margin: 0 0 var(--gap-3); padding: 0; list-style: none; color: var(--ink-2); }
 .legend li { display: flex; align-items: center; gap: 6px; }
 .legend b { color: var(--ink); font-variant-numeric: tabular-nums; }

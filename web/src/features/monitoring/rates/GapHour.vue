@@ -24,10 +24,10 @@ async function openPacket(id: string) {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <div class="gap-hour">
+      <div class="in-column">
         <p><b>{{ shortText(data.from) }}</b> 起一小时</p>
-        <p v-if="data.cause" class="cause" role="status">缺失原因：{{ data.cause }}</p>
-        <table>
+        <p v-if="data.cause" class="box-refused fault" role="status">缺失原因：{{ data.cause }}</p>
+        <table class="ruled">
           <thead><tr><th>因子</th><th>状态</th><th class="number">数值</th><th>到达时间</th></tr></thead>
           <tbody>
             <tr v-for="cell in data.cells" :key="cell.factor">
@@ -49,7 +49,7 @@ async function openPacket(id: string) {
         <LoadState :load="counts" :rows="2">
           <template #default="{ data: lines }">
             <p v-if="!lines.length" class="hint">当日尚未日结。</p>
-            <ul v-else>
+            <ul v-else class="bulleted">
               <li v-for="line in lines" :key="line.countedAt">
                 {{ shortText(line.countedAt) }} {{ line.why }}：应传 {{ line.due }}，实传 {{ line.received }}，有效
                 {{ line.valid }}<span class="hint">{{ line.supersededAt ? `（${shortText(line.supersededAt)} 被后一次统计代替）` : '（现行）' }}</span>
@@ -61,13 +61,3 @@ async function openPacket(id: string) {
     </template>
   </LoadState>
 </template>
-
-<style scoped>
-.gap-hour { display: flex; flex-direction: column; gap: var(--gap-3); }
-.cause { padding: var(--gap-2) var(--gap-3); background: #fbeeec; border: 1px solid #e3b7b1; border-radius: var(--radius); color: var(--overdue-text); }
-table { width: 100%; }
-th, td { padding: 5px 6px; border-bottom: 1px solid var(--line); text-align: left; font-size: 13px; font-weight: 400; }
-th { color: var(--ink-2); }
-.number { text-align: right; }
-ul { margin: 0; padding-left: 18px; }
-</style>

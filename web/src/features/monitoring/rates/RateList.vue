@@ -44,7 +44,7 @@ const summary = computed(() => load.data.value)
       <RatePeriod v-model:from="filter.from" v-model:to="filter.to" />
     </template>
     <template #above>
-      <section v-if="summary" class="figures" aria-label="合计">
+      <section v-if="summary" class="figures outlined gap-below" aria-label="合计">
         <div>
           <small>传输有效率（补全）</small>
           <b :class="{ bad: summary.total.met === false }">{{ percent(summary.total.product ?? summary.total.transmission) }}</b>
@@ -65,13 +65,13 @@ const summary = computed(() => load.data.value)
           <b>{{ percentThen(summary.total.productThen, summary.total) }}</b>
           <span class="hint">{{ summary.inTimeHour ? `次日${summary.inTimeHour}时前` : `${summary.windowDays}日内` }}到达的数据</span>
         </div>
-        <p class="hint">
+        <p class="hint whole-row">
           {{ dayText(summary.from) }} 至 {{ dayText(summary.to) }}；{{ summary.lastDay ? `已日结至 ${dayText(summary.lastDay)}` : '尚未日结' }}。地区的率按各排放口的合计数算出。{{
             summary.inTimeHour ? `补全计入数据产生后${summary.windowDays}日内的补传和更正` : '补全计入所有补传和更正' }}{{
             summary.since ? `；本系统从 ${summary.since} 起接收数据，更早的数据不分即时和补传` : ''
           }}。依据：{{ summary.rule }}，{{ summary.clause }}（{{ trustWord[summary.trust] ?? '未载入' }}）。
         </p>
-        <p v-if="summary.total.excused" class="hint">
+        <p v-if="summary.total.excused" class="hint whole-row">
           已剔除<RouterLink to="/outages">平台中断</RouterLink>期间缺失的 {{ numberText(summary.total.excused) }} 组。{{ summary.outageRuling }}。这是本系统的处理，上级平台的结果可能不同。
         </p>
       </section>
@@ -81,16 +81,4 @@ const summary = computed(() => load.data.value)
   </ListPage>
 </template>
 
-<style scoped>
-.figures {
-  display: grid; grid-template-columns: repeat(4, minmax(0, 1fr)); gap: var(--gap-3);
-  padding: var(--gap-3) var(--gap-4); background: var(--surface); border: 1px solid var(--line);
-  border-radius: var(--radius); margin-bottom: var(--gap-3);
-}
-.figures div { display: flex; flex-direction: column; }
-.figures small { color: var(--ink-2); }
-.figures b { font-size: var(--text-figure); font-weight: 600; font-variant-numeric: tabular-nums; line-height: 1.2; }
-.figures .bad { color: var(--overdue-text); }
-.figures p { grid-column: 1 / -1; }
-@media (max-width: 900px) { .figures { grid-template-columns: repeat(2, minmax(0, 1fr)); } }
-</style>
+<style scoped src="./figures.css"></style>

@@ -148,7 +148,7 @@ const copyUrl = () => copyText(location.href, '已复制此视图的网址')
       </el-dropdown>
     </header>
     <div class="chips">
-      <span v-for="(one, at) in series" :key="one.outletId" class="chip" :title="`${one.enterprise} ${one.outlet}`">
+      <span v-for="(one, at) in series" :key="one.outletId" class="chip outlined" :title="`${one.enterprise} ${one.outlet}`">
         <i :style="{ background: colourOf(at) }" />{{ plainText(one.enterprise.replace(/(股份|集团)?有限(责任)?公司$/, '')) }} <small>{{ plainText(one.outlet) }}</small>
         <button v-if="one.outletId" type="button" :aria-label="`移去${one.enterprise} ${one.outlet}`"
           @click="updateView({ outlets: view.outlets.filter(id => id !== one.outletId) })">×</button>
@@ -201,7 +201,6 @@ const copyUrl = () => copyText(location.href, '已复制此视图的网址')
 .charts { display: flex; flex: none; flex-direction: column; gap: 10px; min-width: 0; height: calc(100vh - 122px); min-height: 520px; }
 .head, .chips { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
 h1 { margin-right: 2px; } h2 { font-size: 14px; }
-.grow { flex: 1; }
 .switch { display: flex; border: 1px solid #cfd7d3; border-radius: var(--radius); background: var(--surface); overflow: hidden; }
 .switch button { padding: 0 10px; border: 0; border-left: 1px solid #cfd7d3; background: none; line-height: 28px; cursor: pointer; white-space: nowrap; }
 .switch button:first-child { border-left: 0; }
@@ -209,10 +208,7 @@ h1 { margin-right: 2px; } h2 { font-size: 14px; }
 .switch :focus-visible { outline-offset: -3px; }
 .head :deep(.range) { flex: none; width: 320px; }
 .el-button + .el-button { margin-left: 0; }
-.chip {
-  display: inline-flex; align-items: center; gap: 6px; padding: 0 8px; border: 1px solid var(--line); border-radius: var(--radius); background: var(--surface);
-  line-height: 26px; white-space: nowrap;
-}
+.chip { display: inline-flex; align-items: center; gap: 6px; padding: 0 8px; line-height: 26px; white-space: nowrap; }
 .chip i { width: 13px; height: 3px; border-radius: 1px; } .chip small { color: var(--ink-2); font-size: 12px; }
 .chip button { padding: 0 2px; border: 0; background: none; color: var(--ink-2); font-size: 16px; cursor: pointer; }
 .add { width: 180px; }

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { get } from '@/api/client'
 import { useWidth } from '@/ui/list/useWidth'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { DAY, isoText, toMillis } from '@/ui/format'
 
 /** Overview of the main line over the last 30 days. A draggable window marks the period that the plots above show. */
@@ -10,14 +10,13 @@ const props = defineProps<{ outlet: string, factor: string, name: string, from: 
 const emit = defineEmits<{ pick: [from: number, until: number] }>()
 
 const hour = 3_600_000
-const load = useLoad(async () => {
+const load = useFollowingLoad(async () => {
   const until = Math.ceil(Date.now() / hour) * hour
   const answer = await get('/api/readings/series', {
     outlet: props.outlet, codes: props.factor, kind: 'hour', from: isoText(until - 30 * DAY), to: isoText(until), points: 360,
   })
   return { from: until - 30 * DAY, until, points: answer.factors[0]?.points ?? [] }
 })
-watch(() => [props.outlet, props.factor], () => load.reload())
 
 const box = ref<HTMLElement>()
 const width = useWidth(box)
@@ -61,7 +60,7 @@ function endDrag() {
 
 <template>
   <div class="month">
-    <p><b>近 30 天</b> <span class="hint">{{ name }}，拖动窗口换时段</span></p>
+    <p class="small-text"><b>近 30 天</b> <span class="hint">{{ name }}，拖动窗口换时段</span></p>
     <div ref="box" class="strip">
       <svg v-if="width" :width="width" :height="height" aria-hidden="true">
         <path :d="path" />
@@ -74,7 +73,6 @@ function endDrag() {
 
 <style scoped>
 .month { flex: none; }
-p { font-size: 13px; }
 .strip { margin: 2px 118px 0 84px; border-bottom: 1px solid #cfd7d3; }
 svg { display: block; }
 path { fill: none; stroke: #9cb8af; }

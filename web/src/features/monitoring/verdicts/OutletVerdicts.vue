@@ -8,7 +8,7 @@ import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { openWhy } from '@/ui/why'
 import { dayText, shortText, today } from '@/ui/format'
 import { outcomes, type Period } from './verdict'
@@ -22,8 +22,7 @@ const period = ref<Period>('hour')
 const range = ref<[string, string]>([today(), today()])
 const route = useRoute()
 watch(() => route.query.day, day => { if (typeof day === 'string') range.value = [day, day] }, { immediate: true })
-const load = useLoad(() => get('/api/verdicts/table', { outletId: id, period: period.value, from: range.value[0], to: range.value[1] }))
-watch([period, range], () => void load.reload())
+const load = useFollowingLoad(() => get('/api/verdicts/table', { outletId: id, period: period.value, from: range.value[0], to: range.value[1] }))
 watch(period, now => { range.value = now === 'day' ? [today(-29), today()] : [today(), today()] })
 useLive('verdicts', () => void load.reload())
 const factors = computed(() => {
@@ -37,7 +36,7 @@ const explainVerdict = (row: Row, factor: string) => openWhy(() => get('/api/ver
 
 <template>
   <div class="outlet-verdicts">
-    <header class="head">
+    <header class="head in-row-wide gap-below">
       <h1>逐时判定</h1>
       <el-radio-group v-model="period" aria-label="均值">
         <el-radio-button value="hour">小时</el-radio-button>
@@ -50,7 +49,7 @@ const explainVerdict = (row: Row, factor: string) => openWhy(() => get('/api/ver
       <template #default="{ data }">
         <EmptyState v-if="!data.length" kind="nothing-found" title="这段时间没有判定" detail="没有收到小时数据，或者该排放口当时没有适用的限值。可换一个时段。" />
         <div v-else class="card scroll">
-          <table>
+          <table class="ruled">
             <thead><tr><th scope="col">时段</th><th v-for="[code, name] in factors" :key="code" scope="col">{{ name }}</th></tr></thead>
             <tbody>
               <tr v-for="row in data" :key="row.startAt">
@@ -71,12 +70,10 @@ const explainVerdict = (row: Row, factor: string) => openWhy(() => get('/api/ver
 </template>
 
 <style scoped>
-.head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-3); }
 .head :deep(.el-date-editor) { flex: none; width: 260px; }
 .scroll { overflow: auto; max-height: 74vh; }
-table { border-collapse: collapse; width: 100%; }
-th, td { padding: 6px 10px; border-bottom: 1px solid var(--line); text-align: left; white-space: nowrap; font-weight: 400; }
-thead th { position: sticky; top: 0; background: var(--surface); color: var(--ink-2); font-weight: 600; }
+th, td { white-space: nowrap; }
+thead th { position: sticky; top: 0; background: var(--surface); }
 tbody th { font-variant-numeric: tabular-nums; }
 .cell { border: 0; padding: 0; background: none; cursor: pointer; }
 </style>

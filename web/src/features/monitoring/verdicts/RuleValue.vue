@@ -20,7 +20,7 @@ const columns = computed(() => [...new Set(rows.value?.flatMap(row => [...row].f
 <template>
   <template v-if="typeof value === 'string'">{{ plainText(value) }}</template>
   <template v-else-if="isStacked"><div v-for="(one, at) in list" :key="at" class="stacked"><RuleValue :value="one" /></div></template>
-  <div v-else-if="rows" class="wide" tabindex="0" role="group" aria-label="表格，可左右滚动">
+  <div v-else-if="rows" class="wide rolls" tabindex="0" role="group" aria-label="表格，可左右滚动">
     <table>
       <thead><tr><th v-for="name in columns" :key="name" scope="col">{{ name }}</th></tr></thead>
       <tbody>
@@ -37,12 +37,11 @@ const columns = computed(() => [...new Set(rows.value?.flatMap(row => [...row].f
 </template>
 
 <style scoped>
-.wide { overflow-x: auto; }
 .stacked + .stacked { margin-top: var(--gap-3); padding-top: var(--gap-3); border-top: 1px solid var(--line); }
 table { width: 100%; font-size: 13px; }
 th { background: #f0f4f2; color: var(--ink-2); text-align: left; white-space: nowrap; }
 th, td { padding: 5px 8px; border: 1px solid var(--line); vertical-align: top; }
 td { min-width: 56px; overflow-wrap: anywhere; }
-dl { margin: 0; } dl > div { display: grid; grid-template-columns: minmax(112px, max-content) minmax(0, 1fr); gap: var(--gap-1) var(--gap-3); padding: 3px 0; }
-dt { color: var(--ink-2); } dd { margin: 0; min-width: 0; }
+dl > div { display: grid; grid-template-columns: minmax(112px, max-content) minmax(0, 1fr); gap: var(--gap-1) var(--gap-3); padding: 3px 0; }
+dd { min-width: 0; }
 </style>

@@ -6,6 +6,7 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
+import { optionsOf } from '@/ui/tone'
 
 const { now } = defineProps<{ now: Schemas['IdentitySettingsView'] }>()
 const open = defineModel<boolean>('open', { required: true })
@@ -35,9 +36,7 @@ async function save() {
   <ActionDialog v-model="form" v-model:open="open" title="统一身份认证" verb="保存" next="保存后请试登录。" wide :save="save" @done="emit('done')">
     <el-checkbox v-if="asksRebind" v-model="rebind">确定更换，大家重新绑定</el-checkbox>
     <FormField field="protocol" label="协议">
-      <el-radio-group v-model="form.protocol" aria-label="协议">
-        <el-radio v-for="({ word }, key) in words.IdentityProtocol" :key="key" :value="key">{{ word }}</el-radio>
-      </el-radio-group>
+      <el-radio-group v-model="form.protocol" aria-label="协议" :options="optionsOf(words.IdentityProtocol)" />
     </FormField>
     <div class="pairs">
       <FormField v-slot="{ id }" field="name" label="按钮上的名称" required><el-input :id="id" v-model="form.name" maxlength="20" /></FormField>
@@ -54,15 +53,11 @@ async function save() {
       <template v-if="isOauth">
         <FormField v-slot="{ id }" field="tokenAddress" label="令牌地址" required><el-input :id="id" v-model="form.tokenAddress" /></FormField>
         <FormField v-slot="{ id }" field="exchange" label="取令牌的方式">
-          <el-select :id="id" v-model="form.exchange">
-            <el-option v-for="({ word }, key) in words.TokenExchange" :key="key" :value="key" :label="word" />
-          </el-select>
+          <el-select :id="id" v-model="form.exchange" :options="optionsOf(words.TokenExchange)" />
         </FormField>
         <FormField v-slot="{ id }" field="userAddress" label="用户信息地址" required><el-input :id="id" v-model="form.userAddress" /></FormField>
         <FormField v-slot="{ id }" field="tokenPlace" label="取用户信息的方式">
-          <el-select :id="id" v-model="form.tokenPlace">
-            <el-option v-for="({ word }, key) in words.TokenPlace" :key="key" :value="key" :label="word" />
-          </el-select>
+          <el-select :id="id" v-model="form.tokenPlace" :options="optionsOf(words.TokenPlace)" />
         </FormField>
       </template>
       <template v-if="isOauth || isCas">

@@ -6,6 +6,7 @@ import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
 import type { Column } from '@/ui/list/columns'
 import { fullText, plainText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 
 type AuditRow = Schemas['AuditEndpointsView']
 
@@ -38,9 +39,7 @@ function narrowFilter(criteria: Record<string, string>, close: () => void) {
     :empty="{ title: '近30天没有审计记录', detail: '每一次改动和每一次被拒绝的操作都会记在这里，只能查阅，不能修改。' }">
     <template #filters="{ filter }">
       <el-input v-model="filter.person" clearable placeholder="人员" aria-label="人员" class="short" />
-      <el-select v-model="filter.objectType" clearable filterable placeholder="对象种类" aria-label="对象种类">
-        <el-option v-for="(word, key) in kinds" :key="key" :value="key" :label="word" />
-      </el-select>
+      <el-select v-model="filter.objectType" clearable filterable placeholder="对象种类" aria-label="对象种类" :options="optionsOf(kinds)" />
       <el-select v-if="!filter.from" v-model="filter.days" aria-label="时段">
         <el-option v-for="(word, days) in spans" :key="days" :value="String(days)" :label="word" />
       </el-select>
@@ -51,7 +50,7 @@ function narrowFilter(criteria: Record<string, string>, close: () => void) {
       <el-input v-model="filter.kind" clearable placeholder="操作代号" aria-label="操作代号" class="long" />
     </template>
     <template #drawer="{ row, close }">
-      <dl>
+      <dl class="term-list">
         <dt>序号</dt><dd>{{ row.position }}</dd>
         <dt>时间</dt><dd>{{ fullText(row.at) }}</dd>
         <dt>人员与岗位</dt><dd>{{ plainText(row.person) }} · {{ plainText(row.post) || '无' }}</dd>
@@ -61,7 +60,7 @@ function narrowFilter(criteria: Record<string, string>, close: () => void) {
         <dt>结果</dt><dd>{{ row.result === 'refused' ? '拒绝' : '成功' }}</dd>
         <dt>理由</dt><dd>{{ plainText(row.reason ?? '') || '无' }}</dd>
       </dl>
-      <p class="same">
+      <p class="gap-above">
         <el-button @click="narrowFilter({ objectId: row.objectId }, close)">这个对象的全部记录</el-button>
         <el-button @click="narrowFilter({ person: row.person }, close)">这个人的记录</el-button>
         <el-button @click="narrowFilter({ kind: row.kind }, close)">同一种操作</el-button>
@@ -71,8 +70,5 @@ function narrowFilter(criteria: Record<string, string>, close: () => void) {
 </template>
 
 <style scoped>
-dl { display: grid; grid-template-columns: 100px 1fr; gap: 8px 12px; margin: 0; }
-dt { color: var(--ink-2); } dd { margin: 0; overflow-wrap: anywhere; }
 .short { width: 110px; } .long { width: 240px; }
-.same { margin-top: var(--gap-4); }
 </style>

@@ -19,9 +19,9 @@ const fileText = (name: string) => plainText(name.replace(/^content\/\d+-/, '').
 </script>
 
 <template>
-  <section class="result" aria-live="polite">
-    <p class="verdict"><StateTag v-bind="{ word: verdict.word, tone: verdict.tone }" /> {{ verdict.meaning }}</p>
-    <dl>
+  <section class="result outlined" aria-live="polite">
+    <p class="gap-below"><StateTag v-bind="{ word: verdict.word, tone: verdict.tone }" /> {{ verdict.meaning }}</p>
+    <dl class="term-list gap-below">
       <template v-if="report.repacked"><dt>重新打包</dt><dd>这个包被解开后重新打包过，不是原始文件；核对的是其中的内容</dd></template>
       <template v-if="report.leftovers.length"><dt>未核对</dt><dd>{{ report.leftovers.join('、') }}（重新打包时操作系统加入，不属于证据）</dd></template>
       <template v-if="report.object"><dt>对象</dt><dd>{{ plainText(report.description?.title ?? objectText(report.object)) }}</dd></template>
@@ -52,7 +52,7 @@ const fileText = (name: string) => plainText(name.replace(/^content\/\d+-/, '').
     <BundleItems :report="report" />
     <details v-if="report.entries.length">
       <summary>全部 {{ report.entries.length }} 条存证</summary>
-      <table>
+      <table class="ruled">
         <thead><tr><th>序号</th><th>时间</th><th>类型</th><th>对象</th><th>包含证明</th><th>内容</th></tr></thead>
         <tbody>
           <tr v-for="entry in report.entries" :key="entry.index">
@@ -70,18 +70,9 @@ const fileText = (name: string) => plainText(name.replace(/^content\/\d+-/, '').
 </template>
 
 <style scoped>
-.result {
-  margin-top: var(--gap-3); padding: var(--gap-4); background: var(--surface); border: 1px solid var(--line);
-  border-radius: var(--radius); overflow-x: auto;
-}
-.verdict { margin: 0 0 var(--gap-3); }
-dl { display: grid; grid-template-columns: 72px 1fr; gap: 6px 12px; margin: 0 0 var(--gap-3); }
-dt { color: var(--ink-2); } dd { margin: 0; overflow-wrap: anywhere; }
-table { width: 100%; border-collapse: collapse; font-size: var(--text-table); }
-th, td { padding: 6px 8px; text-align: left; border-bottom: 1px solid var(--line); vertical-align: top; }
-th { color: var(--ink-2); font-weight: normal; white-space: nowrap; }
-.number { text-align: right; font-variant-numeric: tabular-nums; }
+.result { margin-top: var(--gap-3); padding: var(--gap-4); overflow-x: auto; }
+th { white-space: nowrap; }
 ul { margin: 0 0 var(--gap-3); padding-left: 18px; }
-summary { padding: var(--gap-2) 0; color: var(--accent); cursor: pointer; }
+summary { padding: var(--gap-2) 0; color: var(--accent); }
 .code { overflow-wrap: anywhere; }
 </style>

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useRouter } from 'vue-router'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 import type { Column } from '@/ui/list/columns'
 import { fullText, numberText, plainText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import { downloadBundle } from './download'
 import EntryCheck from './EntryCheck.vue'
 import HouseCheck from './HouseCheck.vue'
@@ -16,10 +16,9 @@ import { objectWord, typeWords } from './words'
 
 type Entry = Schemas['EvidenceEndpointsEntryView']
 
-const router = useRouter()
 const session = useSession()
 const status = ref<InstanceType<typeof LogStatus>>()
-const busy = ref(false)
+const { busy, run } = useBusy()
 
 const stateOf = (row: Entry) => row.index === null || row.index === undefined ? 'waiting' : row.index < (status.value?.signed ?? 0) ? 'signed' : 'logged'
 const words = { signed: { word: '已签入检查点', tone: 'good' }, logged: { word: '待签检查点', tone: 'near' }, waiting: { word: '待写入', tone: 'near' } } as const
@@ -37,9 +36,7 @@ const columns: Column<Entry>[] = [
 ]
 
 async function saveBundle(row: Entry) {
-  busy.value = true
-  await perform(() => downloadBundle(row.objectType, row.objectId), '证据包已下载')
-  busy.value = false
+  await run(() => downloadBundle(row.objectType, row.objectId), '证据包已下载')
 }
 </script>
 
@@ -49,15 +46,13 @@ async function saveBundle(row: Entry) {
     :row-title="row => `${objectWord(row.objectType)} · ${typeWords[row.type] ?? '其他'}`"
     :empty="{ title: '暂无存证条目', detail: '上传证据、办理步骤和决定会自动进入存证日志，任何一处改动都能被查出。' }">
     <template #filters="{ filter }">
-      <el-select v-model="filter.type" clearable placeholder="类型" aria-label="类型" class="kind">
-        <el-option v-for="(word, key) in typeWords" :key="key" :value="key" :label="word" />
-      </el-select>
+      <el-select v-model="filter.type" clearable placeholder="类型" aria-label="类型" class="kind" :options="optionsOf(typeWords)" />
       <DayRange class="days" v-model:from="filter.from" v-model:to="filter.to" />
     </template>
-    <template #actions><el-button type="primary" @click="router.push('/evidence/verify')">核验证据包</el-button></template>
+    <template #actions><el-button type="primary" @click="$router.push('/evidence/verify')">核验证据包</el-button></template>
     <template #above><LogStatus ref="status" /><HouseCheck v-if="session.may('readAudit')" /></template>
     <template #drawer="{ row, close }">
-      <dl>
+      <dl class="term-list">
         <dt>对象</dt><dd>{{ objectWord(row.objectType) }} <span class="code">{{ row.objectId }}</span></dd>
         <dt>类型</dt><dd>{{ typeWords[row.type] ?? '其他' }}</dd>
         <dt>时间</dt><dd>{{ fullText(row.at) }}</dd>
@@ -68,8 +63,8 @@ async function saveBundle(row: Entry) {
         <dt>摘要方式</dt><dd>{{ row.salted ? '加盐：记录内容不能从摘要反推' : '不加盐：与文件本身的 SHA-256 相同' }}</dd>
         <dt>大小</dt><dd>{{ numberText(row.size) }} {{ row.type.endsWith('.batch') ? '行' : '字节' }}</dd>
       </dl>
-      <div class="act">
-        <el-button @click="router.push(`/evidence?q=${row.objectId}`); close()">查看该对象的全部条目</el-button>
+      <div class="act in-row gap-around">
+        <el-button @click="$router.push(`/evidence?q=${row.objectId}`); close()">查看该对象的全部条目</el-button>
         <el-button type="primary" :loading="busy" :disabled="row.index === null" @click="saveBundle(row)">下载证据包</el-button>
       </div>
       <EntryCheck :key="row.position" :object-type="row.objectType" :object-id="row.objectId" />
@@ -80,7 +75,4 @@ async function saveBundle(row: Entry) {
 <style scoped>
 .kind { width: 150px; }
 :deep(.days) { max-width: 230px; }
-dl { display: grid; grid-template-columns: 84px 1fr; gap: 8px 12px; margin: 0; }
-dt { color: var(--ink-2); } dd { margin: 0; overflow-wrap: anywhere; }
-.act { display: flex; gap: var(--gap-2); margin: var(--gap-4) 0; }
 </style>

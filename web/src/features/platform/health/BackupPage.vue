@@ -39,10 +39,10 @@ const menu = useMenuChoices()
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <div class="backups">
+      <div class="in-column">
         <section v-if="data.restoredFrom" class="card">
           <header>
-            <h2>只读副本</h2>
+            <h2 class="gap-below">只读副本</h2>
             <el-button v-if="menu.whole" type="primary" @click="confirmRestore">确认为正式系统</el-button>
           </header>
           <p>本系统从备份恢复，数据截至 {{ shortText(data.restoredFrom) }}。确认之前只能查看：不接收数据，不发送消息，不编号，也不备份。</p>
@@ -59,15 +59,15 @@ const menu = useMenuChoices()
           </header>
           <BackupProgress v-if="data.doing && data.progress" :doing="data.doing" :progress="data.progress" />
           <p><b class="figure">{{ data.health.figure }}</b> {{ data.health.detail }}</p>
-          <p v-if="data.health.advice" class="advice" :class="data.health.state" role="status">{{ data.health.advice }}</p>
-          <p class="ways">
+          <p v-if="data.health.advice" class="advice box-caution gap-above" :class="data.health.state" role="status">{{ data.health.advice }}</p>
+          <p class="ways in-row gap-above">
             <StateTag v-if="data.everyMinutes" :word="`每 ${spanText(data.everyMinutes * 60_000)}自动备份`" tone="good" />
             <StateTag v-else word="没有自动备份" tone="near" />
             <StateTag :word="data.encrypted ? '已加密' : '未加密'" :tone="data.encrypted ? 'good' : 'near'" />
             <StateTag :word="data.secondFolder ? '另存第二处' : '只存一处'" :tone="data.secondFolder ? 'good' : 'near'" />
             <StateTag v-if="data.archive" :word="`数据库日志：${data.archive.figure}`" :tone="words.HealthLevel[data.archive.state].tone" />
           </p>
-          <p v-if="data.archive?.advice" class="advice" :class="data.archive.state">{{ data.archive.advice }}</p>
+          <p v-if="data.archive?.advice" class="advice box-caution gap-above" :class="data.archive.state">{{ data.archive.advice }}</p>
           <div class="days" role="img" :aria-label="`近${DAYS}天的备份`">
             <i v-for="{ day, look } in days" :key="day" :class="look.tone" :title="`${day} ${look.word}`" />
           </div>
@@ -75,14 +75,14 @@ const menu = useMenuChoices()
         </section>
         <section class="card">
           <header>
-            <h2>恢复演练 <StateTag v-if="data.drilling" v-bind="words.HealthLevel[data.drilling.state]" /></h2>
+            <h2 class="gap-below">恢复演练 <StateTag v-if="data.drilling" v-bind="words.HealthLevel[data.drilling.state]" /></h2>
             <el-button v-if="menu.whole" :disabled="Boolean(data.doing ?? data.restoredFrom) || !backups.some(backup => backup.there)"
               @click="runAndReload(() => call('POST', '/api/backups/drills'), '已开始演练')">
               立即演练
             </el-button>
           </header>
           <p class="hint">把最新的备份恢复到一个空的位置，全面核验后删除，不影响正在运行的系统。目标用时：每 GB 2 分钟，另加 2 分钟。</p>
-          <p v-if="data.drilling?.advice" class="advice" :class="data.drilling.state">{{ data.drilling.advice }}</p>
+          <p v-if="data.drilling?.advice" class="advice box-caution gap-above" :class="data.drilling.state">{{ data.drilling.advice }}</p>
           <BackupDrills :drills="data.drills" />
         </section>
         <section class="card">
@@ -113,7 +113,7 @@ const menu = useMenuChoices()
           <EmptyState v-else kind="empty" title="暂无备份记录" detail="自动备份，以及在这里或者服务器上做的备份，都会列出来。" />
         </section>
         <section class="card">
-          <h2>在服务器上</h2>
+          <h2 class="gap-below">在服务器上</h2>
           <p v-if="!data.folder">请先<RouterLink to="/settings?open=backup">设置备份目录和密钥</RouterLink>。此后系统自动备份，每月演练一次。</p>
           <p v-else-if="data.everyMinutes">自动备份保留最近两天的全部，以及最近 7 天、4 周、12 个月各自的最后一份。手动做的备份不会自动清除。</p>
           <p>恢复只能在服务器上做：停止程序，用下面的命令恢复到一个空的数据目录，原来的数据先不要删。<a href="/manual/backup#恢复" target="_blank">详细步骤</a></p>
@@ -126,16 +126,12 @@ const menu = useMenuChoices()
 </template>
 
 <style scoped>
-.backups { display: flex; flex-direction: column; gap: var(--gap-4); min-width: 0; }
 header, .ends { display: flex; justify-content: space-between; align-items: center; gap: var(--gap-3); }
-h1, h2 { display: flex; align-items: center; gap: var(--gap-2); } h2 { margin-bottom: var(--gap-2); }
+h1, h2 { display: flex; align-items: center; gap: var(--gap-2); }
 .figure { margin-right: var(--gap-2); font-size: 22px; }
-.advice { margin-top: var(--gap-2); padding: var(--gap-2) var(--gap-3); border-left: 3px solid var(--near); background: #fdf6e3; }
 .advice.faulty { border-color: var(--overdue); background: #fbeeec; }
-.ways { display: flex; flex-wrap: wrap; gap: var(--gap-2); margin-top: var(--gap-2); }
 .days { display: flex; gap: 3px; margin: var(--gap-3) 0 var(--gap-1); }
 i { flex: 1; height: 24px; border-radius: 2px; background: var(--line); }
 i.good { background: var(--in-time); } i.blue { background: var(--alarm-blue); } i.bad { background: var(--overdue); }
-.fault { color: var(--overdue-text); }
 pre { margin: var(--gap-2) 0; padding: var(--gap-2) var(--gap-3); background: var(--page); white-space: pre-wrap; overflow-wrap: anywhere; }
 </style>

@@ -5,7 +5,7 @@ import PageTitle from '@/frame/PageTitle.vue'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { numberText } from '@/ui/format'
 import CallDetail from './CallDetail.vue'
 import { callsOf, search, type Description } from './description'
@@ -13,7 +13,7 @@ import { callsOf, search, type Description } from './description'
 const pageSize = 30
 const withPages = ref(false)
 const address = computed(() => (withPages.value ? '/openapi/v1.json' : '/openapi/stable.json'))
-const load = useLoad(async () => await interfaceDescription(address.value) as Description)
+const load = useFollowingLoad(async () => await interfaceDescription(address.value) as Description)
 const [searchText, forKeys, group, page, openCallKey] = [ref(''), ref(false), ref(''), ref(1), ref('')]
 const allCalls = computed(() => (load.data.value ? callsOf(load.data.value) : []))
 const matchingCalls = computed(() => search(allCalls.value, searchText.value).filter(call => call.forKeys || !forKeys.value))
@@ -22,7 +22,6 @@ const groups = computed(() => [...new Set(matchingCalls.value.map(call => call.g
 const groupCalls = computed(() => matchingCalls.value.filter(call => !group.value || call.group === group.value))
 const pageCalls = computed(() =>
   groupCalls.value.slice((page.value - 1) * pageSize, page.value * pageSize).map(call => ({ call, key: call.method + call.path })))
-watch(address, () => load.reload())
 watch([searchText, forKeys, address], () => { group.value = '' })
 watch(groupCalls, () => { page.value = 1 })
 </script>
@@ -30,11 +29,11 @@ watch(groupCalls, () => { page.value = 1 })
 <template>
   <PageTitle />
   <div class="card">
-    <header>
+    <header class="in-row-wide gap-below">
       <el-input v-model="searchText" clearable placeholder="按用途或地址查找，例如：登记 企业" aria-label="查找接口" />
       <el-checkbox v-model="forKeys">只看接口密钥可以调用的</el-checkbox>
       <el-checkbox v-model="withPages">也看页面专用的</el-checkbox>
-      <a :href="address" download="qingjian-openapi.json">下载 <span lang="en">OpenAPI</span> 文档</a>
+      <a class="at-end" :href="address" download="qingjian-openapi.json">下载 <span lang="en">OpenAPI</span> 文档</a>
     </header>
     <p class="hint">对接其他系统请只用<RouterLink to="/manual/interface">稳定接口</RouterLink>，它们升级后不变；页面专用的接口可能改变。</p>
     <p class="hint">示例只表明格式，其中的编号和取值是虚构的。修改一个事项时，<code>version</code> 填刚读到的版本。被拒绝时，答复中有原因和<a href="/help" target="_blank">编号</a>。</p>
@@ -69,8 +68,7 @@ watch(groupCalls, () => { page.value = 1 })
 
 <style scoped>
 h1 { margin-bottom: var(--gap-3); }
-header { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-4); align-items: center; margin-bottom: var(--gap-2); }
-header .el-input { width: min(340px, 100%); } header a { margin-left: auto; }
+header .el-input { width: min(340px, 100%); }
 .hint a { text-decoration: underline; }
 .panes { display: grid; grid-template-columns: 190px minmax(0, 1fr); gap: var(--gap-4); align-items: start; margin-top: var(--gap-3); }
 nav { position: sticky; top: 0; max-height: 72vh; overflow-y: auto; }

@@ -42,8 +42,8 @@ const menu = useMenuChoices()
 <template>
   <LoadState :load="channels">
     <template #default="{ data }">
-      <div class="channels">
-        <header class="card head">
+      <div class="in-column">
+        <header class="card head page-head">
           <div>
             <PageTitle />
             <p class="hint">站内待办之外的提醒从这里发出。外发消息只说类别、级别、编号和“请登录平台”，不带企业名称、数值和案情。</p>
@@ -52,7 +52,7 @@ const menu = useMenuChoices()
         </header>
         <section class="card">
           <EmptyState v-if="data.length === 0" kind="empty" title="暂无消息通道" detail="新增一个邮件、短信网关或者群机器人通道，按“测试”确认能收到，再启用。" />
-          <table v-else class="rows">
+          <table v-else class="rows ruled">
             <thead>
               <tr>
                 <th scope="col">名称</th>
@@ -85,7 +85,7 @@ const menu = useMenuChoices()
                   <button v-if="one.dead" type="button" class="as-link" @click="resend(one)">重发</button>
                   <RouterLink v-if="one.undelivered" :to="`/messages/records?channelId=${one.id}&state=undelivered`">未送达 {{ one.undelivered }}</RouterLink></td>
                 <td>{{ plainText(one.changedBy) }} <DateTimeText :value="one.changedAt" /></td>
-                <td v-if="menu.whole" class="acts">
+                <td v-if="menu.whole" class="acts unbroken">
                   <el-button size="small" @click="editedChannel = one">修改</el-button><el-button size="small" @click="testedChannel = one">测试</el-button>
                 </td>
                 <td v-else class="hint">由上级设置</td>
@@ -105,11 +105,7 @@ const menu = useMenuChoices()
 </template>
 
 <style scoped>
-.channels { display: flex; flex-direction: column; gap: var(--gap-4); }
-.head { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: flex-start; gap: var(--gap-3); }
-.rows { width: 100%; border-collapse: collapse; font-variant-numeric: tabular-nums; }
-.rows th, .rows td { padding: 7px 8px; border-bottom: 1px solid var(--line); text-align: left; vertical-align: middle; }
-.rows th { color: var(--ink-2); font-weight: 600; white-space: nowrap; }
+.rows th { white-space: nowrap; }
 .rows .figure { text-align: right; } .missing { max-width: 320px; margin: 2px 0 0; color: var(--overdue-text); font-size: 13px; }
-.target { max-width: 260px; overflow-wrap: anywhere; font-size: 13px; } .acts { white-space: nowrap; }
+.target { max-width: 260px; overflow-wrap: anywhere; font-size: 13px; }
 </style>

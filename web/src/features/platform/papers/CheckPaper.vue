@@ -78,7 +78,7 @@ onMounted(check)
     <input id="number" v-model="number" type="text" autocomplete="off" placeholder="例如：演环罚〔2026〕1号">
     <label for="digest">内容摘要（核验码中的 32 位十六进制数）</label>
     <div class="line">
-      <input id="digest" v-model="digest" type="text" autocomplete="off" spellcheck="false" class="mono">
+      <input id="digest" v-model="digest" type="text" autocomplete="off" spellcheck="false" class="mono grow">
       <button type="submit" :disabled="busy || !digest.trim()">{{ busy ? '正在核验…' : '核验' }}</button>
     </div>
   </form>
@@ -90,7 +90,7 @@ onMounted(check)
   <section v-else-if="paper" ref="result" class="card" :class="isWithdrawn ? 'wrong' : 'right'" role="status">
     <h2>{{ heading }}</h2>
     <p v-if="sealCheck">{{ sealCheck.message }}<strong v-if="isWithdrawn" class="bad">请不要再使用这个文件，并向制作机关询问。</strong></p>
-    <dl>
+    <dl class="term-list gap-around">
       <dt>文书</dt>
       <dd>{{ paper.title }}</dd>
       <dt>文号</dt>
@@ -137,15 +137,11 @@ legend { padding: 0; font-weight: 700; }
 fieldset p { margin: 6px 0; }
 fieldset :deep(label) { padding: 9px 20px; white-space: nowrap; }
 .line { display: flex; gap: var(--gap-2); }
-.line input { flex: 1; }
 input[type=text] { min-width: 0; height: 40px; padding: 0 12px; border: 1px solid #cfd7d3; border-radius: var(--radius); font-size: 14px; }
 .mono { font-family: var(--mono); overflow-wrap: anywhere; }
 button { height: 40px; padding: 0 20px; border: 0; border-radius: var(--radius); background: var(--accent); color: #fff; cursor: pointer; white-space: nowrap; }
 button:disabled { opacity: .5; }
 .right { border-left: 3px solid var(--in-time); } .wrong { border-left: 3px solid var(--overdue); }
 .good { color: var(--in-time-text); } .bad { color: var(--overdue-text); }
-dl { display: grid; grid-template-columns: 8em 1fr; gap: 8px 12px; margin: var(--gap-3) 0; }
-dt { color: var(--ink-2); }
-dd { margin: 0; overflow-wrap: anywhere; }
 @media (max-width: 560px) { dl { grid-template-columns: minmax(0, 1fr); gap: 2px; } dd { margin-bottom: 8px; } }
 </style>

@@ -1,11 +1,12 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed } from 'vue'
 import { call, download, get } from '@/api/client'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import FormField from '@/ui/FormField.vue'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { plainText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import FontUpload from './FontUpload.vue'
 import SettingRow from './SettingRow.vue'
 import { useSetting } from './useSetting'
@@ -16,7 +17,7 @@ const { load, open, form, edit } = useSetting('fonts', () => get('/api/settings/
 }))
 const fonts = computed(() => load.data.value)
 const standIns = computed(() => fonts.value?.faces.filter(face => !face.alike) ?? [])
-const isDownloading = ref(false)
+const { busy: isDownloading, run } = useBusy()
 
 // A server's free fonts have English names; these patterns give their Chinese style.
 const kinds: [RegExp, string][] = [[/Fang/i, '仿宋'], [/Kai/i, '楷体'], [/Sans|Hei/i, '黑体'], [/Serif|Song|Sun|Ming/i, '宋体']]
@@ -37,9 +38,7 @@ function save() {
 }
 
 async function downloadSample() {
-  isDownloading.value = true
-  await perform(() => download('/api/settings/fonts/sample'))
-  isDownloading.value = false
+  await run(() => download('/api/settings/fonts/sample'))
 }
 </script>
 
@@ -66,9 +65,7 @@ async function downloadSample() {
     </el-checkbox-group>
     <FormField v-for="face in fonts.faces" :key="face.name" v-slot="{ id }" :field="face.name" :label="`${face.use}（${face.name}）`">
       <el-select :id="id" v-model="form.faces[face.name]" clearable filterable
-        :placeholder="face.chosen ? '自动选用' : `自动选用：${describeFont(face.printed) || '没有中文字体'}`">
-        <el-option v-for="family in fonts.families" :key="family" :value="family" :label="family" />
-      </el-select>
+        :placeholder="face.chosen ? '自动选用' : `自动选用：${describeFont(face.printed) || '没有中文字体'}`" :options="optionsOf(fonts.families)" />
     </FormField>
   </ActionDialog>
 </template>

@@ -44,18 +44,18 @@ onMounted(check)
 <template>
   <h1>公开文本核验</h1>
   <p class="hint">每一步执法行为和每一份证据的摘要都按先后记入存证日志，日志只能追加，不能改动。核验在您的浏览器中计算，不依赖服务器的结论。</p>
-  <form @submit.prevent="check">
+  <form class="gap-around" @submit.prevent="check">
     <label for="what">公开文本的摘要（64 位），或条目序号</label>
     <div class="line">
       <input id="what" v-model="searchText" type="text" autocomplete="off" spellcheck="false">
       <button type="submit" :disabled="busy || !searchText.trim()">{{ busy ? '正在核验…' : '核验' }}</button>
     </div>
   </form>
-  <p v-if="problem" class="card" role="alert">
+  <p v-if="problem" class="card gap-below" role="alert">
     {{ problem.status === 404 ? '日志中没有与此相符的公开文本或条目。请核对摘要是否完整；若文本来自他处，它可能被改动过。' : problem.message }}
   </p>
-  <p v-else-if="awaitsCheckpoint" class="card" role="status">已公开，正在等待下一个检查点，通常不超过一分钟，请稍后再核验。</p>
-  <section v-else-if="outcome" class="card" :class="hasPassed ? 'right' : 'wrong'" role="status">
+  <p v-else-if="awaitsCheckpoint" class="card gap-below" role="status">已公开，正在等待下一个检查点，通常不超过一分钟，请稍后再核验。</p>
+  <section v-else-if="outcome" class="card gap-below" :class="hasPassed ? 'right' : 'wrong'" role="status">
     <h2>{{ hasPassed ? '核验通过：条目在日志中，未被改动' : '核验未通过' }}</h2>
     <ol>
       <li v-for="step in outcome.steps" :key="step.title"><b>{{ step.title }}：{{ step.right ? '相符' : '不符' }}</b><span>{{ step.detail }}</span></li>
@@ -68,7 +68,6 @@ onMounted(check)
 </template>
 
 <style scoped>
-form { margin: var(--gap-4) 0; }
 .line { display: flex; gap: var(--gap-2); margin-top: 4px; }
 input { flex: 1; min-width: 0; height: 40px; padding: 0 12px; border: 1px solid #cfd7d3; border-radius: var(--radius); font: 14px var(--mono); }
 button { height: 40px; padding: 0 20px; border: 0; border-radius: var(--radius); background: var(--accent); color: #fff; cursor: pointer; white-space: nowrap; }
@@ -78,5 +77,4 @@ button:disabled { opacity: .5; }
 .wrong h2 { color: var(--overdue-text); }
 ol { padding-left: 1.4em; }
 li span { display: block; color: var(--ink-2); overflow-wrap: anywhere; }
-.card { margin-bottom: var(--gap-4); }
 </style>

@@ -4,7 +4,7 @@ import { call, getAll } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import RequestButton from '@/ui/RequestButton.vue'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -20,18 +20,16 @@ const load = useLoad(() => getAll('/api/cameras', { enterpriseId: props.camera.e
 useLive('sources', () => void load.reload())
 const row = computed(() => load.data.value?.find(each => each.id === props.camera.id) ?? props.camera)
 const snapshot = ref<{ picture: string, at: string }>()
-const isTaking = ref(false)
+const { busy: isTaking, run } = useBusy()
 const clipStart = ref<string>()
 
 async function takePicture() {
-  isTaking.value = true
-  snapshot.value = await perform(() => call('POST', `/api/cameras/${props.camera.id}/picture`))
-  isTaking.value = false
+  snapshot.value = await run(() => call('POST', `/api/cameras/${props.camera.id}/picture`))
 }
 </script>
 
 <template>
-  <div class="camera-view">
+  <div class="in-column">
     <p>
       <StateTag v-bind="words.CameraCondition[row.condition]" />
       <RouterLink :to="`/sources/${row.enterpriseId}?part=entries`" class="firm">{{ plainText(row.enterpriseName) }}</RouterLink>
@@ -57,7 +55,6 @@ async function takePicture() {
 </template>
 
 <style scoped>
-.camera-view { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap-3); }
 .firm { margin: 0 var(--gap-2); }
-figure { margin: 0; } img { width: 100%; border-radius: var(--radius); }
+img { width: 100%; border-radius: var(--radius); }
 </style>

@@ -27,7 +27,7 @@ const rows = computed(() => (load.data.value?.items ?? []).filter(row => row.per
 
 <template>
   <section class="card amounts" aria-label="许可排放量">
-    <h2>许可排放量 <small>{{ year }} 年至{{ past ? ` ${dayName(day)}` : '今' }}，吨</small></h2>
+    <h2 class="gap-below">许可排放量 <small>{{ year }} 年至{{ past ? ` ${dayName(day)}` : '今' }}，吨</small></h2>
     <LoadState :load="load" :rows="3">
       <template #default>
         <p v-if="!rows.length" class="hint">没有登记许可年排放量，或者本年暂无排放量。</p>
@@ -42,8 +42,8 @@ const rows = computed(() => (load.data.value?.items ?? []).filter(row => row.per
           </div>
           <p class="hint"><i class="now" /> {{ past ? dayName(day) : '今天' }}按时间应到的位置</p>
           <template v-for="row in rows" :key="row.name">
-            <p v-if="row.share > 1" class="bad">{{ row.name }}已超过许可量。</p>
-            <p v-else-if="row.usedUp" class="near"><b>{{ row.name }}约 {{ dayName(row.usedUp) }}用完许可量</b>，按近 30 天的速度</p>
+            <p v-if="row.share > 1" class="bad fault">{{ row.name }}已超过许可量。</p>
+            <p v-else-if="row.usedUp" class="near caution"><b>{{ row.name }}约 {{ dayName(row.usedUp) }}用完许可量</b>，按近 30 天的速度</p>
           </template>
         </template>
       </template>
@@ -52,7 +52,6 @@ const rows = computed(() => (load.data.value?.items ?? []).filter(row => row.per
 </template>
 
 <style scoped>
-h2 { margin-bottom: var(--gap-3); }
 h2 small { margin-left: var(--gap-2); color: var(--ink-2); font-size: 13px; font-weight: 400; }
 .row { display: grid; grid-template-columns: 76px 1fr 92px; gap: var(--gap-2); align-items: center; padding: 4px 0; }
 .bar { position: relative; height: 12px; background: #edf1ef; }
@@ -61,5 +60,4 @@ h2 small { margin-left: var(--gap-2); color: var(--ink-2); font-size: 13px; font
 .bar b { position: absolute; top: -3px; bottom: -3px; border-left: 2px solid var(--ink); }
 .figure { text-align: right; } small { color: var(--ink-2); }
 .now { display: inline-block; height: 11px; border-left: 2px solid var(--ink); vertical-align: -1px; }
-.near { color: var(--near-text); } .bad { color: var(--overdue-text); }
 </style>

@@ -48,18 +48,16 @@ function onSaved() { editTarget.value = undefined; emit('changed') }
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <section v-for="[group, kinds] in groupsOf(data, sourceKind, entries)" :key="group" class="card" :aria-label="group">
+      <section v-for="[group, kinds] in groupsOf(data, sourceKind, entries)" :key="group" class="card gap-below" :aria-label="group">
         <header>
           <h2>{{ group }}</h2>
           <el-select v-if="editable" v-model="kindToAdd" placeholder="新增" :aria-label="`新增${group}`" size="small"
-            @change="(code: string) => add(kinds.find(kind => kind.code === code)!)">
-            <el-option v-for="kind in kinds" :key="kind.code" :value="kind.code" :label="kind.name" />
-          </el-select>
+            @change="(code: string) => add(kinds.find(kind => kind.code === code)!)" :options="kinds" :props="{ value: 'code', label: 'name' }" />
         </header>
         <p v-if="kinds.every(kind => !entriesOf(kind).length)" class="hint">尚未登记：{{ kinds.map(kind => kind.name).join('、') }}。</p>
         <template v-for="kind in kinds" :key="kind.code">
           <div v-if="entriesOf(kind).length" class="wide">
-            <h3>{{ kind.name }}</h3>
+            <h3 class="subheading">{{ kind.name }}</h3>
             <table class="plain">
               <thead>
                 <tr>
@@ -109,12 +107,10 @@ function onSaved() { editTarget.value = undefined; emit('changed') }
 </template>
 
 <style scoped>
-section { margin-bottom: var(--gap-3); }
 header { display: flex; justify-content: space-between; align-items: center; margin-bottom: var(--gap-2); }
 header .el-select { width: 150px; }
-h3 { margin: var(--gap-3) 0 4px; font-size: 14px; }
 .wide { position: relative; overflow-x: auto; }
-table { width: 100%; border-collapse: collapse; font-size: 13px; }
+table { width: 100%; font-size: 13px; }
 th { padding: 5px 8px; background: var(--page); color: var(--ink-2); font-weight: 400; text-align: left; white-space: nowrap; }
 td { padding: 6px 8px; border-bottom: 1px solid var(--line); vertical-align: top; }
 .beside td { color: var(--ink-2); } .over td { color: var(--ink-3); text-decoration: line-through; text-decoration-color: #c3cac6; }

@@ -57,24 +57,24 @@ async function openDialog(dialog: keyof typeof dialogs, node?: Node) {
 
 <template>
   <div class="grids">
-    <header>
+    <header class="in-row">
       <PageTitle />
-      <span class="hint">{{ [1, 2, 3].map(level => `${levels[level]} ${allGrids.filter(one => one.level === level).length} 个`).join('，') }}</span>
+      <span class="hint grow">{{ [1, 2, 3].map(level => `${levels[level]} ${allGrids.filter(one => one.level === level).length} 个`).join('，') }}</span>
       <el-button v-if="session.may('editSources')" type="primary" @click="openDialog('editing')">划定网格</el-button>
     </header>
     <LoadState :load="load">
       <p v-if="!chosenGrid" class="card hint">暂无网格。由监管科室或者监控中心岗位先划定市级、县级网格，再划定各乡镇的；没有画边界的，用行政区划的边界。</p>
       <div v-else class="both">
         <nav class="card" aria-label="网格">
-          <button v-for="{ node, depth } in lines" :key="node.id" type="button" :aria-current="node.id === chosenGrid.id"
+          <button v-for="{ node, depth } in lines" :key="node.id" class="plain-button" type="button" :aria-current="node.id === chosenGrid.id"
             :style="{ paddingLeft: `${12 + depth * 20}px` }" @click="pickedId = node.id">
             <span>{{ plainText(node.name) }}<small v-if="childrenOf(node.id).length">（{{ childrenOf(node.id).length }}）</small></span>
             <small>{{ plainText(node.keeper) }}</small>
           </button>
         </nav>
         <section class="card">
-          <header>
-            <h2>{{ plainText(chosenGrid.name) }}</h2><span class="hint">{{ levels[chosenGrid.level] }}，{{ chosenGrid.divisionName }}</span>
+          <header class="in-row">
+            <h2>{{ plainText(chosenGrid.name) }}</h2><span class="hint grow">{{ levels[chosenGrid.level] }}，{{ chosenGrid.divisionName }}</span>
             <template v-if="session.may('editSources')">
               <el-button size="small" @click="openDialog('editing', chosenGrid)">修改</el-button>
               <el-button size="small" @click="openDialog('bordering', chosenGrid)">划定边界</el-button>
@@ -101,14 +101,12 @@ async function openDialog(dialog: keyof typeof dialogs, node?: Node) {
 
 <style scoped>
 .grids { display: grid; gap: var(--gap-3); }
-header { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center; } header .hint { flex: 1; } header .el-button { margin: 0; }
 .both { display: grid; grid-template-columns: 300px minmax(0, 1fr); gap: var(--gap-3); align-items: start; }
 nav { max-height: calc(100vh - 180px); padding: var(--gap-2) 0; overflow-y: auto; }
-nav button { display: flex; justify-content: space-between; width: 100%; padding: 7px 12px; border: 0; background: none; font: inherit; text-align: left;
-  cursor: pointer; }
+nav button { display: flex; justify-content: space-between; width: 100%; padding: 7px 12px; }
 nav button[aria-current='true'] { background: var(--page); color: var(--accent); font-weight: 600; }
 small, dt { color: var(--ink-2); font-size: 12px; font-weight: 400; }
-dl { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-6); margin: var(--gap-3) 0; } dd { margin: 0; }
+dl { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-6); margin: var(--gap-3) 0; }
 .map { height: calc(100vh - 320px); min-height: 320px; border: 1px solid var(--line); border-radius: var(--radius); overflow: hidden; }
 @media (max-width: 1100px) { .both { grid-template-columns: minmax(0, 1fr); } }
 </style>

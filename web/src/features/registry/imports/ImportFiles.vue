@@ -90,25 +90,25 @@ const answerCount = computed(() => Object.values(answers.value).filter(Boolean).
     <header>
       <h2>
         {{ view.files }} 个文件，{{ sum.good || !view.taken ? `可以导入 ${numberText(sum.good, 0)} 行` : `已导入 ${numberText(view.taken, 0)} 行` }}<template
-          v-if="countOver(sum)">：<span class="over">{{ countOver(sum) }} 项超标</span></template><template
-          v-if="view.filesWaiting">，<span class="open">{{ view.filesWaiting }} 个文件要您看</span></template>
+          v-if="countOver(sum)">：<span class="over fault">{{ countOver(sum) }} 项超标</span></template><template
+          v-if="view.filesWaiting">，<span class="open caution">{{ view.filesWaiting }} 个文件要您看</span></template>
       </h2>
       <p class="hint">
         {{ plainText(view.name) }} · {{ view.taken ? `已写入 ${view.taken} 行` : '尚未写入' }} ·
         <button type="button" class="as-link" @click="emit('leave')">换别的文件</button>
       </p>
-      <p v-if="unsentNames.length" class="over"
+      <p v-if="unsentNames.length" class="over fault"
         role="alert">没有传上去：{{ unsentNames.slice(0, 10).map(plainText).join('、') }}，共 {{ unsentNames.length }} 个。请另作一批再传。</p>
     </header>
     <div class="beside">
       <div class="card list">
-        <table>
+        <table class="ruled">
           <thead><tr><th>文件</th><th>可导入</th><th>已有</th><th>待定</th><th>退回</th><th>超标</th><th>说明</th><th>操作</th></tr></thead>
           <tbody>
             <tr v-for="{ number, name, kept, waits, check: one } in view.shown" :key="number" :class="{ waits }">
               <td>{{ plainText(name) }}</td>
               <td>{{ one.good || '' }}</td><td>{{ one.known || '' }}</td><td>{{ one.waiting || '' }}</td><td>{{ one.refused || '' }}</td>
-              <td class="over">{{ countOver(one) || '' }}</td>
+              <td class="over fault">{{ countOver(one) || '' }}</td>
               <td>{{ plainText(one.problem ?? (one.waiting ? '等右边的问题' : one.remarks[0] ?? '')) }}</td>
               <td>
                 <button v-if="kept" type="button" class="as-link" @click="openFile(number)">看原表</button>
@@ -155,11 +155,10 @@ const answerCount = computed(() => Object.values(answers.value).filter(Boolean).
 
 <style scoped>
 .files, aside, .asks, .take, .asks label { display: flex; flex-direction: column; gap: var(--gap-2); min-width: 0; }
-.files h2 { font-size: 22px; } .over { color: var(--overdue-text); } .open { color: var(--near-text); }
+.files h2 { font-size: 22px; }
 .beside { display: flex; flex-wrap: wrap; align-items: flex-start; gap: var(--gap-3); } aside { flex: 1 1 300px; }
 .list { flex: 100 1 560px; min-width: 0; max-height: calc(100vh - 200px); padding: 0; overflow: auto; } .list p { padding: var(--gap-2) 14px; }
-table { width: 100%; border-collapse: collapse; font-size: 13px; font-variant-numeric: tabular-nums; }
-th, td { padding: 6px 10px; border-bottom: 1px solid var(--line); text-align: left; } td:first-child { min-width: 160px; overflow-wrap: anywhere; }
+td:first-child { min-width: 160px; overflow-wrap: anywhere; }
 th { position: sticky; top: 0; background: var(--page); white-space: nowrap; } td:last-child { white-space: nowrap; }
 td button + button { margin-left: var(--gap-2); }
 .waits td { background: #fffaf0; } td.over { font-weight: 600; }

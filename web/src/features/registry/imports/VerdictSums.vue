@@ -39,15 +39,15 @@ const percentOf = (value: number) => `${Math.max(0, value) / axisMax.value * 100
           :title="`${one.hour}时 ${one.value} ${chart.unit}，${words[one.verdict]}`" />
         <span v-if="chart.limit !== null" class="limit" :style="{ bottom: percentOf(chart.limit) }">限值 {{ chart.limit }} {{ chart.unit }}</span>
       </div>
-      <div class="hours" aria-hidden="true"><span v-for="at in 6" :key="at">{{ (at - 1) * 4 }}时</span></div>
+      <div class="hours" aria-hidden="true"><span v-for="at in 6" :key="at" class="grow">{{ (at - 1) * 4 }}时</span></div>
     </figure>
-    <p v-if="sentences?.length" class="said">{{ plainText(sentences[0]!) }}</p>
+    <p v-if="sentences?.length" class="said muted">{{ plainText(sentences[0]!) }}</p>
     <details v-if="sentences && sentences.length > 1">
       <summary>其余的超标</summary>
-      <p v-for="one in sentences.slice(1)" :key="one" class="said">{{ plainText(one) }}</p>
+      <p v-for="one in sentences.slice(1)" :key="one" class="said muted">{{ plainText(one) }}</p>
     </details>
-    <p v-for="one in remarks.slice(0, 10)" :key="one" class="remark">{{ plainText(one) }}</p>
-    <p v-if="remarks.length > 10" class="remark">还有 {{ remarks.length - 10 }} 条同类的提示。</p>
+    <p v-for="one in remarks.slice(0, 10)" :key="one" class="caution">{{ plainText(one) }}</p>
+    <p v-if="remarks.length > 10" class="caution">还有 {{ remarks.length - 10 }} 条同类的提示。</p>
   </section>
 </template>
 
@@ -61,10 +61,10 @@ header { display: flex; align-items: baseline; gap: var(--gap-2); }
 .parts b { display: block; font-size: 22px; line-height: 1.3; font-variant-numeric: tabular-nums; } .parts span { color: var(--ink-2); font-size: 12px; }
 .parts i { display: inline-block; width: 10px; height: 10px; margin-right: 3px; border-radius: 2px; vertical-align: -1px; }
 .over { color: var(--overdue-text); font-weight: 600; }
-figure { margin: 0; padding-top: 6px; border-top: 1px solid var(--line); } figcaption { font-weight: 600; }
+figure { padding-top: 6px; border-top: 1px solid var(--line); } figcaption { font-weight: 600; }
 .plot { position: relative; height: 96px; margin-top: 14px; } .plot i { position: absolute; bottom: 0; width: 3.4%; border-radius: 1px 1px 0 0; }
 .limit { position: absolute; right: 0; left: 0; border-bottom: 1px dashed var(--overdue); color: var(--overdue-text); font-size: 12px; text-align: right;
   pointer-events: none; }
-.hours { display: flex; color: var(--ink-2); font-size: 12px; } .hours span { flex: 1; }
-.said { color: var(--ink-2); } summary { color: var(--accent); cursor: pointer; } .remark { color: var(--near-text); }
+.hours { display: flex; color: var(--ink-2); font-size: 12px; }
+summary { color: var(--accent); }
 </style>

@@ -1,19 +1,17 @@
 <script setup lang="ts">
-import { watch } from 'vue'
 import { call, get } from '@/api/client'
 import type { Place } from '@/ui/map/reach'
 import PhoneNumber from '@/ui/PhoneNumber.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 
 /** Shows the grids that contain a place and who is responsible for them, the smallest grid first. */
 const props = defineProps<{ place: Place }>()
-const load = useLoad(() => get('/api/grids/at', { place: props.place.join(',') }))
-watch(() => props.place, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/grids/at', { place: props.place.join(',') }))
 </script>
 
 <template>
-  <div v-if="load.data.value" class="whose" role="status">
+  <div v-if="load.data.value" class="small-text" role="status">
     <p v-for="grid in load.data.value" :key="grid.id">
       <b>{{ plainText(grid.name) }}</b> 网格长 {{ plainText(grid.keeper) }}
       <PhoneNumber :phone="grid.phone" :show="async reason => (await call('POST', `/api/grids/${grid.id}/contact`, { reason })).phone" />
@@ -22,8 +20,3 @@ watch(() => props.place, () => void load.reload())
     <p v-if="load.data.value.length === 0">这里没有划定网格。</p>
   </div>
 </template>
-
-<style scoped>
-.whose { font-size: 13px; }
-p { margin: 0; }
-</style>

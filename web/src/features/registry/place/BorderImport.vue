@@ -8,10 +8,11 @@ import FileChoice from '@/ui/FileChoice.vue'
 import type { MapArea } from '@/ui/map/points'
 import type { Place } from '@/ui/map/reach'
 import RegionMap from '@/ui/RegionMap.vue'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import ZoneForm from './ZoneForm.vue'
 
 /** Borders from a file or from 天地图: shown on the map and matched to their divisions before anything is stored. */
@@ -67,22 +68,20 @@ function onZoneAdded(code: string) {
   emit('saved')
 }
 
-const saving = ref(false)
+const { busy: saving, run } = useBusy()
 const canSave = computed(() => count.value > 0 && !preview.data.value?.asksDatum && !preview.loading.value && !preview.problem.value)
 async function save() {
-  saving.value = true
   const pieces = shapes.value.flatMap(({ at, polygons }) => (shapeDivisions.value[at] ? [{ division: shapeDivisions.value[at], polygons }] : []))
-  await perform(async () => {
+  await run(async () => {
     await call('PUT', '/api/place/borders', { origin: file.value?.name.slice(0, 200) ?? '天地图', pieces })
     emit('saved')
     emit('close')
   }, `已保存 ${count.value} 个区域的边界`)
-  saving.value = false
 }
 </script>
 
 <template>
-  <section class="card import">
+  <section class="card import in-column-close">
     <h2>{{ from === 'file' ? '导入边界文件' : '从天地图载入边界' }}</h2>
     <template v-if="from === 'file'">
       <p class="hint">可以是 GeoJSON、TopoJSON、KML、KMZ，或者压成 zip 的 Shapefile（带上 .dbf 和 .prj）。一般向本级自然资源部门要 2000 国家大地坐标系的。</p>
@@ -98,12 +97,10 @@ async function save() {
     <template v-if="preview.data.value">
       <div v-if="preview.data.value.asksDatum || datum" class="datum">
         <b>这份边界是从哪里得到的？</b><span class="hint">各家地图的坐标相差几百米，从文件里看不出来。不清楚的请问提供文件的人。</span>
-        <el-radio-group v-model="datum" aria-label="坐标系" @change="preview.reload()">
-          <el-radio v-for="(word, key) in datums" :key="key" :value="key">{{ word }}</el-radio>
-        </el-radio-group>
+        <el-radio-group v-model="datum" aria-label="坐标系" @change="preview.reload()" :options="optionsOf(datums)" />
       </div>
       <p v-else class="hint">坐标系：{{ preview.data.value.system }}。</p>
-      <p v-for="note in preview.data.value.notes" :key="note" class="note">{{ note }}</p>
+      <p v-for="note in preview.data.value.notes" :key="note" class="note caution">{{ note }}</p>
       <div class="both">
         <el-table :data="shapes" max-height="420" row-key="at">
           <TableColumn v-slot="{ row }" :of="shapes" label="图形" min-width="120">{{ plainText(row.name) }}</TableColumn>
@@ -123,20 +120,17 @@ async function save() {
     <p class="acts">
       <el-button v-if="preview.data.value" type="primary" :disabled="!canSave" :loading="saving" @click="save">保存 {{ count }} 个区域的边界</el-button>
       <el-button @click="emit('close')">取消</el-button>
-      <span v-if="preview.data.value?.asksDatum" class="note">请先选择这份边界是从哪里得到的。</span>
+      <span v-if="preview.data.value?.asksDatum" class="note caution">请先选择这份边界是从哪里得到的。</span>
     </p>
     <ZoneForm v-if="zoneShape" open :home="setting.division ?? ''" :name="zoneShape.name" @saved="onZoneAdded" @update:open="zoneShape = undefined" />
   </section>
 </template>
 
 <style scoped>
-.import { display: flex; flex-direction: column; gap: var(--gap-2); }
 .datum { padding: var(--gap-2) var(--gap-3); border-radius: var(--radius); background: var(--accent-soft); }
 .datum .el-radio-group { display: flex; }
 .both { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap-4); align-items: start; }
 .map { height: 420px; }
-.fault { color: var(--overdue-text); }
-.note { color: var(--near-text); }
 .acts .note { margin-left: var(--gap-3); }
 @media (max-width: 1000px) { .both { grid-template-columns: minmax(0, 1fr); } }
 </style>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import type { Sheet } from './sheet'
+import { optionsOf } from '@/ui/tone'
 
 /** Shows the smallest team with which a county can handle a case. */
 const props = defineProps<{ view: Sheet }>()
@@ -18,7 +19,7 @@ function add() {
 <template>
   <el-dialog v-model="open" title="五人分工示例" width="min(820px, 94vw)" append-to-body>
     <p>同一个案件里，两名承办人、审查人、法制审核人员和作决定的负责人必须是五个不同的人。其余的事可以兼任；局领导允许的，管理员也可以是除局领导以外的任何一人。</p>
-    <table>
+    <table class="ruled gap-around">
       <thead><tr><th scope="col">谁</th><th scope="col">岗位</th><th scope="col">协同事项</th></tr></thead>
       <tbody>
         <tr v-for="(share, index) in view.teamOfFive" :key="index" :class="{ hint: index >= FIVE }">
@@ -29,9 +30,7 @@ function add() {
     <p class="hint">市局的人员可以办各县区的案件，分局缺的环节可由市局的人担任。</p>
     <template #footer>
       <div class="acts">
-        <el-select v-model="unit" filterable placeholder="哪个单位" aria-label="哪个单位" class="unit">
-          <el-option v-for="one in view.units" :key="one" :value="one" :label="one" />
-        </el-select>
+        <el-select v-model="unit" filterable placeholder="哪个单位" aria-label="哪个单位" class="unit" :options="optionsOf(view.units)" />
         <el-button type="primary" :disabled="!unit" @click="add">在页面上填这五人</el-button>
       </div>
     </template>
@@ -39,8 +38,6 @@ function add() {
 </template>
 
 <style scoped>
-table { width: 100%; margin: var(--gap-3) 0; }
-th, td { padding: 6px 10px; border-bottom: 1px solid var(--line); text-align: left; }
 th { background: #f0f4f2; } td:not(:last-child) { white-space: nowrap; }
 .acts { display: flex; flex-wrap: wrap; justify-content: flex-end; gap: var(--gap-2); }
 .unit { width: 180px; }

@@ -6,6 +6,7 @@ import ListPage from '@/ui/ListPage.vue'
 import type { StateTab } from '@/ui/list/columns'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 
 const crossStateWords = { established: '在编', borrowed: '借入', certified: '持证', uncertified: '缺证', lapsed: '培训超期', untrained: '培训未登记', unfiled: '未建档' }
 const states: StateTab[] = [
@@ -21,7 +22,7 @@ const units = useLoad(() => getAll('/api/organisations'))
     :looks="{ presence: { text: row => (row.seconded ? `${words.CareerNoteKind[row.seconded].word} ${row.secondedDays} 天` : '在岗') } }"
     :empty="{ title: '暂无人员', detail: '安全管理员登记人员后，在每个人的档案里填写编制、学历和借调。' }">
     <template #above>
-      <p class="hint rule">
+      <p class="hint inset">
         持证：在岗、执法证有效、岗位培训没有超期，各处都按这个数。“培训未登记”的，请打开本人，登记最近一次岗位培训的取得日期。
         培训过期或者没有登记的人，有两种情况不能派出：首次领证已满5年；本单位过半持证人员（不算本人）已经登记。
       </p>
@@ -31,14 +32,8 @@ const units = useLoad(() => getAll('/api/organisations'))
         <el-option v-for="one in units.data.value" :key="one.id" :value="one.id" :label="plainText(one.shortName)" />
       </el-select>
       <el-tag v-if="filter.own" closable @close="filter.own = undefined">只看本级</el-tag>
-      <el-select v-model="filter.work" clearable placeholder="从事" aria-label="从事">
-        <el-option v-for="({ word }, key) in words.StaffWork" :key="key" :value="key" :label="word" />
-      </el-select>
+      <el-select v-model="filter.work" clearable placeholder="从事" aria-label="从事" :options="optionsOf(words.StaffWork)" />
     </template>
     <template v-if="session.may('keepStaffFiles')" #actions><el-button @click="$router.push('/staff-files/import')">导入档案</el-button></template>
   </ListPage>
 </template>
-
-<style scoped>
-.rule { padding: var(--gap-2) var(--gap-4); }
-</style>

@@ -52,17 +52,17 @@ async function removeNote(note: Note) {
     <template #default="{ data }">
       <dl>
         <div v-for="[label, text] in facts" :key="String(label)">
-          <dt>{{ label }}</dt><dd :class="{ hint: !text }">{{ plainText(String(text || '未登记')) }}</dd>
+          <dt class="small-text">{{ label }}</dt><dd :class="{ hint: !text }">{{ plainText(String(text || '未登记')) }}</dd>
         </div>
       </dl>
-      <div class="buttons">
+      <div class="in-row">
         <KeeperButton :path="path" word="编制和学历" :extra-body="{ version: file?.version ?? 0 }" @done="load.reload" :initial="file ? { ...file } : undefined" />
         <KeeperButton v-for="[kind, label, lasts] in kinds" :key="kind" :path="`${path}/notes`" :word="`登记${words.CareerNoteKind[kind].word}`"
           :extra-body="{ kind }"
           :overrides="() => ({ kind: null, title: { label }, ...(lasts ? { firstDay: { label: '开始日期' } } : { lastDay: null }) })" @done="load.reload" />
       </div>
       <p v-if="!data.notes.length" class="hint">暂无履历、借调和荣誉的记录。</p>
-      <ul>
+      <ul class="unmarked gap-around">
         <li v-for="note in data.notes" :key="note.id">
           <StateTag v-bind="words.CareerNoteKind[note.kind]" />
           <span class="what">{{ plainText(note.title) }} <span class="hint">{{ plainText(note.detail) }}</span></span>
@@ -90,12 +90,7 @@ async function removeNote(note: Note) {
 <style scoped>
 dl { display: grid; grid-template-columns: repeat(auto-fit, minmax(96px, 1fr)); gap: var(--gap-2); margin: 0 0 var(--gap-3); }
 dl div { padding: var(--gap-2) var(--gap-3); border-radius: var(--radius); background: var(--page); }
-dt { color: var(--ink-2); font-size: 13px; }
-dd { margin: 0; overflow-wrap: anywhere; }
 dd:not(.hint) { font-weight: 600; }
-.buttons { display: flex; flex-wrap: wrap; gap: var(--gap-2); }
-.buttons :deep(.el-button) { margin: 0; }
-ul { margin: var(--gap-2) 0; padding: 0; list-style: none; }
 li { display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-2); padding: 6px 0; border-bottom: 1px solid var(--line); }
 .what { flex: 1 1 160px; overflow-wrap: anywhere; }
 </style>

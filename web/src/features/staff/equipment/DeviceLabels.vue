@@ -6,16 +6,15 @@ import LabelPaper from '@/features/matters/samples/LabelPaper.vue'
 import { onSheet } from '@/features/matters/samples/labels'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { shortKind } from './choices'
 
 /** Prints labels for the devices that the URL selects, with the same filters as the list, nine sheets at a time. */
 const size = 9 * onSheet
 const route = useRoute()
 const page = ref(1)
-const load = useLoad(() => get('/api/equipment/labels', { ...route.query, page: page.value, size }))
+const load = useFollowingLoad(() => get('/api/equipment/labels', { ...route.query, page: page.value, size }))
 watch(() => route.query, () => { page.value = 1 })
-watch([page, () => route.query], () => void load.reload())
 const labels = computed(() => load.data.value?.items.map(one =>
   ({ code: one.address, title: one.number, lines: [shortKind(one.kindName), one.modelName, one.organisationName] })) ?? [])
 const print = () => window.print()
@@ -25,9 +24,9 @@ const print = () => window.print()
   <LoadState :load="load">
     <template #default="{ data }">
       <div>
-        <section class="card no-print ask">
+        <section class="card no-print in-row-wide gap-below">
           <h1>装备标签 {{ data.total }} 枚</h1>
-          <p class="hint">A4 不干胶纸，每张 {{ onSheet }} 枚（63.5 × 38.1 毫米），按实际大小打印。重新检定后不用换标签。</p>
+          <p class="hint grow">A4 不干胶纸，每张 {{ onSheet }} 枚（63.5 × 38.1 毫米），按实际大小打印。重新检定后不用换标签。</p>
           <el-pagination v-if="data.total > size" v-model:current-page="page" :page-size="size" :total="data.total" layout="prev, pager, next" size="small" />
           <el-button type="primary" :disabled="!labels.length" @click="print">{{ data.total > size ? `打印这 ${labels.length} 枚` : '打印' }}</el-button>
         </section>
@@ -37,9 +36,3 @@ const print = () => window.print()
     </template>
   </LoadState>
 </template>
-
-<style scoped>
-.ask { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-3); }
-h1 { font-size: 18px; }
-.hint { flex: 1; }
-</style>

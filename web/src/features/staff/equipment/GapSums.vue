@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref, shallowRef, watch } from 'vue'
+import { ref, shallowRef } from 'vue'
 import { downloadList, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
@@ -12,7 +12,7 @@ import { perform } from '@/ui/feedback'
 import EmptyState from '@/ui/EmptyState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import { moneyText, numberText } from '@/ui/format'
 import { shortKind } from './choices'
 import GapBars from './GapBars.vue'
@@ -20,8 +20,7 @@ import GapBars from './GapBars.vue'
 type Sum = Schemas['SumGapsSum']
 
 const [session, divisions] = [useSession(), useDivisions()]
-const load = useLoad(() => get('/api/equipment-gaps', { division: divisions.scope.division }))
-watch(() => divisions.scope.division, () => void load.reload())
+const load = useFollowingLoad(() => get('/api/equipment-gaps', { division: divisions.scope.division }))
 useLive('equipment', () => void load.reload())
 
 const linesRoute = (state: string, query = {}) => ({ path: '/equipment-gaps/lines', query: { state, ...query } })
@@ -47,7 +46,7 @@ const exportLines = () => perform(() => downloadList('/api/equipment-gaps/lines'
   <LoadState :load="load">
     <template #default="{ data: { all, organisations, kinds } }">
       <EmptyState v-if="!organisations.length" kind="empty" title="这个地区暂无机构" detail="登记机构和人员以后，这里按装备标准算出每个单位的缺口和经费。" />
-      <div v-else class="sums">
+      <div v-else class="in-column">
         <section class="card">
           <header>
             <PageTitle />
@@ -56,7 +55,7 @@ const exportLines = () => perform(() => downloadList('/api/equipment-gaps/lines'
           </header>
           <div class="figures">
             <RouterLink v-for="{ label, state, text } in figures" :key="label"
-              :to="linesRoute(state)"><span>{{ label }}</span><b>{{ text(all) }}</b></RouterLink>
+              :to="linesRoute(state)"><span class="muted small-text">{{ label }}</span><b>{{ text(all) }}</b></RouterLink>
           </div>
         </section>
         <div class="charts">
@@ -90,12 +89,9 @@ const exportLines = () => perform(() => downloadList('/api/equipment-gaps/lines'
 </template>
 
 <style scoped>
-.sums { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
 header, .charts, .figures { display: flex; flex-wrap: wrap; gap: var(--gap-3); }
 header { align-items: center; }
 header p { flex: 1 1 240px; }
-h1 { font-size: 18px; }
 .figures a { display: grid; flex: 1 1 auto; margin-top: var(--gap-2); padding-left: var(--gap-3); border-left: 2px solid var(--line); color: var(--ink); }
-.figures span { color: var(--ink-2); font-size: 13px; }
 .figures b { font-size: 26px; font-variant-numeric: tabular-nums; }
 </style>

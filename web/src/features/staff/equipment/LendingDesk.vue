@@ -8,6 +8,7 @@ import PageTitle from '@/frame/PageTitle.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { plainText, today } from '@/ui/format'
+import { optionsOf } from '@/ui/tone'
 import { useColleagues } from '../library/colleagues'
 import { shortKind } from './choices'
 
@@ -79,14 +80,14 @@ function resetLines(remainingLines: Line[]) {
       </form>
       <p class="said" role="status">{{ statusText }}</p>
       <EmptyState v-if="!lines.length" kind="empty" title="一件一件扫过去" detail="扫到的装备列在这里，再一次全部借出或者全部归还。" />
-      <ul v-else>
+      <ul v-else class="unmarked">
         <li v-for="line in lines" :key="line.device.id">
           <div>
             <RouterLink :to="`/equipment/${line.device.id}`">{{ line.device.number }}</RouterLink> <b>{{ shortKind(line.device.kindName) }}</b>
             <p class="hint">
               {{ plainText(line.device.modelName) }}，{{ line.device.organisationName }}，{{ plainText(line.device.location) || '未填存放位置' }}
             </p>
-            <p v-if="line.refused" class="refused">{{ line.refused }}</p>
+            <p v-if="line.refused" class="fault">{{ line.refused }}</p>
           </div>
           <StateTag v-if="line.done" :word="line.done" tone="good" />
           <template v-else>
@@ -101,9 +102,7 @@ function resetLines(remainingLines: Line[]) {
     <aside class="card">
       <h2>待办理 {{ pendingLines.length }} 件</h2>
       <label for="borrower">借用人</label>
-      <el-select id="borrower" v-model="borrowerId" filterable placeholder="输入姓名查找" @change="focus">
-        <el-option v-for="(name, id) in borrowers" :key="id" :value="id" :label="name" />
-      </el-select>
+      <el-select id="borrower" v-model="borrowerId" filterable placeholder="输入姓名查找" @change="focus" :options="optionsOf(borrowers)" />
       <label for="until">应还日期</label>
       <el-date-picker id="until" v-model="until" value-format="YYYY-MM-DD" :clearable="false" />
       <label for="purpose">用途</label>
@@ -120,13 +119,11 @@ function resetLines(remainingLines: Line[]) {
 <style scoped>
 .desk { display: flex; flex-wrap: wrap; align-items: flex-start; gap: var(--gap-4); }
 section { flex: 1 1 420px; min-width: 0; }
-h1 { margin-bottom: var(--gap-3); font-size: 18px; }
+h1 { margin-bottom: var(--gap-3); }
 .said { min-height: 21px; margin: var(--gap-2) 0; font-weight: 600; overflow-wrap: anywhere; }
-ul { margin: 0; padding: 0; list-style: none; }
 li { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
 li > div { flex: 1 1 220px; }
 li b { margin-left: var(--gap-2); }
-.refused { color: var(--overdue-text); }
 aside { display: flex; flex: 0 1 300px; flex-direction: column; gap: var(--gap-2); }
 aside .el-button { margin: var(--gap-2) 0 0; }
 aside :deep(.el-date-editor) { width: 100%; }

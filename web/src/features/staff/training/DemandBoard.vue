@@ -30,9 +30,9 @@ function openPlan(course: Schemas['GatherDemandWanted']) { [plannedOrders.value,
     <PageTitle />
     <LoadState v-slot="{ data }" :load="load">
       <EmptyState v-if="!data.length" kind="empty" title="没有等待安排的点单" detail="各单位点了本单位开设的课程后，这里按课程汇总，一个班可以同时满足几个单位。" />
-      <section v-for="course in data" :key="course.courseId" class="card">
+      <section v-for="course in data" :key="course.courseId" class="card gap-above">
         <header>
-          <h2><RouterLink :to="`/courses/${course.courseId}`">{{ plainText(course.title) }}</RouterLink></h2>
+          <h2 class="grow"><RouterLink :to="`/courses/${course.courseId}`">{{ plainText(course.title) }}</RouterLink></h2>
           <p><b>{{ course.people }}</b> 人，{{ course.orders.length }} 份点单</p>
           <el-button type="primary" :disabled="!chosenOrders(course).length" @click="openPlan(course)">安排培训</el-button>
         </header>
@@ -40,7 +40,7 @@ function openPlan(course: Schemas['GatherDemandWanted']) { [plannedOrders.value,
           <i v-for="order in course.orders" :key="order.id" :class="{ out: leftOut[order.id] }"
             :style="{ width: `${order.people / maxPeople * 100}%`, background: colour(order.unit) }" />
         </div>
-        <ul>
+        <ul class="unmarked">
           <li v-for="order in course.orders" :key="order.id">
             <el-checkbox :model-value="!leftOut[order.id]" @update:model-value="on => { leftOut[order.id] = !on }">
               <i class="dot" :style="{ background: colour(order.unit) }" />{{ plainText(order.unit) }}
@@ -57,14 +57,10 @@ function openPlan(course: Schemas['GatherDemandWanted']) { [plannedOrders.value,
 </template>
 
 <style scoped>
-h1 { font-size: var(--text-title); }
-section { margin-top: var(--gap-3); }
 header, li { display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--gap-4); }
-h2 { flex: 1; margin: 0; font-size: 16px; }
 b { font-size: var(--text-figure); }
 .bar { display: flex; gap: 2px; height: 18px; margin: var(--gap-2) 0; }
 .out { opacity: .2; }
-ul { margin: 0; padding: 0; list-style: none; }
 .el-checkbox { min-width: 150px; margin: 0; }
 .dot { display: inline-block; width: 10px; height: 10px; margin-right: var(--gap-2); }
 </style>

@@ -3,9 +3,9 @@ import { computed, ref, useId, watch } from 'vue'
 import { call, download, get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import LoadState from '@/ui/LoadState.vue'
-import { confirmAction, perform } from '@/ui/feedback'
+import { confirmAction, perform, useBusy } from '@/ui/feedback'
 import { DAY, dateText, plainText, today, toMillis } from '@/ui/format'
-import { useLoad } from '@/ui/useLoad'
+import { useFollowingLoad } from '@/ui/useLoad'
 import SheetTable from './SheetTable.vue'
 import SheetTabs from './SheetTabs.vue'
 import { placeKey, type Cell, type Entry } from './workbook'
@@ -15,8 +15,7 @@ const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ named: [name: string], setUp: [] }>()
 const mayType = useSession().may('fillForms')
 const day = ref<string>()
-const load = useLoad(() => get(`/api/upward-forms/workbooks/${props.id}/filled`, { day: day.value }))
-watch(day, () => load.reload())
+const load = useFollowingLoad(() => get(`/api/upward-forms/workbooks/${props.id}/filled`, { day: day.value }))
 watch(load.data, form => { if (form) emit('named', form.name) })
 
 const sheetAt = ref(0)
@@ -71,13 +70,11 @@ async function stateNoughts() {
   if (await confirmAction(`本工作表还有 ${openCounts.value.length} 格数字未填。确认这些事项本期均未发生，全部填0？`, '全部填0'))
     save(openCounts.value.map(entry => ({ key: entry.key!, text: '0' })))
 }
-const isDownloading = ref(false)
+const { busy: isDownloading, run } = useBusy()
 async function saveFile() {
   await saving
   if (open.value.length && !await confirmAction(`还有 ${open.value.length} 项未填，文件中这些项留空，相关合计显示“未填齐”，在Excel或WPS中补填后自动算出。`, '下载')) return
-  isDownloading.value = true
-  await perform(() => download(`/api/upward-forms/workbooks/${props.id}/file`, { day: load.data.value?.from }))
-  isDownloading.value = false
+  await run(() => download(`/api/upward-forms/workbooks/${props.id}/file`, { day: load.data.value?.from }))
 }
 </script>
 
@@ -92,7 +89,7 @@ async function saveFile() {
         <el-button v-if="mayType && data.mine" @click="emit('setUp')">设置取数</el-button>
         <el-button type="primary" :loading="isDownloading" @click="saveFile">下载填好的表格</el-button>
       </header>
-      <p class="state">
+      <p class="in-row-wide gap-above">
         <span v-if="open.length">
           还有 <b>{{ open.length }}</b> 项需要填写{{ data.sheets.length > 1 && openSheets.length ? `（${openSheets.join('、')}）` : '' }}。没有发生的请填0，所填内容只用于本期。
         </span>
@@ -104,7 +101,7 @@ async function saveFile() {
       <ul v-if="data.notes.length" class="hint">
         <li v-for="note in data.notes" :key="note">{{ plainText(note) }}</li>
       </ul>
-      <p v-if="mayType" class="state">
+      <p v-if="mayType" class="in-row-wide gap-above">
         <label v-for="entry in entries.filter(one => one.row === 0)" :key="entry.label">
           {{ plainText(entry.label) }} <input class="head" v-bind="inputOf(entry)">
         </label>
@@ -134,9 +131,8 @@ async function saveFile() {
 
 <style scoped src="./head.css"></style>
 <style scoped>
-.state { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); margin-top: var(--gap-2); }
 ul { margin: 0; padding-left: var(--gap-4); }
-input { box-sizing: border-box; width: 100%; height: 26px; border: 0; background: transparent; font: inherit; text-align: inherit; }
+input { width: 100%; height: 26px; border: 0; background: transparent; font: inherit; text-align: inherit; }
 input.head { width: 160px; padding: 0 var(--gap-2); border: 1px solid var(--paused); border-radius: var(--radius); }
 a.hint, span.hint { display: block; font-size: 12px; }
 </style>

@@ -40,7 +40,7 @@ function adviseOn(reason: string) {
   </div>
   <p v-for="note in tried.notes" :key="note" class="hint note">{{ plainText(note) }}</p>
   <div class="list" tabindex="0" role="group" :aria-label="`${words.TrialPart[part].word}的单位`">
-    <table v-if="share.first.length">
+    <table v-if="share.first.length" class="ruled">
       <thead><tr><th>单位</th><th v-for="heading in headings" :key="heading" class="number">{{ plainText(heading) }}</th></tr></thead>
       <tbody>
         <tr v-for="(one, at) in share.first" :key="at" :class="{ chosen: one === chosen }" @click="chosenAt = at">
@@ -53,7 +53,7 @@ function adviseOn(reason: string) {
   </div>
   <div v-if="share.rows" class="preview">
     <p class="hint">
-      <span>{{ captions[part] }}{{ share.first.length < share.parties ? `（仅列出前 ${share.first.length} 条）` : '' }}</span>
+      <span class="grow">{{ captions[part] }}{{ share.first.length < share.parties ? `（仅列出前 ${share.first.length} 条）` : '' }}</span>
       <button v-if="chosen" type="button" class="as-link" @click="openParty(chosen)">该单位的原始行 ›</button>
       <button type="button" class="as-link" @click="emit('open', { part })">全部 {{ share.rows }} 行 ›</button>
     </p>
@@ -72,7 +72,6 @@ function adviseOn(reason: string) {
 </template>
 
 <style scoped>
-p { margin: 0; }
 .bar { display: flex; flex: none; gap: 2px; height: 10px; margin: var(--gap-3) var(--gap-3) var(--gap-1); }
 .bar span { min-width: 4px; border-radius: 2px; }
 .hit { background: var(--overdue); } .unjudged { background: var(--near); } .clean { background: var(--el-color-primary-light-5); }
@@ -85,16 +84,14 @@ p { margin: 0; }
 .shares > span { margin-left: auto; padding-bottom: 6px; text-align: right; }
 .note { padding: var(--gap-1) var(--gap-3); }
 .list { flex: 1 1 auto; min-height: 90px; overflow: auto; border-top: 1px solid var(--line); }
-table { width: 100%; border-collapse: collapse; font-size: var(--text-table); }
-th, td { padding: 7px var(--gap-3); border-bottom: 1px solid var(--line); text-align: left; }
-th { position: sticky; top: 0; background: var(--page); color: var(--ink-2); }
-td button { text-align: left; } td:first-child { min-width: 9em; } .number { padding-left: 0; text-align: right; }
+th { position: sticky; top: 0; background: var(--page); }
+td button { text-align: left; } td:first-child { min-width: 9em; } .number { padding-left: 0; }
 td.number { min-width: 6em; }
 .chosen { box-shadow: inset 3px 0 var(--accent); background: var(--accent-soft); }
 .preview { padding: var(--gap-2) var(--gap-3); border-top: 1px solid var(--line); background: var(--page); overflow-wrap: anywhere; }
-.preview .hint { display: flex; gap: var(--gap-3); } .preview .hint span { flex: 1; }
+.preview .hint { display: flex; gap: var(--gap-3); }
 .reasons { flex: none; max-height: 220px; overflow-y: auto; border-top: 1px solid var(--near); font-size: var(--text-table); }
-.reasons h3 { margin: 0; padding: var(--gap-2) var(--gap-3); background: var(--el-color-warning-light-9); font-size: 15px; }
+.reasons h3 { padding: var(--gap-2) var(--gap-3); background: var(--el-color-warning-light-9); }
 .reasons h3 .hint { font-weight: 400; }
 .reasons div { padding: var(--gap-2) var(--gap-3); border-top: 1px solid var(--line); } .reasons b { margin-right: var(--gap-2); }
 </style>
